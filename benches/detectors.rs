@@ -106,8 +106,8 @@ struct Quality {
 
 fn detector(query: &str) -> FailureDetector {
     let part = |part: &str| part.split_once('=').map(|(a, b)| (a.to_string(), b.to_string()));
-    let typed: Vec<(String, String)> = query.split('&').filter_map(part).collect();
-    let (values, complaints) = FailureDetector::params().resolve(&typed);
+    let pairs: Vec<(String, String)> = query.split('&').filter_map(part).collect();
+    let (values, complaints) = FailureDetector::params().resolve(&pairs);
     assert!(complaints.is_empty(), "{query}: {complaints:?}");
     FailureDetector::new(&values)
 }
@@ -149,10 +149,10 @@ fn measure(network: &Network, setting: &str) -> Quality {
             detection += ms / 1e3;
             detected += 1.0;
         }
-        let wrong = metric("false_alarms").unwrap_or(0.0);
-        alarms += wrong;
-        mistakes.0 += metric("mistake_ms").unwrap_or(0.0) / 1e3 * wrong;
-        mistakes.1 += wrong;
+        let false_alarms = metric("false_alarms").unwrap_or(0.0);
+        alarms += false_alarms;
+        mistakes.0 += metric("mistake_ms").unwrap_or(0.0) / 1e3 * false_alarms;
+        mistakes.1 += false_alarms;
         hours += after as f64 / 3_600.0 * SERVICES as f64;
     }
     let mistake_s = if mistakes.1 > 0.0 { mistakes.0 / mistakes.1 } else { 0.0 };
@@ -161,9 +161,9 @@ fn measure(network: &Network, setting: &str) -> Quality {
 
 /// Returns the commands that change the links' conditions, and the time of the crash in seconds.
 fn noise_script(noise: Noise, half: u64) -> (Vec<(Time, NodeId, Command)>, u64) {
-    let act = |seconds: u64, service: u64, weather| {
+    let act = |seconds: u64, service: u64, quality| {
         let node = NodeId(FIRST + service as u16);
-        (Time(seconds * 1_000_000), node, Command::Link(weather))
+        (Time(seconds * 1_000_000), node, Command::Link(quality))
     };
     match noise {
         Noise::Never => (Vec::new(), 450),
@@ -172,14 +172,14 @@ fn noise_script(noise: Noise, half: u64) -> (Vec<(Time, NodeId, Command)>, u64) 
             (noisy.map(|service| act(0, service, LinkQuality::Jittery)).collect(), 450)
         }
         Noise::Alternating(minutes) => {
-            let turn = |number: u64| match number % 2 {
+            let quality_in = |number: u64| match number % 2 {
                 0 => LinkQuality::Calm,
                 _ => LinkQuality::Jittery,
             };
             let last = 8 / minutes.clamp(1, 4) + half;
             let acts = (1..=last).flat_map(|number| {
                 let at = number * minutes * 60;
-                (0..SERVICES).map(move |service| act(at, service, turn(number)))
+                (0..SERVICES).map(move |service| act(at, service, quality_in(number)))
             });
             (acts.collect(), last * minutes * 60 + minutes * 45)
         }
@@ -194,11 +194,11 @@ fn interpolate(
     at: f64,
     wanted: fn(&Quality) -> f64,
 ) -> Option<f64> {
-    let holds = |pair: &&[Quality]| {
+    let brackets = |pair: &&[Quality]| {
         let (one, other) = (given(&pair[0]), given(&pair[1]));
         one != other && (one - at) * (other - at) <= 0.0
     };
-    let pair = timeouts.windows(2).find(holds)?;
+    let pair = timeouts.windows(2).find(brackets)?;
     let share = (at - given(&pair[0])) / (given(&pair[1]) - given(&pair[0]));
     Some(wanted(&pair[0]) * (1.0 - share) + wanted(&pair[1]) * share)
 }
@@ -235,12 +235,16 @@ fn compare(network: &Network) {
                 baseline.push(quality);
                 continue;
             }
-            let (took, wrong) =
+            let (detection_time, alarm_rate) =
                 (|one: &Quality| one.detection_s, |one: &Quality| one.alarms_per_hour);
-            let fewer =
-                percent_of(alarms_per_hour, interpolate(&baseline, took, detection_s, wrong));
-            let faster =
-                percent_of(detection_s, interpolate(&baseline, wrong, alarms_per_hour, took));
+            let fewer = percent_of(
+                alarms_per_hour,
+                interpolate(&baseline, detection_time, detection_s, alarm_rate),
+            );
+            let faster = percent_of(
+                detection_s,
+                interpolate(&baseline, alarm_rate, alarms_per_hour, detection_time),
+            );
             println!(" {fewer:>21} {faster:>21}");
         }
     }

@@ -10,24 +10,24 @@ const WINDOWS_1252: [char; 32] = [
 /// Decodes `bytes` as UTF-8, or as UTF-16 with or without a byte order mark. Falls back to
 /// Windows-1252, which Western European spreadsheets write.
 pub fn text_of(bytes: &[u8]) -> String {
-    let wide = |bytes: &[u8], number: fn([u8; 2]) -> u16| {
+    let decode_utf16 = |bytes: &[u8], number: fn([u8; 2]) -> u16| {
         let (pairs, _) = bytes.as_chunks::<2>();
         let units: Vec<u16> = pairs.iter().map(|pair| number(*pair)).collect();
         String::from_utf16_lossy(&units)
     };
     // Without a byte order mark, detect UTF-16 by the zero byte in each Latin character.
-    let zero = |at: usize| {
+    let has_zeros_at = |at: usize| {
         let is_latin = |pair: &[u8; 2]| pair[at] == 0 && pair[1 - at] != 0;
         bytes.as_chunks::<2>().0.iter().take(8).all(is_latin)
     };
     match bytes {
-        [0xff, 0xfe, rest @ ..] => wide(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => wide(rest, u16::from_be_bytes),
+        [0xff, 0xfe, rest @ ..] => decode_utf16(rest, u16::from_le_bytes),
+        [0xfe, 0xff, rest @ ..] => decode_utf16(rest, u16::from_be_bytes),
         [0xef, 0xbb, 0xbf, rest @ ..] => {
             String::from_utf8_lossy(rest).trim_start_matches('\u{feff}').to_string()
         }
-        [_, 0, _, 0, ..] if zero(1) => wide(bytes, u16::from_le_bytes),
-        [0, _, 0, _, ..] if zero(0) => wide(bytes, u16::from_be_bytes),
+        [_, 0, _, 0, ..] if has_zeros_at(1) => decode_utf16(bytes, u16::from_le_bytes),
+        [0, _, 0, _, ..] if has_zeros_at(0) => decode_utf16(bytes, u16::from_be_bytes),
         _ => match std::str::from_utf8(bytes) {
             Ok(text) => text.to_string(),
             Err(_) => decode_invalid_utf8(bytes),

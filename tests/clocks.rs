@@ -106,8 +106,9 @@ fn every_card_has_its_cells_and_nothing_moves_while_it_is_played() {
                     .unwrap_or(0);
                 let cells = trace.stage().cards(cursor)[id.index()].cells.clone();
                 let down = node.class.contains("down");
-                let there = cells.iter().filter(|cell| !down || cell.keep == Durability::Durable);
-                assert_eq!(shown + more, there.count(), "{query} at {cursor}: {node:?}");
+                let expected =
+                    cells.iter().filter(|cell| !down || cell.keep == Durability::Durable);
+                assert_eq!(shown + more, expected.count(), "{query} at {cursor}: {node:?}");
                 // A row of up to six short cells is never truncated.
                 assert!(more == 0 || cells.len() > 6, "{query}: {node:?}");
             }
@@ -135,7 +136,7 @@ fn a_cell_that_changed_is_marked_and_says_what_it_was() {
     assert!(of_class(&start.shapes, "changed").is_empty());
     let session = after("notes", &[Action::Go(receives)]);
     assert_eq!(
-        session.change_words(NodeId(1)),
+        session.describe_changes(NodeId(1)),
         "This step changed clock S1 from 0 to 1 and clock S2 from 0 to 1."
     );
     let label = of_class(&scene.shapes, "node")[1].label.clone();
@@ -172,7 +173,7 @@ fn clocks_are_written_beside_events_where_there_is_room() {
         (0..=trace.last()).filter_map(|at| Some((Some(Target::Event(at)), trace.clock_text(at)?)));
     assert_eq!(all, expected.collect::<Vec<_>>());
     assert!(all.iter().any(|(_, text)| text == "[1, 1, 0]"), "{all:?}");
-    let apart = |options: &SpacetimeOptions| {
+    let count_without_overlap = |options: &SpacetimeOptions| {
         let scene = spacetime(trace, 0, options);
         let clocks = of_class(&scene.shapes, "clocked");
         for (k, a) in clocks.iter().enumerate() {
@@ -184,7 +185,10 @@ fn clocks_are_written_beside_events_where_there_is_room() {
         }
         clocks.len()
     };
-    assert!(apart(&wide) > apart(&SpacetimeOptions { width: 500.0, ..wide.clone() }));
+    assert!(
+        count_without_overlap(&wide)
+            > count_without_overlap(&SpacetimeOptions { width: 500.0, ..wide.clone() })
+    );
     // In a narrow diagram some clocks are omitted, and the current event has priority.
     let narrow = SpacetimeOptions { width: 200.0, ..wide.clone() };
     let receives = event(trace, "Station 2 receives");
@@ -233,30 +237,32 @@ fn a_comparison_of_two_clocks_is_checked_against_the_trace() {
         ("Station 1 receives", "The user receives", "has no clock: The user keeps none", NONE),
     ];
     let trace = open("notes").trace;
-    for (a, b, verdict, (record, accord)) in table {
+    for (a, b, verdict, (record, agreement)) in table {
         let (a, b) = (event(&trace, a), event(&trace, b));
         let actions = [Action::Select(Some(Target::Event(a))), Action::Compare(Some(b))];
         let related = after("notes", &actions).related().expect("two events");
         let clocks = related.clocks.expect("clocks are kept");
         assert!(clocks.verdict.contains(verdict), "{a} {b}: {clocks:?}");
         assert!(clocks.record.starts_with(record), "{a} {b}: {clocks:?}");
-        assert_eq!(clocks.accord, *accord, "{a} {b}: {clocks:?}");
+        assert_eq!(clocks.accord, *agreement, "{a} {b}: {clocks:?}");
     }
 }
 
 #[test]
 fn a_causal_link_that_no_clock_records_is_explained() {
     let trace = open("notes").trace;
-    let (saw, asked) = (event(&trace, "Station 2 receives"), event(&trace, "Station 3 is asked"));
+    let (receive, command) =
+        (event(&trace, "Station 2 receives"), event(&trace, "Station 3 is asked"));
     let compare = |a: u32, b: u32| {
         let actions = [Action::Select(Some(Target::Event(a))), Action::Compare(Some(b))];
         after("notes", &actions).related().and_then(|it| it.clocks).expect("clocks")
     };
-    let person = compare(saw, asked);
+    let person = compare(receive, command);
     assert_eq!(person.accord, Agreement::Unseen);
     assert!(person.record.contains("person"), "{person:?}");
-    let (tells, hears) = (event(&trace, "Station 2 is asked"), event(&trace, "Station 3 receives"));
-    let silent = compare(tells, hears);
+    let (send, delivery) =
+        (event(&trace, "Station 2 is asked"), event(&trace, "Station 3 receives"));
+    let silent = compare(send, delivery);
     assert_eq!(silent.accord, Agreement::Unseen);
     assert_ne!(silent.record, person.record);
     assert!(silent.record.contains("The user"), "names the node without a clock: {silent:?}");
@@ -264,7 +270,7 @@ fn a_causal_link_that_no_clock_records_is_explained() {
 
 /// Correct clocks agree with the trace for every pair of events. Faulty clocks contradict it.
 #[test]
-fn clocks_kept_wrongly_are_found_out() {
+fn faulty_clocks_are_detected() {
     for (rule, expected) in [("kept", false), ("deaf", true), ("lazy", true)] {
         let query = format!("notes?rule={rule}&do=2ms.write.S2.S3~9ms.write.S3.S1");
         let trace = open(&query).trace;
@@ -274,13 +280,13 @@ fn clocks_kept_wrongly_are_found_out() {
             let actions = [Action::Select(Some(Target::Event(a))), Action::Compare(Some(b))];
             let related = after(&query, &actions).related().expect("two events");
             let clocks = related.clocks.expect("clocks are kept");
-            let led = related.relation == Relation::Before;
+            let is_before = related.relation == Relation::Before;
             match clocks.accord {
-                Agreement::Agrees => assert_eq!(led, !clocks.verdict.contains("concurrent")),
-                Agreement::Unseen => assert!(led && related.chain.len() > 1),
+                Agreement::Agrees => assert_eq!(is_before, !clocks.verdict.contains("concurrent")),
+                Agreement::Unseen => assert!(is_before && related.chain.len() > 1),
                 Agreement::Differs => {
-                    let honest = clocks.record.starts_with("But ");
-                    assert!(honest, "{clocks:?}");
+                    let reports_mismatch = clocks.record.starts_with("But ");
+                    assert!(reports_mismatch, "{clocks:?}");
                     differs += 1;
                 }
                 Agreement::Missing => assert!(clocks.columns.is_empty()),
@@ -297,12 +303,12 @@ fn the_clocks_of_two_nodes_can_be_compared() {
     let query = "notes?skip=all&do=1ms.write.S1.S2~1ms.write.S2.S1";
     let (s1, s2, user) = (NodeId(0), NodeId(1), NodeId(3));
     let here = |actions: &[Action]| after(query, actions);
-    let apart = here(&[Action::Go(2), Action::Beside(s1, Some(s2))]);
+    let concurrent = here(&[Action::Go(2), Action::Beside(s1, Some(s2))]);
     assert_eq!(
-        apart.link.to_string(),
+        concurrent.link.to_string(),
         "/notes?do=1ms.write.S1.S2~1ms.write.S2.S1&skip=all&at=2&select=S1&with=S2"
     );
-    let pair = apart.pair(s1).expect("both count");
+    let pair = concurrent.pair(s1).expect("both count");
     let signs: String = pair.columns.iter().map(|column| column.sign()).collect();
     assert_eq!(signs, "><=");
     assert_eq!(
@@ -310,26 +316,26 @@ fn the_clocks_of_two_nodes_can_be_compared() {
         "One entry is <, another >; neither is ahead: \
          what Station 1 and Station 2 say is concurrent."
     );
-    let reopened = Session::open(&catalog, apart.link.clone()).expect("the same page");
+    let reopened = Session::open(&catalog, concurrent.link.clone()).expect("the same page");
     assert_eq!((reopened.beside, reopened.complaints().count()), (Some(s2), 0));
     assert_eq!(reopened.pair(s1), Some(pair));
     // Once S2 has received a message from S1, S2 is ahead.
     let session = after("notes", &[Action::End, Action::Beside(s1, Some(s2))]);
     assert!(session.pair(s1).is_some());
-    let heard = event(&session.trace, "Station 2 receives");
-    let session = session.update(&catalog, Action::Go(heard));
+    let receive = event(&session.trace, "Station 2 receives");
+    let session = session.update(&catalog, Action::Go(receive));
     let words = session.pair(s1).expect("both count").words;
     assert_eq!(words, "Every entry ≤, one <: Station 1 is behind Station 2.");
     // Only nodes with the same counters are comparable. Hovering is enough, and a node is never
     // compared with itself.
-    assert_eq!(apart.comparable(s1), [s2, NodeId(2)]);
-    assert!(apart.comparable(user).is_empty());
-    let pointed =
+    assert_eq!(concurrent.comparable(s1), [s2, NodeId(2)]);
+    assert!(concurrent.comparable(user).is_empty());
+    let hovered =
         here(&[Action::Select(Some(Target::Node(s1))), Action::Hover(Some(Target::Node(s2)))]);
-    assert!(pointed.pair(s1).is_some());
+    assert!(hovered.pair(s1).is_some());
     assert_eq!(here(&[Action::Beside(s1, Some(s1))]).beside, None);
     // The comparison survives a rerun and is cleared when the selection changes.
-    let rerun = apart.update(&catalog, Action::AddAct("pause.S3".to_string()));
+    let rerun = concurrent.update(&catalog, Action::AddAct("pause.S3".to_string()));
     assert_eq!(rerun.beside, Some(s2));
     for action in [
         Action::Select(Some(Target::Node(s2))),
@@ -337,7 +343,7 @@ fn the_clocks_of_two_nodes_can_be_compared() {
         Action::Compare(Some(1)),
         Action::Escape,
     ] {
-        let next = apart.update(&catalog, action.clone());
+        let next = concurrent.update(&catalog, action.clone());
         assert_eq!(next.beside, None, "{action:?}");
         let with = next.link.with.as_deref();
         assert!(with.is_none_or(|with| with.starts_with("event.")), "{action:?}: {}", next.link);

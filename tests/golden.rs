@@ -113,7 +113,7 @@ fn experiments_with_a_golden_file_match_it() {
     for lesson in catalog().iter() {
         let name = lesson.about().name;
         let mut numbers = BTreeMap::new();
-        let mut read = 0;
+        let mut checked = 0;
         for preset in lesson.presets() {
             let number = numbers.entry(preset.shows).or_insert(0);
             *number += 1;
@@ -126,10 +126,10 @@ fn experiments_with_a_golden_file_match_it() {
                 let narrated = narration(lesson, &link);
                 let text = format!("{}\n{}\n\n{narrated}", preset.title, preset.watch);
                 results.push(check(&file, &text));
-                read += 1;
+                checked += 1;
             }
         }
-        assert!(read >= 2, "{name} has {read} what-ifs that can be read");
+        assert!(checked >= 2, "{name} has {checked} what-ifs that can be read");
     }
     assert_all_ok(results);
 }

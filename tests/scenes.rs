@@ -142,7 +142,7 @@ fn the_highlights_and_lasting_cues_of_a_part_stay_as_long_as_its_text() {
 }
 
 #[test]
-fn a_panel_about_a_node_that_the_text_names_never_turns_to_one_that_it_does_not_name() {
+fn a_panel_about_a_named_node_never_switches_to_an_unnamed_one() {
     let (mut panels, mut checked) = (Vec::new(), 0);
     for session in chapter_moments() {
         let (scene, named) =
@@ -241,7 +241,7 @@ fn parts_are_short_and_their_words_and_runs_exist() {
 }
 
 #[test]
-fn next_tells_every_part_once_and_leads_through_the_chapters_to_the_closing_page() {
+fn next_shows_every_part_once_and_leads_through_the_chapters_to_the_closing_page() {
     let catalog = catalog();
     for (lesson, storyboard) in storyboards() {
         let pattern = lesson.about().name;

@@ -253,14 +253,14 @@ fn the_id_label_is_in_the_file_and_the_link_but_not_in_the_fingerprint() {
     assert_eq!(Worksheet { id_label: "x".repeat(121), ..sheet() }.problems().len(), 1);
 }
 
-const OWN: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all&\
+const CUSTOM: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all&\
                    given=1ms.split.A.B,C~5ms.write.A.latex&goal=break.fresh&may=read.1";
 
 /// Returns the index of the worksheet item that the lab shows at `link`, and whether visiting
 /// `link` answers the item.
 fn visit(link: &str) -> Option<(usize, bool)> {
     let (catalog, mut sheet) = (catalog_with_exercises(), sheet());
-    sheet.items.push(Item::new("Own", Kind::of_link(Link::parse(OWN))));
+    sheet.items.push(Item::new("Own", Kind::of_link(Link::parse(CUSTOM))));
     let session = Session::open(&catalog, Link::parse(link)).expect("a known pattern");
     let at = session.worksheet_item(&sheet, "S1", None)?;
     Some((at, session.worksheet_answer(&catalog, &sheet.items[at], "S1").is_some()))
@@ -285,7 +285,7 @@ fn only_a_solution_to_the_students_own_exercise_is_recorded() {
     assert_eq!(visit("quorum?exercise=stale-read.id.s1"), Some((2, false)));
     assert_eq!(visit(&solution("s1")), Some((2, true)));
     assert_eq!(visit(&solution("s2")), None);
-    let solved = format!("{OWN}&do=40ms.read.B");
+    let solved = format!("{CUSTOM}&do=40ms.read.B");
     assert_eq!(visit(&solved), Some((5, true)));
     assert_eq!(visit(&solved.replace("read.B", "read.A")), Some((5, false)));
     assert_eq!(visit(&solved.replace("break.fresh", "least.reads.1")), None);

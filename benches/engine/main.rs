@@ -58,23 +58,23 @@ fn measure(mode: &str) -> String {
     report
 }
 
-fn speed(line: Reporter<'_>) {
+fn speed(report: Reporter<'_>) {
     // Measured first, before the browser has optimized the code, as when a user opens a link.
     let text = link(OPERATIONS_5000);
     let (cold_ms, events) = timed(|| derive(&text).records.len());
     assert!((5_000..5_100).contains(&events), "{events} events");
-    line("first_5000_ms", &[cold_ms]);
+    report("first_5000_ms", &[cold_ms]);
     // The timing includes dropping a run, because the page drops the old one when it replaces it.
     let warm_ms = samples(|| timed(|| drop(black_box(derive(&text)))).0);
-    line("rederive_5000_ms", &warm_ms);
-    line("rederive_event_us", &warm_ms.map(|ms| ms * 1e3 / events as f64));
+    report("rederive_5000_ms", &warm_ms);
+    report("rederive_event_us", &warm_ms.map(|ms| ms * 1e3 / events as f64));
 
     let story = "quorum";
     let story_ms = samples(|| timed(|| (0..20).for_each(|_| drop(black_box(derive(story))))).0);
-    line("story_ms", &story_ms.map(|ms| ms / 20.0));
+    report("story_ms", &story_ms.map(|ms| ms / 20.0));
 
     let lesson = Quorum::new(&Quorum::params().resolve(&[]).0);
-    line(
+    report(
         "engine_events_per_s",
         &samples(|| {
             let (ms, events) = timed(|| simulate(&lesson, OPERATIONS_10000));
@@ -84,7 +84,7 @@ fn speed(line: Reporter<'_>) {
 
     let steady = Link::parse("state-machine-replication?workload=steady&nodes=5&sensors=6");
     let steady = Raft::new(&Raft::params().resolve(&steady.params).0);
-    line(
+    report(
         "raft_events_per_s",
         &samples(|| {
             let (ms, events) = timed(|| simulate_steady(&steady));
@@ -92,26 +92,26 @@ fn speed(line: Reporter<'_>) {
         }),
     );
 
-    line("fixed_work_ms", &samples(|| timed(fixed_work).0));
+    report("fixed_work_ms", &samples(|| timed(fixed_work).0));
 
     let trace = derive(&link(OPERATIONS_10000));
     assert!((10_000..10_100).contains(&trace.records.len()), "{} events", trace.records.len());
     let passes = samples(|| seek(&trace));
-    line("seek_median_ms", &passes.map(|pass| pass.0));
-    line("seek_worst_ms", &passes.map(|pass| pass.1));
+    report("seek_median_ms", &passes.map(|pass| pass.0));
+    report("seek_worst_ms", &passes.map(|pass| pass.1));
 
     for lesson in checked_lessons() {
         let name = lesson.about().name;
-        line(&format!("first_checks/{name}"), &[explore(lesson)]);
-        line(&format!("checks/{name}"), &samples(|| explore(lesson)));
+        report(&format!("first_checks/{name}"), &[explore(lesson)]);
+        report(&format!("checks/{name}"), &samples(|| explore(lesson)));
     }
 
     let survey = || {
         let (ms, runs) = timed(|| scale::survey(SURVEY_RUNS));
         f64::from(runs) * 1e3 / ms
     };
-    line("first_survey_runs_per_s", &[survey()]);
-    line("survey_runs_per_s", &samples(survey));
+    report("first_survey_runs_per_s", &[survey()]);
+    report("survey_runs_per_s", &samples(survey));
 }
 
 /// Alternates writes and reads, round-robin over the clinics.

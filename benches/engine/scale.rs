@@ -14,17 +14,17 @@ const QUORUM: &dyn AnyLesson = &Entry::<Quorum>::new();
 const STATES: u32 = if cfg!(target_arch = "wasm32") { STATES_MAX } else { 10 * STATES_MAX };
 const RUNS: u32 = 200_000;
 
-pub fn measure(line: Reporter<'_>) {
+pub fn measure(report: Reporter<'_>) {
     // Peak memory only grows, so the smaller workload runs first.
-    line("grading_growth", &[grading_growth()]);
-    line("runs_growth", &[growth(survey, RUNS)]);
-    line("runs_mb", peak_mb().as_slice());
-    line("states_growth", &[growth(explore, STATES)]);
-    line("states_mb", peak_mb().as_slice());
+    report("grading_growth", &[grading_growth()]);
+    report("runs_growth", &[growth(survey, RUNS)]);
+    report("runs_mb", peak_mb().as_slice());
+    report("states_growth", &[growth(explore, STATES)]);
+    report("states_mb", peak_mb().as_slice());
     #[cfg(not(target_arch = "wasm32"))]
     {
-        line("parallel_states_growth", &[growth(explore_on_two_threads, STATES)]);
-        line("parallel_states_mb", peak_mb().as_slice());
+        report("parallel_states_growth", &[growth(explore_on_two_threads, STATES)]);
+        report("parallel_states_mb", peak_mb().as_slice());
     }
 }
 
@@ -39,8 +39,8 @@ pub fn survey(runs: u32) -> u32 {
     let sweep = QUORUM.sweeps().iter().find(|sweep| sweep.name == "fresh").expect("the curve");
     let mut survey = Survey::declared(QUORUM, sweep);
     survey.runs = runs.div_ceil(survey.rows().count() as u32);
-    for (row, link, seeds) in survey.parcels(1) {
-        survey.take(row, Tally::of(QUORUM, &link, seeds, || true));
+    for (row, link, seeds) in survey.batches(1) {
+        survey.merge(row, Tally::of(QUORUM, &link, seeds, || true));
     }
     survey.rows().map(|row| row.done).sum()
 }

@@ -40,10 +40,10 @@ pub async fn pause(ms: f64) {
     if ms == 0.0 && !is_visible() {
         return;
     }
-    let over = Promise::new(&mut |done, _| {
+    let timeout = Promise::new(&mut |done, _| {
         let _ = window().set_timeout_with_callback_and_timeout_and_arguments_0(&done, ms as i32);
     });
-    let _ = JsFuture::from(over).await;
+    let _ = JsFuture::from(timeout).await;
 }
 
 /// Reads a file and calls `notify` with its bytes. `notify` is not called if reading fails.

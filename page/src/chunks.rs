@@ -12,14 +12,14 @@ extern "C" {
 }
 
 /// Whether the chunk with this name, such as a pattern, is loaded.
-pub fn is_loaded(pattern: &str) -> bool {
-    has(pattern)
+pub fn is_loaded(chunk: &str) -> bool {
+    has(chunk)
 }
 
 /// Loads a chunk if necessary, then calls `notify` with whether it is available.
-pub fn when_loaded(pattern: &str, notify: impl FnOnce(bool) + 'static) {
-    match has(pattern) {
+pub fn when_loaded(chunk: &str, notify: impl FnOnce(bool) + 'static) {
+    match has(chunk) {
         true => notify(true),
-        false => bring(pattern, &Closure::once_into_js(notify)),
+        false => bring(chunk, &Closure::once_into_js(notify)),
     }
 }

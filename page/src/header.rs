@@ -28,7 +28,7 @@ pub struct Modes {
     pub browse: Callback<Option<ListKind>>,
     pub present: Callback<()>,
     /// Opens the editor of notes and exercises.
-    pub prepare: Callback<()>,
+    pub open_editor: Callback<()>,
 }
 
 /// The top of a pattern's page.
@@ -45,7 +45,7 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
             { mode_tabs(panel, modes) }
             <span class="space"></span>
             <PresentButton present={modes.present.clone()} />
-            <Lazy part={LazyView::Share(panel.clone(), modes.prepare.clone())} />
+            <Lazy view={LazyView::Share(panel.clone(), modes.open_editor.clone())} />
             <Help />
             <ThemeButton />
         </header>
@@ -56,12 +56,12 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
 fn mode_tabs(panel: &Panel, modes: &Modes) -> Html {
     let session = &panel.session;
     let (browsing, free) = (modes.browsing, session.story.is_some());
-    let (plays, solves) = (free && browsing.is_none(), session.exercise.is_some());
-    let is_following = !plays && !solves && browsing.is_none();
+    let (is_free_play, is_solving) = (free && browsing.is_none(), session.exercise.is_some());
+    let is_following = !is_free_play && !is_solving && browsing.is_none();
     let experiments = is_following && session.experiment().is_some();
     let tab = |label: &'static str,
                test: &'static str,
-               here: bool,
+               is_current: bool,
                on_select: Result<Action, ListKind>| {
         let (send, show) = (panel.send.clone(), modes.browse.clone());
         let onclick = move |_: MouseEvent| {
@@ -71,7 +71,7 @@ fn mode_tabs(panel: &Panel, modes: &Modes) -> Html {
             }
         };
         html! {
-            <button data-test={test} aria-current={here.then_some("page")} {onclick}>{ label }
+            <button data-test={test} aria-current={is_current.then_some("page")} {onclick}>{ label }
             </button>
         }
     };
@@ -82,8 +82,8 @@ fn mode_tabs(panel: &Panel, modes: &Modes) -> Html {
             { tab("Experiments", "mode-experiments",
                 experiments || browsing == Some(ListKind::Experiments), Err(ListKind::Experiments)) }
             { tab("Exercises", "mode-exercises", browsing == Some(ListKind::Exercises)
-                || browsing.is_none() && solves && !plays, Err(ListKind::Exercises)) }
-            { tab("Free play", "free-play", plays, Ok(Action::Explore)) }
+                || browsing.is_none() && is_solving && !is_free_play, Err(ListKind::Exercises)) }
+            { tab("Free play", "free-play", is_free_play, Ok(Action::Explore)) }
         </nav>
     }
 }

@@ -49,7 +49,7 @@ pub fn Help() -> Html {
                     <button class="button square small bare" aria-label="Close" onclick={close}>
                         { icon("cross") }</button>
                 </div>
-                <Lazy part={LazyView::Shortcuts} />
+                <Lazy view={LazyView::Shortcuts} />
             </dialog>
         </>
     }
@@ -67,8 +67,8 @@ pub fn shortcut_table() -> Html {
                 { for SHORTCUTS.iter().map(|(title, lines)| html! {
                     <section>
                         <h3>{ *title }</h3>
-                        <dl>{ for lines.iter().map(|(names, words)| html! {
-                            <div><dt>{ keys(names) }</dt><dd>{ *words }</dd></div>
+                        <dl>{ for lines.iter().map(|(names, description)| html! {
+                            <div><dt>{ keys(names) }</dt><dd>{ *description }</dd></div>
                         }) }</dl>
                     </section>
                 }) }

@@ -82,7 +82,7 @@ fn cached_picture(pattern: &str) -> Option<Rc<str>> {
 }
 
 /// Returns the reader's progress in `pattern`.
-fn standing(pattern: &str) -> StoryProgress {
+fn story_progress(pattern: &str) -> StoryProgress {
     let progress = progress();
     match (progress.story(pattern), progress.bookmark(pattern)) {
         (Some(story), _) if story.done => StoryProgress::Done,
@@ -99,8 +99,8 @@ fn bookmark(pattern: &str) -> Option<Link> {
 
 /// Wraps a page that is not a pattern in the site header.
 pub fn with_header(inner: Html) -> Html {
-    let link = |page: Page, words: &'static str| {
-        html! { <a href={format!("#/{}", page.name())}>{ words }</a> }
+    let link = |page: Page, text: &'static str| {
+        html! { <a href={format!("#/{}", page.name())}>{ text }</a> }
     };
     html! {
         <>
@@ -150,7 +150,7 @@ pub fn Home(AppContext { catalog }: &AppContext) -> Html {
         });
     }
     let picture = |name: &str| cached_picture(name).map_or_else(String::new, |it| it.to_string());
-    let shown = home_with_bookmarks(&catalog_with_exercises(), standing, bookmark, picture);
+    let shown = home_with_bookmarks(&catalog_with_exercises(), story_progress, bookmark, picture);
     let mut markup = shown.into_string();
     DOCUMENTS.with_borrow(|links| markup.push_str(links));
     html! { <main class="home">{ raw(markup) }</main> }
@@ -159,13 +159,13 @@ pub fn Home(AppContext { catalog }: &AppContext) -> Html {
 /// The view for `#/` and for any address that does not name a pattern.
 pub fn view(context: &AppContext, link: &Link, complaint: Option<&Complaint>) -> Html {
     // Only match the name here, because the pages and their texts are loaded lazily.
-    let read = match Page::named(&link.pattern) {
-        Some(Page::Log) => html! { <Lazy key="log" part={LazyView::Log(context.clone())} /> },
+    let content = match Page::named(&link.pattern) {
+        Some(Page::Log) => html! { <Lazy key="log" view={LazyView::Log(context.clone())} /> },
         Some(Page::WORKSHEET) => {
-            let part = LazyView::Worksheet(context.clone(), View::Page(link.clone()));
-            html! { <Lazy key="worksheet" {part} /> }
+            let lazy_view = LazyView::Worksheet(context.clone(), View::Page(link.clone()));
+            html! { <Lazy key="worksheet" view={lazy_view} /> }
         }
-        _ => html! { <Lazy part={LazyView::Guide(context.clone(), link.clone())} /> },
+        _ => html! { <Lazy view={LazyView::Guide(context.clone(), link.clone())} /> },
     };
     with_header(html! {
         <>
@@ -174,7 +174,7 @@ pub fn view(context: &AppContext, link: &Link, complaint: Option<&Complaint>) ->
                     <span><code>{ &complaint.part }</code>{ ": " }{ &complaint.why }{ "." }</span>
                 </p>
             }
-            { read }
+            { content }
         </>
     })
 }

@@ -109,7 +109,7 @@ impl LazyView {
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub part: LazyView,
+    pub view: LazyView,
 }
 
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -121,8 +121,8 @@ enum LoadState {
 
 /// Renders a view once its chunk is loaded, and a placeholder until then.
 #[component]
-pub fn Lazy(Props { part }: &Props) -> Html {
-    let name = part.chunk();
+pub fn Lazy(Props { view }: &Props) -> Html {
+    let name = view.chunk();
     let first = || if is_loaded(name) { LoadState::Loaded } else { LoadState::Loading };
     let state = use_state_eq(first);
     {
@@ -139,10 +139,10 @@ pub fn Lazy(Props { part }: &Props) -> Html {
     // for it.
     let class = classes!(
         "later",
-        matches!(part, LazyView::Toolbar(..) | LazyView::Ring(_)).then_some("coming")
+        matches!(view, LazyView::Toolbar(..) | LazyView::Ring(_)).then_some("coming")
     );
-    match (*state, part) {
-        (LoadState::Loaded, part) => RENDERER.get().expect("`mount` sets the renderer")(part),
+    match (*state, view) {
+        (LoadState::Loaded, view) => RENDERER.get().expect("`mount` sets the renderer")(view),
         // These views are invisible on screen, so they need no placeholder.
         (_, LazyView::Print(_) | LazyView::Progress(_)) => html! {},
         (LoadState::Loading, LazyView::Worksheet(_, View::Bar(_))) => html! {},
@@ -153,12 +153,12 @@ pub fn Lazy(Props { part }: &Props) -> Html {
             <p class={classes!(class, "soft")} role="status">{ "Loading…" }</p>
         },
         (LoadState::Failed, _) => {
-            let again = state.setter();
+            let set_state = state.setter();
             html! {
                 <p {class} role="alert">
                     { "This part of the page did not arrive. " }
                     <button class="button small"
-                        onclick={move |_: MouseEvent| again.set(LoadState::Loading)}>
+                        onclick={move |_: MouseEvent| set_state.set(LoadState::Loading)}>
                         { "Try again" }</button>
                 </p>
             }
@@ -167,6 +167,6 @@ pub fn Lazy(Props { part }: &Props) -> Html {
 }
 
 /// Renders a lazily loaded view that takes a panel.
-pub fn lazy(part: fn(Panel) -> LazyView, panel: &Panel) -> Html {
-    html! { <Lazy part={part(panel.clone())} /> }
+pub fn lazy(view: fn(Panel) -> LazyView, panel: &Panel) -> Html {
+    html! { <Lazy view={view(panel.clone())} /> }
 }

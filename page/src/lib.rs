@@ -48,7 +48,7 @@ mod workers;
 mod worksheet;
 
 /// Mounts the page, or serves background jobs when running in a worker.
-pub fn begin() {
+pub fn start() {
     match web_sys::window() {
         Some(_) => app::mount(),
         None => workers::serve_jobs(),

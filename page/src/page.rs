@@ -22,7 +22,7 @@ use super::deferred::{Deferred, Region};
 use super::diagram::Diagram;
 use super::header::{ListKind, Modes, header};
 use super::panel::{Memo, Panel};
-use super::panels::{Base, Panels, Tool};
+use super::panels::{DefaultView, Panels, Tool};
 use super::playback_controls::playback_controls;
 use super::present::Present;
 use super::stage::caption::{caption, caption_with};
@@ -44,7 +44,7 @@ pub fn Page(props: &Props) -> Html {
     let open = use_state(|| None::<Tool>);
     let browsing = use_state(|| None::<ListKind>);
     let presenting = use_state(|| false);
-    let preparing = use_state(|| false);
+    let is_editing = use_state(|| false);
     let diagram = use_state(|| "auto");
     // Whether the user chose to see the whole algorithm (`true`) or only the running handler. Until
     // they choose, the whole algorithm is shown only in free play and while a rule is off.
@@ -72,16 +72,16 @@ pub fn Page(props: &Props) -> Html {
     };
     let choose_code =
         use_callback(chosen_code.setter(), |is_whole, chosen| chosen.set(Some(is_whole)));
-    let prepare = {
-        let (preparing, browsing, active_tab) =
-            (preparing.setter(), browsing.setter(), active_tab.setter());
+    let open_editor = {
+        let (is_editing, browsing, active_tab) =
+            (is_editing.setter(), browsing.setter(), active_tab.setter());
         use_callback((), move |(), ()| {
-            preparing.set(true);
+            is_editing.set(true);
             browsing.set(None);
             active_tab.set("story");
         })
     };
-    let close_editor = use_callback(preparing.setter(), |(), preparing| preparing.set(false));
+    let close_editor = use_callback(is_editing.setter(), |(), is_editing| is_editing.set(false));
     let browse = {
         let (browsing, active_tab, close) =
             (browsing.setter(), active_tab.setter(), close_editor.clone());
@@ -92,7 +92,7 @@ pub fn Page(props: &Props) -> Html {
         })
     };
     let present = use_callback(presenting.setter(), |(), presenting| presenting.set(true));
-    let modes = Modes { browsing: *browsing, browse, present, prepare };
+    let modes = Modes { browsing: *browsing, browse, present, open_editor };
     let top = use_callback(modes, |panel: Panel, modes| header(&panel, modes));
     let top = html! { <Deferred panel={panel.clone()} region={Region::Code} view={top} /> };
     let show = use_callback(open.setter(), |which, open| open.set(which));
@@ -111,27 +111,27 @@ pub fn Page(props: &Props) -> Html {
     if *presenting {
         return html! { <Present run={props} {leave} /> };
     }
-    let base = Base::of(session);
-    let charted = !session.trace.charts.is_empty();
-    let shows_story = browsing.is_none() && !*preparing;
+    let base = DefaultView::of(session);
+    let has_chart = !session.trace.charts.is_empty();
+    let shows_story = browsing.is_none() && !*is_editing;
     if session.is_closed() && shows_story {
         return html! {
             <div class="lab closed">{ top }{ lazy(LazyView::Closing, &panel) }</div>
         };
     }
-    let is_staged = base == Base::Listing;
+    let has_listing = base == DefaultView::Listing;
     let lab = classes!(
         "lab",
-        charted.then_some("charted"),
-        is_staged.then_some("staged"),
-        (is_staged && session.storyboard().is_some()).then_some("scenic"),
+        has_chart.then_some("charted"),
+        has_listing.then_some("staged"),
+        (has_listing && session.storyboard().is_some()).then_some("scenic"),
         (session.part().is_some() && shows_story).then_some("chaptered"),
-        preparing.then_some("preparing"),
+        is_editing.then_some("preparing"),
         mechanism_class(session),
     );
-    let asked = session.question().is_some() && !*preparing;
+    let has_question = session.question().is_some() && !*is_editing;
     let tab = |(name, label): (&'static str, &'static str)| {
-        let (here, active_tab, open, now) =
+        let (is_active, active_tab, open, now) =
             (*active_tab == name, active_tab.setter(), open.setter(), *open);
         let onclick = move |_: MouseEvent| {
             active_tab.set(name);
@@ -140,18 +140,18 @@ pub fn Page(props: &Props) -> Html {
                 _ => None,
             });
         };
-        let class = classes!("tab", (asked && name == "story").then_some("asks"));
+        let class = classes!("tab", (has_question && name == "story").then_some("asks"));
         html! {
-            <button {class} aria-pressed={here.to_string()} data-test={format!("tab-{name}")}
+            <button {class} aria-pressed={is_active.to_string()} data-test={format!("tab-{name}")}
                 {onclick}>{ label }</button>
         }
     };
-    let column = if *preparing { "Prepare" } else { "Story" };
+    let column = if *is_editing { "Prepare" } else { "Story" };
     let tabs = [
-        Some(("story", if asked { "Question" } else { column })),
-        is_staged.then_some(("code", "Code")),
+        Some(("story", if has_question { "Question" } else { column })),
+        has_listing.then_some(("code", "Code")),
         Some(("diagram", "Diagram")),
-        charted.then_some(("chart", "Chart")),
+        has_chart.then_some(("chart", "Chart")),
         Some(("more", "More")),
     ];
     let opened = open.map(|open| open.label_and_id().1);
@@ -163,15 +163,15 @@ pub fn Page(props: &Props) -> Html {
                 { match *browsing {
                     Some(ListKind::Experiments) => lazy(LazyView::Experiments, &panel),
                     Some(ListKind::Exercises) => lazy(LazyView::Exercises, &panel),
-                    None if *preparing => html! {
-                        <Lazy part={LazyView::Editor(panel.clone(), close_editor)} />
+                    None if *is_editing => html! {
+                        <Lazy view={LazyView::Editor(panel.clone(), close_editor)} />
                     },
                     None => html! { <Column ..panel.clone() /> },
                 } }
-                if is_staged {
+                if has_listing {
                     <div class="side base" hidden={!shows_story && *active_tab != "code"}>
                         <Listing panel={panel.clone()} shown={*active_tab == "code"} {is_whole}
-                            choose={choose_code} />
+                            set_whole={choose_code} />
                     </div>
                 }
             </aside>
@@ -182,7 +182,7 @@ pub fn Page(props: &Props) -> Html {
             </main>
             <Deferred panel={panel.clone()} region={Region::Story} view={panels} />
             { lazy(LazyView::Print, &panel) }
-            <Memo panel={panel.clone()} part={node_lists as fn(&Panel) -> Html} />
+            <Memo panel={panel.clone()} view={node_lists as fn(&Panel) -> Html} />
             { running_line(&panel, &active_tab) }
             <nav class="tabs" aria-label="Rooms">{ for tabs.into_iter().flatten().map(tab) }</nav>
             { playback_controls(&panel) }
@@ -217,12 +217,12 @@ fn diagram_size(size: &UseStateHandle<&'static str>) -> Html {
 fn running_line(panel: &Panel, active_tab: &UseStateHandle<&'static str>) -> Html {
     let session = &panel.session;
     let Some(line) = session.line_now() else { return html! {} };
-    let words = line.words(&session.declared.params, &session.declared.values);
+    let text = line.text(&session.declared.params, &session.declared.values);
     let active_tab = active_tab.setter();
     html! {
         <button class="now-line" data-test="now-line"
             onclick={move |_: MouseEvent| active_tab.set("code")}>
-            { icon("right") }<span class="number">{ &line.number }</span><span>{ words }</span>
+            { icon("right") }<span class="number">{ &line.number }</span><span>{ text }</span>
         </button>
     }
 }
@@ -230,15 +230,17 @@ fn running_line(panel: &Panel, active_tab: &UseStateHandle<&'static str>) -> Htm
 /// Lets the digit keys answer the open question.
 #[hook]
 fn use_answer_keys(session: &Session, panel: &Panel) {
-    let asked = session.question().map(|(part, it)| (part.name, session.option_order(it)));
-    let handler = use_callback((asked, panel.send.clone()), |key: String, (asked, send)| {
-        let Some((name, order)) = asked else { return false };
-        let chosen = key.parse::<usize>().ok().and_then(|digit| order.get(digit.checked_sub(1)?));
-        if let Some(option) = chosen {
-            send.emit(patternscope::session::Action::Guess(name, Guess::Chose(*option)));
-        }
-        chosen.is_some()
-    });
+    let open_question = session.question().map(|(part, it)| (part.name, session.option_order(it)));
+    let handler =
+        use_callback((open_question, panel.send.clone()), |key: String, (open_question, send)| {
+            let Some((name, order)) = open_question else { return false };
+            let chosen =
+                key.parse::<usize>().ok().and_then(|digit| order.get(digit.checked_sub(1)?));
+            if let Some(option) = chosen {
+                send.emit(patternscope::session::Action::Guess(name, Guess::Chose(*option)));
+            }
+            chosen.is_some()
+        });
     super::shortcuts::use_keys(handler);
 }
 
@@ -257,7 +259,7 @@ fn embedded(props: &Props, part: Embed) -> Html {
             if exercise.is_some() || is_assigned {
                 <section class="task" aria-label="Task" data-test="task">
                     if let Some(exercise) = exercise {
-                        if exercise.is_own() {
+                        if exercise.is_custom() {
                             { &exercise.task }{ lazy(LazyView::Goals, &panel) }
                         } else {
                             <b>{ &exercise.title }{ ". " }</b>{ &exercise.task }

@@ -39,7 +39,7 @@ pub struct Highlight {
 impl Panel {
     /// Returns the highlighting for `target`. If `target` is `None`, the handlers do nothing.
     pub fn highlight(&self, target: Option<Target>) -> Highlight {
-        let lit = target.and_then(|target| self.session.lit(target));
+        let emphasis = target.and_then(|target| self.session.emphasis(target));
         let send = self.send.clone();
         let enter = Callback::from(move |event: PointerEvent| {
             if target.is_some() && event.pointer_type() == "mouse" {
@@ -52,7 +52,7 @@ impl Panel {
                 send.emit(Action::Hover(None));
             }
         });
-        let class = lit.map(|lit| match lit {
+        let class = emphasis.map(|emphasis| match emphasis {
             Emphasis::Selected => "lit selected",
             Emphasis::Hovered => "lit",
         });
@@ -76,13 +76,13 @@ pub fn event_button(panel: &Panel, event: u32) -> Html {
 #[derive(Properties, Clone)]
 pub struct MemoProps {
     pub panel: Panel,
-    pub part: fn(&Panel) -> Html,
+    pub view: fn(&Panel) -> Html,
 }
 
 impl PartialEq for MemoProps {
     fn eq(&self, other: &MemoProps) -> bool {
         let (ours, others) = (&self.panel.session, &other.panel.session);
-        std::ptr::fn_addr_eq(self.part, other.part)
+        std::ptr::fn_addr_eq(self.view, other.view)
             && Rc::ptr_eq(&ours.trace, &others.trace)
             && Rc::ptr_eq(&ours.declared, &others.declared)
     }
@@ -91,5 +91,5 @@ impl PartialEq for MemoProps {
 /// Renders a view only when the trace or the settings change, and not on every step of playback.
 #[component]
 pub fn Memo(props: &MemoProps) -> Html {
-    (props.part)(&props.panel)
+    (props.view)(&props.panel)
 }

@@ -133,13 +133,13 @@ fn Marks(MarksProps { all, last }: &MarksProps) -> Html {
 /// Returns the scrubber's marks: violations, faults, story parts, and every event of a short run.
 fn marks(session: &Session) -> Vec<(u32, &'static str)> {
     let trace = &session.trace;
-    let known = session.until().unwrap_or(trace.last());
+    let last_visible = session.until().unwrap_or(trace.last());
     let parts = trace.beats.iter().filter_map(|part| part.at).filter(|_| !session.hides_story());
     let beats: Vec<u32> = parts.chain(session.notes().iter().map(|note| note.at)).collect();
     let kind = |at: u32| {
         let record = trace.record(at);
         // Do not reveal violations that the reader has not reached.
-        if at > known {
+        if at > last_visible {
             beats.contains(&at).then_some("beat")
         } else if !record.breaks.is_empty() {
             Some("break")

@@ -43,24 +43,24 @@ pub struct Props {
 /// The page for a projector.
 #[component]
 pub fn Present(Props { run, leave }: &Props) -> Html {
-    let leaves = use_callback(leave.clone(), |key: String, leave| {
+    let on_leave_key = use_callback(leave.clone(), |key: String, leave| {
         let is_handled = matches!(key.as_str(), "Escape" | "f" | "F");
         if is_handled {
             leave.emit(());
         }
         is_handled
     });
-    use_keys(leaves);
+    use_keys(on_leave_key);
     let view = use_state(|| 0);
     let switch = use_callback(view.clone(), |(), view| view.set((**view + 1) % VIEWS.len()));
-    let switches = use_callback(switch.clone(), |key: String, switch| {
+    let on_switch_key = use_callback(switch.clone(), |key: String, switch| {
         let is_handled = matches!(key.as_str(), "d" | "D");
         if is_handled {
             switch.emit(());
         }
         is_handled
     });
-    use_keys(switches);
+    use_keys(on_switch_key);
     let (session, panel) = (&run.session, run.panel());
     let page = session.page();
     let is_over = session.cursor == session.trace.last() && !session.playing;
@@ -81,10 +81,10 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
             scroll_into_view(".speech .verdict", (0.0, 12.0));
         }
     });
-    let hint = |key: &'static str, words: &'static str| {
-        html! { <span><kbd>{ key }</kbd>{ words }</span> }
+    let hint = |key: &'static str, text: &'static str| {
+        html! { <span><kbd>{ key }</kbd>{ text }</span> }
     };
-    let leaving = html! {
+    let leave_button = html! {
         <button class="button" data-test="leave" onclick={leave.reform(|_: MouseEvent| ())}>
             { "Leave" }</button>
     };
@@ -93,7 +93,7 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
             <div class="lecture over" data-test="lecture">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
                 { lazy(LazyView::Closing, &panel) }
-                <div class="foot">{ leaving }</div>
+                <div class="foot">{ leave_button }</div>
             </div>
         };
     }
@@ -136,7 +136,7 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
                         <button class="button" data-test="lecture-view" aria-keyshortcuts="D"
                             onclick={switch.reform(|_: MouseEvent| ())}>{ VIEWS[*view].1 }</button>
                     }
-                    { leaving }
+                    { leave_button }
                     <p class="keys" aria-hidden="true">
                         { hint("1–3", " answer") }{ hint("space", " next") }
                         { hint("esc", " leave") }

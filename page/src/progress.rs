@@ -22,8 +22,8 @@ pub fn saved_text() -> Option<String> {
 /// Updates the saved progress. Does nothing if the saved text cannot be read, so that progress
 /// written by a newer version of the page is not overwritten.
 pub fn change(change: impl FnOnce(&mut Progress)) {
-    let kept = saved_text();
-    let Some(mut progress) = kept.as_deref().map_or(Some(Progress::default()), Progress::read)
+    let saved = saved_text();
+    let Some(mut progress) = saved.as_deref().map_or(Some(Progress::default()), Progress::read)
     else {
         return;
     };
@@ -50,8 +50,10 @@ pub struct Props {
 /// An invisible component that saves how far the reader has read the unmodified story.
 #[component]
 pub fn SaveProgress(Props { session }: &Props) -> Html {
-    let place = (session.link.experiment(), session.page().number, session.is_closed());
+    let position = (session.link.experiment(), session.page().number, session.is_closed());
     let session = session.clone();
-    use_effect_with((place, session.follows()), move |_| change(|it| it.read_to(&session)));
+    use_effect_with((position, session.follows()), move |_| {
+        change(|it| it.record_position(&session))
+    });
     Html::default()
 }

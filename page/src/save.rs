@@ -80,10 +80,10 @@ impl Format {
 }
 
 /// Exports the session in the given format, and calls `notify` with a status message.
-pub fn save(session: &Session, file: Format, notify: Callback<String>) {
-    let name = format!("{}.{}", session.link.pattern, file.suffix());
+pub fn save(session: &Session, format: Format, notify: Callback<String>) {
+    let name = format!("{}.{}", session.link.pattern, format.suffix());
     let (link, trace) = (&session.link, &session.trace);
-    let (kind, text) = match file {
+    let (mime, text) = match format {
         Format::Svg(sheet) | Format::Png(sheet) => {
             if let Some(scene) = session.scene(Room::Wide).filter(|_| sheet == Sheet::Stage) {
                 let (text, area) = (stage::to_svg(&scene, &drawing_css()), scene.room.area());
@@ -101,7 +101,7 @@ pub fn save(session: &Session, file: Format, notify: Callback<String>) {
         Format::Mermaid => ("text/plain", mermaid(link, trace)),
         Format::Shiviz => ("text/plain", shiviz(trace)),
     };
-    let saved = blob(kind, &text).and_then(|blob| download(&name, &blob));
+    let saved = blob(mime, &text).and_then(|blob| download(&name, &blob));
     notify.emit(status_message(&name, saved.is_ok()));
 }
 
@@ -131,8 +131,8 @@ pub fn mermaid_warning(session: &Session) -> Option<String> {
 }
 
 /// Saves text as a file and returns a status message.
-pub fn save_text(name: &str, kind: &str, text: &str) -> String {
-    let saved = blob(kind, text).and_then(|blob| download(name, &blob));
+pub fn save_text(name: &str, mime: &str, text: &str) -> String {
+    let saved = blob(mime, text).and_then(|blob| download(name, &blob));
     status_message(name, saved.is_ok())
 }
 
@@ -183,14 +183,14 @@ pub fn drawing_css() -> String {
 }
 
 /// Creates a blob of the given MIME type from text.
-pub fn blob(kind: &str, text: &str) -> Result<Blob, JsValue> {
-    blob_of(kind, &Array::of1(&text.into()))
+pub fn blob(mime: &str, text: &str) -> Result<Blob, JsValue> {
+    blob_of(mime, &Array::of1(&text.into()))
 }
 
 /// Concatenates `parts` into a blob of the given MIME type.
-pub fn blob_of(kind: &str, parts: &Array) -> Result<Blob, JsValue> {
+pub fn blob_of(mime: &str, parts: &Array) -> Result<Blob, JsValue> {
     let options = BlobPropertyBag::new();
-    options.set_type(kind);
+    options.set_type(mime);
     Blob::new_with_blob_sequence_and_options(parts, &options)
 }
 
@@ -209,7 +209,7 @@ pub fn download(name: &str, blob: &Blob) -> Result<(), JsValue> {
 /// Rasterizes an SVG on a canvas and saves it as a PNG.
 fn png(name: String, text: String, size: Pixels, notify: Callback<String>) {
     let failed = (name.clone(), notify.clone());
-    let drawn = move |image: &HtmlImageElement| -> Result<(), JsValue> {
+    let rasterize = move |image: &HtmlImageElement| -> Result<(), JsValue> {
         let document = window().document().ok_or(JsValue::NULL)?;
         let canvas = document.create_element("canvas")?.unchecked_into::<HtmlCanvasElement>();
         canvas.set_width(size.width);
@@ -233,32 +233,32 @@ fn png(name: String, text: String, size: Pixels, notify: Callback<String>) {
         });
         canvas.to_blob(done.unchecked_ref())
     };
-    let refused = move || failed.1.emit(status_message(&failed.0, false));
-    let begun = blob("image/svg+xml", &text).and_then(|blob| {
+    let report_failure = move || failed.1.emit(status_message(&failed.0, false));
+    let prepared = blob("image/svg+xml", &text).and_then(|blob| {
         let url = Url::create_object_url_with_blob(&blob)?;
         Ok((url, HtmlImageElement::new()?))
     });
-    let Ok((url, image)) = begun else {
-        return refused();
+    let Ok((url, image)) = prepared else {
+        return report_failure();
     };
     let (source, loading) = (url.clone(), image.clone());
-    let ended = Closure::once_into_js(move |event: web_sys::Event| {
+    let on_end = Closure::once_into_js(move |event: web_sys::Event| {
         let _ = Url::revoke_object_url(&url);
-        if event.type_() != "load" || drawn(&image).is_err() {
-            refused();
+        if event.type_() != "load" || rasterize(&image).is_err() {
+            report_failure();
         }
     });
-    let ended: &Function = ended.unchecked_ref();
-    loading.set_onload(Some(ended));
-    loading.set_onerror(Some(ended));
+    let on_end: &Function = on_end.unchecked_ref();
+    loading.set_onload(Some(on_end));
+    loading.set_onerror(Some(on_end));
     loading.set_src(&source);
 }
 
 /// Copies text and reports whether that succeeded. The clipboard only exists in secure contexts.
 pub fn copy(text: &str, notify: Callback<bool>) {
     let navigator = window().navigator();
-    let there = Reflect::get(&navigator, &JsValue::from_str("clipboard"));
-    if !there.is_ok_and(|clipboard| clipboard.is_object()) {
+    let property = Reflect::get(&navigator, &JsValue::from_str("clipboard"));
+    if !property.is_ok_and(|clipboard| clipboard.is_object()) {
         notify.emit(false);
         return;
     }

@@ -105,12 +105,12 @@ const FILES: &[(&str, &[Button])] = &[
 pub struct Props {
     pub panel: Panel,
     /// Opens the editor of notes and exercises.
-    pub prepare: Callback<()>,
+    pub open_editor: Callback<()>,
 }
 
 /// The button, and the dialog that it opens.
 #[component]
-pub fn Share(Props { panel, prepare }: &Props) -> Html {
+pub fn Share(Props { panel, open_editor }: &Props) -> Html {
     let open = use_state(|| None::<DialogState>);
     let dialog = use_node_ref();
     use_block_shortcuts(open.is_some());
@@ -148,9 +148,9 @@ pub fn Share(Props { panel, prepare }: &Props) -> Html {
         }
     };
     // The editor cannot take the focus until the modal dialog is closed.
-    let prepare = {
+    let open_editor = {
         let dialog = dialog.clone();
-        prepare.reform(move |_: MouseEvent| {
+        open_editor.reform(move |_: MouseEvent| {
             if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
                 dialog.close();
             }
@@ -167,7 +167,7 @@ pub fn Share(Props { panel, prepare }: &Props) -> Html {
             <dialog ref={dialog} class="sharing"
                 aria-labelledby="share-title" data-test="shared" {onclose} onclick={close}
                 {onkeydown}>
-                { menu(&open, prepare) }
+                { menu(&open, open_editor) }
             </dialog>
         </div>
     }
@@ -180,23 +180,23 @@ pub fn Share(Props { panel, prepare }: &Props) -> Html {
 #[hook]
 fn use_block_shortcuts(is_open: bool) {
     use_effect_with(is_open, |is_open| {
-        let keep = |event: KeyboardEvent| {
+        let blocker = |event: KeyboardEvent| {
             let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
             let inside = target.and_then(|target| target.closest("dialog").ok().flatten());
             if inside.is_none() {
                 event.stop_propagation();
             }
         };
-        let keep = is_open.then(|| Closure::<dyn FnMut(KeyboardEvent)>::new(keep));
-        if let Some(keep) = &keep {
-            let keep = keep.as_ref().unchecked_ref();
-            let _ = window().add_event_listener_with_callback_and_bool("keydown", keep, true);
+        let blocker = is_open.then(|| Closure::<dyn FnMut(KeyboardEvent)>::new(blocker));
+        if let Some(blocker) = &blocker {
+            let blocker = blocker.as_ref().unchecked_ref();
+            let _ = window().add_event_listener_with_callback_and_bool("keydown", blocker, true);
         }
         move || {
-            if let Some(keep) = keep {
-                let keep = keep.as_ref().unchecked_ref();
+            if let Some(blocker) = blocker {
+                let blocker = blocker.as_ref().unchecked_ref();
                 let _ =
-                    window().remove_event_listener_with_callback_and_bool("keydown", keep, true);
+                    window().remove_event_listener_with_callback_and_bool("keydown", blocker, true);
             }
         }
     });
@@ -206,7 +206,7 @@ fn is_some(element: Option<Element>) -> bool {
     element.is_some()
 }
 
-fn menu(state: &UseStateHandle<Option<DialogState>>, prepare: Callback<MouseEvent>) -> Html {
+fn menu(state: &UseStateHandle<Option<DialogState>>, open_editor: Callback<MouseEvent>) -> Html {
     let Some(open) = state.as_ref() else {
         return Html::default();
     };
@@ -230,7 +230,7 @@ fn menu(state: &UseStateHandle<Option<DialogState>>, prepare: Callback<MouseEven
             { row(state, open, "", EMBED) }
             <h3>{ "For a course" }</h3>
             <div class="row">
-                <button class="button small" data-test="prepare" onclick={prepare}>
+                <button class="button small" data-test="prepare" onclick={open_editor}>
                     { prepare_label }</button>
             </div>
             <h3>{ "Save" }</h3>
@@ -285,7 +285,7 @@ fn embed_selector(state: &UseStateHandle<Option<DialogState>>, open: &DialogStat
     html! {
         <div class="row" role="group" aria-label="Beside the stage">
             <span class="name">{ "Beside it" }</span>
-            { for offered.into_iter().filter(|(.., is_there)| *is_there).map(part) }
+            { for offered.into_iter().filter(|(.., is_available)| *is_available).map(part) }
         </div>
     }
 }
@@ -336,12 +336,12 @@ fn run_effect(effect: Effect, state: &UseStateHandle<Option<DialogState>>, open:
     save::copy(
         &text,
         Callback::from(move |copied| {
-            let words = kind.label();
+            let label = kind.label();
             let status = match copied {
-                true => format!("The {words} is copied."),
+                true => format!("The {label} is copied."),
                 false => {
                     select(kind, &shown);
-                    format!("The browser does not let the page copy. The {words} is selected.")
+                    format!("The browser does not let the page copy. The {label} is selected.")
                 }
             };
             state.set(Some(DialogState { status, ..next.clone() }));

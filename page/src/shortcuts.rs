@@ -66,18 +66,18 @@ impl Listener {
         Listener::with_capture(handler, false)
     }
 
-    fn with_capture(handler: impl FnMut(KeyboardEvent) + 'static, first: bool) -> Listener {
+    fn with_capture(handler: impl FnMut(KeyboardEvent) + 'static, capture: bool) -> Listener {
         let closure = Closure::new(handler);
         let function = closure.as_ref().unchecked_ref();
-        let _ = window().add_event_listener_with_callback_and_bool("keydown", function, first);
-        Listener { closure, capture: first }
+        let _ = window().add_event_listener_with_callback_and_bool("keydown", function, capture);
+        Listener { closure, capture }
     }
 }
 
 impl Drop for Listener {
     fn drop(&mut self) {
-        let (function, first) = (self.closure.as_ref().unchecked_ref(), self.capture);
-        let _ = window().remove_event_listener_with_callback_and_bool("keydown", function, first);
+        let (function, capture) = (self.closure.as_ref().unchecked_ref(), self.capture);
+        let _ = window().remove_event_listener_with_callback_and_bool("keydown", function, capture);
     }
 }
 
@@ -92,29 +92,29 @@ fn root() -> Option<Element> {
 
 /// Tracks whether the focus was last moved by a pointer or by Tab, for the lifetime of the page.
 pub fn watch_focus() {
-    let pointed = Closure::<dyn FnMut(Event)>::new(move |_| {
+    let on_pointer = Closure::<dyn FnMut(Event)>::new(move |_| {
         let _ = root().map(|root| root.set_attribute(POINTER_FOCUS, ""));
     });
-    let keyed = Closure::<dyn FnMut(KeyboardEvent)>::new(move |event: KeyboardEvent| {
+    let on_key = Closure::<dyn FnMut(KeyboardEvent)>::new(move |event: KeyboardEvent| {
         if event.key() == "Tab" {
             let _ = root().map(|root| root.remove_attribute(POINTER_FOCUS));
         }
     });
-    let hear = |name, closure: &JsValue| {
+    let add_listener = |name, closure: &JsValue| {
         let _ = window().add_event_listener_with_callback(name, closure.unchecked_ref());
     };
-    hear("pointerdown", pointed.as_ref());
-    hear("keydown", keyed.as_ref());
-    pointed.forget();
-    keyed.forget();
+    add_listener("pointerdown", on_pointer.as_ref());
+    add_listener("keydown", on_key.as_ref());
+    on_pointer.forget();
+    on_key.forget();
 }
 
 /// Translates shortcuts into actions until the listener is dropped.
-pub fn listen(send: Callback<Action>, travel: Callback<i32>) -> Listener {
+pub fn listen(send: Callback<Action>, go_history: Callback<i32>) -> Listener {
     Listener::new(move |event| {
         if let Some(by) = history_step(&event) {
             event.prevent_default();
-            travel.emit(by);
+            go_history.emit(by);
         } else if event.key() == "Escape" && is_present(".lecture") {
             // Escape leaves presentation mode, which has its own listener.
         } else if is_present("main.home, article.guide") {
@@ -194,8 +194,8 @@ fn unclaimed_key(event: &KeyboardEvent) -> Option<String> {
         return None;
     }
     let key = event.key();
-    let by_hand = || is_inside(event, &format!("[{POINTER_FOCUS}]"));
-    let pressed = is_inside(event, "button, a, summary, [role=button]") && !by_hand();
+    let is_pointer_focus = || is_inside(event, &format!("[{POINTER_FOCUS}]"));
+    let pressed = is_inside(event, "button, a, summary, [role=button]") && !is_pointer_focus();
     let presses = key == " " && (pressed || is_inside(event, "[type=checkbox]"));
     const TAKEN: &str = "input:not([type=checkbox]), select, textarea, dialog[open], \
                          [role=dialog], [role=menu]";

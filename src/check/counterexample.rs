@@ -107,7 +107,7 @@ pub(crate) trait LinkRunner {
     /// Returns the nodes.
     fn cast(&self) -> &[Actor];
     /// Runs `link` until `keep_going` returns false, and returns the messages sent so far.
-    fn glimpse(
+    fn probe(
         &self,
         link: &Link,
         rest: OtherMessages,
@@ -212,8 +212,8 @@ fn try_path(
         builder.add_move(mv, &mut commands)?;
     }
     for (code, kind) in std::mem::take(&mut builder.slowed) {
-        let (verb, [_, usual]) = slowdown(kind);
-        builder.interventions.push((builder.now, format!("{verb}.{code}.{usual}")));
+        let (verb, [_, restore]) = slowdown(kind);
+        builder.interventions.push((builder.now, format!("{verb}.{code}.{restore}")));
     }
     let link = builder.finish();
     let verdicts = builder.runner.verdicts(&link);
@@ -235,8 +235,8 @@ impl LinkBuilder<'_> {
             LinkMove::Duplicate => return Some(()),
             LinkMove::Local(code, kind) => {
                 if self.slowed.remove(&(code.clone(), *kind)) {
-                    let (verb, [_, usual]) = slowdown(*kind);
-                    self.interventions.push((next, format!("{verb}.{code}.{usual}")));
+                    let (verb, [_, restore]) = slowdown(*kind);
+                    self.interventions.push((next, format!("{verb}.{code}.{restore}")));
                 }
                 Some((code.as_str(), *kind))
             }
@@ -295,27 +295,29 @@ impl LinkBuilder<'_> {
         };
         loop {
             let cast = self.runner.cast();
-            let mut turn = local_event.is_none().then_some(next);
+            let mut move_time = local_event.is_none().then_some(next);
             let mut early = None;
-            let mut keep_going = |seen: ProbeEvent| {
-                if turn.is_some_and(|turn| seen.time > turn) {
+            let mut keep_going = |event: ProbeEvent| {
+                if move_time.is_some_and(|move_time| event.time > move_time) {
                     return false;
                 }
-                let fired = seen.local_event.filter(|_| seen.time > from);
+                let fired = event.local_event.filter(|_| event.time > from);
                 match fired.map(|(node, kind)| (cast[node.index()].code.as_str(), kind)) {
-                    Some(fired) if local_event == Some(fired) => turn = turn.or(Some(seen.time)),
+                    Some(fired) if local_event == Some(fired) => {
+                        move_time = move_time.or(Some(event.time))
+                    }
                     fired => early = early.or(fired),
                 }
                 true
             };
-            let messages = self.runner.glimpse(
+            let messages = self.runner.probe(
                 &self.link(&SortedSet::new()),
                 OtherMessages::Held,
                 &mut keep_going,
             );
-            let turn = turn?;
+            let move_time = move_time?;
             let Some((code, kind)) = early.filter(|_| self.early == EarlyPolicy::Postpone) else {
-                return Some((turn, messages));
+                return Some((move_time, messages));
             };
             if !self.slowed.insert((code.to_string(), kind)) {
                 return None;
@@ -343,9 +345,12 @@ impl LinkBuilder<'_> {
             .map(|message| (self.name(message), message.sent))
             .filter(|(name, _)| !self.dropped.contains(name))
             .collect();
-        let times = |name: &Name| self.arrivals.get(name).map_or(0, |(_, times)| times.len());
-        let with = |count: usize| names.iter().find(|(name, _)| times(name) == count);
-        with(0).or_else(|| with(1)).cloned()
+        let arrival_count = |name: &Name| {
+            self.arrivals.get(name).map_or(0, |(_, arrival_count)| arrival_count.len())
+        };
+        let with_arrivals =
+            |count: usize| names.iter().find(|(name, _)| arrival_count(name) == count);
+        with_arrivals(0).or_else(|| with_arrivals(1)).cloned()
     }
 
     fn code(&self, node: NodeId) -> &str {
@@ -363,8 +368,8 @@ impl LinkBuilder<'_> {
         let mut held: SortedSet<Name> = SortedSet::new();
         loop {
             let link = self.link(&held);
-            let mut keep_going = |seen: ProbeEvent| seen.time <= self.now;
-            let messages = self.runner.glimpse(&link, OtherMessages::Delivered, &mut keep_going);
+            let mut keep_going = |event: ProbeEvent| event.time <= self.now;
+            let messages = self.runner.probe(&link, OtherMessages::Delivered, &mut keep_going);
             let sent = messages.into_iter().filter(|message| message.sent <= self.now);
             let names = sent.map(|message| self.name(&message));
             let known = |name: &Name| {

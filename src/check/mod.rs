@@ -113,8 +113,8 @@ fn plan<L: Lesson>(check: &Check) -> Plan<L> {
     let (values, complaints) = L::params().resolve(&base.params);
     assert_eq!(complaints, [], "{}", check.title);
     let lesson = L::new(&values);
-    let named = lesson.properties().iter().any(|property| property.name == check.property);
-    assert!(named, "{}: no property is called “{}”", check.title, check.property);
+    let has_property = lesson.properties().iter().any(|property| property.name == check.property);
+    assert!(has_property, "{}: no property is called “{}”", check.title, check.property);
     let cast = crate::run::recorder::cast(&lesson);
     let command = |text: &&str| match intervention::parse(&lesson, &cast, &format!("0.{text}")) {
         Ok((_, Intervention::Command(node, command))) => (node, command),
@@ -192,7 +192,7 @@ struct RunningCheck<L: Lesson, S: Space<Protocol = L>> {
 impl<L: Lesson, S: Space<Protocol = L> + 'static> Checking for RunningCheck<L, S> {
     fn go(&mut self, more: u32) -> Checked {
         if self.found.is_none() && self.search.go(more) {
-            self.found = Some(self.plan.judge(&self.search.explored));
+            self.found = Some(self.plan.result(&self.search.explored));
         }
         let explored = &self.search.explored;
         Checked { states: explored.states, depth: explored.depth, found: self.found.clone() }
@@ -213,14 +213,14 @@ impl<L: Lesson> Plan<L> {
         Box::new(RunningCheck { plan: self, search, found: None })
     }
 
-    fn judge(&self, explored: &Explored<L>) -> CheckResult {
+    fn result(&self, explored: &Explored<L>) -> CheckResult {
         let Some(violation) = &explored.violation else {
             return if explored.complete { CheckResult::Holds } else { CheckResult::TooMany };
         };
         let link_moves: Vec<LinkMove> =
             violation.path.iter().map(|mv| self.link_move(mv)).collect();
         let commands = self.check.commands;
-        let moves = violation.path.iter().map(|mv| mv.words(&self.lesson)).collect();
+        let moves = violation.path.iter().map(|mv| mv.describe(&self.lesson)).collect();
         let found = build_link(self, &self.base, commands, &link_moves, violation.property);
         let (run, why) = match found {
             // Prefer the violation text from the simulated run, which includes times. The checker's
@@ -241,13 +241,13 @@ impl<L: Lesson> LinkRunner for Plan<L> {
         &self.cast
     }
 
-    fn glimpse(
+    fn probe(
         &self,
         link: &Link,
-        rest: OtherMessages,
+        others: OtherMessages,
         keep_going: &mut dyn FnMut(ProbeEvent) -> bool,
     ) -> Vec<ProbeMessage> {
-        run_probe::<L>(link, rest, keep_going)
+        run_probe::<L>(link, others, keep_going)
     }
 
     fn verdicts(&self, link: &Link) -> Vec<Verdict> {

@@ -52,7 +52,7 @@ impl<L: Lesson, S: Space<Protocol = L>> AnyWorker for (Plan<L>, Worker<S>) {
 
     fn conclude(&mut self, tree: &Tree, ending: Ending) -> Checked {
         let explored = self.1.conclude(tree, ending);
-        let found = Some(self.0.judge(&explored));
+        let found = Some(self.0.result(&explored));
         Checked { states: explored.states, depth: explored.depth, found }
     }
 }

@@ -7,5 +7,6 @@
 
 pub mod intervention;
 pub mod lesson;
+mod methods;
 pub mod renamed;
 pub mod view;

@@ -96,11 +96,11 @@ pub struct Capsule {
     /// Its path from the sender to the receiver.
     pub track: Track,
     /// Its content.
-    pub cargo: CapsuleContent,
+    pub content: CapsuleContent,
     /// Its level of detail.
     pub form: Form,
     /// Its position, as a fraction of the track's length.
-    pub share: f64,
+    pub fraction: f64,
     /// From 0 (invisible) to 1.
     pub opacity: f64,
 }
@@ -109,17 +109,17 @@ impl Capsule {
     /// Creates a capsule at its preferred position. A moving or held message is around the middle
     /// of the track, and any other message is at the receiver's end.
     ///
-    /// If the track has a fixed position for messages (`Track::rest`), moving, held and arrived
+    /// If the track has a fixed position for messages (`Track::fixed_position`), moving, held and arrived
     /// messages are placed there instead.
-    pub(super) fn new(flight: Flight, track: Track, cargo: CapsuleContent) -> Capsule {
-        let share = match flight.progress {
-            Progress::Moving(elapsed) => track.rest().unwrap_or(0.45 + 0.35 * elapsed),
-            Progress::Held => track.rest().unwrap_or(0.5),
-            Progress::Arrived => track.rest().unwrap_or(1.0),
+    pub(super) fn new(flight: Flight, track: Track, content: CapsuleContent) -> Capsule {
+        let fraction = match flight.progress {
+            Progress::Moving(elapsed) => track.fixed_position().unwrap_or(0.45 + 0.35 * elapsed),
+            Progress::Held => track.fixed_position().unwrap_or(0.5),
+            Progress::Arrived => track.fixed_position().unwrap_or(1.0),
             Progress::Waiting | Progress::Lost => 1.0,
         };
-        let form = if cargo.label.is_empty() { Form::Dot } else { Form::Full };
-        Capsule { flight, track, cargo, form, share, opacity: 1.0 }
+        let form = if content.label.is_empty() { Form::Dot } else { Form::Full };
+        Capsule { flight, track, content, form, fraction, opacity: 1.0 }
     }
 
     /// Returns whether the message has disappeared into its receiver. It is then visible only
@@ -136,22 +136,22 @@ impl Capsule {
         forms: &[Form],
         is_free: impl Fn(Rect) -> bool,
     ) -> bool {
-        let preferred = self.share;
+        let preferred = self.fraction;
         let steps = (0..=SEARCH_STEPS).map(|step| f64::from(step) / f64::from(SEARCH_STEPS));
-        let shares = steps.flat_map(|step| [preferred + step, preferred - step]);
-        let shares = shares.filter(|share| (0.0..=1.0).contains(share));
+        let fractions = steps.flat_map(|step| [preferred + step, preferred - step]);
+        let fractions = fractions.filter(|fraction| (0.0..=1.0).contains(fraction));
         for &form in forms {
             self.form = form;
             let size = self.body();
-            for share in shares.clone() {
-                self.share = share;
-                let body = Rect::around(self.track.at(share), size.width, size.height);
+            for fraction in fractions.clone() {
+                self.fraction = fraction;
+                let body = Rect::around(self.track.at(fraction), size.width, size.height);
                 if is_free(body) && is_free(self.with_tip(body)) {
                     return true;
                 }
             }
         }
-        (self.form, self.share) = (Form::Dot, preferred.min(0.9));
+        (self.form, self.fraction) = (Form::Dot, preferred.min(0.9));
         false
     }
 
@@ -171,7 +171,8 @@ impl Capsule {
     /// Returns the part of the track that it has traveled.
     pub fn trail(&self) -> Item {
         let key = format!("trail-{}", self.flight.id);
-        let trail = Item::new(key, self.body()).shape(self.track.trail(self.share, self.color()));
+        let trail =
+            Item::new(key, self.body()).shape(self.track.trail(self.fraction, self.color()));
         let strength = if self.form == Form::Dot { 0.3 } else { 1.0 };
         Item { opacity: self.opacity * strength, ..trail.backdrop() }
     }
@@ -190,7 +191,7 @@ impl Capsule {
             Item::new(format!("message-{}", self.flight.id), self.bounds()).shape(outline);
         if self.form != Form::Dot {
             let ink = if is_filled { Color::On } else { color };
-            item = item.shape(self.tip_shape()).shapes(self.content(body, ink));
+            item = item.shape(self.tip_shape()).shapes(self.content_shapes(body, ink));
         }
         Item { subject: Some(Subject::Message(self.flight.id)), opacity: self.opacity, ..item }
     }
@@ -204,20 +205,20 @@ impl Capsule {
         match self.flight.progress {
             Progress::Lost => Color::Bad,
             Progress::Held | Progress::Waiting => Color::Warn,
-            Progress::Moving(_) | Progress::Arrived => self.cargo.color.unwrap_or(usual),
+            Progress::Moving(_) | Progress::Arrived => self.content.color.unwrap_or(usual),
         }
     }
 
     fn label(&self) -> String {
         match (self.form, self.flight.progress) {
-            (Form::Full, Progress::Held) => format!("{} (held)", self.cargo.label),
-            (Form::Full, _) => self.cargo.label.clone(),
-            _ => self.cargo.short.clone(),
+            (Form::Full, Progress::Held) => format!("{} (held)", self.content.label),
+            (Form::Full, _) => self.content.label.clone(),
+            _ => self.content.short.clone(),
         }
     }
 
     fn cells(&self) -> impl Iterator<Item = (&str, Color, f64)> {
-        let cells = self.cargo.cells.iter().filter(|_| self.form == Form::Full);
+        let cells = self.content.cells.iter().filter(|_| self.form == Form::Full);
         cells.map(|(value, color)| {
             (value.as_str(), *color, (text::width(value, MIN_SIZE) + 6.0).max(CELL))
         })
@@ -228,21 +229,21 @@ impl Capsule {
     }
 
     fn body(&self) -> Rect {
-        let center = self.track.at(self.share);
+        let center = self.track.at(self.fraction);
         if self.form == Form::Dot {
             return Rect::around(center, DOT, DOT);
         }
-        let sign = if self.cargo.sign.is_some() { 19.0 } else { 0.0 };
+        let sign = if self.content.sign.is_some() { 19.0 } else { 0.0 };
         let cells: f64 = self.cells().map(|(.., width)| width + 2.0).sum();
         let cells = if cells > 0.0 { cells + 3.0 } else { 0.0 };
         let width = 2.0 * self.padding() + sign + text::width(&self.label(), MIN_SIZE) + cells;
         Rect::around(center, width.max(HEIGHT), HEIGHT)
     }
 
-    fn content(&self, body: Rect, ink: Color) -> Vec<Shape> {
+    fn content_shapes(&self, body: Rect, ink: Color) -> Vec<Shape> {
         let mut at = body.at(self.padding(), HEIGHT / 2.0);
         let mut shapes = Vec::new();
-        if let Some(sign) = self.cargo.sign {
+        if let Some(sign) = self.content.sign {
             shapes.push(sign.shape(at.offset(7.0, 0.0), ink, 0.85));
             at.x += 19.0;
         }
@@ -261,7 +262,7 @@ impl Capsule {
 
     /// Returns the center of the tip, just outside the body in the direction of travel.
     fn tip(&self, body: Rect) -> Point {
-        let along = self.track.direction(self.share);
+        let along = self.track.direction(self.fraction);
         let to_edge = |half: f64, step: f64| half / step.abs().max(1e-6);
         let reach = to_edge(body.width / 2.0, along.x).min(to_edge(body.height / 2.0, along.y));
         body.center().offset(along.x * (reach + TIP / 2.0), along.y * (reach + TIP / 2.0))
@@ -269,7 +270,7 @@ impl Capsule {
 
     fn tip_shape(&self) -> Shape {
         let (tip, along, color) =
-            (self.tip(self.body()), self.track.direction(self.share), self.color());
+            (self.tip(self.body()), self.track.direction(self.fraction), self.color());
         let corner = |ahead: f64, aside: f64| {
             tip.offset(along.x * ahead - along.y * aside, along.y * ahead + along.x * aside)
         };

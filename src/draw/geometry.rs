@@ -17,8 +17,11 @@ impl Point {
     }
 
     /// Interpolates linearly: a fraction of 0 gives this point and 1 gives `other`.
-    pub fn toward(self, other: Point, share: f64) -> Point {
-        Point { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }
+    pub fn toward(self, other: Point, fraction: f64) -> Point {
+        Point {
+            x: self.x + (other.x - self.x) * fraction,
+            y: self.y + (other.y - self.y) * fraction,
+        }
     }
 
     /// Returns the Euclidean distance to `other`.
@@ -133,10 +136,10 @@ impl Rect {
     }
 
     /// Interpolates position and size linearly.
-    pub fn toward(self, other: Rect, share: f64) -> Rect {
-        let corner = self.at(0.0, 0.0).toward(other.at(0.0, 0.0), share);
+    pub fn toward(self, other: Rect, fraction: f64) -> Rect {
+        let corner = self.at(0.0, 0.0).toward(other.at(0.0, 0.0), fraction);
         let size = Point::new(self.width, self.height);
-        let size = size.toward(Point::new(other.width, other.height), share);
+        let size = size.toward(Point::new(other.width, other.height), fraction);
         Rect::new(corner.x, corner.y, size.x, size.y)
     }
 }

@@ -18,7 +18,7 @@ impl Scene {
         let mut problems = layout_problems(&items, self.room.area());
         let shortest = if self.room == Room::Narrow { 60.0 } else { 90.0 };
         for capsule in self.capsules.iter().filter(|capsule| capsule.track.length() < shortest) {
-            problems.push(format!("the track of “{}” is too short", capsule.cargo.label));
+            problems.push(format!("the track of “{}” is too short", capsule.content.label));
         }
         problems
     }

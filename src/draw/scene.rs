@@ -112,17 +112,17 @@ impl Scene {
     }
 
     /// Puts a message on `track`, which leads from its sender to its receiver.
-    pub fn send(&mut self, flight: Flight, track: Track, cargo: CapsuleContent) {
-        self.capsules.push(Capsule::new(flight, track, cargo));
+    pub fn send(&mut self, flight: Flight, track: Track, content: CapsuleContent) {
+        self.capsules.push(Capsule::new(flight, track, content));
     }
 
     /// Like [`send`](Scene::send), but a message that has arrived disappears into its receiver. Use
     /// this where the receiver shows the arrival.
-    pub fn deliver(&mut self, flight: Flight, track: Track, cargo: CapsuleContent) {
-        let capsule = Capsule::new(flight, track, cargo);
+    pub fn deliver(&mut self, flight: Flight, track: Track, content: CapsuleContent) {
+        let capsule = Capsule::new(flight, track, content);
         let has_arrived = flight.progress == Progress::Arrived;
         self.capsules.push(if has_arrived {
-            Capsule { share: 1.0, opacity: 0.0, ..capsule }
+            Capsule { fraction: 1.0, opacity: 0.0, ..capsule }
         } else {
             capsule
         });

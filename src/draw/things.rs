@@ -111,7 +111,7 @@ pub fn outage(status: Status) -> Option<(&'static str, Color, Sign)> {
 pub fn server(key: &str, frame: Rect, name: &str, color: Color, status: Status) -> Item {
     let outage = outage(status);
     let (edge, dash) = outage.map_or((Color::Ink, Dash::Solid), |(_, it, _)| (it, Dash::Dashed));
-    let head = match color {
+    let title_fill = match color {
         _ if outage.is_some() => edge.tint(),
         Color::Ink => Color::METAL,
         _ => color.tint(),
@@ -123,8 +123,9 @@ pub fn server(key: &str, frame: Rect, name: &str, color: Color, status: Status) 
     Item::new(key, frame)
         .shapes([
             Shape::rect(frame, 12.0).solid(body),
-            Shape::rect(frame.part(0.0, 0.0, frame.width, TITLE_HEIGHT), 12.0).solid(head),
-            Shape::rect(frame.part(0.0, 16.0, frame.width, TITLE_HEIGHT - 16.0), 0.0).solid(head),
+            Shape::rect(frame.part(0.0, 0.0, frame.width, TITLE_HEIGHT), 12.0).solid(title_fill),
+            Shape::rect(frame.part(0.0, 16.0, frame.width, TITLE_HEIGHT - 16.0), 0.0)
+                .solid(title_fill),
             Shape::line(&rule).stroke(edge, 1.0),
             Shape::rect(frame, 12.0).hollow().stroke(edge, 1.5).dash(dash),
             title.fill(if outage.is_some() { edge } else { color }),

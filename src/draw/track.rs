@@ -17,13 +17,13 @@ pub struct Track {
     distances: Vec<f64>,
     /// If set, the fixed position at which messages on this track are drawn, as a fraction of its
     /// length.
-    rest: Option<f64>,
+    fixed_position: Option<f64>,
 }
 
 impl Track {
     /// Starts a track at `point`.
     pub fn from(point: Point) -> Track {
-        Track { points: vec![point], distances: vec![0.0], rest: None }
+        Track { points: vec![point], distances: vec![0.0], fixed_position: None }
     }
 
     /// Continues in a straight line.
@@ -48,13 +48,13 @@ impl Track {
     /// Draws messages at this fixed distance from the end of the track, however far they have
     /// traveled. On tracks that fan out from one sender, the capsules then line up side by side.
     pub fn resting_before_end(mut self, distance: f64) -> Track {
-        self.rest = Some(1.0 - distance / self.length());
+        self.fixed_position = Some(1.0 - distance / self.length());
         self
     }
 
     /// Returns the fraction of the length at which in-flight messages are placed, if one is set.
-    pub fn rest(&self) -> Option<f64> {
-        self.rest
+    pub fn fixed_position(&self) -> Option<f64> {
+        self.fixed_position
     }
 
     /// Returns the same path in the other direction.
@@ -62,7 +62,7 @@ impl Track {
         let length = self.length();
         self.points.reverse();
         self.distances = self.distances.iter().rev().map(|distance| length - distance).collect();
-        self.rest = self.rest.map(|share| 1.0 - share);
+        self.fixed_position = self.fixed_position.map(|fraction| 1.0 - fraction);
         self
     }
 
@@ -72,20 +72,20 @@ impl Track {
     }
 
     /// Returns the point at this fraction of the track's length.
-    pub fn at(&self, share: f64) -> Point {
-        self.locate(share).1
+    pub fn at(&self, fraction: f64) -> Point {
+        self.locate(fraction).1
     }
 
     /// Returns the unit tangent at this fraction of the track's length.
-    pub fn direction(&self, share: f64) -> Point {
-        let (from, to) = (self.at(share - 0.02), self.at(share + 0.02));
+    pub fn direction(&self, fraction: f64) -> Point {
+        let (from, to) = (self.at(fraction - 0.02), self.at(fraction + 0.02));
         let length = from.distance(to).max(1e-6);
         Point::new((to.x - from.x) / length, (to.y - from.y) / length)
     }
 
     /// Returns a solid line from the start to this fraction of the track's length.
-    pub fn trail(&self, share: f64, color: Color) -> Shape {
-        let (passed, end) = self.locate(share);
+    pub fn trail(&self, fraction: f64, color: Color) -> Shape {
+        let (passed, end) = self.locate(fraction);
         Shape::line(&[&self.points[..passed], &[end]].concat()).stroke(color, 2.5)
     }
 
@@ -105,8 +105,8 @@ impl Track {
     }
 
     /// Returns the number of vertices before this fraction of the length, and the point there.
-    fn locate(&self, share: f64) -> (usize, Point) {
-        let distance = self.length() * share.clamp(0.0, 1.0);
+    fn locate(&self, fraction: f64) -> (usize, Point) {
+        let distance = self.length() * fraction.clamp(0.0, 1.0);
         let passed = self.distances.partition_point(|before| *before <= distance);
         let Some(next) = self.points.get(passed) else { return (passed, self.points[passed - 1]) };
         let (from, to) = (self.distances[passed - 1], self.distances[passed]);

@@ -80,7 +80,7 @@ impl Exercise {
         // A link that has a goal and names no built-in exercise must spell out the whole
         // definition. For such a link, a missing `may` or `given` is a change too.
         let is_complete = has_goal && link.exercise.is_none();
-        let defined = Exercise::said(link);
+        let defined = Exercise::from_link(link);
         let Altered([goal, may, given]) = Altered::recorded(link);
         Altered([
             goal || has_goal && differ(&defined.goals, &self.goals),

@@ -59,17 +59,18 @@ pub(super) fn attempt(
     outcome: &Outcome<'_>,
     statements: Statements,
 ) -> Attempt {
-    let bound = match outcome.end {
+    let limit_hit = match outcome.end {
         End::Events => Some("events"),
         End::Messages => Some("messages"),
         End::Time => Some("time"),
         End::Quiet | End::Settled | End::Waiting => None,
     };
-    let bound = bound.map(|limit| format!("not judged: the run reached its limit of {limit}"));
+    let limit_hit =
+        limit_hit.map(|limit| format!("not judged: the run reached its limit of {limit}"));
     let error = exercise.wrong.first().map(|why| format!("the exercise cannot be judged: {why}"));
     let refused = spent.refused.first().cloned();
     let goals =
         || exercise.goals.iter().find_map(|goal| goal.unmet(outcome, statements, &exercise.goals));
-    let missing = error.or(complaint).or(refused).or(bound).or_else(goals);
+    let missing = error.or(complaint).or(refused).or(limit_hit).or_else(goals);
     Attempt { spent, missing }
 }

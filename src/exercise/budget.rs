@@ -137,8 +137,9 @@ impl Allowed {
         if self.verb != verb {
             return false;
         }
-        let named = |code: &str| self.only.is_empty() || self.only.iter().any(|one| one == code);
-        let list = |codes: &str| codes.split(',').all(&named);
+        let is_allowed =
+            |code: &str| self.only.is_empty() || self.only.iter().any(|one| one == code);
+        let list = |codes: &str| codes.split(',').all(&is_allowed);
         match verb {
             // A split cuts off every side except one, which counts as the remaining network. The
             // entry names the nodes that may be cut off, so all other nodes must be on a single
@@ -146,8 +147,9 @@ impl Allowed {
             // entry names no node of its kind.
             "split" => {
                 let kind = |code: &str| cast.iter().find(|it| it.code == code).map(|it| it.kind);
-                let counts = |code: &str| self.only.iter().any(|one| kind(one) == kind(code));
-                let is_side = |side: &str| side.split(',').any(|code| counts(code) && !named(code));
+                let is_relevant = |code: &str| self.only.iter().any(|one| kind(one) == kind(code));
+                let is_side =
+                    |side: &str| side.split(',').any(|code| is_relevant(code) && !is_allowed(code));
                 let is_listed = |code: &str| args.split(['.', ',']).any(|one| one == code);
                 let mut rest = cast.iter().map(|it| it.code.as_str()).filter(|it| !is_listed(it));
                 let sides = args.split('.').filter(|side| is_side(side)).count();
@@ -174,9 +176,9 @@ impl Exercise {
     /// Returns the part of the budget that `link` uses, without running it.
     pub fn spent(&self, link: &Link, vocabulary: &Vocabulary<'_>) -> Spent {
         let mut spent = Spent { each: vec![0; self.may.len()], ..Spent::default() };
-        let exact =
+        let canonical =
             |text: &String| intervention::canonicalize(vocabulary.commands, vocabulary.cast, text);
-        let texts: Vec<String> = link.acts.iter().map(exact).collect();
+        let texts: Vec<String> = link.acts.iter().map(canonical).collect();
         let acts: Vec<(&str, &str)> = texts.iter().filter_map(|it| verb_and_args(it)).collect();
         for act in &acts {
             spent.charge(self, *act, &acts, vocabulary);
@@ -202,10 +204,10 @@ impl Exercise {
         let (was, _) = params.resolve(&self.start.params);
         // Consider only settings that one of the two links sets explicitly. Any other setting can
         // differ only because its default depends on another setting.
-        let typed = |link: &Link| params.exactly(&link.params);
+        let typed = |link: &Link| params.canonicalize(&link.params);
         let (typed, before) = (typed(link), typed(&self.start));
-        let is_typed = |name: &str| typed.iter().chain(&before).any(|(it, _)| it == name);
-        let all = params.iter().filter(|param| is_typed(param.name));
+        let is_explicit = |name: &str| typed.iter().chain(&before).any(|(it, _)| it == name);
+        let all = params.iter().filter(|param| is_explicit(param.name));
         all.filter(|it| now.get(it.name) != was.get(it.name)).map(|param| param.name).collect()
     }
 }
@@ -237,12 +239,12 @@ impl Spent {
         let repairs = REPAIRS.iter().find(|(repair, _)| *repair == verb).map(|(_, breaks)| *breaks);
         // A repair is free if the learner also caused a matching fault. Search all interventions,
         // not only those listed earlier, because a link need not list them in order of time.
-        let own = |&(done, to): &(&str, &str)| {
+        let is_matching_fault = |&(done, to): &(&str, &str)| {
             let target = |text: &str| text.split('.').next().map(str::to_string);
             repairs.is_some_and(|breaks| breaks.contains(&done))
                 && (verb == "heal" || verb == "deliver" && to == args || target(to) == target(args))
         };
-        if acts.iter().any(own) {
+        if acts.iter().any(is_matching_fault) {
             return;
         }
         self.count += 1;
@@ -295,8 +297,8 @@ pub(super) fn forbidden_repair(exercise: &Exercise, trace: &Trace) -> Option<Str
             StretchKind::Paused(_) => !crashes(to),
             StretchKind::Skewed(_) | StretchKind::Slow(_) => false,
         };
-        let by_hand = matches!(source(to), Some(Source::Link(_)));
-        (broken && repaired && by_hand).then_some(to)
+        let by_student = matches!(source(to), Some(Source::Link(_)));
+        (broken && repaired && by_student).then_some(to)
     })?;
     Some(format!("a fault of the exercise must not be undone: {}", trace.record(ended).text))
 }

@@ -31,8 +31,9 @@ pub enum Goal {
 impl Goal {
     /// Parses a goal. The error is a message for the user.
     pub fn read(text: &str) -> Result<Goal, String> {
-        let form = || format!("“{text}” is no goal; one is written break.NAME or least.FIGURE.1");
-        let (kind, rest) = text.split_once('.').ok_or_else(form)?;
+        let syntax_error =
+            || format!("“{text}” is no goal; one is written break.NAME or least.FIGURE.1");
+        let (kind, rest) = text.split_once('.').ok_or_else(syntax_error)?;
         let amount = || {
             let (name, amount) = rest.split_once('.')?;
             Some((name.to_string(), parse_decimal(amount)?))
@@ -44,7 +45,7 @@ impl Goal {
             "most" => amount().map(|(name, amount)| Goal::Most(name, amount)),
             _ => None,
         };
-        goal.filter(|_| !rest.is_empty()).ok_or_else(form)
+        goal.filter(|_| !rest.is_empty()).ok_or_else(syntax_error)
     }
 
     /// Returns why the goal is not reached, or `None` if it is. The message uses generic wording
@@ -64,9 +65,11 @@ impl Goal {
     ) -> Option<String> {
         let (name, bound) = match self {
             Goal::Break(name) => {
-                return guarantee(name, outcome, |it| why_not_broken(it, statements));
+                return check_guarantee(name, outcome, |it| why_not_broken(it, statements));
             }
-            Goal::Keep(name) => return guarantee(name, outcome, |it| why_not_kept(it, statements)),
+            Goal::Keep(name) => {
+                return check_guarantee(name, outcome, |it| why_not_kept(it, statements));
+            }
             Goal::Least(name, bound) | Goal::Most(name, bound) => (name, *bound),
         };
         let Some(metric) = outcome.metrics.iter().find(|metric| metric.name == name) else {
@@ -110,7 +113,7 @@ fn parse_decimal(text: &str) -> Option<f64> {
     Some(sign * numerator as f64 / 10_u64.pow(places.len() as u32) as f64)
 }
 
-fn guarantee(
+fn check_guarantee(
     name: &str,
     outcome: &Outcome<'_>,
     missing: impl Fn(&Verdict) -> Option<String>,

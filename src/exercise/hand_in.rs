@@ -115,7 +115,7 @@ impl ExerciseGrader {
     /// Grades one entry of a list.
     pub fn mark_hand_in(&mut self, catalog: &Catalog, hand_in: &HandIn) -> Row {
         let student = hand_in.identity(&claimed_id).id;
-        let links = hand_in.links.iter().map(|text| catalog.called_by_name(Link::parse(text)));
+        let links = hand_in.links.iter().map(|text| catalog.resolve_alias(Link::parse(text)));
         self.judge.grade(catalog, hand_in, links.collect(), student.as_deref()).row
     }
 }

@@ -178,7 +178,7 @@ impl<'t> Section<'t> {
         let count = least.split(' ').next().and_then(|count| count.parse().ok());
         let least = count.map(|count| Par { count, proved: least.ends_with("proved") });
         let par = solution.as_ref().map(|solution| solution.acts.len() as u32).or(count);
-        let mut exercise = Exercise::said(&link);
+        let mut exercise = Exercise::from_link(&link);
         for line in self.values("need") {
             match Condition::parse(line, par) {
                 Some(condition) => exercise.conditions.push(condition),
@@ -232,7 +232,7 @@ pub fn has_practice_variants(text: &str, id: &str) -> bool {
 
 impl Exercise {
     /// Parses the custom exercise that `link` defines inline.
-    pub fn said(link: &Link) -> Exercise {
+    pub fn from_link(link: &Link) -> Exercise {
         let read = |text: &Option<String>| -> Vec<String> {
             let parts = text.iter().flat_map(|text| text.split('~'));
             parts.map(str::trim).filter(|part| !part.is_empty()).map(str::to_string).collect()
@@ -246,7 +246,7 @@ impl Exercise {
         }
         for text in read(&link.may) {
             match Allowed::read(&text) {
-                Ok(one) => may.push(one),
+                Ok(allowed) => may.push(allowed),
                 Err(why) => wrong.push(why),
             }
         }
@@ -260,9 +260,9 @@ impl Exercise {
             skips: link.skips.clone(),
             ..Link::default()
         };
-        for (name, was) in may.iter().flat_map(Allowed::settings) {
-            if let Some(was) = was {
-                start = start.with_param(name, Some(was));
+        for (name, original) in may.iter().flat_map(Allowed::settings) {
+            if let Some(original) = original {
+                start = start.with_param(name, Some(original));
             }
         }
         Exercise {
@@ -283,7 +283,7 @@ impl Exercise {
     }
 
     /// Whether this is a custom exercise, defined entirely by a link.
-    pub fn is_own(&self) -> bool {
+    pub fn is_custom(&self) -> bool {
         self.id.is_empty()
     }
 
@@ -314,7 +314,7 @@ impl Exercise {
                 }
             }
         }
-        let (exercise, goal, may, task) = match self.is_own() {
+        let (exercise, goal, may, task) = match self.is_custom() {
             true => (None, link.goal.clone(), link.may.clone(), link.task.clone()),
             false => (Some(self.id.clone()), self.altered_by(link).record(), None, None),
         };
@@ -337,7 +337,7 @@ impl Exercise {
 
     /// Returns `link` without the parts that the exercise implies: the shortest form of a hand-in.
     pub fn brief(&self, link: &Link) -> Link {
-        if self.is_own() {
+        if self.is_custom() {
             return link.clone();
         }
         let mut brief = link.clone();

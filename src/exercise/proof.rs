@@ -81,12 +81,8 @@ impl Cases {
         begin: impl FnMut(T) -> Box<dyn Checking> + 'static,
     ) -> Box<dyn Checking> {
         let found = cases.is_none().then_some(CheckResult::TooMany);
-        let waiting = Box::new(cases.into_iter().flatten().map(begin));
-        Box::new(Cases {
-            pending: waiting,
-            current: None,
-            done: Checked { states: 0, depth: 0, found },
-        })
+        let pending = Box::new(cases.into_iter().flatten().map(begin));
+        Box::new(Cases { pending, current: None, done: Checked { states: 0, depth: 0, found } })
     }
 }
 

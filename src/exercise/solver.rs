@@ -117,7 +117,7 @@ impl Solver {
     }
 
     /// Returns the progress of the search, from 0 to 1.
-    pub fn share(&self) -> f64 {
+    pub fn progress(&self) -> f64 {
         f64::from(self.tried) / f64::from(RUNS_MAX.max(self.candidates.len() as u32))
     }
 
@@ -179,10 +179,10 @@ impl Generator<'_> {
                 all.extend(self.messages().map(|name| act(format!("0.{verb}.{name}"))));
             }
             "delay" => {
-                let late = |name: String| {
+                let delays = |name: String| {
                     DELAYS_US.map(|us| act(format!("0.delay.{name}.{}", Span(us).exact())))
                 };
-                all.extend(self.messages().flat_map(late));
+                all.extend(self.messages().flat_map(delays));
             }
             "crash" | "pause" | "split" | "cut" => {
                 let repair_verb = match verb {
@@ -193,15 +193,15 @@ impl Generator<'_> {
                 let moments = self.moments();
                 for target in self.targets(verb) {
                     for (number, time) in moments.iter().enumerate() {
-                        let broken = at(*time, &format!("{verb}.{target}"));
-                        all.push(act(broken.clone()));
+                        let fault = at(*time, &format!("{verb}.{target}"));
+                        all.push(act(fault.clone()));
                         let later = moments.iter().skip(number + 1).step_by(4);
                         let repair = match repair_verb {
                             "heal" => "heal".to_string(),
                             repair_verb => format!("{repair_verb}.{target}"),
                         };
                         all.extend(later.map(|later| Candidate {
-                            acts: vec![broken.clone(), at(*later, &repair)],
+                            acts: vec![fault.clone(), at(*later, &repair)],
                             ..Candidate::default()
                         }));
                     }
@@ -259,12 +259,12 @@ impl Generator<'_> {
 
     /// Returns the command `spec` for each node that accepts it, with a few sample arguments.
     fn sample_commands(&self, spec: &CommandSpec) -> Vec<String> {
-        let of = |kind: &str| -> Vec<String> {
+        let codes_of = |kind: &str| -> Vec<String> {
             let all = self.trace.cast.iter().filter(|actor| actor.kind == kind);
             all.map(|actor| actor.code.clone()).collect()
         };
         let mut all: Vec<String> =
-            of(spec.to).into_iter().map(|code| format!("{}.{code}", spec.verb)).collect();
+            codes_of(spec.to).into_iter().map(|code| format!("{}.{code}", spec.verb)).collect();
         for arg in spec.args {
             let values = match arg.kind {
                 ArgKind::Word(values) => {
@@ -275,11 +275,11 @@ impl Generator<'_> {
                     numbers.dedup();
                     numbers.iter().map(i64::to_string).collect()
                 }
-                ArgKind::Node(kind) => of(kind),
+                ArgKind::Node(kind) => codes_of(kind),
                 ArgKind::Row(..) => Vec::new(),
             };
             let with = |text: &String| {
-                values.iter().map(|word| format!("{text}.{word}")).collect::<Vec<_>>()
+                values.iter().map(|value| format!("{text}.{value}")).collect::<Vec<_>>()
             };
             all = all.iter().flat_map(with).collect();
         }

@@ -167,8 +167,8 @@ pub fn kind_word(kind: RecordKind) -> &'static str {
 }
 
 /// Returns the exported name of a message's role.
-pub fn look_word(look: MessageRole) -> &'static str {
-    match look {
+pub fn look_word(role: MessageRole) -> &'static str {
+    match role {
         MessageRole::Request => "request",
         MessageRole::Answer => "answer",
         MessageRole::Question => "question",
@@ -176,8 +176,8 @@ pub fn look_word(look: MessageRole) -> &'static str {
 }
 
 /// Returns the exported name of a property's status, and the event that decided it.
-pub fn standing_word(standing: &PropertyStatus) -> (&'static str, Option<u32>) {
-    match standing {
+pub fn standing_word(status: &PropertyStatus) -> (&'static str, Option<u32>) {
+    match status {
         PropertyStatus::Held => ("holds", None),
         PropertyStatus::Broken(event, _) => ("broken", Some(*event)),
         PropertyStatus::Reached(event) => ("reached", Some(*event)),
@@ -290,7 +290,7 @@ impl<'t> Document<'t> {
             name: &actor.name,
             kind: actor.kind,
         });
-        let lasted = trace.bars.iter().map(|bar| StateIntervalLine {
+        let state_intervals = trace.bars.iter().map(|bar| StateIntervalLine {
             node: code(bar.node),
             what: &bar.what.words,
             strands: &bar.what.strands,
@@ -312,8 +312,8 @@ impl<'t> Document<'t> {
             events: events.collect(),
             messages: messages.collect(),
             stretches: trace.stretches.iter().map(|it| stretch_line(trace, it)).collect(),
-            lasted: lasted.collect(),
-            cards: &trace.ends()[1],
+            lasted: state_intervals.collect(),
+            cards: &trace.first_and_last_cards()[1],
             captions: captions.collect(),
             properties: trace.verdicts.iter().map(property_line).collect(),
             costs: trace.costs,
@@ -339,7 +339,7 @@ fn executed_lines(trace: &Trace, reached: Lines) -> Vec<&'static str> {
 /// Returns the vector clock after an event, by node code. Nodes not yet heard from have 0.
 fn clock(trace: &Trace, at: u32) -> Option<BTreeMap<&str, u64>> {
     let mut named = BTreeMap::new();
-    for (node, count) in trace.counters().iter().zip(trace.counts(at)?) {
+    for (node, count) in trace.clock_nodes().iter().zip(trace.clock_entries(at)?) {
         named.insert(trace.cast[node.index()].code.as_str(), count);
     }
     Some(named)

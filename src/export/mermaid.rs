@@ -90,15 +90,15 @@ fn with_thousands_separators(number: usize) -> String {
 
 /// Returns the Mermaid source for `trace`, which is the run of `link`.
 pub fn mermaid(link: &Link, trace: &Trace) -> String {
-    let mut drawing = Writer { trace, ids: ids(trace), out: String::new() };
-    drawing.push_line("sequenceDiagram");
-    drawing.push_line(&format!("    %% {link}"));
-    for (id, actor) in drawing.ids.clone().iter().zip(&trace.cast) {
-        drawing.push_line(&format!("    participant {id} as {}", escaped(&actor.name)));
+    let mut writer = Writer { trace, ids: ids(trace), out: String::new() };
+    writer.push_line("sequenceDiagram");
+    writer.push_line(&format!("    %% {link}"));
+    for (id, actor) in writer.ids.clone().iter().zip(&trace.cast) {
+        writer.push_line(&format!("    participant {id} as {}", escaped(&actor.name)));
     }
-    if trace.is_recorded() {
-        drawing.imported_events();
-        return drawing.out;
+    if trace.is_imported() {
+        writer.imported_events();
+        return writer.out;
     }
     let mut dropped_at = vec![Vec::new(); trace.records.len()];
     for message in &trace.letters {
@@ -109,11 +109,11 @@ pub fn mermaid(link: &Link, trace: &Trace) -> String {
         }
     }
     for (index, dropped) in (0..).zip(&dropped_at) {
-        drawing.event(index);
-        dropped.iter().for_each(|message| drawing.arrow(message));
+        writer.event(index);
+        dropped.iter().for_each(|message| writer.arrow(message));
     }
-    drawing.note(None, &format!("The run ends: {}.", end_word(trace.end)));
-    drawing.out
+    writer.note(None, &format!("The run ends: {}.", end_word(trace.end)));
+    writer.out
 }
 
 struct Writer<'t> {
@@ -134,8 +134,8 @@ impl Writer<'_> {
     fn event(&mut self, index: u32) {
         let trace = self.trace;
         let record = trace.record(index);
-        let ended = matches!(record.kind, RecordKind::Deliver | RecordKind::Lost);
-        match record.message.filter(|_| ended) {
+        let ends_message = matches!(record.kind, RecordKind::Deliver | RecordKind::Lost);
+        match record.message.filter(|_| ends_message) {
             Some(id) => self.arrow(&trace.letters[id as usize]),
             None => self.note(record.node, &format!("{}: {}", record.time.exact(), record.text)),
         }

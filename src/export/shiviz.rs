@@ -93,14 +93,14 @@ fn hosts(trace: &Trace) -> Vec<String> {
 /// announcements and messages of `host` are included.
 fn describe(trace: &Trace, record: &Record, host: usize) -> String {
     let mut text = record.text.clone();
-    let several = event_hosts(trace, record).len() > 1;
-    let here = |node: NodeId| !several || node.index() == host;
-    for note in record.notes.iter().filter(|note| here(note.node)) {
+    let is_shared = event_hosts(trace, record).len() > 1;
+    let is_here = |node: NodeId| !is_shared || node.index() == host;
+    for note in record.notes.iter().filter(|note| is_here(note.node)) {
         text.push(' ');
         text.push_str(&note.text);
     }
     let sent = record.sent.iter().map(|id| &trace.letters[*id as usize]);
-    for message in sent.filter(|message| here(message.name.from)) {
+    for message in sent.filter(|message| is_here(message.name.from)) {
         if let Ending::Lost(_, loss) = message.ending {
             let (to, why) = (trace.name(message.name.to), loss_word(loss));
             let _ = write!(text, " {} to {to} is never received: {why}.", message.label);

@@ -38,7 +38,7 @@ pub fn key_moments(pattern: &str) -> Vec<(KeyMoment, &'static str)> {
 }
 
 /// Renders the interview questions: the first one prominently, then the rest.
-pub fn interview_questions(pattern: &str, place: UrlContext) -> Markup {
+pub fn interview_questions(pattern: &str, context: UrlContext) -> Markup {
     let all = closing(pattern);
     let of = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
     html! {
@@ -48,14 +48,14 @@ pub fn interview_questions(pattern: &str, place: UrlContext) -> Markup {
                 h2 { "“" (first.title) "”" }
                 details.answer data-test="answer" {
                     summary.button { "One-minute answer" }
-                    (sentences(place, first))
+                    (sentences(context, first))
                     p.hint { "▷ shows a run in which this happens." }
                 }
                 h3 { "More questions" }
-                @for section in of("ask").skip(1) { (question(place, section)) }
+                @for section in of("ask").skip(1) { (question(context, section)) }
                 @for section in of("senior") {
                     h3 { "Asked of seniors" }
-                    (question(place, section))
+                    (question(context, section))
                 }
             }
         }
@@ -69,7 +69,7 @@ fn title(catalog: &Catalog, name: &str) -> Option<&'static str> {
 }
 
 /// Renders the advice on when to use the pattern, and when to use another.
-pub fn when_to_use(catalog: &Catalog, pattern: &str, place: UrlContext) -> Markup {
+pub fn when_to_use(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
     let all = closing(pattern);
     let of = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
     if of("use").chain(of("instead")).next().is_none() {
@@ -88,7 +88,7 @@ pub fn when_to_use(catalog: &Catalog, pattern: &str, place: UrlContext) -> Marku
                         @let name = item.part(1);
                         (reason(item, Some(html! {
                             @match title(catalog, name) {
-                                Some(title) => { a href=(place.pattern(name)) { (title) } }
+                                Some(title) => { a href=(context.pattern(name)) { (title) } }
                                 None => { (name) }
                             }
                         })))
@@ -100,19 +100,19 @@ pub fn when_to_use(catalog: &Catalog, pattern: &str, place: UrlContext) -> Marku
 }
 
 /// Returns the URL of the first chapter of `pattern`.
-pub(crate) fn story_url(pattern: &str, place: UrlContext) -> String {
+pub(crate) fn story_url(pattern: &str, context: UrlContext) -> String {
     let entry = super::home::entries().into_iter().find(|entry| entry.pattern == pattern);
-    place.run(&entry.map_or_else(|| pattern.to_string(), |entry| entry.start().to_string()))
+    context.run(&entry.map_or_else(|| pattern.to_string(), |entry| entry.start().to_string()))
 }
 
 /// Renders the link to the next pattern.
-pub fn next_pattern_link(catalog: &Catalog, pattern: &str, place: UrlContext) -> Markup {
+pub fn next_pattern_link(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
     let next = next(pattern).and_then(|name| Some((name, title(catalog, name)?)));
     html! {
         @if let Some((name, title)) = next {
-            a.card.next-pattern href=(match place {
-                UrlContext::Lab => story_url(name, place),
-                UrlContext::Document => place.pattern(name),
+            a.card.next-pattern href=(match context {
+                UrlContext::Lab => story_url(name, context),
+                UrlContext::Document => context.pattern(name),
             }) data-test="next-pattern" {
                 span.eyebrow { "Next pattern" }
                 strong { (title) }
@@ -136,7 +136,7 @@ fn reason(item: &Item<'_>, instead: Option<Markup>) -> Markup {
 }
 
 /// Renders the common misconceptions, the key figures and the sources.
-pub fn misconceptions_and_figures(pattern: &str, place: UrlContext) -> Markup {
+pub fn misconceptions_and_figures(pattern: &str, context: UrlContext) -> Markup {
     let all = closing(pattern);
     let of = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
     html! {
@@ -145,16 +145,16 @@ pub fn misconceptions_and_figures(pattern: &str, place: UrlContext) -> Markup {
                 h2 { "What people get wrong" }
                 @for section in of("wrong") {
                     h3 { "“" (section.title) "”" }
-                    (sentences(place, section))
+                    (sentences(context, section))
                 }
             }
         }
-        @for section in of("figures") { (figures(place, section)) }
+        @for section in of("figures") { (figures(context, section)) }
         (sources(&all))
     }
 }
 
-fn figures(place: UrlContext, section: &Section<'_>) -> Markup {
+fn figures(context: UrlContext, section: &Section<'_>) -> Markup {
     html! {
         section.card.figures {
             h2 { "Figures worth knowing" }
@@ -166,7 +166,7 @@ fn figures(place: UrlContext, section: &Section<'_>) -> Markup {
                         tr {
                             th scope="row" { (strip_citations(item.part(0))) }
                             td { (strip_citations(item.part(1))) }
-                            td { (strip_citations(item.part(2))) (run_links(place, item)) }
+                            td { (strip_citations(item.part(2))) (run_links(context, item)) }
                         }
                     }
                 }

@@ -10,26 +10,26 @@ use crate::lesson::Catalog;
 use maud::{Markup, html};
 
 /// Renders the content of `page`.
-pub fn page(page: Page, catalog: &Catalog, place: UrlContext) -> Markup {
+pub fn page(page: Page, catalog: &Catalog, context: UrlContext) -> Markup {
     html! {
         article.guide data-page=(page.name()) {
             h1 { (page.title()) }
             @match page {
-                Page::Which => { (pattern_chooser(place)) }
-                Page::Interview => { (interview(catalog, place)) }
-                Page::Exercises => { (exercises(catalog, place)) }
+                Page::Which => { (pattern_chooser(context)) }
+                Page::Interview => { (interview(catalog, context)) }
+                Page::Exercises => { (exercises(catalog, context)) }
                 Page::Mark | Page::WORKSHEET | Page::Log => {
                     p.lead { (page.description()) }
-                    p { a.button.primary href=(place.run(page.name())) { (page.title()) } }
+                    p { a.button.primary href=(context.run(page.name())) { (page.title()) } }
                 }
-                Page::Glossary => { (glossary(place)) }
-                Page::Comparison(id) => { (comparison(id, place)) }
+                Page::Glossary => { (glossary(context)) }
+                Page::Comparison(id) => { (comparison(id, context)) }
             }
         }
     }
 }
 
-fn pattern_chooser(place: UrlContext) -> Markup {
+fn pattern_chooser(context: UrlContext) -> Markup {
     let all = sections(WHICH);
     html! {
         p.lead { "Start from your problem. ▷ opens a run in which the pattern solves it." }
@@ -37,8 +37,8 @@ fn pattern_chooser(place: UrlContext) -> Markup {
             @for item in all.iter().flat_map(|section| &section.items) {
                 li.card {
                     h2 { (item.part(0)) }
-                    p { a.pattern href=(place.pattern(item.part(1))) { (item.part(2)) }
-                        (run_links(place, item)) }
+                    p { a.pattern href=(context.pattern(item.part(1))) { (item.part(2)) }
+                        (run_links(context, item)) }
                     p { (strip_citations(item.part(3))) "." }
                     p.soft { "The price: " (strip_citations(item.part(4))) "." }
                     p { small { (strip_citations(item.part(5))) } }
@@ -50,38 +50,38 @@ fn pattern_chooser(place: UrlContext) -> Markup {
 }
 
 /// Renders every interview question, with its answer collapsed.
-fn interview(catalog: &Catalog, place: UrlContext) -> Markup {
+fn interview(catalog: &Catalog, context: UrlContext) -> Markup {
     html! {
         p.lead { "Say your answer aloud, then compare. ▷ shows a run in which a sentence happens." }
         @for entry in entries().iter().filter(|entry| !closing(entry.pattern).is_empty()) {
             @let title = catalog.listed().iter().find(|it| it.about.name == entry.pattern);
             section.card.questions {
-                h2 { a href=(place.pattern(entry.pattern)) {
+                h2 { a href=(context.pattern(entry.pattern)) {
                     (title.map_or("", |listed| listed.about.title)) } }
                 @for section in closing(entry.pattern) {
-                    @if matches!(section.kind, "ask" | "senior") { (question(place, &section)) }
+                    @if matches!(section.kind, "ask" | "senior") { (question(context, &section)) }
                 }
             }
         }
         section.card.questions {
             h2 { (designs::TITLE) }
-            @for section in designs::questions() { (question(place, &section)) }
+            @for section in designs::questions() { (question(context, &section)) }
         }
     }
 }
 
 /// Renders every exercise with its task.
-fn exercises(catalog: &Catalog, place: UrlContext) -> Markup {
+fn exercises(catalog: &Catalog, context: UrlContext) -> Markup {
     html! {
         p.lead { (Page::Exercises.description()) }
         @for entry in entries() {
             @let own = catalog.listed().iter().find(|it| it.about.name == entry.pattern);
             @if let Some(listed) = own.filter(|listed| !listed.exercises.is_empty()) {
                 section.card.questions {
-                    h2 { a href=(place.pattern(entry.pattern)) { (listed.about.title) } }
+                    h2 { a href=(context.pattern(entry.pattern)) { (listed.about.title) } }
                     @for one in declared(entry.pattern, listed.exercises) {
                         @let link = format!("{}?exercise={}", entry.pattern, one.id);
-                        h3 { a href=(place.run(&link)) { (one.title) } }
+                        h3 { a href=(context.run(&link)) { (one.title) } }
                         p { (one.task) }
                     }
                 }
@@ -97,36 +97,36 @@ pub fn anchor(term: &str) -> String {
     text.trim_matches('-').to_string()
 }
 
-fn glossary(place: UrlContext) -> Markup {
+fn glossary(context: UrlContext) -> Markup {
     let all = sections(GLOSSARY);
     html! {
         dl.terms {
             @for item in all.iter().flat_map(|section| &section.items) {
                 div id=(anchor(item.part(0))) {
                     dt { (item.part(0)) }
-                    dd { (strip_citations(item.part(1))) (run_links(place, item)) }
+                    dd { (strip_citations(item.part(1))) (run_links(context, item)) }
                 }
             }
         }
     }
 }
 
-fn comparison(id: &str, place: UrlContext) -> Markup {
+fn comparison(id: &str, context: UrlContext) -> Markup {
     let all = sections(COMPARISONS);
     let at = all.iter().position(|section| section.id == id).unwrap_or(0);
     let side = all.get(at + 1).filter(|section| section.kind == "side");
     html! {
         @if let Some(section) = all.get(at) {
             @if let Some(answer) = section.items.first() {
-                p.lead { (strip_citations(answer.part(0))) (run_links(place, answer)) }
+                p.lead { (strip_citations(answer.part(0))) (run_links(context, answer)) }
             }
             @if let Some(side) = side {
-                div.beside { @for item in &side.items { (embedded_run(place, item)) } }
+                div.beside { @for item in &side.items { (embedded_run(context, item)) } }
             }
             section.card {
                 ul.said {
                     @for item in section.items.iter().skip(1) {
-                        li { (strip_citations(item.part(0))) (run_links(place, item)) }
+                        li { (strip_citations(item.part(0))) (run_links(context, item)) }
                     }
                 }
             }
@@ -136,7 +136,7 @@ fn comparison(id: &str, place: UrlContext) -> Markup {
             @for page in Page::all() {
                 @if matches!(page, Page::Comparison(other) if other != id)
                     && page != Page::WORKSHEET {
-                    a href=(place.page(page.name())) { (page.title()) }
+                    a href=(context.page(page.name())) { (page.title()) }
                 }
             }
         }
@@ -144,14 +144,14 @@ fn comparison(id: &str, place: UrlContext) -> Markup {
 }
 
 /// Renders one side of a comparison, as a playable run in an `iframe`.
-fn embedded_run(place: UrlContext, item: &Item<'_>) -> Markup {
+fn embedded_run(context: UrlContext, item: &Item<'_>) -> Markup {
     html! {
         @if let Some(run) = item.shown.first() {
-            @let address = place.run(&format!("{}&embed=1", run.link));
+            @let address = context.run(&format!("{}&embed=1", run.link));
             figure {
                 figcaption { (strip_citations(item.part(1))) }
                 iframe src=(address) title=(strip_citations(item.part(1))) loading="lazy" {}
-                a href=(place.run(run.link)) { "Open this run" }
+                a href=(context.run(run.link)) { "Open this run" }
             }
         }
     }

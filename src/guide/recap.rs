@@ -66,10 +66,10 @@ fn recap(pattern: &str, chapter: &Chapter, line: Option<&Item<'static>>) -> Opti
 
 /// Renders a card for each chapter of `pattern`. A card shows the scene of one story part, and
 /// links to that part.
-pub fn cards(catalog: &Catalog, pattern: &str, place: UrlContext) -> Markup {
+pub fn cards(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
     html! {
         @for (number, recap) in (1..).zip(recaps(catalog, pattern)) {
-            a.card.seen href=(place.run(&recap.link.to_string())) data-test="seen" {
+            a.card.seen href=(context.run(&recap.link.to_string())) data-test="seen" {
                 @if let Some(session) = Session::open(catalog, recap.link) {
                     (pictures::still(&session.trace, session.cursor, &session.direction()))
                 }

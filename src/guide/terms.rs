@@ -14,7 +14,7 @@ pub struct Term {
     /// A run that demonstrates the term, as a link without `#/`. May be empty.
     pub link: &'static str,
     /// The spellings that match in running text.
-    forms: Vec<&'static str>,
+    spellings: Vec<&'static str>,
 }
 
 /// A piece of a text.
@@ -33,7 +33,7 @@ static TERMS: LazyLock<Vec<Term>> = LazyLock::new(|| {
         name: item.part(0),
         meaning: item.part(1),
         link: item.shown.first().map_or("", |run| run.link),
-        forms: item.part(2).split(',').map(str::trim).filter(|it| !it.is_empty()).collect(),
+        spellings: item.part(2).split(',').map(str::trim).filter(|it| !it.is_empty()).collect(),
     };
     items.map(term).collect()
 });
@@ -110,7 +110,7 @@ fn term_at(text: &str, at: usize) -> Option<(&'static Term, usize)> {
         here.is_some() && !after.is_some_and(|after| after.is_alphanumeric() || after == '-')
     };
     let longest = |term: &'static Term| {
-        let lengths = term.forms.iter().filter(|form| is_match(form)).map(|form| form.len());
+        let lengths = term.spellings.iter().filter(|form| is_match(form)).map(|form| form.len());
         lengths.max().map(|length| (term, length))
     };
     TERMS.iter().filter_map(longest).max_by_key(|(_, length)| *length)

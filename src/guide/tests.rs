@@ -60,20 +60,20 @@ fn every_closing_has_the_required_sections() {
         ] {
             assert!(count(kind) >= least, "{name}: {} of {kind}", count(kind));
         }
-        let seen = closing::key_moments(name);
-        assert_eq!((seen.len(), of("seen").map_or(0, |it| it.items.len())), (3, 3), "{name}");
+        let moments = closing::key_moments(name);
+        assert_eq!((moments.len(), of("seen").map_or(0, |it| it.items.len())), (3, 3), "{name}");
         let known = ["seen", "ask", "senior", "use", "instead", "wrong", "figures"];
         for section in &all {
             assert!(known.contains(&section.kind), "{name}: {}", section.kind);
             assert!(!section.items.is_empty(), "{name}: nothing below {}", section.title);
-            let asks = matches!(section.kind, "ask" | "senior");
-            assert_eq!(asks, !section.id.is_empty(), "{name}: {}", section.title);
+            let is_question = matches!(section.kind, "ask" | "senior");
+            assert_eq!(is_question, !section.id.is_empty(), "{name}: {}", section.title);
         }
         let mut ids: Vec<&str> = all.iter().map(|it| it.id).filter(|id| !id.is_empty()).collect();
-        let many = ids.len();
+        let id_count = ids.len();
         ids.sort_unstable();
         ids.dedup();
-        assert_eq!(ids.len(), many, "{name}: an id twice");
+        assert_eq!(ids.len(), id_count, "{name}: an id twice");
     }
 }
 

@@ -46,11 +46,11 @@ impl UrlContext {
 }
 
 /// Renders a ▷ link for each run that demonstrates `item`.
-pub fn run_links(place: UrlContext, item: &Item<'_>) -> Markup {
+pub fn run_links(context: UrlContext, item: &Item<'_>) -> Markup {
     html! {
         @for run in &item.shown {
             " "
-            a.see href=(place.run(run.link)) title="See it happen" aria-label="See it happen" {
+            a.see href=(context.run(run.link)) title="See it happen" aria-label="See it happen" {
                 "▷"
             }
         }
@@ -105,32 +105,32 @@ pub fn cited_sources(all: &[Section<'_>]) -> Vec<&'static str> {
 
 /// Renders the list of sources for a page's statements about real systems.
 pub fn sources(all: &[Section<'_>]) -> Markup {
-    let documents = cited_sources(all);
+    let names = cited_sources(all);
     html! {
-        @if !documents.is_empty() {
+        @if !names.is_empty() {
             details.sources {
                 summary { "Where this is documented" }
-                ul { @for name in documents { li { (name) } } }
+                ul { @for name in names { li { (name) } } }
             }
         }
     }
 }
 
 /// Renders a section's items as a list of sentences, each with links to its runs.
-pub fn sentences(place: UrlContext, section: &Section<'_>) -> Markup {
+pub fn sentences(context: UrlContext, section: &Section<'_>) -> Markup {
     html! {
         ul.said {
-            @for item in &section.items { li { (strip_citations(item.part(0))) (run_links(place, item)) } }
+            @for item in &section.items { li { (strip_citations(item.part(0))) (run_links(context, item)) } }
         }
     }
 }
 
 /// Renders an interview question, with its answer collapsed.
-pub fn question(place: UrlContext, section: &Section<'_>) -> Markup {
+pub fn question(context: UrlContext, section: &Section<'_>) -> Markup {
     html! {
         details.question data-question=(section.id) {
             summary { "“" (section.title) "”" }
-            (sentences(place, section))
+            (sentences(context, section))
         }
     }
 }

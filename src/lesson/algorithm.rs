@@ -66,10 +66,10 @@ pub trait Named: Copy + Into<Lines> + 'static {
 /// change, because links and exports use them.
 #[macro_export]
 macro_rules! lines {
-    ($(#[$about:meta])* $seen:vis enum $name:ident { $($line:ident = $id:literal,)+ }) => {
+    ($(#[$about:meta])* $vis:vis enum $name:ident { $($line:ident = $id:literal,)+ }) => {
         $(#[$about])*
         #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-        $seen enum $name {
+        $vis enum $name {
             $(#[doc = concat!("`", $id, "`")] $line,)+
         }
 
@@ -158,13 +158,13 @@ pub struct Rule {
 
 /// Returns the id and purpose of each rule, as the options for [`Param::off`](super::Param::off).
 pub const fn rule_options<const N: usize>(rules: &[Rule; N]) -> [(&'static str, &'static str); N] {
-    let mut words = [("", ""); N];
+    let mut options = [("", ""); N];
     let mut at = 0;
     while at < N {
-        words[at] = (rules[at].line, rules[at].why);
+        options[at] = (rules[at].line, rules[at].why);
         at += 1;
     }
-    words
+    options
 }
 
 /// Returns the lines that `values` switch off through [`Param::off`](super::Param::off).
@@ -207,14 +207,14 @@ impl Algorithm {
             };
             let (line, id) = *lines.next().expect("a name for every line");
             let rest = text[3..].trim_start_matches([' ', '●', '○']);
-            let before = text.chars().count() - rest.chars().count();
+            let code_column = text.chars().count() - rest.chars().count();
             let rule = rules.iter().find(|rule| rule.line == id);
             assert_eq!(rule.is_some(), text.contains(['●', '○']), "{text}");
             Row::Line(Line {
                 line: line.into(),
                 id,
                 number: number.to_string(),
-                depth: (before.saturating_sub(CODE_COLUMN) / 2) as u8,
+                depth: (code_column.saturating_sub(CODE_COLUMN) / 2) as u8,
                 parts: parts(rest),
                 rule,
             })
@@ -299,10 +299,10 @@ impl Algorithm {
         highlights
     }
 
-    /// Like [`present`](Algorithm::present), but returns the line's second occurrence if `reached`
+    /// Like [`current_line`](Algorithm::current_line), but returns the line's second occurrence if `reached`
     /// contains `SECOND_OCCURRENCE`.
     pub(crate) fn current(&self, reached: Lines) -> Option<&Line> {
-        let line = self.present(reached)?;
+        let line = self.current_line(reached)?;
         let is_second = |it: &&Line| it.line == line.line.with(SECOND_OCCURRENCE);
         self.all_lines().find(is_second).filter(|_| reached.meets(SECOND_OCCURRENCE)).or(Some(line))
     }
@@ -310,7 +310,7 @@ impl Algorithm {
     /// Returns the current line of a step. `reached` holds the lines that the step reached. Lines
     /// that are switched off are ignored, and minor lines count only if no other line ran. The
     /// current line is the last remaining one, in the order of `lines`.
-    pub fn present(&self, reached: Lines) -> Option<&Line> {
+    pub fn current_line(&self, reached: Lines) -> Option<&Line> {
         let ran = reached.without(self.off);
         let major = ran.without(self.asides);
         let ran = if major.is_empty() { ran } else { major };
@@ -333,7 +333,7 @@ impl Algorithm {
                         Some(_) => '○',
                     };
                     let indent = usize::from(line.depth) * 2;
-                    let code = line.words(params, values);
+                    let code = line.text(params, values);
                     let width = ID_OFFSET.saturating_sub(indent);
                     let (number, id) = (&line.number, line.id);
                     let text = format!("{number:>3} {marker} {:indent$}{code:width$} {id}", "");
@@ -384,7 +384,7 @@ impl Line {
     }
 
     /// Returns the line's text, with parameter values substituted.
-    pub fn words(&self, params: &Params, values: &Values) -> String {
+    pub fn text(&self, params: &Params, values: &Values) -> String {
         let part = |part: &Part| match part {
             Part::Text(text) => text.clone(),
             Part::Param(name) => {

@@ -24,7 +24,7 @@ pub struct CatalogEntry {
 
 impl CatalogEntry {
     /// Creates the entry for `L`, whose lesson is obtained by calling `lesson`.
-    pub fn found_by<L: Lesson>(lesson: fn() -> &'static dyn AnyLesson) -> CatalogEntry {
+    pub fn lazy<L: Lesson>(lesson: fn() -> &'static dyn AnyLesson) -> CatalogEntry {
         let (about, presets, exercises) = (L::about(), L::presets(), L::exercises());
         CatalogEntry { about, presets, also: &[], exercises, lesson }
     }
@@ -32,7 +32,7 @@ impl CatalogEntry {
     /// Drops the details: the pattern's simplifications, trade-offs, sources and experiments. They
     /// are displayed only after the pattern has been opened, so the page loads them with the
     /// pattern's code.
-    pub fn in_short(self) -> CatalogEntry {
+    pub fn without_details(self) -> CatalogEntry {
         let about = About { omitted: "", trade_offs: &[], sources: &[], ..self.about };
         CatalogEntry { about, presets: &[], ..self }
     }
@@ -49,7 +49,7 @@ impl CatalogEntry {
 
     /// Creates the entry for `L`.
     pub fn new<L: Lesson>() -> CatalogEntry {
-        CatalogEntry::found_by::<L>(|| const { &Entry::<L>::new() })
+        CatalogEntry::lazy::<L>(|| const { &Entry::<L>::new() })
     }
 }
 
@@ -62,8 +62,8 @@ pub struct Catalog {
 
 impl Catalog {
     /// Creates a catalog from its entries.
-    pub fn new(listed: Vec<CatalogEntry>) -> Catalog {
-        Catalog { entries: listed, prefetched: RefCell::new(None) }
+    pub fn new(entries: Vec<CatalogEntry>) -> Catalog {
+        Catalog { entries, prefetched: RefCell::new(None) }
     }
 
     /// Returns the trace of `link`, or `None` if the pattern is unknown. If `keep` has stored a
@@ -87,7 +87,7 @@ impl Catalog {
     /// Returns every lesson. The page uses [`Catalog::listed`] instead, because some lessons may
     /// not be loaded.
     pub fn iter(&self) -> impl Iterator<Item = &dyn AnyLesson> {
-        self.entries.iter().map(|listed| (listed.lesson)())
+        self.entries.iter().map(|entry| (entry.lesson)())
     }
 
     /// Returns the lesson with this name or alias.
@@ -98,64 +98,60 @@ impl Catalog {
     /// Normalizes `link`. Replaces an alias with the pattern's name and the settings that the alias
     /// implies. If the link belongs to an exercise, also applies that exercise's setup. Returns
     /// `link` unchanged if the pattern is unknown.
-    pub fn meant(&self, link: Link) -> Link {
-        let link = self.called_by_name(link);
+    pub fn normalize(&self, link: Link) -> Link {
+        let link = self.resolve_alias(link);
         match self.exercise(&link) {
             Some(exercise) => exercise.run(&link),
             None => link,
         }
     }
 
-    /// Replaces an alias with the pattern's name, as `meant` does. It does not look up the link's
+    /// Replaces an alias with the pattern's name, as `normalize` does. It does not look up the link's
     /// exercise, so the pattern's code need not be loaded.
-    pub fn called_by_name(&self, link: Link) -> Link {
-        let Some((listed, settings)) = self.lookup(&link.pattern) else { return link };
-        if link.pattern == listed.about.name {
+    pub fn resolve_alias(&self, link: Link) -> Link {
+        let Some((entry, settings)) = self.lookup(&link.pattern) else { return link };
+        if link.pattern == entry.about.name {
             return link;
         }
         let pairs = settings.split('&').filter_map(|pair| pair.split_once('='));
         let implied = pairs.filter(|(name, _)| link.param(name).is_none());
         let implied = implied.map(|(name, value)| (name.to_string(), value.to_string()));
         let params = implied.chain(link.params.iter().cloned()).collect();
-        Link { pattern: listed.about.name.to_string(), params, ..link }
+        Link { pattern: entry.about.name.to_string(), params, ..link }
     }
 
     /// Returns the exercise that `link` names or defines inline.
     pub fn exercise(&self, link: &Link) -> Option<Exercise> {
         match &link.exercise {
             Some(id) => {
-                let listed = self.entries.iter().find(|it| it.about.name == link.pattern)?;
-                exercise::named(listed.about.name, (listed.lesson)().exercises(), id)
+                let entry = self.entries.iter().find(|it| it.about.name == link.pattern)?;
+                exercise::named(entry.about.name, (entry.lesson)().exercises(), id)
             }
-            None => link.goal.is_some().then(|| Exercise::said(link)),
+            None => link.goal.is_some().then(|| Exercise::from_link(link)),
         }
     }
 
     /// Returns the pattern that `name` refers to, and the settings that the name implies.
     fn lookup(&self, name: &str) -> Option<(&CatalogEntry, &'static str)> {
-        if let Some(listed) = self.entries.iter().find(|listed| listed.about.name == name) {
-            return Some((listed, ""));
+        if let Some(entry) = self.entries.iter().find(|entry| entry.about.name == name) {
+            return Some((entry, ""));
         }
         // Ignore case, punctuation and a plural s. Overlong names are rejected to save time.
         let normalize = |word: &str| fold(word).trim_end_matches('s').to_string();
-        let has_name = |listed: &&CatalogEntry| {
-            [listed.about.name, listed.about.title]
+        let has_name = |entry: &&CatalogEntry| {
+            [entry.about.name, entry.about.title]
                 .iter()
-                .any(|has_name| normalize(has_name) == normalize(name))
+                .any(|candidate| normalize(candidate) == normalize(name))
         };
         let name = Some(name).filter(|name| name.len() < 200 && !normalize(name).is_empty())?;
-        if let Some(listed) = self.entries.iter().find(has_name) {
-            return Some((listed, ""));
+        if let Some(entry) = self.entries.iter().find(has_name) {
+            return Some((entry, ""));
         }
-        let alias_settings = |listed: &'_ CatalogEntry| {
-            let word = find_equivalent(name, listed.also.iter().map(|(word, _)| *word))?;
-            listed
-                .also
-                .iter()
-                .find(|(alias_settings, _)| *alias_settings == word)
-                .map(|(_, settings)| *settings)
+        let alias_settings = |entry: &'_ CatalogEntry| {
+            let word = find_equivalent(name, entry.also.iter().map(|(word, _)| *word))?;
+            entry.also.iter().find(|(alias, _)| *alias == word).map(|(_, settings)| *settings)
         };
-        let found = self.entries.iter().find_map(|listed| Some((listed, alias_settings(listed)?)));
+        let found = self.entries.iter().find_map(|entry| Some((entry, alias_settings(entry)?)));
         // Fall back to the last word of `name`. If the user pasted a sentence that ends with a
         // link, the whole sentence up to the `?` was parsed as the pattern's name.
         found.or_else(|| self.lookup(name.trim().rsplit_once(' ')?.1))
@@ -163,9 +159,9 @@ impl Catalog {
 
     /// Returns the name or alias of which `name` is most likely a typo.
     pub fn nearest(&self, name: &str) -> Option<&'static str> {
-        let names = self.entries.iter().map(|listed| listed.about.name);
+        let names = self.entries.iter().map(|entry| entry.about.name);
         let aliases =
-            self.entries.iter().flat_map(|listed| listed.also.iter().map(|(word, _)| *word));
+            self.entries.iter().flat_map(|entry| entry.also.iter().map(|(word, _)| *word));
         nearest(name, names.chain(aliases))
     }
 

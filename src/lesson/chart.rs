@@ -120,16 +120,16 @@ pub trait Walk {
 impl Chart {
     /// Converts `value`, in this chart's unit, to the nearest value that `param` accepts under the
     /// settings `values`. Returns it as text for a link.
-    pub fn typed(&self, param: &Param, values: &Values, value: f64) -> String {
-        let amount = (value * self.amounts(param)).round();
-        let (least, most) = param.range_for(values);
+    pub fn param_text(&self, param: &Param, values: &Values, value: f64) -> String {
+        let amount = (value * self.unit_factor(param)).round();
+        let (min, max) = param.range_for(values);
         // A float-to-integer cast saturates, and turns NaN into 0.
-        param.text(param.of((amount as i64).clamp(least, most)))
+        param.text(param.of((amount as i64).clamp(min, max)))
     }
 
     /// Returns the conversion factor from this chart's unit to the integer unit of `param`, such as
     /// 1,000 from milliseconds to microseconds.
-    pub fn amounts(&self, param: &Param) -> f64 {
+    pub fn unit_factor(&self, param: &Param) -> f64 {
         match (param.kind, self.unit) {
             (Kind::Number { decimals, .. }, _) => 10_i64.pow(u32::from(decimals)) as f64,
             (Kind::Span, "s") => 1e6,
@@ -142,8 +142,8 @@ impl Chart {
     /// numeric.
     pub fn level(&self, param: &Param, value: Value) -> Option<f64> {
         match value {
-            Value::Number(amount) => Some(amount as f64 / self.amounts(param)),
-            Value::Span(Span(us)) => Some(us as f64 / self.amounts(param)),
+            Value::Number(amount) => Some(amount as f64 / self.unit_factor(param)),
+            Value::Span(Span(us)) => Some(us as f64 / self.unit_factor(param)),
             Value::Choice(_) | Value::Off | Value::Several(_) => None,
         }
     }
@@ -168,10 +168,10 @@ mod tests {
             (&span, 0.0, "1ms"),
             (&span, 12_000.0, "9s"),
         ] {
-            let typed = ms.typed(param, &Values::default(), value);
+            let typed = ms.param_text(param, &Values::default(), value);
             assert_eq!(typed, text, "{value}");
             let read = param.parse(&typed, &Values::default()).expect("it is a value");
-            let again = ms.typed(param, &Values::default(), ms.level(param, read).unwrap());
+            let again = ms.param_text(param, &Values::default(), ms.level(param, read).unwrap());
             assert_eq!(again, text, "it is found again");
         }
         assert_eq!(ms.level(&number, Value::Off), None);

@@ -109,10 +109,10 @@ pub trait AnyLesson: Sync {
         &self,
         link: &Link,
         seeds: (u32, u32),
-        take: &mut dyn FnMut(u32, Measured) -> bool,
+        on_result: &mut dyn FnMut(u32, Measured) -> bool,
     ) {
         let run = |seed: u32| link.clone().with_param("seed", Some(&seed.to_string()));
-        let _ = (seeds.0..=seeds.1).all(|seed| take(seed, self.measure(&run(seed))));
+        let _ = (seeds.0..=seeds.1).all(|seed| on_result(seed, self.measure(&run(seed))));
     }
     /// Starts simulating `link` in small slices, so that the caller can do other work in between.
     fn derive(&self, link: &Link) -> IncrementalRun;
@@ -134,12 +134,12 @@ pub struct Entry<L> {
 impl<L: Lesson> Entry<L> {
     /// Creates the adapter for `L`.
     pub const fn new() -> Entry<L> {
-        Entry::proved_by(L::begin_check)
+        Entry::with_checker(L::begin_check)
     }
 
     /// Creates an adapter that starts checks with `begin_check`. This lets the page load the model
     /// checker on demand.
-    pub const fn proved_by(begin_check: fn(&Check) -> Box<dyn Checking>) -> Entry<L> {
+    pub const fn with_checker(begin_check: fn(&Check) -> Box<dyn Checking>) -> Entry<L> {
         Entry { begin_check, lesson: PhantomData }
     }
 }
@@ -239,9 +239,9 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         &self,
         link: &Link,
         seeds: (u32, u32),
-        take: &mut dyn FnMut(u32, Measured) -> bool,
+        on_result: &mut dyn FnMut(u32, Measured) -> bool,
     ) {
-        crate::run::recorder::measure_each::<L>(link, seeds.0..=seeds.1, take);
+        crate::run::recorder::measure_each::<L>(link, seeds.0..=seeds.1, on_result);
     }
 
     fn run_within(&self, link: &Link, events: u32) -> Trace {

@@ -66,7 +66,7 @@ impl Lasting {
     }
 
     /// Whether `later` is the same state, ignoring its expiry time.
-    pub fn goes_on_as(&self, later: &Lasting) -> bool {
+    pub fn is_same_state(&self, later: &Lasting) -> bool {
         let Lasting { words, tone, strands, until: _, sole } = self;
         (words, tone, strands, sole) == (&later.words, &later.tone, &later.strands, &later.sole)
     }
@@ -101,7 +101,7 @@ impl Cell {
     }
 
     /// Whether the label, value and group equal those of `other`, regardless of durability.
-    pub fn says(&self, other: &Cell) -> bool {
+    pub fn has_same_content(&self, other: &Cell) -> bool {
         (&self.label, &self.value, self.group) == (&other.label, &other.value, other.group)
     }
 }
@@ -159,7 +159,7 @@ impl Mark {
     /// Whether the mark's value differs from that of the same mark in `before`. Returns false if
     /// `before` does not have the mark.
     pub fn moved(&self, before: &[Mark]) -> bool {
-        self.among(before).is_some_and(|was| was.value != self.value)
+        self.among(before).is_some_and(|old| old.value != self.value)
     }
 
     /// Returns the displayed title, such as "commit" or "match of B".
@@ -365,9 +365,9 @@ pub fn diff_cells<'c>(before: &'c [Cell], after: &'c [Cell]) -> Vec<CellDiff<'c>
     };
     let now = after.iter().enumerate();
     let now = now.map(|(at, cell)| CellDiff { was: find(before, at, &cell.label), is: Some(cell) });
-    let gone = before.iter().enumerate();
-    let gone = gone.filter(|(at, cell)| find(after, *at, &cell.label).is_none());
-    now.chain(gone.map(|(_, cell)| CellDiff { was: Some(cell), is: None })).collect()
+    let removed = before.iter().enumerate();
+    let removed = removed.filter(|(at, cell)| find(after, *at, &cell.label).is_none());
+    now.chain(removed.map(|(_, cell)| CellDiff { was: Some(cell), is: None })).collect()
 }
 
 /// Returns the names of the rows in `after` that are new or differ from `before`. A row's tone is
@@ -375,8 +375,9 @@ pub fn diff_cells<'c>(before: &'c [Cell], after: &'c [Cell]) -> Vec<CellDiff<'c>
 /// makes the value stale.
 pub fn changed<'c>(before: &Card, after: &'c Card) -> Vec<&'c str> {
     let same = |old: &Row, new: &Row| *old == Row { tone: old.tone, ..new.clone() };
-    let was = |row: &Row| before.rows.iter().any(|old| old.name == row.name && same(old, row));
-    after.rows.iter().filter(|row| !was(row)).map(|row| row.name.as_str()).collect()
+    let is_unchanged =
+        |row: &Row| before.rows.iter().any(|old| old.name == row.name && same(old, row));
+    after.rows.iter().filter(|row| !is_unchanged(row)).map(|row| row.name.as_str()).collect()
 }
 
 #[cfg(test)]

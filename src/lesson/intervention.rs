@@ -22,9 +22,8 @@ pub fn parse_with_warning<L: Lesson>(
     cast: &[Actor],
     text: &str,
 ) -> Result<(Time, Intervention<L>, Option<String>), String> {
-    let Parsed { time, raw: read, warning, .. } =
-        parse_with_fallback(&|| lesson.commands(), cast, text)?;
-    let act = match read {
+    let Parsed { time, raw, warning, .. } = parse_with_fallback(&|| lesson.commands(), cast, text)?;
+    let act = match raw {
         RawIntervention::Command(node, verb, args) => {
             Intervention::Command(node, lesson.command(verb, &args)?)
         }

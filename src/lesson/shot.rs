@@ -116,18 +116,18 @@ fn visible_flights(trace: &Trace, event: u32, direction: &Direction) -> Vec<Flig
             Ending::Arrived(end) if end == event => Progress::Arrived,
             Ending::Lost(end, _) if end <= event && end > losses_after => Progress::Lost,
             Ending::Arrived(end) | Ending::Lost(end, _) if end <= event => return None,
-            _ => in_flight(trace, message, trace.record(event).time),
+            _ => flight_progress(trace, message, trace.record(event).time),
         };
         Some(Flight { id, is_reply: message.look == MessageRole::Answer, progress })
     });
     flights.collect()
 }
 
-fn in_flight(trace: &Trace, message: &Message, now: Time) -> Progress {
+fn flight_progress(trace: &Trace, message: &Message, now: Time) -> Progress {
     if message.held.is_some_and(|held| held <= now) {
         return Progress::Held;
     }
     let elapsed = now.since(message.sent).0;
-    let whole = trace.end_time(message).map_or(u64::MAX, |end| end.since(message.sent).0);
-    Progress::Moving((elapsed as f64 / whole.max(1) as f64).min(1.0))
+    let duration = trace.end_time(message).map_or(u64::MAX, |end| end.since(message.sent).0);
+    Progress::Moving((elapsed as f64 / duration.max(1) as f64).min(1.0))
 }

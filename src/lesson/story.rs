@@ -86,8 +86,8 @@ pub struct Moment<'m, P: Protocol> {
 impl<'m, P: Protocol> Moment<'m, P> {
     /// Returns the notes reported in this step, each with its node.
     pub fn notes(&self) -> impl Iterator<Item = (NodeId, &'m P::Note)> {
-        self.step.applied.effects.iter().filter_map(|(who, effect)| match effect {
-            Effect::Note(note) => Some((*who, note)),
+        self.step.applied.effects.iter().filter_map(|(node, effect)| match effect {
+            Effect::Note(note) => Some((*node, note)),
             _ => None,
         })
     }

@@ -116,8 +116,8 @@ pub fn not_linearizable(operations: &[String]) -> String {
 }
 
 /// Returns the reason that a history of more than `max` operations is not checked.
-pub fn too_long(most: usize) -> String {
-    format!("only histories of up to {most} operations are judged")
+pub fn too_long(max: usize) -> String {
+    format!("only histories of up to {max} operations are judged")
 }
 
 /// The reason that a history with many concurrent operations is not checked.
@@ -142,13 +142,13 @@ fn describe_command(node: NodeId, command: &dyn Display, cast: &[Actor]) -> Stri
 pub fn describe_message_fault(message: MessageName, fate: MessageFault, cast: &[Actor]) -> String {
     let name = |id: NodeId| cast[id.index()].name.as_str();
     let MessageName { from, to, ordinal } = message;
-    let which = format!("message {ordinal} from {} to {}", name(from), name(to));
+    let subject = format!("message {ordinal} from {} to {}", name(from), name(to));
     match fate {
-        MessageFault::Drop => format!("{which} is dropped"),
-        MessageFault::Duplicate => format!("{which} is sent twice"),
-        MessageFault::Hold => format!("{which} is held"),
-        MessageFault::Deliver => format!("{which} is delivered at once"),
-        MessageFault::Delay(span) => format!("{which} is slow: it takes {span}"),
+        MessageFault::Drop => format!("{subject} is dropped"),
+        MessageFault::Duplicate => format!("{subject} is sent twice"),
+        MessageFault::Hold => format!("{subject} is held"),
+        MessageFault::Deliver => format!("{subject} is delivered at once"),
+        MessageFault::Delay(span) => format!("{subject} is slow: it takes {span}"),
     }
 }
 

@@ -42,12 +42,12 @@ pub trait Choice: Copy + PartialEq + 'static {
 /// that lists (word, description) pairs in the order of the variants.
 #[macro_export]
 macro_rules! choice {
-    ($(#[$about:meta])* $seen:vis enum $name:ident with $means:path {
+    ($(#[$about:meta])* $vis:vis enum $name:ident with $means:path {
         $($variant:ident = $word:literal;)+
     }) => {
         $(#[$about])*
         #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        $seen enum $name {
+        $vis enum $name {
             $(#[doc = concat!("`", $word, "`")] $variant,)+
         }
 
@@ -57,12 +57,12 @@ macro_rules! choice {
                 &$crate::lesson::phrase::described([$($word),+], $means);
         }
     };
-    ($(#[$about:meta])* $seen:vis enum $name:ident {
+    ($(#[$about:meta])* $vis:vis enum $name:ident {
         $($variant:ident = $word:literal, $means:literal;)+
     }) => {
         $(#[$about])*
         #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        $seen enum $name {
+        $vis enum $name {
             $(#[doc = concat!("`", $word, "`: ", $means, ".")] $variant,)+
         }
 

@@ -17,12 +17,12 @@ const PART_LENGTH_MAX: usize = 60;
 impl Complaint {
     /// Creates a complaint about `part`.
     pub fn new(part: &str, why: &str) -> Complaint {
-        Complaint { part: shortened(part), why: why.to_string() }
+        Complaint { part: truncate_input(part), why: why.to_string() }
     }
 }
 
 /// Truncates user input to a readable length.
-pub(crate) fn shortened(typed: &str) -> String {
+pub(crate) fn truncate_input(typed: &str) -> String {
     let mut short: String = typed.chars().take(PART_LENGTH_MAX).collect();
     if short.len() < typed.len() {
         short.push('…');

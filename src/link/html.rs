@@ -49,7 +49,7 @@ const LEGACY_ENTITIES: &[(char, &str)] = &[
 ];
 
 /// Returns `text` with entities decoded, and accidentally decoded ones restored.
-pub(super) fn without_entities(text: &str) -> String {
+pub(super) fn repair_entities(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(at) =

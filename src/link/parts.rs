@@ -72,13 +72,13 @@ fn split_at_semicolons(part: &str) -> Vec<&str> {
                 let is_identifier = |name: &str| {
                     !name.is_empty() && name.chars().all(|c| c.is_ascii_alphabetic() || c == '_')
                 };
-                let text = || {
+                let in_free_text = || {
                     intervention_start.is_some_and(|intervention_start| {
                         may_have_free_text(&part[intervention_start..])
                     })
                 };
                 if name.is_some_and(|name| {
-                    is_identifier(name) && (reserved_name(name).is_some() || !text())
+                    is_identifier(name) && (reserved_name(name).is_some() || !in_free_text())
                 }) {
                     all.push(&part[start..at]);
                     (start, intervention_start) = (at + 1, None);
@@ -155,8 +155,8 @@ fn separators(text: &str, has_literal_tilde: bool) -> Vec<(usize, usize)> {
         // is part of the time, as in `0,5s`.
         let start = all.last().map_or(0, |(_, start)| *start);
         let mut verb = text[start.min(at)..at].chars().take(NAME_MAX);
-        let follows = |(_, verb): (String, &str)| verb.starts_with(char::is_alphabetic);
-        if verb.any(char::is_alphabetic) && split_leading_time(next).is_some_and(follows) {
+        let starts_with_verb = |(_, verb): (String, &str)| verb.starts_with(char::is_alphabetic);
+        if verb.any(char::is_alphabetic) && split_leading_time(next).is_some_and(starts_with_verb) {
             all.push((at, at + length));
             in_free_text = may_have_free_text(next);
         }

@@ -11,7 +11,7 @@
 //! The lab's own links pass through unchanged, because each repair is triggered only by text that
 //! the lab never writes.
 
-use super::html::without_entities;
+use super::html::repair_entities;
 use super::spelling::{
     is_invisible, is_opening_mark, is_symmetric_quote, is_trailing_mark, to_halfwidth,
 };
@@ -32,22 +32,22 @@ pub(crate) fn extract_link(text: &str) -> String {
     if is_quoted_printable(&text) {
         text = decode_quoted_printable(&text);
     }
-    text = without_entities(&text);
+    text = repair_entities(&text);
     if text.contains('\\') {
         text = without_escapes(&text);
     }
-    let (found, is_address) = match embedded_link(&text) {
+    let (found, is_embedded) = match embedded_link(&text) {
         Some(found) => (found, true),
         None => (without_line_breaks(&text), false),
     };
     // Decode again, because a line break may have split an `&amp;`.
-    let found = without_entities(&found);
+    let found = repair_entities(&found);
     let trimmed = found.trim_start_matches(may_precede_link);
     let is_wrapped = found.starts_with(|c: char| is_opening_mark(c) || is_symmetric_quote(c));
     // If the whole text is a bare link that ends with free text, keep its trailing punctuation,
     // because free text may end with any character.
-    let is_whole = !is_address && !is_wrapped && parts::ends_with_text(trimmed);
-    restore_delimiters(if is_whole { trimmed } else { without_punctuation(trimmed) })
+    let keeps_punctuation = !is_embedded && !is_wrapped && parts::ends_with_text(trimmed);
+    restore_delimiters(if keeps_punctuation { trimmed } else { without_punctuation(trimmed) })
 }
 
 /// Whether `text` is quoted-printable, which writes `=` as `=3D`.
@@ -84,9 +84,10 @@ fn decode_quoted_printable(text: &str) -> String {
 
 /// Removes the `>` quote markers that an email reply puts before each line.
 fn without_quote_markers(text: &str) -> String {
-    let mark = |c: char| matches!(c, '>' | ' ' | '\t');
+    let is_marker = |c: char| matches!(c, '>' | ' ' | '\t');
     let lines = text.split('\n').enumerate();
-    let lines = lines.map(|(at, line)| if at == 0 { line } else { line.trim_start_matches(mark) });
+    let lines =
+        lines.map(|(at, line)| if at == 0 { line } else { line.trim_start_matches(is_marker) });
     lines.collect::<Vec<_>>().join("\n")
 }
 
@@ -182,8 +183,9 @@ fn fragment(address: &str) -> &str {
 /// a character that never occurs in a URL. It also ends at whitespace, unless the next word looks
 /// like a continuation of the link.
 fn leading_link(text: &str) -> String {
-    let ends = |c: char| matches!(c, '"' | '<' | '>' | '|' | '`' | '”' | '“' | '»' | '«' | '）');
-    let text = &text[..text.find(ends).unwrap_or(text.len())];
+    let is_terminator =
+        |c: char| matches!(c, '"' | '<' | '>' | '|' | '`' | '”' | '“' | '»' | '«' | '）');
+    let text = &text[..text.find(is_terminator).unwrap_or(text.len())];
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     let mut line_length = 0;
@@ -281,7 +283,7 @@ fn restore_delimiters(text: &str) -> String {
     for _ in 0..2 {
         // A link that was percent-encoded as a whole has no literal `=`. It may have been encoded
         // twice, hence the loop.
-        if !text.contains('=') && EQUALS.iter().any(|sign| text.contains(sign)) {
+        if !text.contains('=') && EQUALS.iter().any(|length| text.contains(length)) {
             text = decode(&text);
         }
     }
@@ -289,14 +291,14 @@ fn restore_delimiters(text: &str) -> String {
         text = text.chars().map(to_halfwidth).collect();
     }
     let head = &text[..text.find('?').unwrap_or(text.len())];
-    if let Some((at, sign)) = find_earliest(head, QUESTION_MARKS) {
-        text.replace_range(at..at + sign, "?");
+    if let Some((at, length)) = find_earliest(head, QUESTION_MARKS) {
+        text.replace_range(at..at + length, "?");
     }
     // Drop everything up to the last `#` before the query. This removes the host and path of a URL
     // that has no scheme, and a repeated `#`.
     let mut head = &text[..text.find('?').unwrap_or(text.len())];
-    while let Some((at, sign)) = find_earliest(head, &["#", "%23", "%2523"]) {
-        head = &head[at + sign..];
+    while let Some((at, length)) = find_earliest(head, &["#", "%23", "%2523"]) {
+        head = &head[at + length..];
     }
     let end = text.find('?').unwrap_or(text.len());
     let link = text[end - head.len()..].trim_start_matches(['/', '!', ' ']);
@@ -342,5 +344,5 @@ const EQUALS: &[&str] = &["%3D", "%3d", "%253D", "%253d", "%EF%BC%9D"];
 
 /// Returns the offset and length of the earliest occurrence of any of `needles` in `text`.
 fn find_earliest(text: &str, needles: &[&str]) -> Option<(usize, usize)> {
-    needles.iter().filter_map(|sign| Some((text.find(sign)?, sign.len()))).min()
+    needles.iter().filter_map(|needle| Some((text.find(needle)?, needle.len()))).min()
 }

@@ -77,7 +77,7 @@ pub(super) fn count_from_one(entries: &mut [Entry], hosts: &Hosts, notes: &mut N
     for entry in entries.iter().filter(|entry| entry.own_count() == Some(0)) {
         if from_zero.insert(entry.host.clone()) {
             let host = excerpt(&entry.host);
-            notes.remark("from zero", entry.line, || {
+            notes.add_remark("from zero", entry.line, || {
                 format!("{host} counts its events from 0, so its counts are shown one higher.")
             });
         }
@@ -93,7 +93,7 @@ pub(super) async fn partial_order(
     hosts: &Hosts,
     notes: &mut Notes,
 ) -> PartialOrder {
-    let mut reader = EdgeFinder {
+    let mut finder = EdgeFinder {
         entries,
         hosts,
         clocks: numbered_clocks(entries, hosts, notes).await,
@@ -103,20 +103,22 @@ pub(super) async fn partial_order(
         edges: Vec::new(),
         work: 0,
     };
-    reader.assign_lanes(notes);
+    finder.assign_lanes(notes);
     for host in 0..hosts.count {
         yield_now().await;
-        reader.lower_outliers(host, notes).await;
+        finder.lower_outliers(host, notes).await;
     }
     let (mut known, mut slots) = (vec![0; hosts.count], vec![0; hosts.count]);
     for host in 0..hosts.count {
-        reader.connect_lane(host, (&mut known, &mut slots), notes).await;
+        finder.connect_lane(host, (&mut known, &mut slots), notes).await;
         known.fill(0);
     }
-    if reader.work > WORK_MAX {
-        notes.general("The clocks are too large to compare fully, so some arrows are redundant.");
+    if finder.work > WORK_MAX {
+        notes.add_general(
+            "The clocks are too large to compare fully, so some arrows are redundant.",
+        );
     }
-    PartialOrder { clocks: reader.clocks, lanes: reader.lanes, edges: reader.edges }
+    PartialOrder { clocks: finder.clocks, lanes: finder.lanes, edges: finder.edges }
 }
 
 /// Returns each entry's clock with host numbers in place of host names. A name that has no events
@@ -137,7 +139,7 @@ async fn numbered_clocks(
                 None if unknown.len() >= 1_000 || unknown.contains(&name.as_str()) => {}
                 None => {
                     unknown.push(name);
-                    notes.remark("unknown host", entry.line, || {
+                    notes.add_remark("unknown host", entry.line, || {
                         format!(
                             "its clock counts events of {}, but this log has none.",
                             excerpt(name)
@@ -175,7 +177,7 @@ impl EdgeFinder<'_> {
     }
 
     fn location(&self, at: u32) -> String {
-        self.files.line(self.line(at))
+        self.files.describe_line(self.line(at))
     }
 
     fn name(&self, host: usize) -> &str {
@@ -193,7 +195,7 @@ impl EdgeFinder<'_> {
                 let entry = &self.entries[*at as usize];
                 let before = lane.last().map_or(0, |(count, _)| *count);
                 if entry.clock.is_some() && entry.own_count().is_none() {
-                    notes.contradiction(entry.line, || {
+                    notes.add_contradiction(entry.line, || {
                         format!("the clock of {} does not count {0} itself.", excerpt(&entry.host))
                     });
                 }
@@ -208,32 +210,32 @@ impl EdgeFinder<'_> {
 
     /// Reports missing and duplicate counts in a lane.
     fn report_gaps(&self, lane: &[(u64, u32)], notes: &mut Notes) {
-        let counts = |at: u32| self.entries[at as usize].own_count().is_some();
-        let Some((first, at)) = lane.first().filter(|(_, at)| counts(*at)) else { return };
+        let has_count = |at: u32| self.entries[at as usize].own_count().is_some();
+        let Some((first, at)) = lane.first().filter(|(_, at)| has_count(*at)) else { return };
         let host = excerpt(&self.entries[*at as usize].host);
         match first {
             1 => {}
-            0 => notes.remark("dense from zero", self.line(*at), || {
+            0 => notes.add_remark("dense from zero", self.line(*at), || {
                 format!(
                     "{host} counts its events from 0, but in other clocks 0 means none, so a \
                      message from its first event has no arrow."
                 )
             }),
-            _ => notes.remark("late start", self.line(*at), || {
+            _ => notes.add_remark("late start", self.line(*at), || {
                 format!("the log of {host} begins with its event {first}.")
             }),
         }
         for pair in lane.windows(2) {
             let ((before, earlier), (count, at)) = (pair[0], pair[1]);
-            if !counts(at) || count - before == 1 {
+            if !has_count(at) || count - before == 1 {
                 continue;
             }
             let (line, other) = (self.line(at), self.location(earlier));
             match count - before {
-                0 => notes.contradiction(line, || {
+                0 => notes.add_contradiction(line, || {
                     format!("this is event {count} of {host}, and so is {other}.")
                 }),
-                _ => notes.remark("gap", line, || {
+                _ => notes.add_remark("gap", line, || {
                     let missing = count - before - 1;
                     let events = if missing == 1 { "event is" } else { "events are" };
                     format!("before this one {missing} {events} missing that {host} counts.")
@@ -258,7 +260,7 @@ impl EdgeFinder<'_> {
                 let (other, count) = self.clocks[at as usize][index];
                 let lower = count_of(&self.clocks[next as usize], other);
                 if lower < count && self.is_outlier(at, (other, count), lower) {
-                    notes.contradiction(self.line(at), || {
+                    notes.add_contradiction(self.line(at), || {
                         format!(
                             "{} cannot know {} of {} yet, and in {} it knows {lower}. The \
                              diagram takes {lower} here, too.",
@@ -317,31 +319,31 @@ impl EdgeFinder<'_> {
             let (mut present, mut decreased) = (0, None);
             let clock = std::mem::take(&mut self.clocks[at as usize]);
             for (other, count) in &clock {
-                let was = known[*other as usize];
+                let previous = known[*other as usize];
                 if *other as usize == host {
                     continue;
                 }
                 present += 1;
-                if *count < was {
-                    decreased = decreased.or(Some((*other, *count, was)));
-                } else if *count > was {
-                    seen += usize::from(was == 0);
+                if *count < previous {
+                    decreased = decreased.or(Some((*other, *count, previous)));
+                } else if *count > previous {
+                    seen += usize::from(previous == 0);
                     known[*other as usize] = *count;
                     advanced.extend(self.find_sender(at, *other as usize, *count, notes));
                 }
             }
             if present < seen && decreased.is_none() && self.work < WORK_MAX {
                 self.work += known.len();
-                let lost = (0..).zip(known.iter()).find(|(other, was)| {
-                    **was > 0 && clock.binary_search_by_key(other, |(host, _)| *host).is_err()
+                let lost = (0..).zip(known.iter()).find(|(other, previous)| {
+                    **previous > 0 && clock.binary_search_by_key(other, |(host, _)| *host).is_err()
                 });
-                decreased = lost.map(|(other, was)| (other, 0, *was));
+                decreased = lost.map(|(other, previous)| (other, 0, *previous));
             }
             self.clocks[at as usize] = clock;
-            if let (Some((other, count, was)), Some(before)) = (decreased, before) {
-                notes.contradiction(self.line(at), || {
+            if let (Some((other, count, previous)), Some(before)) = (decreased, before) {
+                notes.add_contradiction(self.line(at), || {
                     format!(
-                        "{} knows {} of {} here, but knew {was} in {}.",
+                        "{} knows {} of {} here, but knew {previous} in {}.",
                         excerpt(&self.entries[at as usize].host),
                         pluralize(count, "event"),
                         excerpt(self.name(other as usize)),
@@ -370,7 +372,7 @@ impl EdgeFinder<'_> {
         let until = counts.partition_point(|known| *known <= count);
         if counts.last().is_some_and(|last| count > *last) {
             let last = counts.last().copied().unwrap_or(0);
-            notes.remark("early end", self.line(at), || {
+            notes.add_remark("early end", self.line(at), || {
                 format!(
                     "it knows of event {count} of {}, whose log ends with event {last}.",
                     excerpt(self.name(other))
@@ -402,7 +404,7 @@ impl EdgeFinder<'_> {
         for (index, (other, ..)) in (1..).zip(advanced) {
             slots[*other as usize] = index;
         }
-        let mut less = None;
+        let mut contradiction = None;
         for (other, _, from) in advanced {
             if self.work > WORK_MAX {
                 break;
@@ -415,15 +417,15 @@ impl EdgeFinder<'_> {
                 }
                 let index = slots[*third as usize] as usize;
                 if *count > known[*third as usize] {
-                    less = less.or(Some((*from, *third, *count)));
+                    contradiction = contradiction.or(Some((*from, *third, *count)));
                 } else if index > 0 && advanced[index - 1].1 == *count {
                     is_implied[index - 1] = true;
                 }
             }
         }
         advanced.iter().for_each(|(other, ..)| slots[*other as usize] = 0);
-        if let Some((from, third, count)) = less {
-            notes.contradiction(self.line(at), || {
+        if let Some((from, third, count)) = contradiction {
+            notes.add_contradiction(self.line(at), || {
                 format!(
                     "it follows from {}, which knows {} of {}, but its own clock has only {}.",
                     self.location(from),

@@ -77,7 +77,7 @@ impl Columns {
     }
 
     /// Returns the index of the first column with this meaning.
-    pub fn place(&self, meaning: Meaning) -> Option<usize> {
+    pub fn index_of(&self, meaning: Meaning) -> Option<usize> {
         self.meanings.iter().position(|it| *it == meaning)
     }
 
@@ -130,7 +130,7 @@ impl Columns {
     }
 
     fn is_named(&self, meaning: Meaning, names: &[&str]) -> bool {
-        self.place(meaning).is_some_and(|at| names.contains(&leaf(&self.names[at]).as_str()))
+        self.index_of(meaning).is_some_and(|at| names.contains(&leaf(&self.names[at]).as_str()))
     }
 
     fn indexes_of(&self, meaning: Meaning) -> Vec<usize> {
@@ -140,12 +140,12 @@ impl Columns {
     /// Ignores the clock column if it holds something other than vector clocks, such as Lamport
     /// clocks or timestamps.
     fn check_clock(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
-        let Some(at) = self.place(Meaning::Clock) else { return };
+        let Some(at) = self.index_of(Meaning::Clock) else { return };
         if sample.values(at).next().is_some()
             && !sample.values(at).any(|it| parse_clock(it).is_some())
         {
             self.choose(Meaning::Clock, None);
-            notes.general(format!(
+            notes.add_general(format!(
                 "The column “{}” does not hold vector clocks such as {{\"a\":1}}, so it gives no \
                  arrows.",
                 excerpt(&self.names[at])
@@ -157,11 +157,13 @@ impl Columns {
     /// message between hosts.
     fn check_journal(&mut self, notes: &mut Notes) {
         let has = |name: &str| self.names.iter().any(|it| it == name);
-        if self.place(Meaning::Message).is_some_and(|at| self.names[at] == "MESSAGE_ID")
+        if self.index_of(Meaning::Message).is_some_and(|at| self.names[at] == "MESSAGE_ID")
             && ["__REALTIME_TIMESTAMP", "__CURSOR", "_HOSTNAME"].into_iter().any(has)
         {
             self.choose(Meaning::Message, None);
-            notes.general("In a journal, “MESSAGE_ID” is a type of event, so it gives no arrows.");
+            notes.add_general(
+                "In a journal, “MESSAGE_ID” is a type of event, so it gives no arrows.",
+            );
         }
     }
 
@@ -170,13 +172,13 @@ impl Columns {
     /// searched. If the named column has only the time of day, that search looks for the date.
     async fn find_time(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
         let named = self.indexes_of(Meaning::Time);
-        let shapes: Vec<TimeFormat> = named.iter().map(|at| sample.shape(*at)).collect();
+        let formats: Vec<TimeFormat> = named.iter().map(|at| sample.time_format(*at)).collect();
         if let Some(whole) =
-            shapes.iter().position(|it| [TimeFormat::DateAndTime, TimeFormat::Epoch].contains(it))
+            formats.iter().position(|it| [TimeFormat::DateAndTime, TimeFormat::Epoch].contains(it))
         {
             return self.choose(Meaning::Time, Some(named[whole]));
         }
-        let mut wanted = match shapes[..] {
+        let mut wanted = match formats[..] {
             [] => vec![TimeFormat::DateAndTime, TimeFormat::Epoch, TimeFormat::TimeOfDay],
             [TimeFormat::Date] => {
                 vec![TimeFormat::DateAndTime, TimeFormat::Epoch, TimeFormat::TimeOfDay]
@@ -193,29 +195,30 @@ impl Columns {
             let has = |list: &str| words(&self.names[at]).any(|word| is_in(word, list));
             let has_time_name =
                 has("time timestamp ts at date epoch created millis nanos micros unix");
-            match sample.shape(at) {
+            match sample.time_format(at) {
                 _ if has("expires expiry deadline due until birth duration elapsed latency") => {}
                 TimeFormat::Epoch if !has_time_name => {}
-                shape => candidates.push((shape, at)),
+                format => candidates.push((format, at)),
             }
         }
-        let find = |shape: &TimeFormat| candidates.iter().find(|it| it.0 == *shape).copied();
+        let find = |format: &TimeFormat| candidates.iter().find(|it| it.0 == *format).copied();
         let mut is_found = false;
-        while let Some((shape, at)) = wanted.iter().find_map(find) {
-            if matches!(shape, TimeFormat::DateAndTime | TimeFormat::Epoch) {
+        while let Some((format, at)) = wanted.iter().find_map(find) {
+            if matches!(format, TimeFormat::DateAndTime | TimeFormat::Epoch) {
                 self.choose(Meaning::Time, None);
             }
             self.meanings[at] = Meaning::Time;
             is_found = true;
-            let lacks_date = shape == TimeFormat::TimeOfDay && shapes.is_empty();
+            let lacks_date = format == TimeFormat::TimeOfDay && formats.is_empty();
             wanted = if lacks_date { vec![TimeFormat::Date] } else { Vec::new() };
         }
         let name = |at: &usize| excerpt(&self.names[*at]);
         match &self.indexes_of(Meaning::Time).iter().map(name).collect::<Vec<String>>()[..] {
             _ if !is_found => {}
-            [name] => notes
-                .general(format!("The column “{name}” holds times, so events are ordered by it.")),
-            names => notes.general(format!(
+            [name] => notes.add_general(format!(
+                "The column “{name}” holds times, so events are ordered by it."
+            )),
+            names => notes.add_general(format!(
                 "The columns “{}” together give the time, so events are ordered by them.",
                 names.join("” and “")
             )),
@@ -225,7 +228,7 @@ impl Columns {
     /// Switches to another column that is named like a host, if the current host column is mostly
     /// empty or has the same value in every row.
     fn improve_host(&mut self, rows: &[Row], sample: &Sample<'_>) {
-        let Some(host) = self.place(Meaning::Host) else { return };
+        let Some(host) = self.index_of(Meaning::Host) else { return };
         let varies = |at: usize| rows.windows(2).any(|two| two[0].cell(at) != two[1].cell(at));
         let is_sparse = 2 * sample.values(host).count() < sample.0.len();
         if !is_sparse && (varies(host) || self.is_named(Meaning::Host, &SENDERS)) {
@@ -265,21 +268,21 @@ impl Columns {
             free.iter().copied().filter(|at| sample.distinct(*at) > 1).collect();
         // A column with the same value in every row makes a useless event text, so prefer the
         // varying columns. If the host column is still unknown, one of them must be left for it.
-        let has_choice = varying.len() > usize::from(self.place(Meaning::Host).is_none());
+        let has_choice = varying.len() > usize::from(self.index_of(Meaning::Host).is_none());
         let event = if has_choice { &varying } else { &free }.iter().copied().max_by_key(letters);
-        let event = event.filter(|_| self.place(Meaning::Event).is_none());
+        let event = event.filter(|_| self.index_of(Meaning::Event).is_none());
         free.retain(|at| Some(*at) != event);
         let host = free
             .iter()
             .copied()
             .find(recurs)
             .or_else(|| free.iter().copied().find(|at| !is_level(at)));
-        let host = host.filter(|_| self.place(Meaning::Host).is_none());
+        let host = host.filter(|_| self.index_of(Meaning::Host).is_none());
         for (meaning, word, at) in [(Meaning::Host, "host", host), (Meaning::Event, "event", event)]
         {
             let Some(at) = at else { continue };
             self.choose(meaning, Some(at));
-            notes.general(format!(
+            notes.add_general(format!(
                 "No column is named for the {word}, so “{}” is used. That is a guess.",
                 excerpt(&self.names[at])
             ));
@@ -290,12 +293,13 @@ impl Columns {
     /// text must not produce arrows: two hosts that both log "connection refused" have not
     /// exchanged a message.
     fn has_ids(&self, sample: &Sample<'_>) -> bool {
-        let (Some(at), Some(event)) = (self.place(Meaning::Message), self.place(Meaning::Event))
+        let (Some(at), Some(event)) =
+            (self.index_of(Meaning::Message), self.index_of(Meaning::Event))
         else {
             return false;
         };
         let filled = sample.values(at).count();
-        let hosts = self.place(Meaning::Host).map_or(1, |host| sample.distinct(host));
+        let hosts = self.index_of(Meaning::Host).map_or(1, |host| sample.distinct(host));
         if filled == sample.0.len() && filled > hosts.max(2) && sample.distinct(at) == 1 {
             return false;
         }
@@ -323,9 +327,9 @@ impl Sample<'_> {
 
     /// Returns the time format that column `at` has in at least two thirds of the sampled rows, or
     /// `TimeFormat::Other` if there is none.
-    fn shape(&self, at: usize) -> TimeFormat {
-        let shapes: Vec<TimeFormat> = self.values(at).map(|it| time_format(prefix(it))).collect();
-        let count = |shape: &TimeFormat| shapes.iter().filter(|it| *it == shape).count();
+    fn time_format(&self, at: usize) -> TimeFormat {
+        let formats: Vec<TimeFormat> = self.values(at).map(|it| time_format(prefix(it))).collect();
+        let count = |format: &TimeFormat| formats.iter().filter(|it| *it == format).count();
         let all =
             [TimeFormat::DateAndTime, TimeFormat::Epoch, TimeFormat::TimeOfDay, TimeFormat::Date];
         all.into_iter().find(|it| 3 * count(it) >= 2 * self.0.len()).unwrap_or(TimeFormat::Other)

@@ -64,11 +64,11 @@ struct SortedEvents<'e> {
 impl<'e> SortedEvents<'e> {
     fn of(execution: &'e Execution) -> SortedEvents<'e> {
         let trace = &execution.trace;
-        let mut texts = SortedEvents { trace, order: Vec::new() };
+        let mut events = SortedEvents { trace, order: Vec::new() };
         let mut order: Vec<u32> = (1..=trace.last()).collect();
-        sort_by(&mut order, |a, b| texts.key(*a).cmp(&texts.key(*b)));
-        texts.order = order;
-        texts
+        sort_by(&mut order, |a, b| events.key(*a).cmp(&events.key(*b)));
+        events.order = order;
+        events
     }
 
     fn key(&self, at: u32) -> (&'e str, &'e str) {
@@ -79,13 +79,13 @@ impl<'e> SortedEvents<'e> {
 
 /// Returns the execution's trace with a flag on each event in `only`.
 pub fn flagged(execution: &Execution, only: &[u32]) -> Rc<Trace> {
-    let mut recorded = ImportedRun::of(&execution.trace);
+    let mut imported = ImportedRun::of(&execution.trace);
     for at in only {
-        let record = &mut recorded.records[*at as usize];
+        let record = &mut imported.records[*at as usize];
         let Some(node) = record.node else { continue };
         let flag = Some(FLAG.to_string());
         let text = String::new();
         record.notes.push(Announcement { node, fact: "", text, flag, tone: Tone::Warn });
     }
-    Rc::new(recorded.trace())
+    Rc::new(imported.trace())
 }

@@ -41,10 +41,13 @@ pub(super) async fn decode(bytes: &[u8], notes: &mut Notes) -> Result<String, St
     for (number, line) in (1..).zip(text.split_inclusive('\n')) {
         checkpoint(number as usize).await;
         if line.contains('\0') {
-            notes.line(number, "this line has NUL bytes, which are left out.");
+            notes.add_line(number, "this line has NUL bytes, which are left out.");
         }
         if line.contains('\u{fffd}') {
-            notes.line(number, "this line has bytes that are not valid text. They are shown as �.");
+            notes.add_line(
+                number,
+                "this line has bytes that are not valid text. They are shown as �.",
+            );
         }
         clean.extend(without_colors(line).flat_map(|piece| piece.split('\0')));
     }

@@ -66,11 +66,11 @@ impl Draft {
             let caveat =
                 " They have no times or clocks, so only arrows show the order between them.";
             let caveat = if is_ordered { "" } else { caveat };
-            notes.general(format!("{count} files are merged into one execution.{caveat}"));
+            notes.add_general(format!("{count} files are merged into one execution.{caveat}"));
             self.name = String::new();
             return vec![self];
         }
-        notes.general(format!(
+        notes.add_general(format!(
             "The {count} files seem to be different runs, so each is a separate execution."
         ));
         notes.append(self.notes, 0);
@@ -101,16 +101,21 @@ impl Draft {
         self.edges.retain(|edge| edge.from.max(edge.to) < EVENTS_MAX as u32);
         let mut hosts: Vec<&str> = self.entries.iter().map(|it| it.host.as_str()).collect();
         sort_by(&mut hosts, Ord::cmp);
-        let absent = rest.iter().map(|it| it.host.as_str());
-        let absent = absent.filter(|host| hosts.binary_search(host).is_err()).take(1_000);
-        let absent: Vec<String> =
-            absent.collect::<SortedSet<&str>>().iter().take(3).map(|it| excerpt(it)).collect();
-        let absent = match absent[..] {
+        let missing_hosts = rest.iter().map(|it| it.host.as_str());
+        let missing_hosts =
+            missing_hosts.filter(|host| hosts.binary_search(host).is_err()).take(1_000);
+        let missing_hosts: Vec<String> = missing_hosts
+            .collect::<SortedSet<&str>>()
+            .iter()
+            .take(3)
+            .map(|it| excerpt(it))
+            .collect();
+        let missing_hosts = match missing_hosts[..] {
             [] => String::new(),
-            _ => format!(" Some hosts have no lane at all, such as {}.", absent.join(", ")),
+            _ => format!(" Some hosts have no lane at all, such as {}.", missing_hosts.join(", ")),
         };
-        self.notes.general(format!(
-            "The log is too long, so only the first 50,000 events are shown. Left out: {}.{absent}",
+        self.notes.add_general(format!(
+            "The log is too long, so only the first 50,000 events are shown. Left out: {}.{missing_hosts}",
             pluralize((rest.len() + self.omitted) as u64, "event"),
         ));
     }

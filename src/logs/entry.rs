@@ -36,26 +36,26 @@ impl Entry {
     /// Stores `value`, from the column or capture group `name`, in the field that `meaning`
     /// selects.
     pub(super) fn set(&mut self, meaning: Meaning, name: &str, value: &str, notes: &mut Notes) {
-        let whole = value.trim();
-        if whole.is_empty() {
+        let trimmed = value.trim();
+        if trimmed.is_empty() {
             return;
         }
         if meaning == Meaning::Clock {
-            self.clock = parse_clock(whole);
-            if self.clock.is_none() && !is_blank(whole) {
-                notes.contradiction(self.line, || {
-                    format!("the clock “{}” cannot be read, so it is left out.", excerpt(whole))
+            self.clock = parse_clock(trimmed);
+            if self.clock.is_none() && !is_blank(trimmed) {
+                notes.add_contradiction(self.line, || {
+                    format!("the clock “{}” cannot be read, so it is left out.", excerpt(trimmed))
                 });
             }
             return;
         }
         // Colors were removed when the file was decoded, but a JSON string can hide more of them
         // behind escapes such as `\u001b`.
-        let kept = &whole[..whole.floor_char_boundary(TEXT_MAX)];
+        let kept = &trimmed[..trimmed.floor_char_boundary(TEXT_MAX)];
         let mut value: String = without_colors(kept).collect();
-        if kept.len() < whole.len() {
-            notes.remark("long text", self.line, || {
-                format!("a text of {} bytes is cut to its first {TEXT_MAX}.", whole.len())
+        if kept.len() < trimmed.len() {
+            notes.add_remark("long text", self.line, || {
+                format!("a text of {} bytes is cut to its first {TEXT_MAX}.", trimmed.len())
             });
             value.push('…');
         }
@@ -70,11 +70,11 @@ impl Entry {
             }
             _ => {
                 // Tracing libraries write an ID of all zeros when there is no trace.
-                let is_zeros = whole.len() >= 16 && whole.bytes().all(|it| b"0-".contains(&it));
+                let is_zeros = trimmed.len() >= 16 && trimmed.bytes().all(|it| b"0-".contains(&it));
                 match meaning {
-                    _ if is_blank(whole) || is_zeros => {}
-                    Meaning::Message => self.message = whole.to_string(),
-                    Meaning::Request => self.request = whole.to_string(),
+                    _ if is_blank(trimmed) || is_zeros => {}
+                    Meaning::Message => self.message = trimmed.to_string(),
+                    Meaning::Request => self.request = trimmed.to_string(),
                     _ => {}
                 }
                 self.fields.push((name.to_string(), value));
@@ -140,9 +140,9 @@ pub(super) fn parse_clock(text: &str) -> Option<Vec<(String, u64)>> {
         let all: Option<Vec<(String, u64)>> = parts.map(entry).collect();
         all.filter(|all| !all.is_empty())
     };
-    let listed: &[char] = &[',', ';', '|'];
-    if inside.contains(listed) {
-        return parts(listed);
+    let list_separators: &[char] = &[',', ';', '|'];
+    if inside.contains(list_separators) {
+        return parts(list_separators);
     }
-    parts(&[' ', '\t']).or_else(|| parts(listed))
+    parts(&[' ', '\t']).or_else(|| parts(list_separators))
 }

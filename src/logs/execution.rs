@@ -59,11 +59,11 @@ impl fmt::Debug for Execution {
 impl Execution {
     pub(super) fn new(
         name: String,
-        recorded: ImportedRun,
+        imported: ImportedRun,
         details: Vec<EventDetails>,
         notes: Vec<Note>,
     ) -> Execution {
-        Execution { name, trace: Rc::new(recorded.trace()), told: details, notes }
+        Execution { name, trace: Rc::new(imported.trace()), told: details, notes }
     }
 }
 
@@ -75,7 +75,8 @@ pub(super) async fn build_all(
     if let Some(extra @ 1..) = drafts.len().checked_sub(EXECUTIONS_MAX) {
         drafts.truncate(EXECUTIONS_MAX);
         let extra = pluralize(extra as u64, "execution");
-        shared.general(format!("Only the first 1,000 executions are shown. Left out: {extra}."));
+        shared
+            .add_general(format!("Only the first 1,000 executions are shown. Left out: {extra}."));
     }
     let mut executions = Vec::new();
     for mut draft in drafts {
@@ -112,10 +113,12 @@ async fn build(mut draft: Draft, mut notes: Notes) -> Result<Execution, String> 
         sort_lanes(&mut partial.lanes, times, &entries, &mut notes);
     }
     if !has_clocks && entries.len() > 1 && entries.iter().all(|it| is_blank(&it.when)) {
-        notes.general("No times were found, so the order comes from the log's lines and arrows.");
+        notes.add_general(
+            "No times were found, so the order comes from the log's lines and arrows.",
+        );
     }
-    let by_file: Vec<i64> = (0..entries.len() as i64).collect();
-    let chronology = times.as_ref().unwrap_or(&by_file);
+    let file_order: Vec<i64> = (0..entries.len() as i64).collect();
+    let chronology = times.as_ref().unwrap_or(&file_order);
     let has_ids = entries.iter().any(|it| !it.message.is_empty() || !it.request.is_empty());
     let is_connected = has_clocks || has_ids || has_all_edges || !edges.is_empty();
     let key = if is_connected { Key::Id } else { Key::Content };
@@ -128,20 +131,21 @@ async fn build(mut draft: Draft, mut notes: Notes) -> Result<Execution, String> 
     partial.edges.extend(edges.into_iter().chain(pairs.edges));
     yield_now().await;
     if !has_clocks {
-        partial.edges.extend(messages::hops(&entries, &hosts, chronology, &mut notes));
+        partial.edges.extend(messages::request_hops(&entries, &hosts, chronology, &mut notes));
     }
     yield_now().await;
     let by_number: Option<Vec<i64>> =
         numbers.as_ref().map(|numbers| numbers.iter().copied().map(i64::from).collect());
     let is_in_order = partial.lanes.iter().all(|lane| lane.is_sorted())
         && partial.edges.iter().all(|edge| edge.from < edge.to);
-    let keys = by_number.as_deref().or(times.as_deref()).or(is_in_order.then_some(&by_file));
+    let keys = by_number.as_deref().or(times.as_deref()).or(is_in_order.then_some(&file_order));
     let ordered =
-        order::order(&entries, &partial.lanes, &mut partial.edges, keys, &mut notes).await;
+        order::topological_sort(&entries, &partial.lanes, &mut partial.edges, keys, &mut notes)
+            .await;
     if let (Some(times), None) = (&times, &numbers) {
         report_skew(&entries, &hosts, &partial.edges, times, &mut notes);
     }
-    let drawing = TraceBuilder {
+    let builder = TraceBuilder {
         entries: &entries,
         hosts: &hosts,
         times: times.as_deref(),
@@ -149,9 +153,9 @@ async fn build(mut draft: Draft, mut notes: Notes) -> Result<Execution, String> 
         unreceived: &pairs.unreceived,
         files: &notes.files,
     };
-    let (recorded, details) = drawing.build(&ordered, numbers.as_deref()).await;
+    let (imported, details) = builder.build(&ordered, numbers.as_deref()).await;
     yield_now().await;
-    Ok(Execution::new(name, recorded, details, notes.finish()))
+    Ok(Execution::new(name, imported, details, notes.finish()))
 }
 
 /// Removes the prefix "event 5 at 12ms: " that this lab's ShiViz export writes, and returns the
@@ -195,7 +199,7 @@ async fn read_times(entries: &[Entry], notes: &mut Notes) -> Option<Vec<Option<i
             (false, true) => ("bad time", "the event stays after the one before it"),
             (_, false) => ("no times", "all events are drawn in the order of the file"),
         };
-        notes.remark(kind, entry.line, || format!("{}, so {result}.", problem()));
+        notes.add_remark(kind, entry.line, || format!("{}, so {result}.", problem()));
     }
     is_usable.then(|| {
         notes.append(guesses, 0);
@@ -247,7 +251,7 @@ fn sort_lanes(lanes: &mut [Vec<u32>], times: &[i64], entries: &[Entry], notes: &
             let [before, at] = [pair[0] as usize, pair[1] as usize];
             let is_same_file = files.index(entries[before].line) == files.index(entries[at].line);
             if times[at] < times[before] && is_same_file {
-                notes.line(entries[at].line, BACKWARD);
+                notes.add_line(entries[at].line, BACKWARD);
             }
         }
         sort_by_key(lane, |at| times[*at as usize]);
@@ -257,23 +261,23 @@ fn sort_lanes(lanes: &mut [Vec<u32>], times: &[i64], entries: &[Entry], notes: &
 /// Reports clock skew: messages that, according to the timestamps, arrived before they were sent.
 /// Only the worst case is reported for each sender and receiver.
 fn report_skew(entries: &[Entry], hosts: &Hosts, edges: &[Edge], times: &[i64], notes: &mut Notes) {
-    let early = |edge: &Edge| times[edge.from as usize].saturating_sub(times[edge.to as usize]);
+    let skew = |edge: &Edge| times[edge.from as usize].saturating_sub(times[edge.to as usize]);
     let channel =
         |edge: &Edge| (hosts.of_entry[edge.from as usize], hosts.of_entry[edge.to as usize]);
-    let mut skewed: Vec<&Edge> = edges.iter().filter(|it| it.is_arrow() && early(it) > 0).collect();
-    sort_by_key(&mut skewed, |edge| (channel(edge), -early(edge)));
+    let mut skewed: Vec<&Edge> = edges.iter().filter(|it| it.is_arrow() && skew(it) > 0).collect();
+    sort_by_key(&mut skewed, |edge| (channel(edge), -skew(edge)));
     skewed.dedup_by_key(|edge| channel(edge));
     let files = notes.files.clone();
     for edge in skewed {
         let (from, to) = (&entries[edge.from as usize], &entries[edge.to as usize]);
-        notes.remark("skew", to.line, || {
+        notes.add_remark("skew", to.line, || {
             format!(
                 "{} received this {} before {} sent it ({}), according to the times. Their clocks \
                  may differ.",
                 excerpt(&to.host),
-                Span(early(edge).unsigned_abs().div_ceil(1_000)),
+                Span(skew(edge).unsigned_abs().div_ceil(1_000)),
                 excerpt(&from.host),
-                files.line(from.line),
+                files.describe_line(from.line),
             )
         });
     }

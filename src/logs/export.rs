@@ -120,9 +120,9 @@ fn for_each_event(
     let names: Vec<String> =
         hosts.iter().map(|host| Value::from(host.as_str()).to_string()).collect();
     let mut clocks: Vec<Vec<u32>> = vec![vec![0; hosts.len()]; hosts.len()];
-    // `sent_with` has the sender's clock for each message, and `arrived` has the messages that
+    // `sender_clocks` has the sender's clock for each message, and `arrived` has the messages that
     // arrive at each event.
-    let mut sent_with: Vec<Vec<u32>> = vec![Vec::new(); trace.letters.len()];
+    let mut sender_clocks: Vec<Vec<u32>> = vec![Vec::new(); trace.letters.len()];
     let mut arrived: Vec<Vec<u32>> = vec![Vec::new(); trace.records.len()];
     for (id, message) in (0..).zip(&trace.letters) {
         if let Ending::Arrived(event) = message.ending {
@@ -135,7 +135,8 @@ fn for_each_event(
         let is_written = at > 0 || !record.sent.is_empty();
         for host in event_hosts(trace, record).filter(|_| is_written) {
             for message in &arrived[at as usize] {
-                for (own, theirs) in clocks[host].iter_mut().zip(&sent_with[*message as usize]) {
+                for (own, theirs) in clocks[host].iter_mut().zip(&sender_clocks[*message as usize])
+                {
                     *own = (*own).max(*theirs);
                 }
             }
@@ -151,9 +152,9 @@ fn for_each_event(
         }
         for id in &record.sent {
             let message = &trace.letters[*id as usize];
-            let original = message.copy_of.map(|original| sent_with[original as usize].clone());
+            let original = message.copy_of.map(|original| sender_clocks[original as usize].clone());
             let known = original.filter(|clock| !clock.is_empty());
-            sent_with[*id as usize] =
+            sender_clocks[*id as usize] =
                 known.unwrap_or_else(|| clocks[message.name.from.index()].clone());
         }
     }

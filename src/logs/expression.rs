@@ -16,7 +16,8 @@ use serde::{Deserialize, Serialize};
 
 /// The separator between executions in ShiViz's examples.
 pub(super) const BANNER: &str = r"^===(?<trace>.*)===$";
-pub(super) const NO_EVENT: &str = "this line is not part of an event, so it is left out.";
+pub(super) const UNMATCHED_LINE_NOTE: &str =
+    "this line is not part of an event, so it is left out.";
 /// Number of matches in a preview.
 const PREVIEW: usize = 5;
 
@@ -93,8 +94,9 @@ pub(super) fn search(
     typed: &Expressions,
     guess: Guess,
 ) -> Result<Option<Search>, String> {
-    let own = header(text).0.event;
-    let Some(event) = [typed.event.trim(), &own].into_iter().find(|it| !it.is_empty()) else {
+    let from_header = header(text).0.event;
+    let Some(event) = [typed.event.trim(), &from_header].into_iter().find(|it| !it.is_empty())
+    else {
         return Ok(None);
     };
     let search = Search::new(text, event, typed)?;
@@ -121,8 +123,8 @@ fn header(text: &str) -> (Expressions, usize) {
     let is_event =
         !group_names(first).is_empty() && !first.contains("(?<trace>") && !first.starts_with("{\"");
     // The separator expression is optional, so the second line may already be part of the log.
-    let separates = second.starts_with(['^', '=', '-', '#', '*']) || second.contains("(?<");
-    let between = if separates { second } else { "" };
+    let is_separator = second.starts_with(['^', '=', '-', '#', '*']) || second.contains("(?<");
+    let between = if is_separator { second } else { "" };
     match (is_event, between.contains("(?<trace>")) {
         (true, _) if second.is_empty() || !between.is_empty() => {
             (Expressions { event: first.to_string(), between: between.to_string() }, 2)
@@ -145,8 +147,8 @@ fn group_names(expression: &str) -> Vec<String> {
 
 /// Numbers the unnamed executions of a log that has several.
 pub(super) fn name_executions(drafts: &mut [Draft]) {
-    let is_alone = drafts.len() == 1;
-    for (number, draft) in (1..).zip(drafts).filter(|(_, it)| it.name.is_empty() && !is_alone) {
+    let is_single = drafts.len() == 1;
+    for (number, draft) in (1..).zip(drafts).filter(|(_, it)| it.name.is_empty() && !is_single) {
         draft.name = format!("Execution {number}");
     }
 }
@@ -176,14 +178,15 @@ pub fn suggest_expression(text: &str) -> String {
 
 impl Search {
     pub(super) fn new(text: &str, event: &str, typed: &Expressions) -> Result<Search, String> {
-        let (own, skipped) = header(text);
+        let (from_header, skipped) = header(text);
         let rest = text.splitn(skipped + 1, '\n').last().unwrap_or_default();
         let names = group_names(event);
         if !meanings(&names).contains(&Meaning::Event) {
             return Err(missing_group_error("event"));
         }
         let default = if rest.lines().any(is_banner) { BANNER } else { "" };
-        let between = [typed.between.trim(), &own.between].into_iter().find(|it| !it.is_empty());
+        let between =
+            [typed.between.trim(), &from_header.between].into_iter().find(|it| !it.is_empty());
         Ok(Search {
             text: rest.to_string(),
             line: skipped as u32 + 1,
@@ -260,11 +263,11 @@ impl Search {
             if current.more && current.matches.last().is_some_and(|last| last.0 < line) {
                 unread += 1;
             } else {
-                notes.line(line, NO_EVENT);
+                notes.add_line(line, UNMATCHED_LINE_NOTE);
             }
         }
         if found.parts.iter().any(|part| part.more) {
-            notes.general(format!(
+            notes.add_general(format!(
                 "The log is too long, so only the first 50,000 events are shown. Lines left out \
                  after them: {unread}."
             ));

@@ -58,7 +58,7 @@ pub(super) fn choose(table: &mut Table, origin: Origin<'_>, notes: &mut Notes) {
     if let Some(at) = table.host.filter(|at| table.names[*at] == FILE_HOST) {
         let lane = origin.lane().unwrap_or("server");
         table.rows.iter_mut().for_each(|row| row.cells.push((at, lane.to_string())));
-        notes.general(HOST_IS_FILE);
+        notes.add_general(HOST_IS_FILE);
     }
 }
 
@@ -68,26 +68,27 @@ fn fallback_column(table: &mut Table, origin: Origin<'_>, notes: &mut Notes) -> 
     let mut ranked: Vec<_> = hosts.map(|((_, rank), at)| (rank, at)).collect();
     sort_by(&mut ranked, Ord::cmp);
     let Some((_, best)) = ranked.first().copied() else {
-        return matches!(origin, Origin::OneOfSeveral(_)).then(|| table.column(FILE_HOST))?;
+        return matches!(origin, Origin::OneOfSeveral(_))
+            .then(|| table.column_or_insert(FILE_HOST))?;
     };
     let (name, why) = (excerpt(&table.names[best]), reason_to_distrust(table, best, origin)?);
-    notes.general(format!("“{name}” is not used as the host, because {why}."));
+    notes.add_general(format!("“{name}” is not used as the host, because {why}."));
     let is_trusted = |at: &usize| {
         !SENDERS[..3].contains(&leaf(&table.names[*at]).as_str())
             && reason_to_distrust(table, *at, origin).is_none()
     };
     let other = ranked.into_iter().map(|(_, at)| at).find(is_trusted);
-    other.or_else(|| table.column(FILE_HOST))
+    other.or_else(|| table.column_or_insert(FILE_HOST))
 }
 
 /// Returns a reason to doubt that `column` holds the host, despite its name. Returns `None` if the
 /// column can be trusted.
 fn reason_to_distrust(table: &Table, column: usize, origin: Origin<'_>) -> Option<&'static str> {
-    let is_alone = !matches!(origin, Origin::OneOfSeveral(_));
+    let is_only_file = !matches!(origin, Origin::OneOfSeveral(_));
     let path = table.names[column].trim_end_matches(".name");
     let parents = || path.rsplit('.').skip(1).map(|it| it.trim_start_matches(['_', '@']));
     let is_attribute = path.contains('.') && !parents().any(|it| is_in(it, WRITERS));
-    if parents().any(|it| is_in(it, PEERS)) || (is_attribute && !is_alone) {
+    if parents().any(|it| is_in(it, PEERS)) || (is_attribute && !is_only_file) {
         return Some("a nested field may name another machine");
     }
     let rows = table.rows.iter().step_by(table.rows.len().div_ceil(SAMPLE).max(1) | 1);
@@ -95,5 +96,5 @@ fn reason_to_distrust(table: &Table, column: usize, origin: Origin<'_>) -> Optio
     // A mostly empty column is suspect, because a logger may add a host field to a few records for
     // other purposes. The exception is a single file that is a table with a header, because its
     // author chose the columns deliberately.
-    (is_sparse && !(is_alone && table.has_header)).then_some("most events lack it")
+    (is_sparse && !(is_only_file && table.has_header)).then_some("most events lack it")
 }

@@ -23,23 +23,23 @@ impl Hosts {
         let mut indexes: Vec<u32> = (0..entries.len() as u32).collect();
         // The sort is stable, so each host's first entry comes first.
         sort_by(&mut indexes, |a, b| host(*a).cmp(host(*b)));
-        let mut named: Vec<u32> = Vec::new();
+        let mut first_entries: Vec<u32> = Vec::new();
         for at in &indexes {
-            if named.last().is_none_or(|last| host(*last) != host(*at)) {
-                named.push(*at);
+            if first_entries.last().is_none_or(|last| host(*last) != host(*at)) {
+                first_entries.push(*at);
             }
         }
-        let count = named.len();
+        let count = first_entries.len();
         if count > HOSTS_MAX {
             return Err(format!("This log has {count} hosts; {HOSTS_MAX} can be drawn."));
         }
         let mut order: Vec<u32> = (0..count as u32).collect();
-        sort_by_key(&mut order, |name| named[*name as usize]);
+        sort_by_key(&mut order, |name| first_entries[*name as usize]);
         let mut numbers = vec![0; count];
         for (number, name) in (0..).zip(order) {
             numbers[name as usize] = number;
         }
-        let mut hosts = Hosts { first_entries: named, numbers, of_entry: Vec::new(), count };
+        let mut hosts = Hosts { first_entries, numbers, of_entry: Vec::new(), count };
         hosts.of_entry =
             entries.iter().map(|it| hosts.find(entries, &it.host).unwrap_or(0)).collect();
         Ok(hosts)
@@ -52,7 +52,7 @@ impl Hosts {
         let mut keyed: Vec<(String, &Entry)> = firsts.map(|it| (key(it), it)).collect();
         sort_by(&mut keyed, |a, b| (&a.0, a.1.line).cmp(&(&b.0, b.1.line)));
         for pair in keyed.windows(2).filter(|pair| pair[0].0 == pair[1].0) {
-            notes.remark("lookalike", pair[1].1.line, || {
+            notes.add_remark("lookalike", pair[1].1.line, || {
                 let (one, other) = (excerpt(&pair[1].1.host), excerpt(&pair[0].1.host));
                 format!("“{one}” is spelled almost like “{other}”, but has its own lane.")
             });

@@ -5,7 +5,7 @@ use super::expression::{Expressions, Search};
 use super::formats::{self, Guess, Parsed};
 use super::host_column::Origin;
 use super::notes::Notes;
-use super::reading::Merger;
+use super::reader::Merger;
 use super::time_slices::block_on;
 use super::{Columns, Log, decode};
 

@@ -54,7 +54,7 @@ pub(super) fn name_components(entries: &mut [Entry], hosts: &Hosts, notes: &mut 
     }
     let listed = owners.iter().take(12).map(|it| it.as_deref().map_or("?".to_string(), excerpt));
     let listed = listed.collect::<Vec<String>>().join(", ") + if width > 12 { ", …" } else { "" };
-    notes.general(match (is_possible, guesses) {
+    notes.add_general(match (is_possible, guesses) {
         (false, _) => format!(
             "The clocks are lists, and it is unclear which position counts which host. All {} are \
              left out. Write them as {{\"host\": 1}}.",

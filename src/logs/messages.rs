@@ -82,7 +82,7 @@ pub(super) async fn pair(
         if pairs.edges.is_empty() {
             return Pairs::default();
         }
-        notes.general(format!(
+        notes.add_general(format!(
             "The log has no message IDs, so sends and receipts are paired by their sender, \
              receiver and content ({}).",
             pluralize(pairs.edges.len() as u64, "arrow")
@@ -251,14 +251,14 @@ impl Pairs {
 
     fn report(&mut self, entries: &[Entry], notes: &mut Notes) {
         if self.undirected > 0 {
-            notes.general(format!(
+            notes.add_general(format!(
                 "Where no word such as “sends” or “receives” gives the direction, the earlier \
                  event is taken as the send. That is a guess for {}.",
                 pluralize(self.undirected as u64, "arrow")
             ));
         }
         if self.by_order > 0 {
-            notes.general(format!(
+            notes.add_general(format!(
                 "Some messages have the same ID or content, so they are paired in order. That is a \
                  guess for {}.",
                 pluralize(self.by_order as u64, "arrow")
@@ -277,7 +277,7 @@ impl Pairs {
         ] {
             sort_by_key(events, |at| *at);
             for entry in events.iter().map(|at| &entries[*at as usize]) {
-                notes.remark(problem, entry.line, || match entry.message.as_str() {
+                notes.add_remark(problem, entry.line, || match entry.message.as_str() {
                     "" => format!("this message {problem}."),
                     id => format!("message “{}” {problem}.", excerpt(id)),
                 });
@@ -288,24 +288,24 @@ impl Pairs {
 
 /// Follows each request ID from host to host. Sorts the events of a request by `times`, and returns
 /// an arrow between each two consecutive events that are at different hosts.
-pub(super) fn hops(
+pub(super) fn request_hops(
     entries: &[Entry],
     hosts: &Hosts,
     times: &[i64],
     notes: &mut Notes,
 ) -> Vec<Edge> {
     let key = |at: u32| (entries[at as usize].request.as_str(), times[at as usize]);
-    let mut named: Vec<u32> =
+    let mut with_request: Vec<u32> =
         (0..entries.len() as u32).filter(|at| !key(*at).0.is_empty()).collect();
-    sort_by(&mut named, |a, b| key(*a).cmp(&key(*b)));
+    sort_by(&mut with_request, |a, b| key(*a).cmp(&key(*b)));
     let is_hop = |two: &&[u32]| {
         key(two[0]).0 == key(two[1]).0
             && hosts.of_entry[two[0] as usize] != hosts.of_entry[two[1] as usize]
     };
     let edge = |two: &[u32]| Edge { from: two[0], to: two[1], kind: EdgeKind::Message };
-    let edges: Vec<Edge> = named.windows(2).filter(is_hop).map(edge).collect();
+    let edges: Vec<Edge> = with_request.windows(2).filter(is_hop).map(edge).collect();
     if !edges.is_empty() {
-        notes.general(format!(
+        notes.add_general(format!(
             "Arrows follow each request from host to host, in the order of its events. That is a \
              guess for {}: parallel calls are drawn one after the other.",
             pluralize(edges.len() as u64, "arrow")

@@ -34,7 +34,7 @@ mod messages;
 mod notes;
 mod order;
 mod list_clocks;
-mod reading;
+mod reader;
 mod receivers;
 #[cfg(not(target_arch = "wasm32"))]
 mod regex;
@@ -54,7 +54,7 @@ pub use expression::{Answer, Expressions, Found, Match, Part, Search, suggest_ex
 pub use input::{Input, guessed};
 pub use marks::Mark;
 pub use notes::Note;
-pub use reading::{LogReader, Progress, Source};
+pub use reader::{LogReader, Progress, Source};
 
 #[doc(hidden)]
 pub use crate::compat::renamed::logs::*;

@@ -65,7 +65,7 @@ impl Files {
     }
 
     /// Formats "line 5" or "line 5 of “a.log”".
-    pub(super) fn line(&self, line: u32) -> String {
+    pub(super) fn describe_line(&self, line: u32) -> String {
         match self.locate(line) {
             (line, Some(name)) => format!("line {line} of “{name}”"),
             (line, None) => format!("line {line}"),
@@ -75,7 +75,7 @@ impl Files {
 
 /// The remarks of one kind.
 #[derive(Clone, Debug)]
-struct Group {
+struct RemarkGroup {
     kind: &'static str,
     listed: Vec<(u32, String)>,
     count: usize,
@@ -88,12 +88,12 @@ pub(super) struct Notes {
     contradictions: Vec<(u32, String)>,
     unlisted: usize,
     general: Vec<String>,
-    groups: Vec<Group>,
+    groups: Vec<RemarkGroup>,
 }
 
 impl Notes {
     /// Reports that the log contradicts itself in `line`.
-    pub(super) fn contradiction(&mut self, line: u32, text: impl FnOnce() -> String) {
+    pub(super) fn add_contradiction(&mut self, line: u32, text: impl FnOnce() -> String) {
         if self.contradictions.len() < CONTRADICTIONS_MAX {
             self.contradictions.push((line, text()));
         } else {
@@ -102,7 +102,7 @@ impl Notes {
     }
 
     /// Adds a remark about the whole log.
-    pub(super) fn general(&mut self, text: impl Into<String>) {
+    pub(super) fn add_general(&mut self, text: impl Into<String>) {
         let text = text.into();
         if !self.general.contains(&text) {
             self.general.push(text);
@@ -110,7 +110,12 @@ impl Notes {
     }
 
     /// Adds a remark about `line`. Remarks with the same `kind` are counted together.
-    pub(super) fn remark(&mut self, kind: &'static str, line: u32, text: impl FnOnce() -> String) {
+    pub(super) fn add_remark(
+        &mut self,
+        kind: &'static str,
+        line: u32,
+        text: impl FnOnce() -> String,
+    ) {
         let group = self.group(kind);
         group.count += 1;
         if group.listed.len() < REMARKS_MAX {
@@ -119,13 +124,13 @@ impl Notes {
     }
 
     /// Adds a remark with a fixed text about `line`.
-    pub(super) fn line(&mut self, line: u32, text: &'static str) {
-        self.remark(text, line, || text.to_string());
+    pub(super) fn add_line(&mut self, line: u32, text: &'static str) {
+        self.add_remark(text, line, || text.to_string());
     }
 
-    fn group(&mut self, kind: &'static str) -> &mut Group {
+    fn group(&mut self, kind: &'static str) -> &mut RemarkGroup {
         let at = self.groups.iter().position(|group| group.kind == kind).unwrap_or_else(|| {
-            self.groups.push(Group { kind, listed: Vec::new(), count: 0 });
+            self.groups.push(RemarkGroup { kind, listed: Vec::new(), count: 0 });
             self.groups.len() - 1
         });
         &mut self.groups[at]
@@ -134,14 +139,14 @@ impl Notes {
     /// Adds the notes of `other`, with `offset` added to their line numbers.
     pub(super) fn append(&mut self, other: Notes, offset: u32) {
         for (line, text) in other.contradictions {
-            self.contradiction(line + offset, || text);
+            self.add_contradiction(line + offset, || text);
         }
         self.unlisted += other.unlisted;
-        other.general.into_iter().for_each(|text| self.general(text));
-        for Group { kind, listed, count } in other.groups {
+        other.general.into_iter().for_each(|text| self.add_general(text));
+        for RemarkGroup { kind, listed, count } in other.groups {
             self.group(kind).count += count - listed.len();
             for (line, text) in listed {
-                self.remark(kind, line + offset, || text);
+                self.add_remark(kind, line + offset, || text);
             }
         }
     }
@@ -161,9 +166,9 @@ impl Notes {
         let contradiction = |it| Note { is_wrong: true, ..remark(it) };
         let mut all: Vec<Note> = contradictions.into_iter().map(contradiction).collect();
         all.extend(self.general.into_iter().map(|text| remark((0, text))));
-        for Group { mut listed, count, .. } in self.groups {
+        for RemarkGroup { mut listed, count, .. } in self.groups {
             if count > listed.len() {
-                let next = self.files.line(listed[1].0);
+                let next = self.files.describe_line(listed[1].0);
                 listed.truncate(1);
                 listed[0].1 += &format!(" There are {count} such cases, the next in {next}.");
             }

@@ -15,7 +15,7 @@ use std::collections::BinaryHeap;
 /// Returns the entry indexes in topological order. `keys` has a sort key for each entry, which
 /// breaks ties. Without `keys`, ties are broken by the length of the longest path to the entry. An
 /// edge that closes a cycle is removed from `edges` and reported.
-pub(super) async fn order(
+pub(super) async fn topological_sort(
     entries: &[Entry],
     lanes: &[Vec<u32>],
     edges: &mut Vec<Edge>,
@@ -37,11 +37,11 @@ pub(super) async fn order(
             }
             sorter.drop_edge(at, stuck);
             let (one, other) = (entries[stuck as usize].line, entries[from as usize].line);
-            notes.contradiction(one, || {
+            notes.add_contradiction(one, || {
                 format!(
                     "this line and {} each seem to happen before the other, so one arrow between \
                      them is left out.",
-                    files.line(other)
+                    files.describe_line(other)
                 )
             });
         }

@@ -28,21 +28,21 @@ pub(super) fn add_message(draft: &mut Draft, row: Entry, to: &str, senders: &[St
     draft.entries.push(Entry { text: format!("{SENDS}{}", row.text), ..row.clone() });
     if is_lost(&row) {
         let text = "this row's status says that the message did not arrive, so it has no arrow.";
-        draft.notes.line(row.line, text);
+        draft.notes.add_line(row.line, text);
         return false;
     }
     let is_sender = |name: &str| senders.binary_search_by(|it| it.as_str().cmp(name)).is_ok();
-    let mut arrives = false;
+    let mut is_delivered = false;
     for name in if is_sender(to) { vec![to] } else { split(to) } {
         if is_in(name, "* all broadcast everyone everybody others") && !is_sender(name) {
-            draft.notes.remark("broadcast", row.line, || {
+            draft.notes.add_remark("broadcast", row.line, || {
                 format!("“{name}” does not say who received this broadcast, so it has no arrow.")
             });
             continue;
         }
         // Only the first receipt copies the whole row. Further ones get just the time and the start
         // of the text, so that a long list of receivers cannot multiply the log's size.
-        let receipt = match arrives {
+        let receipt = match is_delivered {
             true if draft.entries.len() >= EVENTS_MAX => {
                 draft.omitted += 1;
                 continue;
@@ -54,21 +54,21 @@ pub(super) fn add_message(draft: &mut Draft, row: Entry, to: &str, senders: &[St
             false => Entry { clock: None, ..row.clone() },
         };
         if name == row.host {
-            draft.notes.remark(TO_ITSELF, row.line, || format!("this message {TO_ITSELF}."));
+            draft.notes.add_remark(TO_ITSELF, row.line, || format!("this message {TO_ITSELF}."));
         } else {
             let to = draft.entries.len() as u32;
             draft.edges.push(Edge { from, to, kind: EdgeKind::Message });
         }
         let text = format!("receives {}", receipt.text);
         draft.entries.push(Entry { host: name.to_string(), text, ..receipt });
-        arrives = true;
+        is_delivered = true;
     }
     if to.contains([',', ';', '|']) && !is_sender(to) {
-        draft.notes.remark("receivers", row.line, || {
+        draft.notes.add_remark("receivers", row.line, || {
             format!("“{}” is read as a list of receivers.", excerpt(to))
         });
     }
-    arrives
+    is_delivered
 }
 
 /// Splits `b,c` or `["b", "c"]` into distinct names.

@@ -13,7 +13,7 @@ pub fn matching_events(execution: &Execution, text: &str) -> Vec<u32> {
     }
     let trace = &execution.trace;
     let contains = |text: &str| text.to_lowercase().contains(&wanted);
-    let fits = |at: &u32| {
+    let is_match = |at: &u32| {
         let (record, details) = (trace.record(*at), &execution.told[*at as usize]);
         contains(&record.text)
             || record.node.is_some_and(|node| contains(trace.name(node)))
@@ -21,7 +21,7 @@ pub fn matching_events(execution: &Execution, text: &str) -> Vec<u32> {
             || details.fields.iter().any(|(_, value)| contains(value))
             || record.notes.iter().any(|note| contains(&note.text))
     };
-    (1..=trace.last()).filter(fits).collect()
+    (1..=trace.last()).filter(is_match).collect()
 }
 
 /// Returns the next event after event `at` in the sorted list `found`. If `is_back` is set, returns

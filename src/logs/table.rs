@@ -48,7 +48,7 @@ pub(super) struct Table {
 
 impl Table {
     /// Returns the index of a column, and adds the column if it is new and there is room.
-    pub(super) fn column(&mut self, name: &str) -> Option<usize> {
+    pub(super) fn column_or_insert(&mut self, name: &str) -> Option<usize> {
         let name = name[..name.floor_char_boundary(NAME_MAX)].trim();
         if let Some(at) = self.index.get(name) {
             return Some(*at);
@@ -79,9 +79,9 @@ impl Table {
         let (mut cells, mut is_cut) = (Vec::with_capacity(fields.len()), false);
         let mut is_used = [false; FIELDS_MAX];
         for (name, value) in fields.into_iter().filter(|(_, value)| !value.is_empty()) {
-            let mut column = self.column(&name);
+            let mut column = self.column_or_insert(&name);
             if column.is_some_and(|at| is_used[at]) {
-                column = self.column(&format!("{name} 2"));
+                column = self.column_or_insert(&format!("{name} 2"));
             }
             match column.filter(|at| !is_used[*at]) {
                 Some(at) => {
@@ -92,7 +92,7 @@ impl Table {
             }
         }
         if is_cut {
-            too_many_fields(line, notes);
+            report_too_many_fields(line, notes);
         }
         self.rows.push(Row { line, cells });
     }
@@ -100,7 +100,8 @@ impl Table {
     /// Appends the rows of `other`, matching the columns by name.
     pub(super) async fn append(&mut self, other: Table, notes: &mut Notes) {
         self.omitted += other.omitted;
-        let columns: Vec<Option<usize>> = other.names.iter().map(|it| self.column(it)).collect();
+        let columns: Vec<Option<usize>> =
+            other.names.iter().map(|it| self.column_or_insert(it)).collect();
         self.host = self.host.or(other.host.and_then(|at| columns[at]));
         for (at, Row { line, cells }) in other.rows.into_iter().enumerate() {
             checkpoint(at).await;
@@ -108,7 +109,7 @@ impl Table {
                 continue;
             }
             if cells.iter().any(|(at, _)| columns[*at].is_none()) {
-                too_many_fields(line, notes);
+                report_too_many_fields(line, notes);
             }
             let cells = cells.into_iter().filter_map(|(at, cell)| Some((columns[at]?, cell)));
             self.rows.push(Row { line, cells: cells.collect() });
@@ -118,7 +119,7 @@ impl Table {
     /// Converts the rows to entries. A row without a host goes to its file's lane in `lanes`.
     pub(super) async fn into_draft(self, columns: &Columns, lanes: &Files) -> Draft {
         let mut draft = Draft { omitted: self.omitted, ..Draft::default() };
-        let (receiver, notes) = (columns.place(Meaning::Receiver), &mut draft.notes);
+        let (receiver, notes) = (columns.index_of(Meaning::Receiver), &mut draft.notes);
         let mut rows = Vec::with_capacity(self.rows.len());
         let (mut sends, mut receipts) = (0, 0);
         for (at, row) in self.rows.into_iter().enumerate() {
@@ -135,7 +136,7 @@ impl Table {
         // send and the receipt. Assume separate rows if the table has both sends and receipts, and
         // these make up most of the rows that name a receiver.
         let has_both_ends = sends > 0 && receipts > 0 && 2 * (sends + receipts) > addressed;
-        let sender = columns.place(Meaning::Host).and_then(|at| columns.get(at));
+        let sender = columns.index_of(Meaning::Host).and_then(|at| columns.get(at));
         let messages = rows.iter().filter(|(_, to, _)| to.is_some() && !has_both_ends);
         let mut senders: Vec<String> = messages.map(|(entry, ..)| entry.host.clone()).collect();
         sort_by(&mut senders, Ord::cmp);
@@ -155,7 +156,7 @@ impl Table {
             }
         }
         if delivered > 0 {
-            draft.notes.general(format!(
+            draft.notes.add_general(format!(
                 "Rows with a receiver ({delivered}) are drawn as messages that arrive at once. To \
                  show delays, log the send and the receipt separately."
             ));
@@ -164,8 +165,8 @@ impl Table {
     }
 }
 
-pub(super) fn too_many_fields(line: u32, notes: &mut Notes) {
-    notes.remark("fields", line, || {
+pub(super) fn report_too_many_fields(line: u32, notes: &mut Notes) {
+    notes.add_remark("fields", line, || {
         format!("some fields are left out, because only {FIELDS_MAX} different names are kept.")
     });
 }
@@ -182,10 +183,13 @@ fn entry(row: &Row, columns: &Columns, lanes: &Files, notes: &mut Notes) -> Opti
     }
     if entry.host.is_empty() {
         let Some(lane) = lanes.locate(row.line).1.filter(|it| !it.is_empty()) else {
-            notes.line(row.line, "this line names no host, so it is left out.");
+            notes.add_line(row.line, "this line names no host, so it is left out.");
             return None;
         };
-        notes.line(row.line, "this line names no host, so it is on a lane named after its file.");
+        notes.add_line(
+            row.line,
+            "this line names no host, so it is on a lane named after its file.",
+        );
         entry.host = lane.to_string();
     }
     if entry.text.is_empty() {

@@ -9,7 +9,7 @@ use super::execution::EventDetails;
 use super::hosts::Hosts;
 use super::marks::{Mark, is_error};
 use super::notes::Files;
-use super::reading::file_field;
+use super::reader::file_field;
 use super::time_slices::{checkpoint, yield_now};
 use crate::run::imported::ImportedRun;
 use crate::run::trace::{Actor, Ending, Message, MessageRole, Record, RecordKind};
@@ -101,7 +101,7 @@ impl TraceBuilder<'_> {
         let (messages, merges) = self.connect(&mut records, &record_of).await;
         let has_clocks = records.iter().any(|record| record.clock.is_some());
         let nodes = (0..self.hosts.count as u16).map(NodeId).filter(|_| has_clocks);
-        let recorded = ImportedRun {
+        let imported = ImportedRun {
             cast: cast.collect(),
             records,
             letters: messages,
@@ -110,7 +110,7 @@ impl TraceBuilder<'_> {
             keepers: nodes.collect(),
             is_timed: self.times.is_some(),
         };
-        (recorded, details)
+        (imported, details)
     }
 
     fn details(&self, entry: &Entry) -> EventDetails {

@@ -56,10 +56,12 @@ fn task(arg: &str) -> Result<String, String> {
 /// student, each in its own subfolder.
 fn write_results(book: &Gradebook, folder: &Path) -> Result<(), String> {
     for (at, student) in book.students.iter().enumerate() {
-        let is_alone = book.students.len() == 1;
-        let own = if is_alone { folder.to_path_buf() } else { folder.join(student.file_stem()) };
-        let path = own.join("results.json");
-        let written = fs::create_dir_all(&own).and_then(|()| fs::write(&path, book.gradescope(at)));
+        let is_single = book.students.len() == 1;
+        let target =
+            if is_single { folder.to_path_buf() } else { folder.join(student.file_stem()) };
+        let path = target.join("results.json");
+        let written =
+            fs::create_dir_all(&target).and_then(|()| fs::write(&path, book.gradescope(at)));
         written.map_err(|why| format!("{}: {why}", path.display()))?;
     }
     Ok(())

@@ -71,7 +71,7 @@ fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
         return model_check::run_all_checks(&lessons, cli.threads(), out)
             .map_err(|e| e.to_string());
     }
-    let link = catalog.meant(only_link(&cli.links)?);
+    let link = catalog.normalize(only_link(&cli.links)?);
     print(find_lesson(&catalog, &link.pattern)?, &link, format, out).map_err(|e| e.to_string())
 }
 
@@ -99,8 +99,8 @@ fn only_link(args: &[String]) -> Result<Link, String> {
     match args {
         [] => Err(format!("no link was given\n\n{}", Cli::command().render_help())),
         [text] if length(text) > LENGTH_MAX => {
-            let (most, has) = (LENGTH_MAX / 1_024, length(text).div_ceil(1_024));
-            Err(format!("the link is {has} KB long, but the limit is {most} KB"))
+            let (limit_kb, size_kb) = (LENGTH_MAX / 1_024, length(text).div_ceil(1_024));
+            Err(format!("the link is {size_kb} KB long, but the limit is {limit_kb} KB"))
         }
         [text] => Ok(Link::parse(text)),
         _ => Err("expected one link; put it in quotes if it contains spaces".to_string()),

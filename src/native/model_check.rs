@@ -73,9 +73,9 @@ pub fn run_all_checks(
             _ => format!("{}: {}", lesson.about().name, report(lesson, check, checked)),
         }
     };
-    let mut between = "";
+    let mut separator = "";
     in_given_order(checks.into_iter(), threads.get(), work, |text| {
-        write!(out, "{}{text}", std::mem::replace(&mut between, "\n"))
+        write!(out, "{}{text}", std::mem::replace(&mut separator, "\n"))
     })
 }
 
@@ -96,7 +96,7 @@ fn longest_first(check: &Check) -> Reverse<(bool, u64)> {
 fn report(lesson: &dyn AnyLesson, check: &Check, checked: Checked) -> String {
     let states = format_number(Some(f64::from(checked.states)));
     let mut lines = vec![check.title.to_string()];
-    lines.extend(lesson.asked(check).into_iter().map(|asked| format!("  {asked}")));
+    lines.extend(lesson.asked(check).into_iter().map(|line| format!("  {line}")));
     if let given @ 1.. = check.bounds.opening.len() {
         lines.push(format!(
             "  The search starts after {} fixed in advance.",
@@ -111,8 +111,8 @@ fn report(lesson: &dyn AnyLesson, check: &Check, checked: Checked) -> String {
         CheckResult::TooMany => {
             lines.push(format!("Held in {states} states, but the search is incomplete."))
         }
-        CheckResult::Broken(shown) => {
-            let Counterexample { why, moves, run } = *shown;
+        CheckResult::Broken(counterexample) => {
+            let Counterexample { why, moves, run } = *counterexample;
             let (guarantee, count) =
                 (lesson.title_of(check.property), pluralize(moves.len() as u64, "move"));
             lines.push(format!("“{guarantee}” breaks after a minimum of {count}: {why}."));

@@ -61,7 +61,7 @@ pub fn write(folder: &Path, url: Option<&str>) -> Result<(), String> {
         .split_once(LOADING_SCREEN)
         .ok_or_else(|| format!("{} has no `{LOADING_SCREEN}`", path.display()))?;
     let before = before.split_once(HOME).map_or(before, |(before, _old_home)| before);
-    let drawn = |name: &str| {
+    let picture_html = |name: &str| {
         let picture = match name {
             LIVE => live_scene(&catalog),
             pattern => catalog.get(pattern).map(pictures::poster),
@@ -69,7 +69,7 @@ pub fn write(folder: &Path, url: Option<&str>) -> Result<(), String> {
         picture.map(Markup::into_string).unwrap_or_default()
     };
     let documents = documents(&catalog);
-    let home = html! { (home(&catalog, |_| StoryProgress::New, drawn)) (links(&documents)) };
+    let home = html! { (home(&catalog, |_| StoryProgress::New, picture_html)) (links(&documents)) };
     let before = with_open_graph(&first_paint::without_index(before), site.as_ref());
     let before =
         before.replacen("<title>", &(first_paint::write(folder, &catalog)? + "<title>"), 1);

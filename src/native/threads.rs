@@ -32,25 +32,25 @@ pub fn in_given_order<Item: Send, Done: Send>(
     let items = Mutex::new(items);
     let next = || items.lock().ok()?.next();
     thread::scope(|scope| {
-        let (done, all) = mpsc::sync_channel(BATCHES_PER_CORE * threads);
+        let (sender, receiver) = mpsc::sync_channel(BATCHES_PER_CORE * threads);
         for _ in 0..threads {
-            let done = done.clone();
+            let sender = sender.clone();
             let (next, work) = (&next, &work);
             scope.spawn(move || {
                 while let Some((number, item)) = next() {
-                    if done.send((number, work(item))).is_err() {
+                    if sender.send((number, work(item))).is_err() {
                         return;
                     }
                 }
             });
         }
-        drop(done);
+        drop(sender);
         let mut out_of_order = SortedMap::new();
         let mut number = 0;
-        for (at, one) in all {
-            out_of_order.insert(at, one);
-            while let Some(one) = out_of_order.remove(&number) {
-                emit(one)?;
+        for (at, result) in receiver {
+            out_of_order.insert(at, result);
+            while let Some(result) = out_of_order.remove(&number) {
+                emit(result)?;
                 number += 1;
             }
         }
@@ -60,10 +60,10 @@ pub fn in_given_order<Item: Send, Done: Send>(
 
 /// Simulates the survey's remaining runs in parallel.
 pub fn measure(lesson: &dyn AnyLesson, survey: &mut Survey) {
-    let batches = survey.parcels(BATCHES_PER_CORE * cores());
+    let batches = survey.batches(BATCHES_PER_CORE * cores());
     let work = |(row, link, seeds): Batch| (row, Tally::of(lesson, &link, seeds, || true));
     let merge = |(row, tally): (usize, Tally)| {
-        survey.take(row, tally);
+        survey.merge(row, tally);
         Ok(())
     };
     in_order(batches.into_iter(), work, merge).expect("a survey takes everything");

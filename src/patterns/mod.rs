@@ -41,7 +41,7 @@ pub fn catalog_with_exercises() -> Catalog {
 
 /// Returns the text of each pattern's built-in worksheet, in the order of the learning path. The
 /// worksheets are not part of the catalog, so that a first visit does not download them.
-pub fn ready_worksheets() -> impl Iterator<Item = &'static str> {
+pub fn builtin_worksheets() -> impl Iterator<Item = &'static str> {
     let mut worksheets = WORKSHEETS.to_vec();
     sort_by_key(&mut worksheets, |(rank, _)| *rank);
     worksheets.into_iter().map(|(_, file)| file()).filter(|file| !file.is_empty())

@@ -119,10 +119,10 @@ macro_rules! listed {
 #[cfg(feature = "chunks")]
 macro_rules! listed {
     ($folder:ident) => {{
-        use crate::lesson::{AnyLesson, Check, Checking, Entry, Lesson, Listed};
+        use crate::lesson::{AnyLesson, Check, Checking, Entry, Lesson, CatalogEntry};
 
         fn lesson() -> &'static dyn AnyLesson {
-            static LESSON: &dyn AnyLesson = &Entry::<$folder::guide::Pattern>::proved_by(prove);
+            static LESSON: &dyn AnyLesson = &Entry::<$folder::guide::Pattern>::with_checker(prove);
             LESSON
         }
 
@@ -132,7 +132,7 @@ macro_rules! listed {
             fn prove(check: &Check) -> Box<dyn Checking> = $folder::guide::Pattern::begin_check
         );
 
-        let listed = Listed::found_by::<$folder::guide::Pattern>(enter).in_short();
+        let listed = CatalogEntry::lazy::<$folder::guide::Pattern>(enter).without_details();
         if EXERCISES { listed } else { listed.without_exercises() }
     }};
 }

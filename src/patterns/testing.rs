@@ -56,8 +56,8 @@ pub(crate) fn measure_and_check<L: Lesson>(link: &Link) -> Measured {
 /// which this is true. The faults of a run can void a guarantee, and such a run says nothing about
 /// it.
 pub(crate) fn is_upheld(run: &Measured, property: &str) -> bool {
-    let is_kept = |it: &Verdict| it.promised.is_ok() && it.standing == PropertyStatus::Held;
-    run.verdicts.iter().any(|verdict| verdict.name == property && is_kept(verdict))
+    let held = |it: &Verdict| it.promised.is_ok() && it.standing == PropertyStatus::Held;
+    run.verdicts.iter().any(|verdict| verdict.name == property && held(verdict))
 }
 
 /// Returns the mean that theory predicts for the metric `name` under the settings in `query`, or
@@ -110,7 +110,7 @@ fn verdict<'t>(trace: &'t Trace, property: &str) -> &'t Verdict {
 }
 
 #[track_caller]
-pub(crate) fn standing<'t>(trace: &'t Trace, property: &str) -> &'t PropertyStatus {
+pub(crate) fn property_status<'t>(trace: &'t Trace, property: &str) -> &'t PropertyStatus {
     &verdict(trace, property).standing
 }
 
@@ -122,13 +122,13 @@ pub(crate) fn promised(trace: &Trace, property: &str) -> Result<(), String> {
 /// Asserts that the property held throughout the run.
 #[track_caller]
 pub(crate) fn assert_holds(trace: &Trace, property: &str) {
-    assert_eq!(*standing(trace, property), PropertyStatus::Held, "{property}");
+    assert_eq!(*property_status(trace, property), PropertyStatus::Held, "{property}");
 }
 
 /// Asserts that the property was violated, and returns the explanation.
 #[track_caller]
 pub(crate) fn assert_violated(trace: &Trace, property: &str) -> String {
-    match standing(trace, property) {
+    match property_status(trace, property) {
         PropertyStatus::Broken(_, why) => why.clone(),
         other => panic!("{property}: {other:?}"),
     }

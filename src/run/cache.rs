@@ -62,26 +62,26 @@ impl Trace {
 
     /// Returns the nodes that have an entry in this run's vector clocks, in order of ids. Empty if
     /// the pattern has no clocks.
-    pub fn counters(&self) -> &[NodeId] {
+    pub fn clock_nodes(&self) -> &[NodeId] {
         self.cache.clock_entry_nodes.get_or_init(|| {
             let mut all: SortedSet<NodeId> =
                 self.cache.vector_clock_nodes.iter().copied().collect();
             let clocks = self.records.iter().filter_map(|record| record.clock.as_ref());
-            all.extend(clocks.flat_map(|clock| clock.entries()).map(|(who, _)| who));
+            all.extend(clocks.flat_map(|clock| clock.entries()).map(|(node, _)| node));
             all.into_iter().collect()
         })
     }
 
-    /// Returns the vector clock after event `at`, in the order of [`Trace::counters`], with 0 for
+    /// Returns the vector clock after event `at`, in the order of [`Trace::clock_nodes`], with 0 for
     /// missing entries. Returns `None` if the event has no clock.
-    pub fn counts(&self, at: u32) -> Option<Vec<u64>> {
+    pub fn clock_entries(&self, at: u32) -> Option<Vec<u64>> {
         let clock = self.record(at).clock.as_ref()?;
-        Some(self.counters().iter().map(|who| clock.get(*who)).collect())
+        Some(self.clock_nodes().iter().map(|node| clock.get(*node)).collect())
     }
 
     /// Formats the vector clock after event `at`: `[2, 0, 1]`.
     pub fn clock_text(&self, at: u32) -> Option<String> {
-        Some(row(self.counts(at)?))
+        Some(row(self.clock_entries(at)?))
     }
 
     /// Returns each node's longest badge in this run, in node id order. A badge is the short text
@@ -158,14 +158,14 @@ impl Trace {
 
     /// Returns two lists: every node's card as the main view shows it at the start of the run, and
     /// the same at the end. Layouts use them to reserve space.
-    pub fn ends(&self) -> &[Vec<Card>; 2] {
+    pub fn first_and_last_cards(&self) -> &[Vec<Card>; 2] {
         let cards = |at: u32| self.stage.glances(at);
         self.cache.first_and_last_cards.get_or_init(|| [cards(0), cards(self.last())])
     }
 
     /// Returns the largest sampled value of any line of the chart with index `chart`, over the
     /// whole run. The result is at least 0.
-    pub fn reach(&self, chart: usize) -> f64 {
+    pub fn chart_max(&self, chart: usize) -> f64 {
         const COLUMNS: u64 = 256;
         let maxima = self.cache.chart_maxima.get_or_init(|| {
             let end = self.record(self.last()).time.0;

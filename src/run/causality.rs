@@ -84,7 +84,7 @@ impl Trace {
                 let chain = std::iter::successors(Some(a), |at| next[*at as usize]);
                 return Some(chain.collect());
             }
-            for predecessor in self.reasons(at).filter(|predecessor| *predecessor >= a) {
+            for predecessor in self.predecessors(at).filter(|predecessor| *predecessor >= a) {
                 if next[predecessor as usize].is_none() {
                     next[predecessor as usize] = Some(at);
                     queue.push_back(predecessor);
@@ -97,7 +97,7 @@ impl Trace {
     /// Returns the direct causal predecessors of `event`: its cause and the previous event at its
     /// node. An intervention that duplicates a message also depends on the event that sent the
     /// original. An event imported from a log may depend on several received messages.
-    pub fn reasons(&self, event: u32) -> impl Iterator<Item = u32> + use<> {
+    pub fn predecessors(&self, event: u32) -> impl Iterator<Item = u32> + use<> {
         let record = self.record(event);
         let copied = self.original_send(record).filter(|sent_by| *sent_by < event);
         let merged = self.merged(event).to_vec().into_iter().map(|(_, earlier)| earlier);
@@ -121,7 +121,7 @@ impl Trace {
         in_past[event as usize] = true;
         for at in (earliest..=event).rev() {
             if in_past[at as usize] {
-                for predecessor in self.reasons(at) {
+                for predecessor in self.predecessors(at) {
                     in_past[predecessor as usize] = true;
                 }
             }
@@ -136,7 +136,7 @@ impl Trace {
         future_mask[event as usize] = true;
         for later in event + 1..=self.last() {
             future_mask[later as usize] =
-                self.reasons(later).any(|predecessor| future_mask[predecessor as usize]);
+                self.predecessors(later).any(|predecessor| future_mask[predecessor as usize]);
         }
         future_mask
     }

@@ -36,18 +36,18 @@ impl Sampler {
         if last < SAMPLES_MAX {
             return;
         }
-        let (mut least, mut most) = (0, 0);
+        let (mut min_at, mut max_at) = (0, 0);
         for (at, dot) in self.column.iter().enumerate() {
             let value = |at: usize| self.column[at].value;
             let Some(sample) = dot.value else { continue };
-            if value(least).is_none_or(|best| sample < best) {
-                least = at;
+            if value(min_at).is_none_or(|best| sample < best) {
+                min_at = at;
             }
-            if value(most).is_none_or(|best| sample > best) {
-                most = at;
+            if value(max_at).is_none_or(|best| sample > best) {
+                max_at = at;
             }
         }
-        let kept = [0, least.min(most), least.max(most), last];
+        let kept = [0, min_at.min(max_at), min_at.max(max_at), last];
         let mut at = 0;
         self.column.retain(|_| {
             at += 1;

@@ -63,28 +63,29 @@ impl ClockHistory {
 
     /// Returns the intervals of a node's clock, in order. There is at least one.
     pub fn of(&self, node: NodeId) -> Vec<ClockInterval> {
-        let piece = |from, since, clock| ClockInterval { from, since, until: None, clock };
-        let mut pieces = vec![piece(0, Time(0), Clock::default())];
-        for set in self.changes.iter().filter(|set| set.node == node) {
-            let last = pieces.len() - 1;
-            pieces[last].until = Some(set.since);
-            pieces.push(piece(set.from, set.since, set.clock.clone()));
+        let interval = |from, since, clock| ClockInterval { from, since, until: None, clock };
+        let mut intervals = vec![interval(0, Time(0), Clock::default())];
+        for change in self.changes.iter().filter(|change| change.node == node) {
+            let last = intervals.len() - 1;
+            intervals[last].until = Some(change.since);
+            intervals.push(interval(change.from, change.since, change.clock.clone()));
         }
         // Drop empty intervals, which occur when a clock is set several times at the same instant.
-        pieces.retain(|piece| piece.until.is_none_or(|until| until > piece.since));
-        pieces
+        intervals.retain(|interval| interval.until.is_none_or(|until| until > interval.since));
+        intervals
     }
 
     /// Returns the clock of `node` after event `at`.
     pub fn after(&self, node: NodeId, at: u32) -> Clock {
-        let mut set = self.changes.iter().filter(|set| set.node == node && set.from <= at);
-        set.next_back().map_or_else(Clock::default, |set| set.clock.clone())
+        let mut change =
+            self.changes.iter().filter(|change| change.node == node && change.from <= at);
+        change.next_back().map_or_else(Clock::default, |change| change.clock.clone())
     }
 
     /// Whether the clock of `node` is relevant to the run: the node measures durations on it, or it
     /// was set at some point.
     pub fn matters(&self, node: NodeId) -> bool {
-        self.timekeepers.contains(&node) || self.changes.iter().any(|set| set.node == node)
+        self.timekeepers.contains(&node) || self.changes.iter().any(|change| change.node == node)
     }
 }
 
@@ -102,14 +103,14 @@ mod tests {
         history.set(a, (7, Time(400)), &clock);
         clock.set(Time(400), -500, TRUE_RATE_PPM);
         history.set(a, (8, Time(400)), &clock);
-        let pieces = history.of(a);
-        let spans: Vec<_> = pieces.iter().map(|it| (it.from, it.since.0, it.until)).collect();
+        let intervals = history.of(a);
+        let spans: Vec<_> = intervals.iter().map(|it| (it.from, it.since.0, it.until)).collect();
         assert_eq!(spans, [(0, 0, Some(Time(400))), (8, 400, None)]);
-        assert_eq!(pieces[1].clock.local(Time(500)).0, 600 + 100 - 500);
+        assert_eq!(intervals[1].clock.local(Time(500)).0, 600 + 100 - 500);
         assert_eq!(history.after(a, 7).offset_us(), 0);
         assert_eq!(history.after(a, 9).offset_us(), -500);
         assert_eq!(history.after(b, 9), Clock::default());
-        assert!(history.of(b)[0].is_true() && !pieces[0].is_true() && !pieces[1].is_true());
+        assert!(history.of(b)[0].is_true() && !intervals[0].is_true() && !intervals[1].is_true());
         history.set_timekeepers(vec![NodeId(2)]);
         assert!(history.matters(a) && !history.matters(b) && history.matters(NodeId(2)));
     }

@@ -104,11 +104,11 @@ impl Cut {
         let (mut in_channels, mut orphans) = (Vec::new(), Vec::new());
         for (id, message) in (0..).zip(&trace.letters) {
             let sent = inside(origin(trace, message));
-            let ended = match message.ending {
+            let has_ended = match message.ending {
                 Ending::Arrived(event) | Ending::Lost(event, _) => inside(event),
                 Ending::Open(_) => false,
             };
-            match (sent, ended, message.ending) {
+            match (sent, has_ended, message.ending) {
                 (true, false, _) if inside(message.sent_by) => in_channels.push(id),
                 (false, true, Ending::Arrived(_)) => orphans.push(id),
                 _ => {}
@@ -141,24 +141,26 @@ fn outside_dependents(trace: &Trace, inside: impl Fn(u32) -> bool, orphans: &[u3
     // For each event, whether it depends on a node's event outside the cut, either directly or
     // through events that no node observes.
     let mut depends_on_outside = vec![false; trace.records.len()];
-    let mut prompted = Vec::new();
+    let mut dependents = Vec::new();
     for at in 0..=trace.last() {
         let record = trace.record(at);
-        let outside = |reason: u32| is_observed(trace.record(reason)) && !inside(reason);
-        let tainted = |reason: u32| {
-            outside(reason)
-                || !is_observed(trace.record(reason)) && depends_on_outside[reason as usize]
+        let outside =
+            |predecessor: u32| is_observed(trace.record(predecessor)) && !inside(predecessor);
+        let tainted = |predecessor: u32| {
+            outside(predecessor)
+                || !is_observed(trace.record(predecessor))
+                    && depends_on_outside[predecessor as usize]
         };
-        let mut reasons = trace.reasons(at);
-        let is_tainted = reasons.any(tainted);
+        let mut predecessors = trace.predecessors(at);
+        let is_tainted = predecessors.any(tainted);
         depends_on_outside[at as usize] = is_tainted;
         let arrived = record.kind == RecordKind::Deliver;
         let orphan = record.message.is_some_and(|id| arrived && orphans.binary_search(&id).is_ok());
         if is_tainted && !orphan && is_observed(record) && inside(at) {
-            prompted.push(at);
+            dependents.push(at);
         }
     }
-    prompted
+    dependents
 }
 
 impl CutVerdict {

@@ -111,9 +111,9 @@ pub fn compare(shared: &str, trace: &Trace) -> DigestMatch {
     if shared == digest(trace) {
         return DigestMatch::Yes;
     }
-    let (before, _) = shared.split_at(shared.find(|c: char| c.is_ascii_digit()).unwrap_or(0));
-    let shared = &shared[before.len()..];
-    if before.ends_with(|last: char| last.eq_ignore_ascii_case(&VERSION_PREFIX)) {
+    let (prefix, _) = shared.split_at(shared.find(|c: char| c.is_ascii_digit()).unwrap_or(0));
+    let shared = &shared[prefix.len()..];
+    if prefix.ends_with(|last: char| last.eq_ignore_ascii_case(&VERSION_PREFIX)) {
         let chains: Vec<u64> = trace.records.iter().map(|record| record.chain).collect();
         return match compare_mangled(shared, &chains) {
             DigestMatch::Differs(_, last)
@@ -135,12 +135,12 @@ pub fn compare(shared: &str, trace: &Trace) -> DigestMatch {
 fn compare_mangled(shared: &str, chains: &[u64]) -> DigestMatch {
     // Word processors turn `--` into one long dash. So if the digest does not match as it is, try
     // again with `--` in place of each such dash.
-    let dashes = |c: char| to_halfwidth(c) == '-' && c != '-';
+    let is_long_dash = |c: char| to_halfwidth(c) == '-' && c != '-';
     let as_typed = compare_hashes(&normalize_text(shared), chains);
     match as_typed {
         DigestMatch::Yes => as_typed,
-        _ if !shared.contains(dashes) => as_typed,
-        _ => match compare_hashes(&normalize_text(&shared.replace(dashes, "--")), chains) {
+        _ if !shared.contains(is_long_dash) => as_typed,
+        _ => match compare_hashes(&normalize_text(&shared.replace(is_long_dash, "--")), chains) {
             DigestMatch::Yes => DigestMatch::Yes,
             _ => as_typed,
         },
@@ -164,11 +164,11 @@ fn compare_hashes(shared: &str, chains: &[u64]) -> DigestMatch {
     let marks: Vec<u8> = marks.bytes().filter(|mark| ALPHABET.contains(mark)).collect();
     // Ignore case unless the digest has both uppercase and lowercase letters. It may have been
     // retyped or converted to capitals.
-    let has = |is: fn(&u8) -> bool| marks.iter().any(is);
-    let cased = has(u8::is_ascii_lowercase) && has(u8::is_ascii_uppercase);
+    let has = |predicate: fn(&u8) -> bool| marks.iter().any(predicate);
+    let is_mixed_case = has(u8::is_ascii_lowercase) && has(u8::is_ascii_uppercase);
     let same = |mark: u8, letter: Option<char>| {
         let mark = char::from(mark);
-        letter.is_some_and(|own| own == mark || !cased && own.eq_ignore_ascii_case(&mark))
+        letter.is_some_and(|own| own == mark || !is_mixed_case && own.eq_ignore_ascii_case(&mark))
     };
     let (run_hash, marks) = marks.split_at(marks.len().min(RUN_HASH_LEN));
     if run_hash.len() < RUN_HASH_LEN {

@@ -67,7 +67,7 @@ impl ImportedRun {
             letters: trace.letters.iter().map(titled).collect(),
             stretches: trace.stretches.clone(),
             merges: imported.map_or_else(Vec::new, |imported| imported.merges.clone()),
-            keepers: trace.counters().to_vec(),
+            keepers: trace.clock_nodes().to_vec(),
             is_timed: trace.is_timed(),
         }
     }
@@ -124,7 +124,7 @@ impl Trace {
 
     /// Whether the trace was imported from a log. Such a trace can be viewed, but takes no
     /// interventions.
-    pub fn is_recorded(&self) -> bool {
+    pub fn is_imported(&self) -> bool {
         self.imported.is_some()
     }
 

@@ -128,7 +128,7 @@ impl IncrementalRun {
     }
 
     /// Returns the estimated progress, from 0 to 1.
-    pub fn share(&self) -> f64 {
+    pub fn progress(&self) -> f64 {
         self.progress.get()
     }
 }
@@ -162,7 +162,7 @@ mod tests {
                 if let Some(trace) = run.advance(|| false) {
                     break trace;
                 }
-                shares.push(run.share());
+                shares.push(run.progress());
             };
             assert_eq!(trace.digest(), whole.digest());
             assert!(shares.len() > whole.records.len(), "a yield at every event");
@@ -186,15 +186,15 @@ mod tests {
                 });
                 sum
             }));
-            let mut waits = 0;
+            let mut yields = 0;
             let result = loop {
                 match work.as_mut().poll(&mut context) {
                     Poll::Ready(result) => break result,
-                    Poll::Pending => waits += 1,
+                    Poll::Pending => yields += 1,
                 }
             };
             assert_eq!(result, 3 * ATTEMPT_BUDGET * (3 * ATTEMPT_BUDGET + 1) / 2);
-            assert!(waits > 1, "{waits}");
+            assert!(yields > 1, "{yields}");
         }
     }
 }

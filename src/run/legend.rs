@@ -44,7 +44,7 @@ mod tests {
 
     #[test]
     fn the_legend_lists_only_the_symbols_in_use() {
-        for (link, signs) in [
+        for (link, expected) in [
             ("vector-clock", &["[2, 1]", "<", "∥"][..]),
             ("version-vector", &["[2, 1]", "<", "∥"]),
             ("state-machine-replication", &["1 1 2"]),
@@ -54,7 +54,7 @@ mod tests {
             let trace = catalog().run(&Link::parse(link)).expect("a known pattern");
             let shown: Vec<&str> =
                 trace.legend().into_iter().map(|(symbol_text, _)| symbol_text).collect();
-            assert_eq!(shown, signs, "{link}");
+            assert_eq!(shown, expected, "{link}");
             let notes = trace.records.iter().flat_map(|record| &record.notes);
             let flags: String = notes.filter_map(|note| note.flag.as_deref()).collect();
             for symbol_text in ["<", "∥"] {

@@ -26,10 +26,10 @@ pub fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
     let trace = super::recorder::record_within::<L>(link, events);
     let mut step = 0;
     let mut live_hashes = Vec::new();
-    run_live::<L>(link, events, |digest| {
-        live_hashes.push(digest);
+    run_live::<L>(link, events, |state_hash| {
+        live_hashes.push(state_hash);
         let replayed = trace.stage().digest(step);
-        let same = step <= trace.last() && replayed == digest;
+        let same = step <= trace.last() && replayed == state_hash;
         step += 1;
         match same {
             true => Ok(()),
@@ -39,8 +39,8 @@ pub fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
     // Also jump forward and backward, which tests seeking from cached states. In a long run, only a
     // sample of the events is tried, because each jump replays from a key frame.
     for at in (0..live_hashes.len()).step_by(1 + live_hashes.len() / 400) {
-        let there = at * 5 % live_hashes.len();
-        for at in [there, at / 2, there.saturating_sub(1)] {
+        let target = at * 5 % live_hashes.len();
+        for at in [target, at / 2, target.saturating_sub(1)] {
             if trace.stage().digest(at as u32) != live_hashes[at] {
                 return Err(format!("{link}: event {at} is another one when it is jumped to"));
             }
@@ -115,10 +115,10 @@ fn random_link(lesson: &dyn AnyLesson, number: u64) -> Link {
     let mut link = Link { params: params.differing(&values), ..Link::of(name) };
     let trace = lesson.run_within(&link, EVENTS);
     for number in 0..below(&mut rng, 20) {
-        let mut one = |of: usize| below(&mut rng, of as u64) as usize;
-        let time = trace.records[one(trace.records.len())].time.0 + 1;
-        let (a, b) = (&trace.cast[one(trace.cast.len())], &trace.cast[one(trace.cast.len())]);
-        let (a, b, k) = (&a.code, &b.code, one(6) + 1);
+        let mut pick = |count: usize| below(&mut rng, count as u64) as usize;
+        let time = trace.records[pick(trace.records.len())].time.0 + 1;
+        let (a, b) = (&trace.cast[pick(trace.cast.len())], &trace.cast[pick(trace.cast.len())]);
+        let (a, b, k) = (&a.code, &b.code, pick(6) + 1);
         let act = match number % 16 {
             0 => format!("crash.{a}"),
             1 => format!("crash.{a}.{k}"),

@@ -42,7 +42,7 @@ impl Summary {
 
     /// Summarizes a proportion, where each value is 0 or 1. Uses the Wilson (1927) score interval,
     /// which gives a nonzero upper bound even for an outcome that was never observed.
-    pub fn share(values: &[f64]) -> Option<Summary> {
+    pub fn proportion(values: &[f64]) -> Option<Summary> {
         let plain = Summary::of(values)?;
         let (p, n) = (plain.mean, f64::from(plain.count));
         let denominator = 1.0 + Z * Z / n;
@@ -57,7 +57,7 @@ impl Summary {
     }
 
     /// Whether the interval, widened by `slack` at both ends, contains `value`.
-    pub fn holds(&self, value: f64, slack: f64) -> bool {
+    pub fn contains(&self, value: f64, slack: f64) -> bool {
         (self.band.0 - slack..=self.band.1 + slack).contains(&value)
     }
 }
@@ -88,7 +88,7 @@ mod tests {
         assert!((summary.margin() - 2.2622 * 3.0277 / 10.0_f64.sqrt()).abs() < 2e-3, "{summary:?}");
         assert_eq!((summary.mean, summary.tail, summary.count), (4.5, 9.0, 10));
         assert_eq!(Summary::of(&[7.0]).map(|one| one.band), Some((7.0, 7.0)));
-        assert_eq!((Summary::of(&[]), Summary::share(&[])), (None, None));
+        assert_eq!((Summary::of(&[]), Summary::proportion(&[])), (None, None));
     }
 
     /// The expected intervals are from Brown, Cai and DasGupta (2001): 0 hits in 20 trials give 0%
@@ -97,13 +97,17 @@ mod tests {
     fn an_unobserved_outcome_has_a_nonzero_upper_bound() {
         let share = |hits: usize| {
             let values: Vec<f64> = (0..20).map(|at| f64::from(u8::from(at < hits))).collect();
-            Summary::share(&values).expect("twenty figures")
+            Summary::proportion(&values).expect("twenty figures")
         };
         for (hits, low, high) in [(0, 0.0, 0.161), (4, 0.081, 0.416), (20, 0.839, 1.0)] {
             let summary = share(hits);
             assert!((summary.band.0 - low).abs() < 1e-3, "{summary:?}");
             assert!((summary.band.1 - high).abs() < 1e-3, "{summary:?}");
         }
-        assert!(share(4).holds(0.4, 0.0) && !share(4).holds(0.5, 0.0) && share(4).holds(0.5, 0.1));
+        assert!(
+            share(4).contains(0.4, 0.0)
+                && !share(4).contains(0.5, 0.0)
+                && share(4).contains(0.5, 0.1)
+        );
     }
 }

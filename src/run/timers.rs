@@ -20,17 +20,17 @@ pub struct Countdown {
 impl Countdown {
     /// Returns the fraction that is left at `now`: 1 when just armed, and 0 when due.
     pub fn left(&self, now: Time) -> f64 {
-        let whole = self.due.since(self.start).0;
-        match whole {
+        let total = self.due.since(self.start).0;
+        match total {
             0 => 0.0,
-            _ => (self.due.since(now).0 as f64 / whole as f64).min(1.0),
+            _ => (self.due.since(now).0 as f64 / total as f64).min(1.0),
         }
     }
 
     /// Describes the countdown: "120ms of 180ms left, then: the election timeout is over".
-    pub fn words(&self, now: Time) -> String {
-        let (left, whole) = (self.due.since(now), self.due.since(self.start));
-        format!("{left} of {whole} left, then: {}", self.what)
+    pub fn describe(&self, now: Time) -> String {
+        let (left, total) = (self.due.since(now), self.due.since(self.start));
+        format!("{left} of {total} left, then: {}", self.what)
     }
 }
 
@@ -46,24 +46,25 @@ impl CountdownHistory {
     }
 
     /// Records the displayed timer of `node` after event `at`.
-    pub(crate) fn update(&mut self, now: Option<Countdown>, node: NodeId, at: u32) {
+    pub(crate) fn update(&mut self, countdown: Option<Countdown>, node: NodeId, at: u32) {
         let all = &mut self.0[node.index()];
-        if all.last().and_then(|(_, wait)| wait.as_ref()) != now.as_ref() {
-            all.push((at, now));
+        if all.last().and_then(|(_, last_countdown)| last_countdown.as_ref()) != countdown.as_ref()
+        {
+            all.push((at, countdown));
         }
     }
 }
 
 impl Trace {
     /// Returns the displayed timer of `node` after event `at`, if it is armed.
-    pub fn wait(&self, node: NodeId, at: u32) -> Option<&Countdown> {
+    pub fn countdown(&self, node: NodeId, at: u32) -> Option<&Countdown> {
         let all = &self.countdowns.0[node.index()];
         let after = all.partition_point(|(from, _)| *from <= at);
         all.get(after.checked_sub(1)?)?.1.as_ref()
     }
 
     /// Whether `node` has a displayed timer at any point in the run.
-    pub fn waits(&self, node: NodeId) -> bool {
+    pub fn has_countdown(&self, node: NodeId) -> bool {
         !self.countdowns.0[node.index()].is_empty()
     }
 }

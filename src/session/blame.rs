@@ -30,7 +30,7 @@ pub enum Cause {
 pub struct Blame {
     trials: Vec<Trial>,
     /// Number of rules that are off.
-    rules: usize,
+    off_count: usize,
 }
 
 /// A trial run: the session's link with the pseudocode `lines` switched on again.
@@ -42,7 +42,7 @@ struct Trial {
 }
 
 impl Trial {
-    fn cures(&self, verdict: &Verdict) -> bool {
+    fn fixes(&self, verdict: &Verdict) -> bool {
         let cell = self.outcome.as_ref().and_then(|outcome| outcome.guarantee(verdict));
         cell.is_some_and(|cell| cell.tone == Tone::Good)
     }
@@ -69,17 +69,17 @@ impl Blame {
             let is_switched = lines.iter().all(is_on) && !link.same_experiment(&session.link);
             is_switched.then_some(Trial { lines, link, outcome: None })
         };
-        Blame { trials: singles.chain(all).filter_map(trial).collect(), rules: off.len() }
+        Blame { trials: singles.chain(all).filter_map(trial).collect(), off_count: off.len() }
     }
 
     /// Returns the index and link of each trial run that has no outcome yet.
-    pub fn open(&self) -> Vec<(usize, Link)> {
+    pub fn pending_runs(&self) -> Vec<(usize, Link)> {
         let open = self.trials.iter().enumerate().filter(|(_, trial)| trial.outcome.is_none());
         open.map(|(at, trial)| (at, trial.link.clone())).collect()
     }
 
     /// Stores the outcome of the run with this index.
-    pub fn take(&mut self, at: usize, outcome: Outcome) {
+    pub fn set_outcome(&mut self, at: usize, outcome: Outcome) {
         if let Some(trial) = self.trials.get_mut(at) {
             trial.outcome = Some(outcome);
         }
@@ -89,7 +89,7 @@ impl Blame {
     pub fn cause(&self, line: &Line, verdict: &Verdict) -> Cause {
         let tone = |trial: Option<&Trial>| Some(trial?.outcome.as_ref()?.guarantee(verdict)?.tone);
         let alone = self.trials.iter().find(|trial| trial.lines == [line.id]);
-        let all = self.trials.iter().find(|trial| trial.lines.len() == self.rules);
+        let all = self.trials.iter().find(|trial| trial.lines.len() == self.off_count);
         match (tone(alone), tone(all)) {
             (Some(Tone::Good), _) => Cause::ThisRule,
             (Some(Tone::Bad), Some(Tone::Good)) => Cause::OtherRules,
@@ -101,7 +101,7 @@ impl Blame {
     /// Returns the id of a line that, when switched on, restores the guarantee of `verdict`.
     pub(super) fn culprit(&self, verdict: &Verdict) -> Option<&'static str> {
         let mut singles = self.trials.iter().filter(|trial| trial.lines.len() == 1);
-        singles.find(|trial| trial.cures(verdict)).map(|trial| trial.lines[0])
+        singles.find(|trial| trial.fixes(verdict)).map(|trial| trial.lines[0])
     }
 
     /// Chooses the broken guarantee to show for `line`, and returns it with the line's role in it.
@@ -115,7 +115,7 @@ impl Blame {
         let broken = verdicts.iter().filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
         let causes = broken.map(|verdict| (verdict, self.cause(line, verdict)));
         let ranked = causes.map(|it| ((it.1 != Cause::ThisRule, !is_its_own(it.0)), it));
-        let related = ranked.filter(|(rank, _)| self.rules == 1 || *rank != (true, true));
+        let related = ranked.filter(|(rank, _)| self.off_count == 1 || *rank != (true, true));
         related.min_by_key(|(rank, _)| *rank).map(|(_, shown)| shown)
     }
 }
@@ -153,8 +153,8 @@ mod tests {
             let early = blame.shown(line, verdicts).map(|(_, cause)| cause);
             assert!(early.is_none_or(|cause| cause == Cause::Unknown), "{text}: no run is made");
         }
-        for (at, link) in blame.open() {
-            blame.take(at, Outcome::of(&link, &lesson.run(&link)));
+        for (at, link) in blame.pending_runs() {
+            blame.set_outcome(at, Outcome::of(&link, &lesson.run(&link)));
         }
         let shown = off.iter().map(|line| blame.shown(line, verdicts));
         shown.map(|shown| shown.map(|(verdict, cause)| (verdict.name, cause))).collect()

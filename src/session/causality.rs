@@ -80,7 +80,7 @@ pub fn related(trace: &Trace, a: u32, b: u32) -> Related {
             )
         }
     };
-    let clocks = (first != second && !trace.counters().is_empty())
+    let clocks = (first != second && !trace.clock_nodes().is_empty())
         .then(|| clocks(trace, first, second, !chain.is_empty()));
     Related { relation, events: (first, second), words: sentence, chain, clocks }
 }
@@ -116,22 +116,22 @@ fn crosses(trace: &Trace, before: u32, after: u32) -> bool {
 
 /// Whether `after` is an intervention that a person made after observing `before` at another node.
 fn is_via_person(trace: &Trace, before: u32, after: u32) -> bool {
-    let asked = matches!(
+    let is_intervention = matches!(
         trace.record(after).kind,
         RecordKind::Command | RecordKind::Fault | RecordKind::Fate
     );
-    asked && crosses(trace, before, after)
+    is_intervention && crosses(trace, before, after)
 }
 
 /// Compares the clocks of two events. `happened_before` says whether `first` really happened before
 /// `second`, according to the trace.
 fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Clocks {
-    let (Some(one), Some(other)) = (trace.counts(first), trace.counts(second)) else {
-        return missing(trace, first, second);
+    let (Some(one), Some(other)) = (trace.clock_entries(first), trace.clock_entries(second)) else {
+        return missing_clocks(trace, first, second);
     };
-    let entries = trace.counters().iter().zip(one.into_iter().zip(other));
-    let column = |(who, (first, second)): (&NodeId, (u64, u64))| Column {
-        label: trace.cast[who.index()].code.clone(),
+    let entries = trace.clock_nodes().iter().zip(one.into_iter().zip(other));
+    let column = |(node, (first, second)): (&NodeId, (u64, u64))| Column {
+        label: trace.cast[node.index()].code.clone(),
         first,
         second,
     };
@@ -145,7 +145,7 @@ fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Cloc
             (Agreement::Differs, format!("But nothing led from event {first} to event {second}."))
         }
         (_, true) => match hidden_channel(trace, first, second) {
-            Some(way) => (Agreement::Unseen, way),
+            Some(explanation) => (Agreement::Unseen, explanation),
             None => (
                 Agreement::Differs,
                 format!(
@@ -177,8 +177,10 @@ fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Cloc
 /// passes through a person or a node without a clock. Returns `None` if some path carries clocks
 /// all the way.
 fn hidden_channel(trace: &Trace, first: u32, second: u32) -> Option<String> {
-    let keeps = |at: u32| trace.record(at).node.is_some_and(|node| trace.keeps_clock(node));
-    if has_path(trace, first, second, |a, b| !is_via_person(trace, a, b) && keeps(a) && keeps(b)) {
+    let has_clock = |at: u32| trace.record(at).node.is_some_and(|node| trace.keeps_clock(node));
+    if has_path(trace, first, second, |a, b| {
+        !is_via_person(trace, a, b) && has_clock(a) && has_clock(b)
+    }) {
         return None;
     }
     if !has_path(trace, first, second, |a, b| !is_via_person(trace, a, b)) {
@@ -201,7 +203,7 @@ fn has_path(trace: &Trace, first: u32, second: u32, carries: impl Fn(u32, u32) -
     reached[(second - first) as usize] = true;
     for at in (first + 1..=second).rev() {
         if reached[(at - first) as usize] {
-            let reasons = trace.reasons(at).filter(|reason| (first..at).contains(reason));
+            let reasons = trace.predecessors(at).filter(|reason| (first..at).contains(reason));
             for reason in reasons.filter(|reason| carries(*reason, at)) {
                 reached[(reason - first) as usize] = true;
             }
@@ -210,7 +212,7 @@ fn has_path(trace: &Trace, first: u32, second: u32, carries: impl Fn(u32, u32) -
     reached[0]
 }
 
-fn missing(trace: &Trace, first: u32, second: u32) -> Clocks {
+fn missing_clocks(trace: &Trace, first: u32, second: u32) -> Clocks {
     let lacks = [first, second].into_iter().filter(|at| trace.record(*at).clock.is_none());
     let why = |at: u32| match trace.record(at) {
         Record { node: Some(node), kind, .. } if kind.is_a_step() => {

@@ -169,11 +169,11 @@ impl Session {
 
     /// Parses an `at` value such as `4.1`. Returns the event, and the number of parts at that event
     /// that come after the selected one.
-    pub(super) fn read_part(&self, text: &str) -> Option<(u32, usize)> {
+    pub(super) fn parse_part(&self, text: &str) -> Option<(u32, usize)> {
         let (event, number) = split_part(text)?;
         let (_, chapter) = self.chapter()?;
-        let is_there = chapter.parts.iter().filter(|part| part.event == event).count() >= number;
-        is_there.then(|| (event, self.parts_at(event).saturating_sub(number)))
+        let exists = chapter.parts.iter().filter(|part| part.event == event).count() >= number;
+        exists.then(|| (event, self.parts_at(event).saturating_sub(number)))
     }
 
     fn parts_shown(&self) -> usize {

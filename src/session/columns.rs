@@ -83,7 +83,7 @@ impl Session {
             return Vec::new();
         }
         let others = (0..).map(NodeId).take(cards.len()).filter(|other| *other != node);
-        let alike = |other: &NodeId| {
+        let is_comparable = |other: &NodeId| {
             let (Some(own), Some(others)) = (&own, counts(&cards[other.index()].cells)) else {
                 return false;
             };
@@ -92,7 +92,7 @@ impl Session {
             let shared = own.iter().any(|(label, _)| others.iter().any(|(it, _)| it == label));
             shared || kind(node) == kind(*other)
         };
-        others.filter(alike).collect()
+        others.filter(is_comparable).collect()
     }
 
     /// Compares `node` with the node chosen for comparison, or else with the hovered node.
@@ -115,12 +115,12 @@ impl Session {
 
     fn compared_node(&self, node: NodeId) -> Option<NodeId> {
         use crate::view::Target;
-        let pointed = match self.hovered {
+        let hovered_node = match self.hovered {
             Some(Target::Node(other)) if self.selected == Some(Target::Node(node)) => Some(other),
             _ => None,
         };
         let chosen = self.beside.filter(|_| self.selected == Some(Target::Node(node)));
-        let other = chosen.or(pointed)?;
+        let other = chosen.or(hovered_node)?;
         self.comparable(node).contains(&other).then_some(other)
     }
 }

@@ -28,8 +28,8 @@ impl Session {
     pub fn attempt(&self) -> Option<Attempt> {
         let exercise = self.exercise.as_ref()?;
         let (params, commands) = (&self.declared.params, &self.declared.commands);
-        let words = Vocabulary { params, commands, cast: &self.trace.cast };
-        Some(exercise.judge(&self.link, &self.trace, &words))
+        let vocabulary = Vocabulary { params, commands, cast: &self.trace.cast };
+        Some(exercise.judge(&self.link, &self.trace, &vocabulary))
     }
 
     /// Records the exercise in `progress` if the learner has solved it in this session. Opening a
@@ -38,7 +38,7 @@ impl Session {
     /// If the learner edited a solution that came with a link, the result may not count. It counts
     /// only if `progress` already holds a solution that uses no more interventions than the link's.
     pub fn record_solution(&self, progress: &mut Progress) {
-        let Some((name, used)) = self.progress_name().zip(self.solved_with()) else { return };
+        let Some((name, used)) = self.progress_key().zip(self.solution_cost()) else { return };
         let is_own = match self.authorship {
             Authorship::Opened => false,
             Authorship::Own => true,
@@ -53,20 +53,20 @@ impl Session {
     /// not yet solved independently.
     pub fn is_borrowed_solution(&self, progress: &Progress) -> bool {
         self.authorship != Authorship::Own
-            && self.progress_name().is_some_and(|name| progress.exercise(&name).is_none())
-            && self.solved_with().is_some()
+            && self.progress_key().is_some_and(|name| progress.exercise(&name).is_none())
+            && self.solution_cost().is_some()
     }
 
     /// Returns the exercise's key in [`Progress`], or `None` for a custom exercise that a link
     /// defines. A per-student variant has the same key as the exercise that it was made from.
-    fn progress_name(&self) -> Option<String> {
-        let exercise = self.exercise.as_ref().filter(|it| !it.is_own())?;
+    fn progress_key(&self) -> Option<String> {
+        let exercise = self.exercise.as_ref().filter(|it| !it.is_custom())?;
         let id = exercise.id.as_str();
         let name = assignment::student_of(id).map_or(id, |_| assignment::base_name(id));
         Some(format!("{}.{name}", self.link.pattern))
     }
 
-    fn solved_with(&self) -> Option<u32> {
+    fn solution_cost(&self) -> Option<u32> {
         self.attempt().filter(Attempt::is_solved).map(|attempt| attempt.spent.count)
     }
 
@@ -75,7 +75,7 @@ impl Session {
         let is_untouched = || next.attempt().is_none_or(|attempt| attempt.spent.count == 0);
         match self.authorship {
             _ if next.link.acts.is_empty() && is_untouched() => Authorship::Own,
-            Authorship::Opened => self.solved_with().map_or(Authorship::Own, Authorship::Adapted),
+            Authorship::Opened => self.solution_cost().map_or(Authorship::Own, Authorship::Adapted),
             known => known,
         }
     }
@@ -92,7 +92,7 @@ impl Session {
     /// In a built-in exercise it is the field's minimum, `least`, because `usual` may give away the
     /// answer.
     pub fn suggested_number(&self, least: i64, usual: i64) -> i64 {
-        if self.progress_name().is_some() { least } else { usual }
+        if self.progress_key().is_some() { least } else { usual }
     }
 
     /// Like [`suggested_number`](Self::suggested_number), but limited to the largest number that
@@ -114,11 +114,16 @@ impl Session {
         // would therefore treat a changed setting as its starting value and not notice the change.
         // So check `next` against this session's exercise instead.
         let changes_lock = || {
-            let exercise = self.exercise.as_ref().filter(|it| it.is_own())?;
+            let exercise = self.exercise.as_ref().filter(|it| it.is_custom())?;
             let (params, commands) = (&next.declared.params, &next.declared.commands);
-            let words = Vocabulary { params, commands, cast: &next.trace.cast };
+            let vocabulary = Vocabulary { params, commands, cast: &next.trace.cast };
             let is_repair = self.trace.complaints.len() > next.trace.complaints.len();
-            exercise.spent(&next.link, &words).refused.into_iter().next().filter(|_| !is_repair)
+            exercise
+                .spent(&next.link, &vocabulary)
+                .refused
+                .into_iter()
+                .next()
+                .filter(|_| !is_repair)
         };
         refused(next).or_else(changes_lock).filter(|_| refused(self).is_none())
     }
@@ -138,9 +143,9 @@ impl Session {
             return true;
         }
         let (params, commands) = (&self.declared.params, &self.declared.commands);
-        let words = Vocabulary { params, commands, cast: &self.trace.cast };
-        let refusals = |link: &Link| exercise.spent(link, &words).refused.len();
-        refusals(&self.inserted(self.intervention(act).1)) <= refusals(&self.link)
+        let vocabulary = Vocabulary { params, commands, cast: &self.trace.cast };
+        let refusals = |link: &Link| exercise.spent(link, &vocabulary).refused.len();
+        refusals(&self.with_appended_act(self.intervention(act).1)) <= refusals(&self.link)
     }
 
     /// Whether this is an exercise that allows no further intervention, except repairs.

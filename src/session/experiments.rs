@@ -36,8 +36,8 @@ pub(super) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Prese
 /// guarantee is violated earlier than that, returns the event of the earliest violation instead.
 fn first_own_event(trace: &Trace) -> Option<u32> {
     let own = trace.acts.iter().filter(|act| matches!(act.source, Source::Link(_)));
-    let is_seen = |event: &u32| trace.record(*event).kind != RecordKind::Fate;
-    let first = own.filter_map(|act| act.event).filter(is_seen).min()?;
+    let is_visible = |event: &u32| trace.record(*event).kind != RecordKind::Fate;
+    let first = own.filter_map(|act| act.event).filter(is_visible).min()?;
     Some(first_violation(trace).map_or(first, |broken| broken.min(first)))
 }
 
@@ -107,7 +107,7 @@ mod tests {
     /// Checks that `experiment` keeps the story parts that are new and omits those that repeat the
     /// default run `story`. `whole` is the experiment's run with all of its parts. Returns the
     /// number of omitted parts.
-    fn assert_tells_what_is_new(experiment: &Session, whole: &Trace, story: &Trace) -> usize {
+    fn assert_keeps_only_new_parts(experiment: &Session, whole: &Trace, story: &Trace) -> usize {
         let (kept, link) = (&experiment.trace.beats, &experiment.link);
         let answer = |part: &NarratedPart| part.predict.as_ref()?.answer;
         let option = |part: &NarratedPart| answer(part).map(|(option, _)| option);
@@ -146,7 +146,7 @@ mod tests {
 
                 let stored = open(Link { at: None, ..preset.opening(name) });
                 assert_eq!(stored.cursor, stored.trace.opening, "a stored link keeps its moment");
-                dropped += assert_tells_what_is_new(&stored, &lesson.run(&stored.link), &story);
+                dropped += assert_keeps_only_new_parts(&stored, &lesson.run(&stored.link), &story);
             }
         }
         assert!(dropped > 24, "{dropped} parts");

@@ -38,7 +38,7 @@ impl Session {
         if self.embedded() {
             return "";
         }
-        if self.trace.is_recorded() {
+        if self.trace.is_imported() {
             return match (self.selected, &self.cut) {
                 (Some(Target::Event(_)), _) => {
                     "Shift-click another event to see how the two are related."
@@ -101,7 +101,7 @@ mod tests {
     fn the_hint_depends_on_hover_and_selection() {
         let catalog = catalog();
         let event = |at| Action::Hover(Some(Target::Event(at)));
-        for (query, action, says) in [
+        for (query, action, expected) in [
             ("quorum", None, "Click anything"),
             ("quorum?at=26&select=event.9", None, "shift-click another"),
             ("quorum?at=26&select=event.9", Some(event(9)), "shift-click another"),
@@ -123,7 +123,10 @@ mod tests {
                 None => session,
             };
             let hint = session.hint();
-            assert!(hint.contains(says) && (hint.is_empty() == says.is_empty()), "{query}: {hint}");
+            assert!(
+                hint.contains(expected) && (hint.is_empty() == expected.is_empty()),
+                "{query}: {hint}"
+            );
         }
     }
 }

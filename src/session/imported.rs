@@ -43,7 +43,7 @@ impl Session {
             declared: Rc::new(declared),
             cursor: trace.last().min(1),
             previous_cursor: trace.last(),
-            seen: trace.last(),
+            furthest_seen: trace.last(),
             playing: false,
             speed: 100,
             selected: None,
@@ -73,7 +73,7 @@ impl Session {
 
 impl Action {
     /// Whether the action only changes the view, and neither plays nor changes the run.
-    pub fn only_looks(&self) -> bool {
+    pub fn is_read_only(&self) -> bool {
         use Action::{
             Compare, CompareHere, Cut, End, Escape, Go, Home, Hover, Next, Select, SelectHere,
             Step, ToggleClocks, ToggleCut,

@@ -4,7 +4,7 @@
 //! back each `Report`, both serialized as text. Without a worker, the page runs the same scheduler
 //! between frames.
 //!
-//! Each call of `Scheduler::turn` runs one job for a time slice and returns a report. A job's last
+//! Each call of `Scheduler::run_slice` runs one job for a time slice and returns a report. A job's last
 //! report is its result.
 
 use super::alternatives;
@@ -91,7 +91,7 @@ impl Request {
 
     /// Reduces the request to the work that remains after `report`, so that the job can be resumed.
     /// This only affects `Request::Measure`, which drops the seeds that have been measured.
-    pub fn go_on_after(&mut self, report: &Report) {
+    pub fn resume_after(&mut self, report: &Report) {
         if let (Request::Measure(_, seeds), Report::Measured(tally)) = (self, report) {
             seeds.0 = tally.seeds.1 + 1;
         }
@@ -100,8 +100,8 @@ impl Request {
     /// Creates the job, or returns `None` if the request names something that does not exist.
     fn into_job(self, catalog: &Catalog) -> Option<Box<dyn Job>> {
         let lesson = catalog.get(self.pattern())?;
-        let run_job = |link: Link, read: fn(&Link, &Trace) -> Report| -> Box<dyn Job> {
-            Box::new(RunJob { run: lesson.derive(&link), link, read })
+        let run_job = |link: Link, to_report: fn(&Link, &Trace) -> Report| -> Box<dyn Job> {
+            Box::new(RunJob { run: lesson.derive(&link), link, to_report })
         };
         Some(match self {
             Request::Check(_, at) => Box::new(lesson.check(lesson.checks().get(at)?)),
@@ -112,12 +112,12 @@ impl Request {
                 Box::new(lesson.check(&rule.check?))
             }
             Request::Fewer(link, count) => {
-                let exercise = catalog.exercise(&catalog.meant(link))?;
+                let exercise = catalog.exercise(&catalog.normalize(link))?;
                 Box::new(proof::begin(lesson, &exercise, count)?)
             }
             Request::Solve(link) => {
-                let solver = Solver::new(lesson, catalog.exercise(&catalog.meant(link))?);
-                Box::new(SolveJob { lesson, solver, has_begun: false })
+                let solver = Solver::new(lesson, catalog.exercise(&catalog.normalize(link))?);
+                Box::new(SolveJob { lesson, solver, has_started: false })
             }
             Request::Measure(link, seeds) => Box::new(MeasureJob { lesson, link, seeds }),
             Request::Compare(link) => {
@@ -141,9 +141,9 @@ impl Job for Box<dyn Checking> {
     fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
         loop {
             let checked = self.as_mut().go(STATES_PER_STEP);
-            let is_over = checked.found.is_some();
-            if is_over || !has_time() {
-                return (Report::Checked(checked), is_over);
+            let is_done = checked.found.is_some();
+            if is_done || !has_time() {
+                return (Report::Checked(checked), is_done);
             }
         }
     }
@@ -152,19 +152,19 @@ impl Job for Box<dyn Checking> {
 struct SolveJob {
     lesson: &'static dyn AnyLesson,
     solver: Solver,
-    has_begun: bool,
+    has_started: bool,
 }
 
 impl Job for SolveJob {
     fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
-        if !std::mem::replace(&mut self.has_begun, true)
+        if !std::mem::replace(&mut self.has_started, true)
             && self.solver.is_solved_already(self.lesson)
         {
             return (Report::Sought(SolveResult::Already), true);
         }
         while self.solver.advance(self.lesson) {
             if !has_time() {
-                return (Report::Underway(self.solver.share()), false);
+                return (Report::Underway(self.solver.progress()), false);
             }
         }
         let found = self.solver.found.as_ref().map(|(count, _)| SolveResult::With(*count));
@@ -190,14 +190,14 @@ impl Job for MeasureJob {
 struct RunJob {
     run: IncrementalRun,
     link: Link,
-    read: fn(&Link, &Trace) -> Report,
+    to_report: fn(&Link, &Trace) -> Report,
 }
 
 impl Job for RunJob {
     fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
         match self.run.advance(has_time) {
-            Some(trace) => ((self.read)(&self.link, &trace), true),
-            None => (Report::Underway(self.run.share()), false),
+            Some(trace) => ((self.to_report)(&self.link, &trace), true),
+            None => (Report::Underway(self.run.progress()), false),
         }
     }
 }
@@ -228,14 +228,14 @@ impl Scheduler {
 
     /// Runs one time slice of the next job, while `has_time` returns true. Returns the job's
     /// number, its progress report and whether it has finished. A finished job leaves the queue.
-    pub fn turn(&mut self, has_time: &dyn Fn() -> bool) -> Option<(u32, Report, bool)> {
+    pub fn run_slice(&mut self, has_time: &dyn Fn() -> bool) -> Option<(u32, Report, bool)> {
         let (number, job) = self.jobs.pop_front()?;
         let Some(mut job) = job else { return Some((number, Report::Unknown, true)) };
-        let (report, is_over) = job.go(has_time);
-        if !is_over {
+        let (report, is_done) = job.go(has_time);
+        if !is_done {
             self.jobs.push_back((number, Some(job)));
         }
-        Some((number, report, is_over))
+        Some((number, report, is_done))
     }
 }
 
@@ -265,8 +265,8 @@ mod tests {
     }
 
     fn states(scheduler: &mut Scheduler, has_time: bool) -> (u32, u32, bool) {
-        match scheduler.turn(&|| has_time) {
-            Some((number, Report::Checked(checked), is_over)) => (number, checked.states, is_over),
+        match scheduler.run_slice(&|| has_time) {
+            Some((number, Report::Checked(checked), is_done)) => (number, checked.states, is_done),
             other => panic!("{other:?}"),
         }
     }
@@ -279,7 +279,7 @@ mod tests {
         scheduler.jobs.push_back((3, check(100)));
         let turns: Vec<_> = (0..4).map(|_| states(&mut scheduler, false)).collect();
         assert_eq!(turns, [(0, 100, false), (3, 50, false), (0, 150, true), (3, 100, true)]);
-        assert!(scheduler.is_empty() && scheduler.turn(&|| true).is_none());
+        assert!(scheduler.is_empty() && scheduler.run_slice(&|| true).is_none());
     }
 
     #[test]
@@ -296,12 +296,12 @@ mod tests {
     fn round_trip(request: &Request, has_time: bool) -> Vec<Report> {
         let (catalog, mut scheduler) = (catalog(), Scheduler::default());
         let text = serde_json::to_string(request).expect("text");
-        scheduler.begin(7, serde_json::from_str(&text).expect("an order"), &catalog);
+        scheduler.begin(7, serde_json::from_str(&text).expect("a request"), &catalog);
         let mut all = Vec::new();
-        while let Some((7, report, is_over)) = scheduler.turn(&|| has_time) {
+        while let Some((7, report, is_done)) = scheduler.run_slice(&|| has_time) {
             let text = serde_json::to_string(&report).expect("text");
-            all.push(serde_json::from_str(&text).expect("news"));
-            assert_eq!(is_over, scheduler.is_empty());
+            all.push(serde_json::from_str(&text).expect("a report"));
+            assert_eq!(is_done, scheduler.is_empty());
         }
         all
     }
@@ -315,42 +315,42 @@ mod tests {
             (0..7).for_each(|_| assert!(survey.advance(lesson)));
             survey
         };
-        let (mut own, mut others) = (begun(), begun());
-        while own.advance(lesson) {}
-        let parcels = others.parcels(12);
-        assert!(parcels.len() >= 12, "{parcels:?}");
-        for (row, link, seeds) in parcels.into_iter().rev() {
+        let (mut local, mut remote) = (begun(), begun());
+        while local.advance(lesson) {}
+        let batches = remote.batches(12);
+        assert!(batches.len() >= 12, "{batches:?}");
+        for (row, link, seeds) in batches.into_iter().rev() {
             for report in round_trip(&Request::Measure(link, seeds), false) {
                 let Report::Measured(tally) = report else { panic!("{report:?}") };
-                others.take(row, tally.clone());
-                others.take(row, tally);
+                remote.merge(row, tally.clone());
+                remote.merge(row, tally);
             }
         }
-        assert!(own.progress() == 1.0 && own == others);
+        assert!(local.progress() == 1.0 && local == remote);
     }
 
     #[test]
     fn a_comparison_from_a_worker_equals_a_local_one() {
         let (catalog, link) = (catalog(), Link::of("quorum"));
         let lesson = catalog.get("quorum").expect("a pattern");
-        let mut own = Variants::new(lesson, &link, "w").expect("a choice");
-        let mut others = own.clone();
-        assert!(own.all[others.open()[0].0].here);
-        while own.advance(lesson) {}
-        for (at, link) in others.open() {
+        let mut local = Variants::new(lesson, &link, "w").expect("a choice");
+        let mut remote = local.clone();
+        assert!(local.all[remote.pending_runs()[0].0].here);
+        while local.advance(lesson) {}
+        for (at, link) in remote.pending_runs() {
             let Some(Report::Compared(outcome)) = round_trip(&Request::Compare(link), false).pop()
             else {
                 panic!("a run that is over")
             };
-            others.take(at, outcome);
+            remote.set_outcome(at, outcome);
         }
-        assert_eq!(own, others);
+        assert_eq!(local, remote);
     }
 
     #[test]
     fn every_kind_of_request_gets_a_result() {
         let link = Link::parse;
-        let last = |request: Request| round_trip(&request, true).pop().expect("news");
+        let last = |request: Request| round_trip(&request, true).pop().expect("a report");
         let checked = |request: Request| match last(request) {
             Report::Checked(Checked { found: Some(CheckResult::Broken(shown)), .. }) => {
                 shown.run.is_some()

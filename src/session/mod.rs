@@ -16,7 +16,7 @@ mod exercise;
 mod experiments;
 mod hint;
 pub mod jobs;
-mod lines;
+mod pseudocode;
 mod moments;
 pub mod notes;
 mod pace;
@@ -112,7 +112,7 @@ pub struct Session {
     /// The previous position of the cursor.
     previous_cursor: u32,
     /// The furthest event that the reader has seen.
-    seen: u32,
+    furthest_seen: u32,
     /// Whether playback is running.
     pub playing: bool,
     /// The playback speed, in percent.
@@ -172,7 +172,7 @@ impl PartialEq for Session {
             && self.cursor == other.cursor
             && self.pending_parts == other.pending_parts
             && self.previous_cursor == other.previous_cursor
-            && self.seen == other.seen
+            && self.furthest_seen == other.furthest_seen
             && self.playing == other.playing
             && self.speed == other.speed
             && self.selected == other.selected
@@ -209,7 +209,7 @@ impl Route {
 impl Session {
     /// Runs `link`. Returns `None` if its pattern is not in the catalog.
     pub fn open(catalog: &Catalog, link: Link) -> Option<Session> {
-        let link = catalog.meant(link);
+        let link = catalog.normalize(link);
         let lesson = catalog.get(&link.pattern)?;
         let params = lesson.params();
         let (values, _) = params.resolve(&link.params);
@@ -242,7 +242,7 @@ impl Session {
             previous_cursor: 0,
             // If the link has the reader's own interventions, count the whole run as seen, so that
             // their outcome is visible at once.
-            seen: if link.acts.is_empty() || is_prepared { 0 } else { trace.last() },
+            furthest_seen: if link.acts.is_empty() || is_prepared { 0 } else { trace.last() },
             playing: false,
             speed: pace.speed(&trace),
             selected: None,
@@ -362,7 +362,7 @@ impl Session {
                 None => self.clone(),
             },
             Action::Settle => Session { previous: None, shared: None, ..self.clone() },
-            Action::Open(link) => self.opened(catalog, catalog.meant(*link)),
+            Action::Open(link) => self.opened(catalog, catalog.normalize(*link)),
         }
     }
 
@@ -374,7 +374,7 @@ impl Session {
     fn with_cursor(mut self, cursor: u32) -> Session {
         (self.previous_cursor, self.pending_parts) = (self.cursor, 0);
         self.cursor = cursor.min(self.trace.last());
-        self.seen = self.seen.max(self.cursor);
+        self.furthest_seen = self.furthest_seen.max(self.cursor);
         self.link.at = (self.cursor != self.opening()).then(|| self.cursor.to_string());
         self.complaints.retain(|complaint| !complaint.part.starts_with("at="));
         self
@@ -475,11 +475,12 @@ impl Session {
     /// may reveal it in two cases. Either the cursor is at the end of the run, or the story has
     /// reached a later part and no question is open.
     pub fn missed(&self, part: &NarratedPart) -> bool {
-        let over = self.cursor == self.trace.last();
+        let is_at_end = self.cursor == self.trace.last();
         let past = |other: &NarratedPart| {
             other.place > part.place && other.at.is_some_and(|at| at <= self.cursor)
         };
-        part.at.is_none() && (over || !self.asked() && self.trace.beats.iter().any(past))
+        part.at.is_none()
+            && (is_at_end || !self.has_open_question() && self.trace.beats.iter().any(past))
     }
 
     /// Returns the open question, if any. A question is open until the reader answers it, the run
@@ -490,7 +491,7 @@ impl Session {
     }
 
     /// Whether a question is open and the run has events left to answer it.
-    pub fn asked(&self) -> bool {
+    pub fn has_open_question(&self) -> bool {
         self.cursor < self.trace.last() && self.question().is_some()
     }
 }

@@ -37,7 +37,7 @@ impl Session {
         let mut origin = None;
         for at in (0..=self.cursor).rev().filter(is_own) {
             match find(at) {
-                Some(then) if then.says(&now) => origin = Some(at),
+                Some(earlier) if earlier.has_same_content(&now) => origin = Some(at),
                 _ => break,
             }
         }
@@ -49,7 +49,7 @@ impl Session {
     pub fn crash_points(&self, event: u32) -> Vec<CrashPoint> {
         let trace = &self.trace;
         let record = trace.record(event);
-        let can_crash = record.kind.is_a_step() && !trace.is_recorded();
+        let can_crash = record.kind.is_a_step() && !trace.is_imported();
         let Some(node) = record.node.filter(|_| can_crash) else {
             return Vec::new();
         };
@@ -72,12 +72,12 @@ impl Session {
         let mut point = |words: String, act: String| points.push(CrashPoint { words, act });
         if let Some(before) = record.time.0.checked_sub(1).map(|us| Time(us).exact()) {
             point("before it".to_string(), format!("{before}.crash.{code}"));
-            for left in 0..count {
-                let words = match left {
+            for sent_count in 0..count {
+                let words = match sent_count {
                     0 => "in it, before it sends anything".to_string(),
-                    _ => format!("after {left} of {count} messages"),
+                    _ => format!("after {sent_count} of {count} messages"),
                 };
-                point(words, format!("{before}.crash.{code}.{}", ahead + left));
+                point(words, format!("{before}.crash.{code}.{}", ahead + sent_count));
             }
         }
         point("after it".to_string(), format!("{}.crash.{code}", record.time.exact()));

@@ -33,7 +33,7 @@ pub struct Note {
 
 impl Note {
     /// Parses a note from a link. Returns `None` if the event or the text is missing.
-    pub(super) fn read(typed: &str) -> Option<Note> {
+    pub(super) fn parse(typed: &str) -> Option<Note> {
         let (event, text) = typed.split_once('.')?;
         let (event, stops) = match event.strip_suffix('-') {
             Some(event) => (event, false),
@@ -52,10 +52,10 @@ impl Note {
 
 /// Parses the `note=` values of a link, for a run whose last event is `last`. Returns the usable
 /// notes in event order, and complaints about those that were dropped or truncated.
-pub(super) fn read(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) {
+pub(super) fn parse(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) {
     let (mut notes, mut complaints) = (Vec::new(), Vec::new());
     for (index, text) in typed.iter().filter(|text| *text != NO_STORY).enumerate() {
-        let why = match Note::read(text) {
+        let why = match Note::parse(text) {
             None => "a note needs an event number and a text, as in note=17.Why?".to_string(),
             Some(note) if note.at > last => format!("the last event is {last}"),
             Some(_) if index >= NOTES_MAX => format!("a link can have at most {NOTES_MAX} notes"),
@@ -112,7 +112,7 @@ impl Session {
     pub(super) fn with_notes(mut self, notes: &[Note]) -> Session {
         self.link.notes.retain(|text| text == NO_STORY);
         self.link.notes.extend(notes.iter().take(NOTES_MAX).map(Note::typed));
-        self.notes = read(&self.link.notes, self.trace.last()).0;
+        self.notes = parse(&self.link.notes, self.trace.last()).0;
         self
     }
 }

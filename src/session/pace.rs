@@ -38,8 +38,8 @@ impl Pace {
         let gaps = pairs.map(|pair| pair[1].time.since(pair[0].time).0);
         let mut gaps: Vec<u64> = gaps.filter(|gap| *gap > 0).collect();
         sort_by_key(&mut gaps, |gap| *gap);
-        let whole: f64 = (0..=trace.last()).map(|at| caption_ms(trace, at)).sum();
-        let reading_fraction = (CAPTIONS_MAX_MS / whole.max(1.0)).min(1.0);
+        let total_ms: f64 = (0..=trace.last()).map(|at| caption_ms(trace, at)).sum();
+        let reading_fraction = (CAPTIONS_MAX_MS / total_ms.max(1.0)).min(1.0);
         Pace { typical_us: gaps.get(gaps.len() / 2).copied().unwrap_or(1_000), reading_fraction }
     }
 
@@ -53,10 +53,11 @@ impl Pace {
 
     /// Returns the initial speed in percent: 100, unless the run would take too long.
     pub(super) fn speed(self, trace: &Trace) -> u16 {
-        let whole: f64 = (0..trace.last()).map(|at| self.gap_ms(trace, at)).sum();
+        let total_ms: f64 = (0..trace.last()).map(|at| self.gap_ms(trace, at)).sum();
         let mut speeds = SPEEDS.into_iter().filter(|speed| *speed >= 100);
-        let soon = speeds.find(|speed| whole * 100.0 / f64::from(*speed) <= PLAYBACK_MAX_MS);
-        soon.unwrap_or(SPEEDS[SPEEDS.len() - 1])
+        let fast_enough =
+            speeds.find(|speed| total_ms * 100.0 / f64::from(*speed) <= PLAYBACK_MAX_MS);
+        fast_enough.unwrap_or(SPEEDS[SPEEDS.len() - 1])
     }
 }
 
@@ -87,15 +88,15 @@ impl Session {
     /// Estimates the minutes needed to play and read the story, with a pause for each part and each
     /// question.
     pub fn minutes(&self) -> u32 {
-        const MOMENT_MS: f64 = 3_000.0;
+        const PART_MS: f64 = 3_000.0;
         const QUESTION_MS: f64 = 10_000.0;
         let at = |cursor| Session { cursor, ..self.clone() }.gap_ms();
         let played: f64 = (0..self.trace.last()).map(at).sum();
         let parts = self.trace.beats.iter().filter(|part| part.at.is_some());
         let read = parts.map(|part| {
             let words = part.text.split_whitespace().count() as f64;
-            let asked = if part.predict.is_some() { QUESTION_MS } else { 0.0 };
-            words * 60_000.0 / WORDS_PER_MINUTE + MOMENT_MS + asked
+            let question_ms = if part.predict.is_some() { QUESTION_MS } else { 0.0 };
+            words * 60_000.0 / WORDS_PER_MINUTE + PART_MS + question_ms
         });
         ((played + read.sum::<f64>()) / 60_000.0).round().max(1.0) as u32
     }

@@ -56,25 +56,28 @@ impl Session {
         // 2. The latest open question.
         // 3. The latest question that the reader has answered but the run has not decided yet.
         // 4. The question that was decided last, unless the story has since reached a new part.
-        let here = |one: &Question| one.told.at == Some(self.cursor);
+        let here = |question: &Question| question.told.at == Some(self.cursor);
         // A question is open only while its part is current, so moving on without an answer skips
         // it.
-        let open = |one: &Question| {
-            one.answer.is_none() && one.guess.is_none() && self.is_current_part(one.told)
+        let open = |question: &Question| {
+            question.answer.is_none()
+                && question.guess.is_none()
+                && self.is_current_part(question.told)
         };
-        let waits = |one: &Question| one.answer.is_none() && one.guess.is_some();
-        let now = reached.iter().position(|one| open(one) && here(one));
+        let is_undecided =
+            |question: &Question| question.answer.is_none() && question.guess.is_some();
+        let now = reached.iter().position(|question| open(question) && here(question));
         let now = now.or_else(|| reached.iter().rposition(open));
-        let now = now.or_else(|| reached.iter().rposition(waits));
+        let now = now.or_else(|| reached.iter().rposition(is_undecided));
         let now = now.or_else(|| {
-            let shown = |one: &Question| one.answer.map(|(_, event)| event);
+            let shown = |question: &Question| question.answer.map(|(_, event)| event);
             let last = (0..reached.len()).max_by_key(|at| shown(&reached[*at]))?;
             let until = self.beat_now().and_then(|part| part.at);
             (until <= shown(&reached[last])).then_some(last)
         });
         let now = now.map(|at| reached.remove(at));
-        reached.retain(|one| one.verdict().is_some());
-        sort_by_key(&mut reached, |one| one.answer.map(|(_, event)| event));
+        reached.retain(|question| question.verdict().is_some());
+        sort_by_key(&mut reached, |question| question.answer.map(|(_, event)| event));
         Predictions { now, judged: reached }
     }
 
@@ -91,7 +94,7 @@ impl Session {
 
     /// Returns the number of answers that have a verdict.
     pub fn verdicts(&self) -> usize {
-        self.reached().filter(|one| one.verdict().is_some()).count()
+        self.reached().filter(|question| question.verdict().is_some()).count()
     }
 
     /// Returns the questions reached so far, in order.
@@ -166,12 +169,12 @@ mod tests {
         stories(|catalog, link| {
             for (way, next) in ways {
                 let mut session = answered(catalog, open(catalog, link));
-                let asks = |session: &Session| session.guesses.iter().count();
+                let guess_count = |session: &Session| session.guesses.iter().count();
                 while session.cursor < session.trace.last() {
                     session = answered(catalog, session.update(catalog, next(&session)));
                     let shown = session.predictions();
                     let graded = shown.judged.iter().chain(&shown.now);
-                    let graded = graded.filter(|one| one.verdict().is_some()).count();
+                    let graded = graded.filter(|question| question.verdict().is_some()).count();
                     let due = session.trace.beats.iter().filter(|part| {
                         let answer = part.predict.as_ref().and_then(|puzzle| puzzle.answer);
                         session.guesses.contains_key(part.name)
@@ -181,10 +184,14 @@ mod tests {
                     assert_eq!(graded, due, "{way}: {link} at {}", session.cursor);
                     assert_eq!(session.verdicts(), due, "{way}: {link}");
                 }
-                assert_eq!(session.verdicts(), asks(&session), "{way}: {link} at its end");
+                assert_eq!(session.verdicts(), guess_count(&session), "{way}: {link} at its end");
                 let asked = session.trace.beats.iter().filter(|part| part.predict.is_some());
                 if way != "by jumps" {
-                    assert_eq!(asks(&session), asked.count(), "{way}: {link}: all are asked");
+                    assert_eq!(
+                        guess_count(&session),
+                        asked.count(),
+                        "{way}: {link}: all are asked"
+                    );
                 }
             }
         });
@@ -200,14 +207,14 @@ mod tests {
             let session = open(&catalog, &format!("{link}&seed=1"));
             assert!(session.question().is_some(), "{link}: nothing is asked");
             let mut session = answered(&catalog, session);
-            let title = *session.guesses.iter().next().expect("an answer").0;
-            let part = session.trace.beats.iter().find(|part| part.name == title);
+            let part_name = *session.guesses.iter().next().expect("an answer").0;
+            let part = session.trace.beats.iter().find(|part| part.name == part_name);
             let answer = part.and_then(|part| part.predict.as_ref()?.answer);
             let (_, event) = answer.expect("the run answers");
             let verdict = |session: &Session| {
                 let shown = session.predictions();
                 let mut all = shown.judged.iter().chain(&shown.now);
-                all.any(|one| one.told.name == title && one.verdict().is_some())
+                all.any(|question| question.told.name == part_name && question.verdict().is_some())
             };
             while session.cursor < session.trace.last() {
                 assert_eq!(verdict(&session), session.cursor >= event, "{link}");

@@ -126,7 +126,7 @@ impl Progress {
     /// Records that the learner has reached `part` in the story of `pattern`, which has `of` parts.
     /// `done` means that the story was played to its end. Progress advances one part at a time: a
     /// jump past the next unread part is ignored, unless `done` is set.
-    pub fn came(&mut self, pattern: &str, (part, of): (u32, u32), done: bool) {
+    pub fn record_part(&mut self, pattern: &str, (part, of): (u32, u32), done: bool) {
         let at = self.stories.iter().position(|story| story.pattern == pattern);
         let known = at.map_or(0, |at| self.stories[at].part);
         if part > known + 1 && !done {
@@ -151,11 +151,11 @@ impl Progress {
     }
 
     /// Records the current part of `session`, if it shows a chapter or a pattern's default run.
-    pub fn read_to(&mut self, session: &Session) {
+    pub fn record_position(&mut self, session: &Session) {
         let (pattern, page) = (session.declared.about.name, session.page());
         let is_default = session.follows() && Link::of(pattern).same_experiment(&session.link);
-        let place = session.place_in_story().filter(|_| !session.is_closed());
-        if let Some((part, of)) = place {
+        let position = session.place_in_story().filter(|_| !session.is_closed());
+        if let Some((part, of)) = position {
             let known = self.bookmark(pattern).map_or(0, |bookmark| bookmark.part as usize);
             // Advance the bookmark only to the next unread part or to the first part of a chapter.
             // Following a link into the middle of a chapter does not count as reading up to there.
@@ -172,7 +172,7 @@ impl Progress {
                 self.chapters.push((pattern.to_string(), index));
             }
         } else if is_default && page.number > 0 {
-            self.came(pattern, (page.number as u32, page.of as u32), session.is_closed());
+            self.record_part(pattern, (page.number as u32, page.of as u32), session.is_closed());
         }
     }
 
@@ -202,17 +202,17 @@ impl Progress {
     /// least `RETRY_AFTER` questions ago, and then one that was never asked. Next is any other that
     /// was answered badly, and last is the least recently asked one.
     pub fn next(&self, all: &[String]) -> Option<usize> {
-        let index_of = |answer: &Answer| all.iter().position(|known| *known == answer.question);
+        let index_of = |answer: &Answer| all.iter().position(|history| *history == answer.question);
         // The index of each question already asked and whether it went well, most recent first.
-        let known: Vec<(usize, bool)> =
+        let history: Vec<(usize, bool)> =
             self.answers.iter().filter_map(|it| Some((index_of(it)?, it.well))).collect();
-        let badly = |latest: usize| known.iter().skip(latest).rfind(|(_, well)| !well);
-        let fresh = || (0..all.len()).find(|at| known.iter().all(|(asked, _)| asked != at));
-        let again = |found: Option<&(usize, bool)>| found.map(|(at, _)| *at);
-        again(badly(RETRY_AFTER))
+        let oldest_failed = |latest: usize| history.iter().skip(latest).rfind(|(_, well)| !well);
+        let fresh = || (0..all.len()).find(|at| history.iter().all(|(asked, _)| asked != at));
+        let index = |found: Option<&(usize, bool)>| found.map(|(at, _)| *at);
+        index(oldest_failed(RETRY_AFTER))
             .or_else(fresh)
-            .or_else(|| again(badly(0)))
-            .or_else(|| again(known.last()))
+            .or_else(|| index(oldest_failed(0)))
+            .or_else(|| index(history.last()))
     }
 }
 
@@ -229,9 +229,9 @@ mod tests {
 
     #[test]
     fn saved_progress_round_trips() {
-        let kept = Progress::read(FIRST).expect("version 1");
-        assert_eq!(kept.text(), FIRST);
-        assert_eq!(kept.story("quorum").map(|story| story.part), Some(7));
+        let saved = Progress::read(FIRST).expect("version 1");
+        assert_eq!(saved.text(), FIRST);
+        assert_eq!(saved.story("quorum").map(|story| story.part), Some(7));
         assert_eq!(Progress::read(r#"{"version":1}"#), Some(Progress::default()));
         for other in ["", "7", "{}", r#"{"version":2}"#, r#"{"version":1,"stories":7}"#] {
             assert_eq!(Progress::read(other), None, "{other}");
@@ -255,7 +255,7 @@ mod tests {
 
     fn read(progress: &mut Progress, link: &str) {
         let session = Session::open(&crate::patterns::catalog(), Link::parse(link));
-        progress.read_to(&session.expect("a known pattern"));
+        progress.record_position(&session.expect("a known pattern"));
     }
 
     #[test]
@@ -288,16 +288,16 @@ mod tests {
     fn progress_never_decreases() {
         let mut progress = Progress::default();
         for part in 1..=5 {
-            progress.came("quorum", (part, 8), false);
+            progress.record_part("quorum", (part, 8), false);
         }
-        progress.came("lease", (1, 9), false);
-        progress.came("lease", (4, 9), false);
-        progress.came("quorum", (2, 8), false);
+        progress.record_part("lease", (1, 9), false);
+        progress.record_part("lease", (4, 9), false);
+        progress.record_part("quorum", (2, 8), false);
         let story_at =
             |at: usize| (progress.stories[at].pattern.as_str(), progress.stories[at].part);
         assert_eq!([story_at(0), story_at(1)], [("quorum", 5), ("lease", 1)], "the latest first");
-        progress.came("quorum", (8, 8), true);
-        progress.came("quorum", (1, 8), false);
+        progress.record_part("quorum", (8, 8), true);
+        progress.record_part("quorum", (1, 8), false);
         assert!(progress.stories[0].done, "once played to its end");
     }
 

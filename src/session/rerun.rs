@@ -52,7 +52,7 @@ impl Session {
             Action::SetClock(node, offset_us, rate_ppm) => {
                 self.with_intervention(self.clock_intervention(*node, *offset_us, *rate_ppm))
             }
-            Action::Insert(text) => self.inserted(text.clone()),
+            Action::Insert(text) => self.with_appended_act(text.clone()),
             Action::Arrive(message, time) => self.with_arrival(*message, *time),
             Action::EditAct(index, text) => self.with_act(*index, Some(text.clone())),
             Action::RemoveAct(index) => self.with_act(*index, None),
@@ -138,7 +138,7 @@ impl Session {
     }
 
     /// Returns the link with `act` appended. The text already includes its time.
-    pub(super) fn inserted(&self, act: String) -> Link {
+    pub(super) fn with_appended_act(&self, act: String) -> Link {
         let mut link = self.link.clone();
         link.acts.push(act);
         link
@@ -159,7 +159,7 @@ impl Session {
             intervention::split_time(act).is_some_and(|(_, rest)| rest.starts_with(&prefix))
         };
         match link.acts.iter_mut().find(earlier) {
-            Some(index) => *index = act,
+            Some(existing) => *existing = act,
             None => link.acts.push(act),
         }
         link
@@ -192,7 +192,7 @@ impl Session {
         let selected = select.and_then(|text| target_text::read(&next.trace, &text));
         let cut = next.cut.clone();
         // After a change by the user, reveal the whole run.
-        let next = Session { seen: next.trace.last(), ..next };
+        let next = Session { furthest_seen: next.trace.last(), ..next };
         next.with_cursor(cursor).with_selection(selected).with_cut(cut)
     }
 
@@ -201,7 +201,7 @@ impl Session {
     pub(super) fn carry_over(&self, fresh: Session) -> Session {
         let differs = first_difference(&self.trace, &fresh.trace);
         let until = differs.unwrap_or(u32::MAX);
-        let known = self.seen.min(until.saturating_sub(1)).min(fresh.trace.last());
+        let known = self.furthest_seen.min(until.saturating_sub(1)).min(fresh.trace.last());
         let same = |name: &str| {
             let part = fresh.trace.beats.iter().find(|part| part.name == name);
             part.and_then(|part| part.at).is_some_and(|at| at < until)
@@ -212,7 +212,7 @@ impl Session {
         let judged = |name: &str| {
             let part = self.trace.beats.iter().find(|part| part.name == name);
             let answer = part.and_then(|part| part.predict.as_ref()?.answer);
-            answer.is_some_and(|(_, event)| event >= until && event <= self.seen)
+            answer.is_some_and(|(_, event)| event >= until && event <= self.furthest_seen)
         };
         let kept = self
             .guesses
@@ -231,7 +231,7 @@ impl Session {
         answered.drain(..answered.len().saturating_sub(RUNS_REMEMBERED));
         Session {
             speed: self.speed_for(&fresh),
-            seen: fresh.seen.max(known),
+            furthest_seen: fresh.furthest_seen.max(known),
             guesses,
             answered,
             previous: Some((self.trace.clone(), differs)),
@@ -260,7 +260,11 @@ impl Session {
                 if self.chapter.is_some()
                     && fresh.chapter.is_some_and(|it| Some(it) != self.chapter)
                 {
-                    Session { previous: None, seen: fresh.seen, ..self.carry_over(fresh) }
+                    Session {
+                        previous: None,
+                        furthest_seen: fresh.furthest_seen,
+                        ..self.carry_over(fresh)
+                    }
                 } else if fresh.exercise != self.exercise {
                     Session { previous: None, ..self.carry_over(fresh) }
                 } else {

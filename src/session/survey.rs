@@ -163,9 +163,9 @@ impl Survey {
     /// `link` with those settings, and without interventions or skipped script lines. Returns
     /// `None` if `measure` changes no setting.
     pub fn bare(link: &Link, measure: &str) -> Option<Link> {
-        let asked = Link::parse(&format!("{}?{measure}", link.pattern)).params;
+        let workload = Link::parse(&format!("{}?{measure}", link.pattern)).params;
         let set = |link: Link, (name, value): &(String, String)| link.with_param(name, Some(value));
-        let bare = asked.iter().fold(link.experiment(), set);
+        let bare = workload.iter().fold(link.experiment(), set);
         (bare.params != link.params).then(|| Link { acts: Vec::new(), skips: Vec::new(), ..bare })
     }
 
@@ -173,34 +173,36 @@ impl Survey {
     /// partial results cover all of them.
     pub fn advance(&mut self, lesson: &dyn AnyLesson) -> bool {
         let rows = self.rows().enumerate();
-        let open =
+        let pending =
             rows.filter_map(|(at, row)| Some((at, row, row.pending_seeds(self.runs).next()?.0)));
-        let Some((at, row, seed)) = open.min_by_key(|(_, row, _)| row.done) else { return false };
+        let Some((at, row, seed)) = pending.min_by_key(|(_, row, _)| row.done) else {
+            return false;
+        };
         let tally = Tally::of(lesson, &row.link, (seed, seed), || false);
-        self.take(at, tally);
+        self.merge(at, tally);
         true
     }
 
     /// Splits the pending runs into batches for about `workers` workers.
-    pub fn parcels(&self, workers: usize) -> Vec<Batch> {
-        let open = self.rows().enumerate().flat_map(|(at, row)| {
+    pub fn batches(&self, workers: usize) -> Vec<Batch> {
+        let pending = self.rows().enumerate().flat_map(|(at, row)| {
             row.pending_seeds(self.runs).map(move |(from, to)| (at, row, from, to))
         });
-        let open: Vec<_> = open.collect();
-        let parts = workers.div_ceil(open.len().max(1)) as u32;
+        let pending: Vec<_> = pending.collect();
+        let parts = workers.div_ceil(pending.len().max(1)) as u32;
         let batch = |(at, row, from, to): (usize, &SurveyRow, u32, u32)| {
             let size = (to - from + 1).div_ceil(parts).max(1);
             let first = (from..=to).step_by(size as usize);
             let batch = move |first| (at, row.link.clone(), (first, to.min(first + size - 1)));
             first.map(batch).collect::<Vec<Batch>>()
         };
-        open.into_iter().flat_map(batch).collect()
+        pending.into_iter().flat_map(batch).collect()
     }
 
     /// Merges a batch's results into the row with index `at` in `Survey::rows`.
-    pub fn take(&mut self, at: usize, tally: Tally) {
+    pub fn merge(&mut self, at: usize, tally: Tally) {
         if let Some(row) = self.lines.iter_mut().flat_map(|line| &mut line.rows).nth(at) {
-            row.take(tally);
+            row.merge(tally);
         }
     }
 
@@ -288,7 +290,7 @@ impl SurveyRow {
         let figures = &self.samples.get(plot.metric)?.figures;
         match plot.figures {
             MetricKind::Amounts => Summary::of(figures),
-            MetricKind::Shares => Summary::share(figures),
+            MetricKind::Shares => Summary::proportion(figures),
         }
     }
 
@@ -301,8 +303,8 @@ impl SurveyRow {
     pub fn nearest(&self, plot: &Plot, figure: f64) -> Option<Link> {
         let sample = self.samples.get(plot.metric)?;
         let all = sample.figures.iter().zip(&sample.seeds);
-        let off = |(value, _): &(&f64, &u32)| (**value - figure).abs();
-        let nearest = all.min_by(|a, b| off(a).total_cmp(&off(b)));
+        let distance = |(value, _): &(&f64, &u32)| (**value - figure).abs();
+        let nearest = all.min_by(|a, b| distance(a).total_cmp(&distance(b)));
         nearest.map(|(_, seed)| self.link(*seed))
     }
 

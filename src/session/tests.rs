@@ -120,8 +120,8 @@ fn an_intervention_is_made_now_and_changes_nothing_before() {
         let before = first.update(&catalog, Action::Go(at));
         let act = Action::AddAct("crash.C".to_string());
         let after = before.update(&catalog, act);
-        let parts = first_difference(&before.trace, &after.trace).expect("C crashes");
-        assert!(parts > at, "at event {at} the past changed from {parts} on");
+        let diverges = first_difference(&before.trace, &after.trace).expect("C crashes");
+        assert!(diverges > at, "at event {at} the past changed from {diverges} on");
         assert_eq!(after.link.acts.len(), 2);
         let record = after.trace.record(after.cursor);
         assert_eq!(record.node, after.trace.node("C"), "the crash itself is shown");
@@ -137,8 +137,8 @@ fn an_intervention_at_a_script_line_comes_after_it() {
     for at in 0..=first.trace.last() {
         let before = first.update(&catalog, Action::Go(at));
         let after = before.update(&catalog, Action::AddAct("pause.B".to_string()));
-        let parts = first_difference(&before.trace, &after.trace);
-        assert!(parts.is_some_and(|parts| parts > at), "event {at}: {parts:?}");
+        let diverges = first_difference(&before.trace, &after.trace);
+        assert!(diverges.is_some_and(|diverges| diverges > at), "event {at}: {diverges:?}");
     }
 }
 
@@ -211,9 +211,9 @@ fn a_guarantee_does_not_reveal_its_final_verdict_early() {
     );
     let end = session.update(&catalog, Action::End);
     for verdict in &session.trace.verdicts {
-        assert_ne!(session.stands(verdict).sign, Sign::Broken, "{}", verdict.name);
+        assert_ne!(session.guarantee_status(verdict).sign, Sign::Broken, "{}", verdict.name);
     }
-    let broken = end.trace.verdicts.iter().filter(|v| end.stands(v).sign == Sign::Broken);
+    let broken = end.trace.verdicts.iter().filter(|v| end.guarantee_status(v).sign == Sign::Broken);
     assert!(broken.count() > 0, "a stale read breaks something");
 }
 

@@ -25,7 +25,7 @@ mod tests {
 
     #[test]
     fn the_estimate_extrapolates_the_rate_so_far() {
-        for (first, now, seconds, words) in [
+        for (first, now, seconds, expected) in [
             (0.0, 0.25, 2.0, Some("about 6\u{a0}s left")),
             (0.0, 0.125, 3.0, Some("about 25\u{a0}s left")),
             (0.0, 0.125, 20.0, Some("about 3\u{a0}min left")),
@@ -36,7 +36,11 @@ mod tests {
             (0.5, 0.5, 9.0, None),
             (0.0, 1.0, 9.0, None),
         ] {
-            assert_eq!(time_left(first, now, seconds).as_deref(), words, "{first} {now} {seconds}");
+            assert_eq!(
+                time_left(first, now, seconds).as_deref(),
+                expected,
+                "{first} {now} {seconds}"
+            );
         }
     }
 }

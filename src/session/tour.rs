@@ -145,7 +145,7 @@ impl Session {
     /// Returns the last event that the diagram reveals, or `None` for the whole run. A reader who
     /// follows the story sees only as far as they have been, and never past an open question.
     pub fn until(&self) -> Option<u32> {
-        let seen = if self.asked() { self.cursor } else { self.seen };
+        let seen = if self.has_open_question() { self.cursor } else { self.furthest_seen };
         (self.is_guided() && seen < self.trace.last()).then_some(seen)
     }
 
@@ -166,7 +166,7 @@ impl Session {
         let mut answered = shown.judged;
         match shown.now {
             Some(question) if question.answer.is_some() => answered.push(question),
-            waits => page.question = waits.filter(|it| it.guess != Some(Guess::Skipped)),
+            pending => page.question = pending.filter(|it| it.guess != Some(Guess::Skipped)),
         }
         for question in answered.into_iter().filter(|it| it.guess.is_some()) {
             let Some((_, event)) = question.answer else { continue };
@@ -188,9 +188,9 @@ impl Session {
     }
 
     /// Returns the reason that a chapter gives for the answer to this part's question.
-    fn quiz_reason(&self, asked: &NarratedPart) -> Option<&'static str> {
+    fn quiz_reason(&self, part: &NarratedPart) -> Option<&'static str> {
         let (_, chapter) = self.chapter()?;
-        Some(chapter.parts.get(asked.place as usize)?.quiz?.reason)
+        Some(chapter.parts.get(part.place as usize)?.quiz?.reason)
     }
 
     /// Returns the explanation of the answer that was decided at `event`: the text of the first
@@ -239,7 +239,7 @@ mod tests {
             let stops = session.stops().len();
             // Each part of a stop is on the page, either by itself or as the explanation of an
             // answer.
-            let meet = |session: &Session| {
+            let check_page = |session: &Session| {
                 let page = session.page();
                 let reasons = || page.judged.iter().filter_map(|one| one.reason.as_deref());
                 let here = page.number.checked_sub(1).map(|at| session.stops()[at].parts.clone());
@@ -255,14 +255,14 @@ mod tests {
                 }
                 page.number
             };
-            let mut number = meet(&session);
+            let mut number = check_page(&session);
             while session.cursor < session.trace.last() {
                 // The first press starts playback, and the second jumps to the next stop.
                 session = session.update(&catalog, Action::Onward);
                 assert!(session.playing, "{name} at {}", session.cursor);
                 session = session.update(&catalog, Action::Onward);
                 assert!(!session.playing, "{name} at {}", session.cursor);
-                let now = meet(&session);
+                let now = check_page(&session);
                 assert!(now == number || now == number + 1, "{name}: {number}, then {now}");
                 number = now;
             }
@@ -333,7 +333,7 @@ mod tests {
 
     #[test]
     fn the_right_answer_is_not_usually_the_first_one_shown() {
-        let mut places = [0; 4];
+        let mut position_counts = [0; 4];
         for lesson in catalog().iter() {
             let session = open(&format!("{}?seed=1", lesson.about().name));
             for question in session.trace.beats.iter().filter_map(|part| part.predict.as_ref()) {
@@ -342,10 +342,14 @@ mod tests {
                     continue;
                 };
                 assert!((0..question.options.len()).all(|option| order.contains(&option)));
-                places[order.iter().position(|option| *option == right).expect("shown")] += 1;
+                position_counts
+                    [order.iter().position(|option| *option == right).expect("shown")] += 1;
             }
         }
-        let all: usize = places.iter().sum();
-        assert!(all >= 16 && places.iter().all(|count| count * 5 <= all * 3), "{places:?}");
+        let all: usize = position_counts.iter().sum();
+        assert!(
+            all >= 16 && position_counts.iter().all(|count| count * 5 <= all * 3),
+            "{position_counts:?}"
+        );
     }
 }

@@ -119,7 +119,7 @@ impl Variants {
         let params = lesson.params();
         let param = params.get(name)?;
         let values = values::of(param, &params.resolve(&link.params).0);
-        (values.len() > 1).then(|| Variants::over(&params, link, param, values))
+        (values.len() > 1).then(|| Variants::with_values(&params, link, param, values))
     }
 
     /// Returns the comparison of the same parameter for a new current run, `link`. Keeps the
@@ -130,7 +130,7 @@ impl Variants {
         let values: Vec<Value> = self.all.iter().map(|variant| variant.amount).collect();
         let present = params.resolve(&link.params).0.get(self.name);
         let mut next = match values.contains(&present) {
-            true => Variants::over(&params, link, param, values),
+            true => Variants::with_values(&params, link, param, values),
             false => Variants::new(lesson, link, self.name)?,
         };
         for variant in &mut next.all {
@@ -140,7 +140,7 @@ impl Variants {
         Some(next)
     }
 
-    fn over(params: &Params, link: &Link, param: &Param, values: Vec<Value>) -> Variants {
+    fn with_values(params: &Params, link: &Link, param: &Param, values: Vec<Value>) -> Variants {
         let (link, name) = (link.experiment(), param.name);
         let (present, complaints) = params.resolve(&link.params);
         let default = params.resolve(&link.clone().with_param(name, None).params).0.get(name);
@@ -169,15 +169,15 @@ impl Variants {
 
     /// Simulates one more variant, starting with the current value. Returns false if none is left.
     pub fn advance(&mut self, lesson: &dyn AnyLesson) -> bool {
-        let open = self.all.iter_mut().filter(|variant| variant.outcome.is_none());
-        let Some(next) = open.min_by_key(|variant| !variant.here) else { return false };
+        let pending = self.all.iter_mut().filter(|variant| variant.outcome.is_none());
+        let Some(next) = pending.min_by_key(|variant| !variant.here) else { return false };
         next.outcome = Some(Outcome::of(&next.link, &lesson.run(&next.link)));
         true
     }
 
     /// Returns the index and link of each variant that has not been run yet, starting with the
     /// current value.
-    pub fn open(&self) -> Vec<(usize, Link)> {
+    pub fn pending_runs(&self) -> Vec<(usize, Link)> {
         let open = self.all.iter().enumerate().filter(|(_, variant)| !variant.done());
         let mut open: Vec<_> = open.map(|(at, it)| (at, it.link.clone())).collect();
         sort_by_key(&mut open, |(at, _)| !self.all[*at].here);
@@ -185,7 +185,7 @@ impl Variants {
     }
 
     /// Stores the outcome of the run with this index.
-    pub fn take(&mut self, at: usize, outcome: Outcome) {
+    pub fn set_outcome(&mut self, at: usize, outcome: Outcome) {
         if let Some(variant) = self.all.get_mut(at) {
             variant.outcome = Some(outcome);
         }
@@ -339,9 +339,9 @@ impl Outcome {
 
     /// Returns the result for the guarantee of `verdict`, if this run has that guarantee.
     pub(super) fn guarantee(&self, verdict: &Verdict) -> Option<&Cell> {
-        let is_it =
+        let is_match =
             |fact: &&Fact| fact.about.0 == Topic::Guarantee && fact.about.1 == verdict.title;
-        self.facts.iter().find(is_it).map(|fact| &fact.cell)
+        self.facts.iter().find(is_match).map(|fact| &fact.cell)
     }
 }
 

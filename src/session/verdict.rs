@@ -75,15 +75,17 @@ impl Session {
     }
 
     /// Returns the status of `verdict` at the cursor.
-    pub fn stands(&self, verdict: &Verdict) -> GuaranteeStatus {
-        let over = self.cursor == self.trace.last();
+    pub fn guarantee_status(&self, verdict: &Verdict) -> GuaranteeStatus {
+        let is_at_end = self.cursor == self.trace.last();
         let reached = |event: u32| event <= self.cursor;
         let statements = self.trace.statements();
-        let happened = |or: &str| capitalize(statements.happened(verdict.name).unwrap_or(or));
-        let absent = |or: &str| capitalize(statements.absent(verdict.name).unwrap_or(or));
-        let not_yet = |or: &str| match statements.absent(verdict.name) {
+        let happened =
+            |fallback: &str| capitalize(statements.happened(verdict.name).unwrap_or(fallback));
+        let absent =
+            |fallback: &str| capitalize(statements.absent(verdict.name).unwrap_or(fallback));
+        let not_yet = |fallback: &str| match statements.absent(verdict.name) {
             Some(absent) => format!("{} yet", capitalize(absent)),
-            None => or.to_string(),
+            None => fallback.to_string(),
         };
         let (sign, text, event) = match (&verdict.standing, verdict.when) {
             (PropertyStatus::Broken(event, why), _) if reached(*event) => {
@@ -94,19 +96,19 @@ impl Session {
             }
             // A "sometimes" guarantee only has to be reached in some run, so missing it in this run
             // is not a violation.
-            (PropertyStatus::NeverReached, _) if over => {
+            (PropertyStatus::NeverReached, _) if is_at_end => {
                 (Sign::Open, absent("Not in this run"), None)
             }
             (_, "sometimes") => (Sign::Open, not_yet("Not reached yet"), None),
-            (PropertyStatus::Unjudged(why), _) if over => {
+            (PropertyStatus::Unjudged(why), _) if is_at_end => {
                 (Sign::Open, format!("This run cannot be judged: {why}"), None)
             }
-            (PropertyStatus::Held, "finally") if over => {
+            (PropertyStatus::Held, "finally") if is_at_end => {
                 (Sign::Holds, absent("Holds at the end"), None)
             }
             (_, "finally") => (Sign::Open, "Judged at the end".into(), None),
             (PropertyStatus::Unjudged(_), _) => (Sign::Open, "Not broken so far".into(), None),
-            _ if over => (Sign::Holds, absent("Held at every event"), None),
+            _ if is_at_end => (Sign::Holds, absent("Held at every event"), None),
             _ => (Sign::Holds, not_yet("Holds so far"), None),
         };
         GuaranteeStatus { sign, words: text, event }

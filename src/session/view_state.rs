@@ -80,7 +80,7 @@ pub fn canonical_link(
     link: Link,
 ) -> Link {
     let mut link = canonical_view(trace, link);
-    link.params = params.exactly(&link.params);
+    link.params = params.canonicalize(&link.params);
     for text in link.acts.iter_mut().take(ACTS_MAX) {
         *text = intervention::canonicalize(commands, &trace.cast, text);
     }
@@ -131,7 +131,7 @@ impl Session {
             let why = bad_id.as_deref().unwrap_or("this pattern has no exercise of this name");
             self.complaints.push(Complaint::new(&format!("exercise={id}"), why));
         }
-        let (notes, complaints) = notes::read(&self.link.notes, last);
+        let (notes, complaints) = notes::parse(&self.link.notes, last);
         self.notes = notes;
         self.complaints.extend(complaints);
         if self.link.at.as_deref() == Some(SETUP) {
@@ -150,7 +150,7 @@ impl Session {
                     self.complaints.push(Complaint::new(&part, &why));
                 }
                 Err(_) if text == END => self.cursor = last,
-                Err(_) => match self.read_part(text) {
+                Err(_) => match self.parse_part(text) {
                     Some(moment) => (self.cursor, self.pending_parts) = moment,
                     None => {
                         let why = "that is not the number of an event; the start is shown";
@@ -191,7 +191,7 @@ impl Session {
                 complain("cut", text, why);
             }
         }
-        self.seen = self.seen.max(self.cursor);
+        self.furthest_seen = self.furthest_seen.max(self.cursor);
         self
     }
 
@@ -230,7 +230,7 @@ impl Session {
     }
 
     pub(super) fn with_clocks(mut self, is_shown: bool) -> Session {
-        let is_shown = is_shown && !self.trace.counters().is_empty();
+        let is_shown = is_shown && !self.trace.clock_nodes().is_empty();
         self.link.clocks = is_shown.then(|| "1".to_string());
         self.complaints.retain(|complaint| !complaint.part.starts_with("clocks="));
         self
@@ -238,7 +238,7 @@ impl Session {
 
     /// Whether the diagram shows logical clocks.
     pub fn clocks(&self) -> bool {
-        self.link.clocks.as_deref() == Some("1") && !self.trace.counters().is_empty()
+        self.link.clocks.as_deref() == Some("1") && !self.trace.clock_nodes().is_empty()
     }
 
     pub(super) fn with_cut(mut self, cut: Option<Cut>) -> Session {
@@ -276,7 +276,7 @@ impl Session {
     }
 
     /// Returns the highlight of `target`, so that every view highlights the same items.
-    pub fn lit(&self, target: Target) -> Option<Emphasis> {
+    pub fn emphasis(&self, target: Target) -> Option<Emphasis> {
         let shows = |of: Option<Target>| of.is_some_and(|of| self.belongs(target, of));
         let with = self.compared.map(Target::Event).or(self.beside.map(Target::Node));
         if shows(self.selected) || with == Some(target) {
@@ -289,19 +289,19 @@ impl Session {
     /// also highlights the events that send it and that deliver or lose it. An event also
     /// highlights its node and its message.
     fn belongs(&self, target: Target, of: Target) -> bool {
-        let letter = |letter: u32, event: u32| {
-            let letter = self.trace.letters.get(letter as usize);
-            letter.is_some_and(|letter| {
-                let end = match letter.ending {
+        let is_endpoint = |id: u32, event: u32| {
+            let message = self.trace.letters.get(id as usize);
+            message.is_some_and(|message| {
+                let end = match message.ending {
                     Ending::Arrived(event) | Ending::Lost(event, _) => Some(event),
                     Ending::Open(_) => None,
                 };
-                letter.sent_by == event || end == Some(event)
+                message.sent_by == event || end == Some(event)
             })
         };
         match (of, target) {
             _ if of == target => true,
-            (Target::Letter(id), Target::Event(event)) => letter(id, event),
+            (Target::Letter(id), Target::Event(event)) => is_endpoint(id, event),
             (Target::Event(event), Target::Node(node)) => {
                 self.trace.record(event).node == Some(node)
             }
@@ -348,7 +348,7 @@ impl Session {
     }
 
     /// Describes the current event's changes to the card of `node` in a sentence.
-    pub fn change_words(&self, node: NodeId) -> String {
+    pub fn describe_changes(&self, node: NodeId) -> String {
         let one = |change: &Change| {
             let name = &change.name;
             match (&change.was, &change.is) {
@@ -375,8 +375,8 @@ const CELLS_LISTED_MAX: usize = 3;
 /// single change that only names the row: if no cell or mark changed, and if too many cells
 /// changed.
 fn cell_changes(old: &inspect::Row, new: &inspect::Row) -> Vec<Change> {
-    let beside = inspect::diff_cells(&old.cells, &new.cells);
-    let changed: Vec<_> = beside.iter().filter(|one| one.changed()).collect();
+    let diffs = inspect::diff_cells(&old.cells, &new.cells);
+    let changed: Vec<_> = diffs.iter().filter(|one| one.changed()).collect();
     let moved: Vec<_> = new.marks.iter().filter(|mark| mark.moved(&old.marks)).collect();
     if changed.len() + moved.len() == 0 || changed.len() > CELLS_LISTED_MAX {
         return vec![Change { name: new.name.clone(), was: None, is: None }];

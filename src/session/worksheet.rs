@@ -66,7 +66,7 @@ impl Session {
     fn solves(&self, catalog: &Catalog, task: &Link) -> bool {
         let Some(exercise) = catalog.exercise(task) else { return false };
         let (params, commands) = (&self.declared.params, &self.declared.commands);
-        let words = Vocabulary { params, commands, cast: &self.trace.cast };
-        exercise.judge(&self.link, &self.trace, &words).is_solved()
+        let vocabulary = Vocabulary { params, commands, cast: &self.trace.cast };
+        exercise.judge(&self.link, &self.trace, &vocabulary).is_solved()
     }
 }

@@ -29,7 +29,7 @@ pub struct Checker<P: Protocol> {
     /// User commands. Each is issued once, in this order, at any moment.
     pub commands: Vec<(NodeId, P::Command)>,
     /// A fixed prefix of moves that leads to the state where the search starts. Each move is given
-    /// by its [`Move::code`] or its [`Move::words`]. The prefix does not count against the bounds
+    /// by its [`Move::code`] or its [`Move::describe`]. The prefix does not count against the bounds
     /// below.
     pub opening: &'static [&'static str],
     /// Maximum total number of crashes.
@@ -128,7 +128,7 @@ impl<P: Protocol> Checker<P> {
                 let mut moves = unbounded.moves(&state).into_iter();
                 let mv = moves.find(|mv| {
                     let protocol = &self.protocol;
-                    mv.code(protocol) == *code || mv.words(protocol) == *code
+                    mv.code(protocol) == *code || mv.describe(protocol) == *code
                 });
                 let mv = mv.unwrap_or_else(|| panic!("now there is no move {code}"));
                 let states = unbounded.successors(&state, &mv);
@@ -146,18 +146,18 @@ impl<P: Protocol> Checker<P> {
 
     /// Counts `event` in `usage`. Commands always count. A timeout or a fault counts only if it has
     /// a bound.
-    fn spend(&self, spent: &mut Rc<BudgetUsage>, event: &Event<P>) {
+    fn spend(&self, usage: &mut Rc<BudgetUsage>, event: &Event<P>) {
         match event {
-            Event::Command { .. } => Rc::make_mut(spent).commands += 1,
-            Event::Timer { .. } if self.timeouts < u8::MAX => Rc::make_mut(spent).timeouts += 1,
+            Event::Command { .. } => Rc::make_mut(usage).commands += 1,
+            Event::Timer { .. } if self.timeouts < u8::MAX => Rc::make_mut(usage).timeouts += 1,
             Event::Fault(Fault::Crash(node)) => {
-                let spent = Rc::make_mut(spent);
-                spent.crashes += 1;
+                let usage = Rc::make_mut(usage);
+                usage.crashes += 1;
                 if self.crashes_each < u8::MAX {
-                    *spent.crashed.entry(*node).or_insert(0) += 1;
+                    *usage.crashed.entry(*node).or_insert(0) += 1;
                 }
             }
-            Event::Fault(Fault::Restart(_)) => Rc::make_mut(spent).restarts += 1,
+            Event::Fault(Fault::Restart(_)) => Rc::make_mut(usage).restarts += 1,
             _ => {}
         }
     }
@@ -177,10 +177,10 @@ impl<P: Protocol> Checker<P> {
     /// Starts a search with symmetry reduction.
     pub(crate) fn reduced_search(self, only: &[&str]) -> Search<Memoized<Self>> {
         let reduction = self.symmetry().map(|symmetry| {
-            let rename_spent = |spent: &mut BudgetUsage, _: &_, names: &Renaming| {
-                names.keys(&mut spent.crashed);
+            let rename_usage = |usage: &mut BudgetUsage, _: &_, renaming: &Renaming| {
+                renaming.keys(&mut usage.crashed);
             };
-            Box::new(SymmetryReduction::new(symmetry, rename_messages, rename_spent))
+            Box::new(SymmetryReduction::new(symmetry, rename_messages, rename_usage))
                 as Box<dyn Reduction<_>>
         });
         Search::reduced(Memoized::new(self), only, reduction)
@@ -198,17 +198,21 @@ impl<P: Protocol> Checker<P> {
 }
 
 /// Renames the nodes in the messages in flight, including their senders and receivers.
-fn rename_messages<P: Protocol>(mail: &mut InFlight<P>, symmetry: &Symmetry<P>, names: &Renaming) {
-    for (packet, copies) in std::mem::take(mail) {
+fn rename_messages<P: Protocol>(
+    in_flight: &mut InFlight<P>,
+    symmetry: &Symmetry<P>,
+    renaming: &Renaming,
+) {
+    for (packet, copies) in std::mem::take(in_flight) {
         let (mut from, mut to, mut message) = (*packet).clone();
-        names.node(&mut from);
-        names.node(&mut to);
-        (symmetry.rename_message)(&mut message, names);
+        renaming.node(&mut from);
+        renaming.node(&mut to);
+        (symmetry.rename_message)(&mut message, renaming);
         let is_same = packet.matches(from, to, &message);
         let packet = if is_same { packet } else { Packet::new(from, to, &message) };
         // The renaming may be a projection, which gives several nodes the same name. Different
         // messages can then become equal, so add up their counts.
-        let count = mail.entry(packet).or_insert(0);
+        let count = in_flight.entry(packet).or_insert(0);
         *count = count.saturating_add(copies);
     }
 }
@@ -239,9 +243,9 @@ impl<P: Protocol> Space for Checker<P> {
     }
 
     fn moves(&self, state: &State<P>) -> Vec<Move<P>> {
-        let (world, spent) = (&state.world, &state.rest);
+        let (world, usage) = (&state.world, &state.rest);
         let mut moves = Vec::with_capacity(2 * (state.mail.len() + world.slots().len()));
-        if let Some((node, command)) = self.commands.get(usize::from(spent.commands))
+        if let Some((node, command)) = self.commands.get(usize::from(usage.commands))
             && world.is_up(*node)
         {
             let command = command.clone();
@@ -250,10 +254,10 @@ impl<P: Protocol> Space for Checker<P> {
         for packet in state.mail.keys() {
             let (from, to, ref message) = **packet;
             moves.push(Move::Event(Event::Deliver { from, to, message: message.clone() }));
-            if spent.drops < self.drops {
+            if usage.drops < self.drops {
                 moves.push(Move::Drop(from, to, message.clone()));
             }
-            if spent.duplicates < self.duplicates {
+            if usage.duplicates < self.duplicates {
                 moves.push(Move::Duplicate(from, to, message.clone()));
             }
         }
@@ -261,15 +265,15 @@ impl<P: Protocol> Space for Checker<P> {
             if let Some(token) = slot.forcing.front() {
                 moves.push(Move::Event(Event::Forced { node: id, token: *token }));
             }
-            let may_fire = self.timers && spent.timeouts < self.timeouts;
+            let may_fire = self.timers && usage.timeouts < self.timeouts;
             let timers = slot.timers.iter().filter(|_| may_fire);
             moves.extend(timers.map(|t| Move::Event(Event::Timer { node: id, timer: *t })));
-            let node_crashes = spent.crashed.get(&id).copied().unwrap_or(0);
-            let may_crash = spent.crashes < self.crashes && node_crashes < self.crashes_each;
+            let node_crashes = usage.crashed.get(&id).copied().unwrap_or(0);
+            let may_crash = usage.crashes < self.crashes && node_crashes < self.crashes_each;
             if may_crash && slot.status != Status::Down {
                 moves.push(Move::Event(Event::Fault(Fault::Crash(id))));
             }
-            if spent.restarts < self.restarts && slot.status == Status::Down {
+            if usage.restarts < self.restarts && slot.status == Status::Down {
                 moves.push(Move::Event(Event::Fault(Fault::Restart(id))));
             }
         }

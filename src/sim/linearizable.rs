@@ -76,9 +76,9 @@ pub fn check_linearizable<M: Model>(model: &M, history: &History<M>, bound: u32)
     if history.len() <= bound as usize && is_valid_sequential(model, history) {
         return Verdict::Linearizable;
     }
-    let every = vec![true; history.len()];
+    let keep_all = vec![true; history.len()];
     let mut steps_left = bound;
-    match is_linearizable(model, history, &every, &mut steps_left) {
+    match is_linearizable(model, history, &keep_all, &mut steps_left) {
         Some(true) => Verdict::Linearizable,
         Some(false) => Verdict::Not(minimize(model, history, bound.saturating_mul(5))),
         None => Verdict::Unknown,
@@ -89,11 +89,11 @@ pub fn check_linearizable<M: Model>(model: &M, history: &History<M>, bound: u32)
 fn is_valid_sequential<M: Model>(model: &M, history: &History<M>) -> bool {
     let (mut state, mut last_return) = (model.start(), None);
     history.iter().all(|op| {
-        let Some((returned, seen)) = &op.returned else { return false };
+        let Some((returned, observed)) = &op.returned else { return false };
         let is_next = Some(op.invoked) > last_return;
         let (after, answer) = model.step(&state, &op.call);
         (state, last_return) = (after, Some(*returned));
-        is_next && answer == *seen
+        is_next && answer == *observed
     })
 }
 
@@ -124,7 +124,7 @@ fn is_linearizable<M: Model>(
         let mut after = SortedSet::new();
         for state in states {
             let mut search =
-                Search { model, ops, seen: BTreeSet::new(), steps_left: &mut *steps_left };
+                Search { model, ops, visited: BTreeSet::new(), steps_left: &mut *steps_left };
             after.extend(search.run(state)?);
         }
         states = after;
@@ -135,7 +135,7 @@ fn is_linearizable<M: Model>(
 /// Splits operations, sorted by invocation, at quiescent points, where no operation is pending. A
 /// linearization of the whole history is a concatenation of linearizations of the segments.
 fn segments<C, A>(ops: &[Operation<C, A>]) -> impl Iterator<Item = &[Operation<C, A>]> {
-    let mut steps_left = ops;
+    let mut remaining = ops;
     std::iter::from_fn(move || {
         let mut open_until = 0;
         let is_cut = |(at, op): (usize, &Operation<C, A>)| {
@@ -143,9 +143,9 @@ fn segments<C, A>(ops: &[Operation<C, A>]) -> impl Iterator<Item = &[Operation<C
             open_until = open_until.max(op.returned.as_ref().map_or(u32::MAX, |(at, _)| *at));
             is_cut
         };
-        let cut = steps_left.iter().enumerate().position(is_cut).unwrap_or(steps_left.len());
-        let (segment, rest) = steps_left.split_at(cut);
-        steps_left = rest;
+        let cut = remaining.iter().enumerate().position(is_cut).unwrap_or(remaining.len());
+        let (segment, rest) = remaining.split_at(cut);
+        remaining = rest;
         (!segment.is_empty()).then_some(segment)
     })
 }
@@ -156,7 +156,7 @@ struct Search<'s, M: Model> {
     /// Visited configurations, each as a bit set of the linearized operations and the model's
     /// state. This is a B-tree rather than a `SortedSet`, because a long search inserts many
     /// thousands in no particular order.
-    seen: BTreeSet<(Vec<u64>, M::State)>,
+    visited: BTreeSet<(Vec<u64>, M::State)>,
     steps_left: &'s mut u32,
 }
 
@@ -171,12 +171,12 @@ impl<M: Model> Search<'_, M> {
             return Some(Some(after).filter(|_| answer == *seen).into_iter().collect());
         }
         let words = self.ops.len().div_ceil(64);
-        let mut ends = SortedSet::new();
-        let mut open = vec![(vec![0_u64; words], state)];
-        while let Some((taken, state)) = open.pop() {
+        let mut final_states = SortedSet::new();
+        let mut stack = vec![(vec![0_u64; words], state)];
+        while let Some((taken, state)) = stack.pop() {
             let (next, finished) = self.candidates(&taken);
             if finished {
-                ends.insert(state.clone());
+                final_states.insert(state.clone());
             }
             let mut branches = Vec::new();
             for at in next {
@@ -201,12 +201,12 @@ impl<M: Model> Search<'_, M> {
             }
             // Last in, first out: push in reverse so that the earliest call is tried first.
             for branch in branches.into_iter().rev() {
-                if self.seen.insert(branch.clone()) {
-                    open.push(branch);
+                if self.visited.insert(branch.clone()) {
+                    stack.push(branch);
                 }
             }
         }
-        Some(ends)
+        Some(final_states)
     }
 
     /// Returns the indices of the operations that may be linearized next, and whether all
@@ -236,7 +236,7 @@ impl<M: Model> Search<'_, M> {
 
 /// Finds the smallest set of operations that is not linearizable, in at most `steps_left` steps.
 /// First removes operations one at a time to get a minimal set. Then tries all smaller sets, in
-/// order of increasing size. Gives up at the first size for which there are more than `AFFORDABLE`
+/// order of increasing size. Gives up at the first size for which there are more than `SUBSETS_MAX`
 /// sets to try.
 fn minimize<M: Model>(model: &M, history: &History<M>, mut steps_left: u32) -> Vec<usize> {
     let mut broken =
@@ -249,14 +249,14 @@ fn minimize<M: Model>(model: &M, history: &History<M>, mut steps_left: u32) -> V
         }
     }
     let mut best: Vec<usize> = (0..kept.len()).filter(|at| kept[*at]).collect();
-    const AFFORDABLE: u64 = 2_000;
+    const SUBSETS_MAX: u64 = 2_000;
     let count = history.len() as u64;
     for size in 1..best.len() {
         let sets = (0..size as u64).fold(1_u64, |sets, k| sets.saturating_mul(count - k) / (k + 1));
-        if sets > AFFORDABLE {
+        if sets > SUBSETS_MAX {
             break;
         }
-        if let Some(found) = subset(history.len(), size, &mut broken) {
+        if let Some(found) = find_subset(history.len(), size, &mut broken) {
             best = found;
             break;
         }
@@ -266,7 +266,7 @@ fn minimize<M: Model>(model: &M, history: &History<M>, mut steps_left: u32) -> V
 
 /// Returns the first subset of `0..count`, in lexicographic order, that has `size` elements and
 /// satisfies `broken`.
-fn subset(
+fn find_subset(
     count: usize,
     size: usize,
     broken: &mut dyn FnMut(&[bool]) -> bool,
@@ -278,9 +278,9 @@ fn subset(
         if broken(&kept) {
             return Some(chosen);
         }
-        let turn = (0..size).rev().find(|k| chosen[*k] < count - size + k)?;
-        chosen[turn] += 1;
-        for k in turn + 1..size {
+        let pivot = (0..size).rev().find(|k| chosen[*k] < count - size + k)?;
+        chosen[pivot] += 1;
+        for k in pivot + 1..size {
             chosen[k] = chosen[k - 1] + 1;
         }
     }

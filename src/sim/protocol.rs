@@ -240,7 +240,7 @@ impl<'a, P: Protocol> Context<'a, P> {
         now: Time,
         random: &'a mut Random,
     ) -> Self {
-        let (monotonic_now, off) = (clock.stopwatch(now), protocol.switched_off());
+        let (monotonic_now, off) = (clock.monotonic(now), protocol.switched_off());
         Context { monotonic_now, off, ..Context::new(me, clock.local(now), random) }
     }
 
@@ -279,7 +279,7 @@ impl<'a, P: Protocol> Context<'a, P> {
 
     /// Returns this node's monotonic time. Use it for durations: it does not jump when the clock is
     /// set. It does drift with the clock's rate.
-    pub fn stopwatch(&self) -> LocalTime {
+    pub fn monotonic_now(&self) -> LocalTime {
         self.monotonic_now
     }
 

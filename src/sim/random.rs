@@ -35,7 +35,7 @@ impl Odometer {
     }
 
     /// Advances to the next sequence. Returns false once all sequences have been enumerated.
-    pub fn turn(&mut self) -> bool {
+    pub fn advance(&mut self) -> bool {
         self.next = 0;
         while let Some((value, sides)) = self.wheels.pop() {
             if value + 1 < sides {
@@ -120,7 +120,7 @@ mod tests {
             let second = if first == 1 { random.roll(2) } else { 0 };
             seen.push((first, second));
             let Random::Exhaustive(odometer) = &mut random else { unreachable!() };
-            if !odometer.turn() {
+            if !odometer.advance() {
                 break;
             }
         }

@@ -228,9 +228,9 @@ impl<S: Space> Search<S> {
     /// Continues until about `more` new states have been visited. Returns true if the search has
     /// finished.
     pub fn go(&mut self, more: u32) -> bool {
-        let enough = self.explored.states.saturating_add(more);
+        let target = self.explored.states.saturating_add(more);
         while self.explored.violation.is_none() {
-            if self.explored.states >= enough {
+            if self.explored.states >= target {
                 return false;
             }
             let done = self.next == self.index.len();
@@ -317,13 +317,13 @@ impl<S: Space> Search<S> {
         let key = &self.keys[id as usize * width..][..width];
         let world = LazyCell::new(|| self.parts.world(key));
         for property in &self.properties {
-            let due = match (property.when, when) {
+            let applies = match (property.when, when) {
                 (When::Finally, When::Finally) => true,
                 (When::Finally, _) | (_, When::Finally) => false,
                 (When::Sometimes, _) if self.explored.reached.contains(&property.name) => false,
                 _ => property.scope == Scope::World || scope == Scope::History,
             };
-            if !due {
+            if !applies {
                 continue;
             }
             match ((property.holds)(self.space.protocol(), &world), property.when) {

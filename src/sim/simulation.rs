@@ -177,9 +177,9 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     }
 
     /// Resets the simulation to `initial_world`, with a new seed. Keeps its allocations.
-    pub(crate) fn restart(&mut self, first: &World<P>, seed: u64) {
+    pub(crate) fn restart(&mut self, initial_world: &World<P>, seed: u64) {
         self.seed = seed;
-        self.world.clone_from(first);
+        self.world.clone_from(initial_world);
         (self.now, self.last_intervention, self.steps) = (Time(0), Time(0), 0);
         self.queue.clear();
         self.timers.clear();
@@ -254,7 +254,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
 
     /// Dry-runs the next [`step`](Self::step) on a copy of the cluster and discards the result.
     /// This warms the cache of a protocol that memoizes expensive work, so the real step is fast.
-    pub fn rehearse(&mut self) {
+    pub fn dry_run(&mut self) {
         let Some((key, item)) = self.queue.first() else { return };
         let (node, event) = match item {
             Item::Message(id) => {

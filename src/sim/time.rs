@@ -239,20 +239,20 @@ impl Clock {
 
     /// Returns the monotonic reading at true time `now`: the wall clock without its offset.
     /// Durations use this reading, so that setting the clock does not distort them.
-    pub fn stopwatch(&self, now: Time) -> LocalTime {
+    pub fn monotonic(&self, now: Time) -> LocalTime {
         LocalTime(self.local(now).0.saturating_sub(self.offset_us))
     }
 
     /// Returns the true time at which the monotonic clock reaches `monotonic`, or `now` if it
     /// already has.
-    pub fn passes(&self, monotonic: LocalTime, now: Time) -> Time {
+    pub fn reaches_monotonic(&self, monotonic: LocalTime, now: Time) -> Time {
         self.reaches(LocalTime(monotonic.0.saturating_add(self.offset_us)), now)
     }
 
     /// Returns the true time at which the monotonic clock reaches `monotonic`, which may be in the
     /// past. The result is never earlier than the time at which the clock was last set.
     pub fn when(&self, monotonic: LocalTime) -> Time {
-        self.passes(monotonic, self.since)
+        self.reaches_monotonic(monotonic, self.since)
     }
 
     /// Changes the offset (µs) and the rate (parts per million) from `now` on.
@@ -330,7 +330,7 @@ mod tests {
         clock.set(Time(300), -500, TRUE_RATE_PPM);
         assert_eq!(clock.local(Time(310)), LocalTime(-90));
         assert_eq!(clock.reaches(LocalTime(-90), Time(400)), Time(400));
-        assert_eq!(clock.stopwatch(Time(310)), LocalTime(410), "a jump is not time that passed");
-        assert_eq!(clock.passes(LocalTime(500), Time(310)), Time(400));
+        assert_eq!(clock.monotonic(Time(310)), LocalTime(410), "a jump is not time that passed");
+        assert_eq!(clock.reaches_monotonic(LocalTime(500), Time(310)), Time(400));
     }
 }

@@ -80,18 +80,9 @@ pub struct TimedState<T> {
 
 impl<T> Default for TimedState<T> {
     fn default() -> Self {
-        let (timers, forcing) = (SortedMap::new(), SortedMap::new());
+        let (timers, pending_fsyncs) = (SortedMap::new(), SortedMap::new());
         let (commands, crashes, restarts, drops, pauses) = (0, 0, 0, 0, 0);
-        TimedState {
-            tick: 0,
-            timers,
-            pending_fsyncs: forcing,
-            commands,
-            crashes,
-            restarts,
-            drops,
-            pauses,
-        }
+        TimedState { tick: 0, timers, pending_fsyncs, commands, crashes, restarts, drops, pauses }
     }
 }
 
@@ -154,19 +145,20 @@ impl<P: Protocol> TimedChecker<P> {
     /// has reached its deadline. Deadlines at paused nodes are ignored.
     fn may_advance(&self, state: &State<P>) -> bool {
         let up = |node: &NodeId| state.world.is_up(*node);
-        let awake = |node: &NodeId| state.world.slot(*node).status != Status::Paused;
-        let mail = state.mail.keys().any(|(sent, last)| *last <= state.rest.tick && awake(&sent.1));
-        let timer = state
+        let is_unpaused = |node: &NodeId| state.world.slot(*node).status != Status::Paused;
+        let message_due =
+            state.mail.keys().any(|(sent, last)| *last <= state.rest.tick && is_unpaused(&sent.1));
+        let timer_due = state
             .rest
             .timers
             .iter()
             .any(|((node, _), (_, last))| *last <= state.rest.tick && up(node));
-        let write = state
+        let write_due = state
             .rest
             .pending_fsyncs
             .iter()
             .any(|((node, _), last)| *last <= state.rest.tick && up(node));
-        state.rest.tick < self.ticks && !mail && !timer && !write
+        state.rest.tick < self.ticks && !message_due && !timer_due && !write_due
     }
 
     fn faults(&self, state: &State<P>) -> Vec<Fault> {
@@ -311,9 +303,10 @@ impl<P: Protocol> Local for TimedChecker<P> {
     }
 
     fn spends(&self, mv: &Move<P>, applied: &Applied<P>) -> bool {
-        let sets = |effect: &Effect<P>| !matches!(effect, Effect::Send { .. } | Effect::Note(_));
+        let changes_deadline =
+            |effect: &Effect<P>| !matches!(effect, Effect::Send { .. } | Effect::Note(_));
         let arrives = matches!(mv, Move::Event(Event::Deliver { .. }));
-        !arrives || applied.effects.iter().any(|(_, effect)| sets(effect))
+        !arrives || applied.effects.iter().any(|(_, effect)| changes_deadline(effect))
     }
 
     fn post(&self, state: &mut State<P>, mv: &Move<P>, applied: &Applied<P>) {
@@ -327,10 +320,10 @@ impl<P: Protocol> Local for TimedChecker<P> {
                 }
                 Effect::Arm { timer, least, most } => {
                     let clock = &state.world.slot(*from).clock;
-                    let monotonic_now = clock.stopwatch(now).0;
+                    let monotonic_now = clock.monotonic(now).0;
                     let due = |wait: &Span| {
                         let at = LocalTime(monotonic_now.saturating_add_unsigned(wait.0));
-                        self.tick_at(clock.passes(at, now))
+                        self.tick_at(clock.reaches_monotonic(at, now))
                     };
                     let due = (due(least), due(most));
                     state.rest_mut().timers.insert((*from, *timer), due);

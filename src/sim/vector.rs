@@ -171,9 +171,9 @@ pub fn short_row<T: Display>(entries: &[T]) -> String {
     }
 }
 
-fn joined<T: Display>(entries: impl IntoIterator<Item = T>, between: &str) -> String {
+fn joined<T: Display>(entries: impl IntoIterator<Item = T>, separator: &str) -> String {
     let entries: Vec<String> = entries.into_iter().map(|entry| entry.to_string()).collect();
-    entries.join(between)
+    entries.join(separator)
 }
 
 /// A vector clock with a total, lexicographic order, for use in messages and keys. This order says
@@ -259,10 +259,10 @@ mod tests {
     }
 
     #[test]
-    fn listed_clocks_are_totally_ordered() {
-        let listed = |counts| OrderedClock(clock(counts));
-        assert!(listed(&[0, 1]) > listed(&[1, 0]), "node 0 has no entry in the first");
-        assert_eq!(listed(&[1, 2, 0]).cmp(&listed(&[1, 2])), Ordering::Equal);
-        assert!(listed(&[]) < listed(&[1]));
+    fn ordered_clocks_have_a_total_order() {
+        let ordered = |counts| OrderedClock(clock(counts));
+        assert!(ordered(&[0, 1]) > ordered(&[1, 0]), "node 0 has no entry in the first");
+        assert_eq!(ordered(&[1, 2, 0]).cmp(&ordered(&[1, 2])), Ordering::Equal);
+        assert!(ordered(&[]) < ordered(&[1]));
     }
 }

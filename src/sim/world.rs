@@ -123,15 +123,15 @@ impl<P: Protocol> Applied<P> {
 
     /// Records in `history` the notes and faults that resulted from `event`.
     pub(super) fn update_history(&self, event: &Event<P>, now: Time, history: &mut Rc<P::History>) {
-        let mut notes = self.effects.iter().filter_map(|(who, effect)| match effect {
-            Effect::Note(note) => Some((*who, note)),
+        let mut notes = self.effects.iter().filter_map(|(node_id, effect)| match effect {
+            Effect::Note(note) => Some((*node_id, note)),
             _ => None,
         });
         if let Some(first) = notes.next() {
             let history = Rc::make_mut(history);
             P::announces(history);
-            for (who, note) in std::iter::once(first).chain(notes) {
-                P::remember(history, now, who, note);
+            for (node_id, note) in std::iter::once(first).chain(notes) {
+                P::remember(history, now, node_id, note);
             }
         }
         if let Some(node) = self.crashed {
@@ -422,10 +422,10 @@ impl<P: Protocol> World<P> {
 
 impl<P: Protocol> NodeSlot<P> {
     /// Renames the nodes in the protocol state and in the timers.
-    pub(super) fn rename(&mut self, symmetry: &Symmetry<P>, names: &Renaming) {
-        (symmetry.rename_node)(&mut self.node, names);
+    pub(super) fn rename(&mut self, symmetry: &Symmetry<P>, renaming: &Renaming) {
+        (symmetry.rename_node)(&mut self.node, renaming);
         let renamed = |mut timer| {
-            (symmetry.rename_timer)(&mut timer, names);
+            (symmetry.rename_timer)(&mut timer, renaming);
             timer
         };
         self.timers = self.timers.iter().copied().map(renamed).collect();

@@ -118,13 +118,18 @@ pub fn message_label(trace: &Trace, message: &Message) -> String {
     format!("{name}, sent {}{held}, {end}", message.sent)
 }
 
-/// Returns a message's label as of `now`, without revealing its outcome. `waits` is true if the
+/// Returns a message's label as of `now`, without revealing its outcome. `is_waiting` is true if the
 /// message is waiting for a paused receiver.
-pub fn message_label_so_far(trace: &Trace, message: &Message, now: Time, waits: bool) -> String {
+pub fn message_label_so_far(
+    trace: &Trace,
+    message: &Message,
+    now: Time,
+    is_waiting: bool,
+) -> String {
     let name = message_name(trace, message);
     let state = match message.held {
         Some(held) if held <= now => format!("held by hand since {held}"),
-        _ if waits => format!("waiting until {} goes on", trace.name(message.name.to)),
+        _ if is_waiting => format!("waiting until {} goes on", trace.name(message.name.to)),
         _ => "on its way".to_string(),
     };
     format!("{name}, sent {}, {state}", message.sent)
@@ -172,8 +177,8 @@ pub fn stopped_at(trace: &Trace, node: NodeId, at: u32) -> Option<Time> {
 }
 
 /// Returns the CSS class of a message's role.
-pub fn look_class(look: MessageRole) -> &'static str {
-    match look {
+pub fn look_class(role: MessageRole) -> &'static str {
+    match role {
         MessageRole::Request => "look-request",
         MessageRole::Answer => "look-answer",
         MessageRole::Question => "look-question",

@@ -7,8 +7,8 @@ use crate::run::trace::{MessageRole, Trace};
 use crate::sim::time::NodeId;
 
 /// Draws a message's marker: a disc, a hollow diamond or a triangle.
-pub fn look_mark(look: MessageRole, r: f64) -> Shape {
-    match look {
+pub fn role_mark(role: MessageRole, r: f64) -> Shape {
+    match role {
         MessageRole::Request => disc(r, "mark"),
         MessageRole::Answer => {
             let r = r * 1.25;
@@ -36,11 +36,11 @@ pub fn disc(r: f64, class: &'static str) -> Shape {
 /// Draws a dial that counts down the timer that `node` is waiting for at event `cursor`. Returns
 /// `None` if there is no such timer.
 pub fn dial(trace: &Trace, node: NodeId, cursor: u32, at: Point, r: f64) -> Option<Shape> {
-    let (wait, now) = (trace.wait(node, cursor)?, trace.record(cursor).time);
+    let (wait, now) = (trace.countdown(node, cursor)?, trace.record(cursor).time);
     let (start, due, class) = (wait.start, wait.due, "dial-left".into());
     Some(Shape::Group(Group {
         class: "dial".into(),
-        label: Some(wait.words(now)),
+        label: Some(wait.describe(now)),
         shapes: vec![
             Shape::Circle { at, r, class: "dial-track".into() },
             Shape::Dial(Dial { track: Track::Circle, at, r, start, due, now, class }),
@@ -51,17 +51,17 @@ pub fn dial(trace: &Trace, node: NodeId, cursor: u32, at: Point, r: f64) -> Opti
 
 /// Draws a cross, which means broken, lost or cut.
 pub fn cross(at: Point, r: f64, class: &'static str) -> Shape {
-    Shape::path(crossed(PathData::default(), at, r), class)
+    Shape::path(append_cross(PathData::default(), at, r), class)
 }
 
 /// Appends a cross to a path.
-pub fn crossed(stroke: PathData, at: Point, r: f64) -> PathData {
+pub fn append_cross(stroke: PathData, at: Point, r: f64) -> PathData {
     let (left, right, top, low) = (at.x - r, at.x + r, at.y - r, at.y + r);
     stroke.move_to(left, top).line_to(right, low).move_to(right, top).line_to(left, low)
 }
 
 /// Draws the pause symbol.
-pub fn bars(at: Point, r: f64, class: &'static str) -> Shape {
+pub fn pause(at: Point, r: f64, class: &'static str) -> Shape {
     let (left, right, top) = (at.x - r * 0.45, at.x + r * 0.45, at.y - r);
     let high = 2.0 * r;
     Shape::path(
@@ -89,7 +89,7 @@ pub fn disk(r: f64, class: &'static str) -> Shape {
 }
 
 /// Draws a check mark, which means restarted, resumed or healed.
-pub fn tick(r: f64, class: &'static str) -> Shape {
+pub fn check_mark(r: f64, class: &'static str) -> Shape {
     Shape::path(
         PathData::default().move_to(-r, 0.0).line_to(-r * 0.2, r * 0.8).line_to(r, -r),
         class,

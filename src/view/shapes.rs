@@ -323,7 +323,7 @@ impl Dial {
 
     /// Returns the length of the part of the track that has run out at `now`. This is the
     /// `stroke-dashoffset` to use with a dash as long as the track.
-    pub fn gone(&self, now: Time) -> f64 {
+    pub fn elapsed_length(&self, now: Time) -> f64 {
         let (whole, left) = (self.due.since(self.start).0, self.due.since(now).0);
         match whole {
             0 => self.length(),
@@ -373,10 +373,10 @@ impl Motion {
     /// Returns the position at `time`.
     pub fn at(&self, time: Time) -> Point {
         let whole = self.end.since(self.start).0;
-        let share = match whole {
+        let fraction = match whole {
             0 => 1.0,
             _ => (time.since(self.start).0 as f64 / whole as f64).min(1.0),
         };
-        self.from.toward(self.to, share)
+        self.from.toward(self.to, fraction)
     }
 }

@@ -164,7 +164,7 @@ fn a_whole_run_shows_every_event_and_every_message_once() {
 }
 
 #[test]
-fn ten_thousand_events_stay_few_elements() {
+fn a_long_run_stays_within_the_element_limit() {
     for lesson in crate::patterns::catalog().iter() {
         for commands in [20, 60, 120, 600] {
             let trace = long_run(lesson, commands);
@@ -213,7 +213,7 @@ fn an_x_coordinate_maps_to_its_event() {
 }
 
 #[test]
-fn odd_sizes_do_no_harm() {
+fn extreme_sizes_give_finite_coordinates() {
     let runs = runs();
     let Some((_, trace)) = runs.first() else { return };
     for size in [f64::NAN, -5.0, 0.0, 1.0, 90.0, 1e5, f64::INFINITY] {
@@ -299,24 +299,24 @@ fn an_arrow_in_flight_is_solid_up_to_the_playhead_and_faint_after() {
 #[test]
 fn nothing_after_the_last_revealed_event_is_drawn() {
     for (link, trace) in runs() {
-        for known in (0..trace.last()).step_by(1 + trace.records.len() / 20) {
-            for (cursor, axis) in [(known, Axis::Time), (known / 2, Axis::Steps)] {
-                let until = Some(known);
+        for revealed in (0..trace.last()).step_by(1 + trace.records.len() / 20) {
+            for (cursor, axis) in [(revealed, Axis::Time), (revealed / 2, Axis::Steps)] {
+                let until = Some(revealed);
                 let options = SpacetimeOptions { until, axis, ..SpacetimeOptions::default() };
                 let scene = spacetime(&trace, cursor, &options);
-                let case = format!("{link}, {known} known at {cursor}");
+                let case = format!("{link}, {revealed} known at {cursor}");
                 check(&scene, &case);
-                let edge = scale_of(&trace, &options).x_event(&trace, known) + 0.1;
+                let edge = scale_of(&trace, &options).x_event(&trace, revealed) + 0.1;
                 for group in groups(&scene.shapes) {
                     let (later, ended) = match group.target {
-                        Some(Target::Event(at)) => (at > known, true),
+                        Some(Target::Event(at)) => (at > revealed, true),
                         Some(Target::Letter(id)) => {
                             let message = &trace.letters[id as usize];
                             let ended = match message.ending {
-                                Ending::Arrived(at) | Ending::Lost(at, _) => at <= known,
+                                Ending::Arrived(at) | Ending::Lost(at, _) => at <= revealed,
                                 Ending::Open(_) => false,
                             };
-                            (message.sent_by > known, ended)
+                            (message.sent_by > revealed, ended)
                         }
                         _ => continue,
                     };
@@ -327,7 +327,7 @@ fn nothing_after_the_last_revealed_event_is_drawn() {
                     let heads = group.shapes.iter().any(|it| class_of(it).starts_with("head"));
                     assert!(ended || !heads, "{case}: {group:?}");
                 }
-                if axis == Axis::Time && cursor == known {
+                if axis == Axis::Time && cursor == revealed {
                     let future = |shape: &Shape| match shape {
                         Shape::Line { to, class, .. } => class.contains("future") && to.x > edge,
                         _ => class_of(shape).contains("arrow future"),

@@ -19,7 +19,7 @@ use crate::lesson::tree::{Operator, Progress, Tree};
 pub const ROW: f64 = 24.0;
 /// The indentation of a child relative to its parent.
 const INDENT: f64 = 15.0;
-const MARK: f64 = 4.2;
+const MARKER_RADIUS: f64 = 4.2;
 /// Number of edge widths. The thinnest is for edges that have carried no data yet.
 const WIDTHS: u32 = 5;
 
@@ -34,9 +34,9 @@ pub struct Row {
 
 /// Returns the rows of a tree, in the order of its operators.
 pub fn rows(tree: &Tree) -> Vec<Row> {
-    let most = tree.operators.iter().map(|it| it.weight).max().unwrap_or(0);
+    let max_weight = tree.operators.iter().map(|it| it.weight).max().unwrap_or(0);
     let row = |(at, it): (usize, &Operator)| Row {
-        guide: guide(&tree.operators, at, most),
+        guide: guide(&tree.operators, at, max_weight),
         said: describe(tree, it),
     };
     tree.operators.iter().enumerate().map(row).collect()
@@ -48,7 +48,7 @@ fn has_later_sibling(all: &[Operator], at: usize, depth: u16) -> bool {
     later.is_some_and(|it| it.depth == depth)
 }
 
-fn guide(all: &[Operator], at: usize, most: u64) -> Scene {
+fn guide(all: &[Operator], at: usize, max_weight: u64) -> Scene {
     let it = &all[at];
     let x = |depth: u16| INDENT * (f64::from(depth) + 0.5);
     let (middle, here) = (ROW / 2.0, x(it.depth));
@@ -61,28 +61,28 @@ fn guide(all: &[Operator], at: usize, most: u64) -> Scene {
         lines = lines.move_to(x(it.depth - 1), 0.0).down(far);
     }
     if all.get(at + 1).is_some_and(|next| next.depth > it.depth) {
-        lines = lines.move_to(here, middle + MARK).down(ROW - middle - MARK);
+        lines = lines.move_to(here, middle + MARKER_RADIUS).down(ROW - middle - MARKER_RADIUS);
     }
     let mut shapes = vec![Shape::path(lines, "tree-lines")];
     if it.depth > 0 {
         let from = Point::new(x(it.depth - 1), middle);
-        let class = format!("tree-edge width-{}", width(it.weight, most));
-        shapes.push(Shape::line(from, Point::new(here - MARK, middle), class));
+        let class = format!("tree-edge width-{}", width(it.weight, max_weight));
+        shapes.push(Shape::line(from, Point::new(here - MARKER_RADIUS, middle), class));
     }
     shapes.push(mark(it.progress, Point::new(here, middle)));
     Scene { width: here + INDENT / 2.0, height: ROW, label: it.progress.word().into(), shapes }
 }
 
-/// Returns an edge's width class, from 0 (no data) to `WIDTHS - 1`. `most` is the largest weight in
+/// Returns an edge's width class, from 0 (no data) to `WIDTHS - 1`. `max_weight` is the largest weight in
 /// the tree. The scale is logarithmic: each class stands for ten times the weight of the previous
 /// one.
-fn width(weight: u64, most: u64) -> u32 {
+fn width(weight: u64, max_weight: u64) -> u32 {
     if weight == 0 {
         return 0;
     }
-    let (mut width, mut share) = (WIDTHS - 1, most);
-    while width > 1 && weight < share.div_ceil(3) {
-        (width, share) = (width - 1, share / 10);
+    let (mut width, mut threshold) = (WIDTHS - 1, max_weight);
+    while width > 1 && weight < threshold.div_ceil(3) {
+        (width, threshold) = (width - 1, threshold / 10);
     }
     width
 }
@@ -95,12 +95,17 @@ fn mark(progress: Progress, at: Point) -> Shape {
         PathData::through(&down).and(PathData::through(&up))
     };
     match progress {
-        Progress::Waiting => Shape::Circle { at, r: MARK, class: class("tree-mark waiting") },
-        Progress::Running => Shape::Circle { at, r: MARK, class: class("tree-mark running") },
-        Progress::Done => Shape::Circle { at, r: MARK, class: class("tree-mark done") },
-        Progress::Failed => Shape::path(cross(MARK), "cross"),
+        Progress::Waiting => {
+            Shape::Circle { at, r: MARKER_RADIUS, class: class("tree-mark waiting") }
+        }
+        Progress::Running => {
+            Shape::Circle { at, r: MARKER_RADIUS, class: class("tree-mark running") }
+        }
+        Progress::Done => Shape::Circle { at, r: MARKER_RADIUS, class: class("tree-mark done") },
+        Progress::Failed => Shape::path(cross(MARKER_RADIUS), "cross"),
         Progress::Skipped => {
-            let ends = [Point::new(at.x - MARK, at.y), Point::new(at.x + MARK, at.y)];
+            let ends =
+                [Point::new(at.x - MARKER_RADIUS, at.y), Point::new(at.x + MARKER_RADIUS, at.y)];
             Shape::path(PathData::through(&ends), "tree-mark skipped")
         }
     }
@@ -142,7 +147,7 @@ mod tests {
 
     #[test]
     fn edge_width_grows_with_the_data_carried() {
-        for (weight, most, expected) in [
+        for (weight, max_weight, expected) in [
             (0, 0, 0),
             (0, 900, 0),
             (5, 5, 4),
@@ -153,7 +158,7 @@ mod tests {
             (1, 1_000_000, 1),
             (u64::MAX, u64::MAX, 4),
         ] {
-            assert_eq!(width(weight, most), expected, "{weight} of {most}");
+            assert_eq!(width(weight, max_weight), expected, "{weight} of {max_weight}");
         }
     }
 

@@ -83,7 +83,7 @@ impl Item {
     /// error. A chapter or built-in exercise supplies the item's title, and any other item is named
     /// after its pattern. The pattern's engine must be loaded.
     pub fn from_link(catalog: &Catalog, link: Link) -> Result<Item, String> {
-        let link = catalog.called_by_name(link);
+        let link = catalog.resolve_alias(link);
         let lesson = catalog.get(&link.pattern).ok_or_else(|| match link.pattern.as_str() {
             NAME => "a worksheet cannot be an item of another one".to_string(),
             _ => "this is not the link of a run or an exercise".to_string(),
@@ -110,7 +110,7 @@ impl Item {
         }
         let why = item.link().and_then(|link| {
             // Errors in a link are reported when its run starts, so simulating one event is enough.
-            let start = || lesson.run_within(&catalog.meant(link.clone()), 1);
+            let start = || lesson.run_within(&catalog.normalize(link.clone()), 1);
             let complaint = || start().complaints.first().map(ToString::to_string);
             item.link_problem(link)
                 .or_else(|| Some(format!("the link has an error: {}", complaint()?)))
@@ -209,7 +209,7 @@ impl Item {
 /// the link after trying the exercise, and that solution must not reach the students.
 pub(super) fn unsolved(link: Link) -> Link {
     let Some(id) = &link.exercise else {
-        let start = Exercise::said(&link).start;
+        let start = Exercise::from_link(&link).start;
         return Link {
             goal: link.goal,
             may: link.may,

@@ -135,7 +135,7 @@ impl Item {
         }
         missing("the link", &link_text(link)).or_else(|| match &self.kind {
             Kind::Exercise(_) if link.exercise.is_none() => {
-                let why = Exercise::said(link).wrong.into_iter().next();
+                let why = Exercise::from_link(link).wrong.into_iter().next();
                 why.map(|why| format!("the exercise cannot be graded: {why}"))
             }
             _ => None,
@@ -146,7 +146,7 @@ impl Item {
     /// load the pattern's engine, so `catalog` must [list the exercises of all
     /// patterns](crate::patterns::catalog_with_exercises).
     pub fn unknown_target(&self, catalog: &Catalog) -> Option<String> {
-        let link = catalog.called_by_name(self.link()?.clone());
+        let link = catalog.resolve_alias(self.link()?.clone());
         let Some(listed) = catalog.listed().iter().find(|it| it.about.name == link.pattern) else {
             return Some(format!("there is no pattern {}", excerpt(&link.pattern)));
         };
@@ -157,9 +157,9 @@ impl Item {
 }
 
 fn option_problems(options: &[String]) -> Vec<Option<String>> {
-    let is_counted = (2..=OPTIONS_MAX).contains(&options.len());
+    let has_valid_count = (2..=OPTIONS_MAX).contains(&options.len());
     let mut all =
-        vec![(!is_counted).then(|| format!("a question needs 2 to {OPTIONS_MAX} options"))];
+        vec![(!has_valid_count).then(|| format!("a question needs 2 to {OPTIONS_MAX} options"))];
     for (at, option) in options.iter().enumerate() {
         let name = format!("option {}", at + 1);
         let repeated = || {

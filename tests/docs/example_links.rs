@@ -48,7 +48,7 @@ fn exercise_problems(session: &Session) -> Vec<String> {
         }
     };
     // The goals of built-in exercises are checked by tests/exercises.
-    let unknown = exercise.goals.iter().filter(|goal| exercise.is_own() && !is_known(goal));
+    let unknown = exercise.goals.iter().filter(|goal| exercise.is_custom() && !is_known(goal));
     unknown.map(|goal| format!("unknown goal {goal}")).chain(exercise.wrong.clone()).collect()
 }
 
@@ -70,7 +70,7 @@ fn the_readme_has_an_example_of_every_pattern() {
     let catalog = catalog();
     let links = examples(&Page::open("README.md"));
     let shown: Vec<String> =
-        links.iter().map(|it| catalog.meant(Link::parse(it)).pattern).collect();
+        links.iter().map(|it| catalog.normalize(Link::parse(it)).pattern).collect();
     let names = catalog.listed().iter().map(|listed| listed.about.name.to_owned());
     assert_no_problems(&names.filter(|name| !shown.contains(name)).collect::<Vec<_>>());
 }

@@ -129,7 +129,7 @@ fn a_stray_quote_does_not_swallow_the_next_student() {
 }
 
 #[test]
-fn of_several_links_the_one_for_the_exercise_is_marked() {
+fn of_several_links_the_one_for_the_exercise_is_graded() {
     let (yes, no) = (link(SOLUTIONS[0]), link(MISS));
     let other = "https://lab.example.edu/#/quorum?exercise=stale-read&do=40ms.read.B";
     let list = format!(
@@ -140,7 +140,7 @@ fn of_several_links_the_one_for_the_exercise_is_marked() {
 }
 
 #[test]
-fn saved_marks_can_be_marked_again() {
+fn saved_grades_can_be_graded_again() {
     let list =
         format!("name,link\n＝Ann,{}\n\"Li, \"\"Bo\"\"\",{}\nCy,", link(SOLUTIONS[1]), link(MISS));
     let rows = rows_of(EXERCISE, &list);

@@ -40,13 +40,13 @@ fn solutions_are_accepted_and_near_misses_are_not() {
         let row = grader.mark(&catalog, 1, text).expect("a line");
         (solutions, misses) = (solutions + u32::from(solved), misses + u32::from(!solved));
         let used: Option<u32> = rest.split(' ').next().and_then(|it| it.parse().ok());
-        let is_unread =
+        let is_unparsed =
             ["not understood", "no link", "another"].iter().any(|it| row.reason.starts_with(it));
         // The page judges a full trace, using a different code path from the grader.
         let link = grader.exercise().run(&Link::parse(text));
         let attempt = Session::open(&catalog, link).and_then(|session| session.attempt());
         let agrees = attempt.is_some_and(|attempt| attempt.is_solved() == solved);
-        if is_unread || !agrees || row.solved != solved || solved && row.interventions != used {
+        if is_unparsed || !agrees || row.solved != solved || solved && row.interventions != used {
             wrong.push(format!("{line}\n    {row:?}"));
         }
     }
@@ -66,16 +66,16 @@ const LOST_WRITE: &str = "0.delay.A-C.1.60ms~18ms.crash.A~20ms.restart.A~22ms.cr
     ~24ms.restart.B~40ms.read.A";
 
 #[test]
-fn hand_ins_are_marked_as_people_paste_them() {
-    let done = LOST_WRITE;
+fn hand_ins_are_graded_as_people_paste_them() {
+    let solution = LOST_WRITE;
     let list = format!(
-        "Student 1, https://lab.example.edu/#/quorum?exercise=lost-write&do={done}\n\
+        "Student 1, https://lab.example.edu/#/quorum?exercise=lost-write&do={solution}\n\
          Student 2: <https://lab.example.edu/#/quorum?exercise=lost-write&amp;do=18ms.crash.A>\n\
-         Student 3  #/quorum?exercise=lost-write&w=1&do={done}\n\
+         Student 3  #/quorum?exercise=lost-write&w=1&do={solution}\n\
          Student 4, I could not do it\n\n\
-         \"Student 6\";\"https://lab.example.edu/#/quorum?exercise=lost-write&do={done}\"\n\
-         https://lab.example.edu/#/quorum?exercise=lost-write&do={done},Student 7\n\
-         =1+1 quorum?exercise=lost-write&goal=least.writes.0&may=crash&do={done}\n\
+         \"Student 6\";\"https://lab.example.edu/#/quorum?exercise=lost-write&do={solution}\"\n\
+         https://lab.example.edu/#/quorum?exercise=lost-write&do={solution},Student 7\n\
+         =1+1 quorum?exercise=lost-write&goal=least.writes.0&may=crash&do={solution}\n\
          Student 9 https://lab.example.edu/#/lease?do=1s.crash.A\n"
     );
     let rows = grade_lines("quorum?exercise=lost-write", &list);
@@ -139,23 +139,27 @@ fn hostile_hand_ins_get_their_row() {
 /// The `-` of a negative clock offset is not parsed as a connection such as `A-B`.
 #[test]
 fn a_clock_may_be_set_back() {
-    let own = "lease?goal=least.accepted.99&may=clock.1.B";
-    let rows =
-        grade_lines(own, &format!("{own}&do=0.clock.B.-2s,100%25\n{own}&do=0.clock.A.-2s,100%25"));
+    let custom = "lease?goal=least.accepted.99&may=clock.1.B";
+    let rows = grade_lines(
+        custom,
+        &format!("{custom}&do=0.clock.B.-2s,100%25\n{custom}&do=0.clock.A.-2s,100%25"),
+    );
     let refused: Vec<bool> = rows.iter().map(|row| row.reason.contains("not allowed")).collect();
     assert_eq!(refused, [false, true], "{rows:?}");
 }
 
 #[test]
 fn an_exercise_may_be_all_in_its_link() {
-    let own = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
+    let custom = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
         &given=1ms.split.A.B,C~5ms.write.A.penicillin&goal=break.fresh&may=read.1~set.w:1\
         &task=Find+a+stale+read.+50%25+do!";
-    let link = Link::parse(own);
+    let link = Link::parse(custom);
     assert_eq!(link.task.as_deref(), Some("Find a stale read. 50% do!"));
     assert_eq!(Link::parse(&link.address()), link);
-    let rows =
-        grade_lines(own, &format!("A {own}&do=40ms.read.A\nB {own}&do=40ms.read.B\nC {own}&w=3"));
+    let rows = grade_lines(
+        custom,
+        &format!("A {custom}&do=40ms.read.A\nB {custom}&do=40ms.read.B\nC {custom}&w=3"),
+    );
     let solved: Vec<bool> = rows.iter().map(|row| row.solved).collect();
     assert_eq!(solved, [false, true, false], "{rows:?}");
 }
@@ -168,12 +172,12 @@ fn variants_can_be_solved() {
     for listed in catalog.listed() {
         let (pattern, text) = (listed.about.name, listed.exercises);
         let lesson = catalog.get(pattern).expect("a pattern");
-        for one in declared(pattern, text) {
-            assert!(has_practice_variants(text, &one.id), "{pattern}: {}", one.id);
-            for number in 1..=count_like_lines(text, &one.id) {
-                let id = format!("{}.{number}", one.id);
+        for original in declared(pattern, text) {
+            assert!(has_practice_variants(text, &original.id), "{pattern}: {}", original.id);
+            for number in 1..=count_like_lines(text, &original.id) {
+                let id = format!("{}.{number}", original.id);
                 let exercise = named(pattern, text, &id).expect("a variant");
-                assert_ne!(exercise.start, one.start, "{id}");
+                assert_ne!(exercise.start, original.start, "{id}");
                 let mut solver = Solver::new(lesson, exercise);
                 assert!(!solver.is_solved_already(lesson), "{id}");
                 while solver.found.is_none() && solver.advance(lesson) {}
@@ -190,8 +194,8 @@ fn variants_can_be_solved() {
 /// Returns the number of `like` lines in the exercise `id`.
 fn count_like_lines(text: &str, id: &str) -> usize {
     let heading = format!("{id} | ");
-    let own = text.split("# ").find(|part| part.starts_with(&heading)).expect(id);
-    own.lines().filter(|line| line.starts_with("like ")).count()
+    let section = text.split("# ").find(|part| part.starts_with(&heading)).expect(id);
+    section.lines().filter(|line| line.starts_with("like ")).count()
 }
 
 /// The page says "It can be done with N", so no accepted hand-in may use fewer.

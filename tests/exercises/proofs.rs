@@ -13,7 +13,7 @@ fn prove(exercise: &Exercise, count: u32) -> Option<CheckResult> {
 }
 
 fn custom(link: &str) -> Exercise {
-    Exercise::said(&Link::parse(link))
+    Exercise::from_link(&Link::parse(link))
 }
 
 /// An exercise declares its minimum as proved exactly if an exhaustive search finds no solution
@@ -82,10 +82,11 @@ fn a_command_may_come_before_the_given_ones() {
 #[test]
 fn a_search_of_the_settings_returns_a_solution() {
     let exercise = catalog().exercise(&Link::parse("quorum?exercise=choose-quorum"));
-    let Some(CheckResult::Broken(shown)) = prove(&exercise.expect("an exercise"), 2) else {
+    let Some(CheckResult::Broken(counterexample)) = prove(&exercise.expect("an exercise"), 2)
+    else {
         panic!("two settings solve it")
     };
-    let (link, _) = shown.run.expect("a link");
+    let (link, _) = counterexample.run.expect("a link");
     let value = |name| link.params.iter().find(|it| it.0 == name).map(|it| it.1.as_str());
     assert_eq!((value("r"), value("w")), (Some("3"), Some("3")));
 }

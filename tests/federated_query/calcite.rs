@@ -59,25 +59,25 @@ fn outer_joins() {
     let women = || col("gender").eq("F");
     let names = |query: Query| query.select(["ename", "dname"]);
     let found = "Jane|Sales Susan|Engineering Alice|Engineering ";
-    let alone = "Eve|NULL Grace|NULL Wilma|NULL ";
+    let unmatched = "Eve|NULL Grace|NULL Wilma|NULL ";
     let men = "Adam|NULL Bob|NULL Eric|NULL ";
     let empty = "NULL|Marketing NULL|Empty";
     let [emp, dept] = [|| scan("emp"), || scan("dept")];
     check(names(emp().join(dept(), on().and(women()))), found);
-    check(names(emp().left_join(dept(), on().and(women()))), &format!("{found}{alone}{men}"));
-    check(names(emp().left_join(dept(), on()).filter(women())), &format!("{found}{alone}"));
+    check(names(emp().left_join(dept(), on().and(women()))), &format!("{found}{unmatched}{men}"));
+    check(names(emp().left_join(dept(), on()).filter(women())), &format!("{found}{unmatched}"));
     check(names(emp().right_join(dept(), on().and(women()))), &format!("{found}{empty}"));
     check(names(emp().right_join(dept(), on()).filter(women())), found);
     check(
         names(emp().full_join(dept(), on().and(women()))),
-        &format!("{found}{alone}{men}{empty}"),
+        &format!("{found}{unmatched}{men}{empty}"),
     );
-    check(names(emp().full_join(dept(), on()).filter(women())), &format!("{found}{alone}"));
+    check(names(emp().full_join(dept(), on()).filter(women())), &format!("{found}{unmatched}"));
     let only = || emp().filter(women());
-    check(names(only().full_join(dept(), on())), &format!("{found}{alone}{empty}"));
+    check(names(only().full_join(dept(), on())), &format!("{found}{unmatched}{empty}"));
     // The same condition, in a form from which no join key can be extracted.
-    let apart = (col("emp.deptno") - col("dept.deptno")).eq(0);
-    check(names(only().full_join(dept(), apart)), &format!("{found}{alone}{empty}"));
+    let non_equi = (col("emp.deptno") - col("dept.deptno")).eq(0);
+    check(names(only().full_join(dept(), non_equi)), &format!("{found}{unmatched}{empty}"));
     // A condition on one side alone.
     check(
         names(emp().right_join(dept(), col("emp.deptno").lt(0))),
@@ -123,7 +123,7 @@ fn conditions() {
 
 #[test]
 fn groups() {
-    let by = |made| scan("emp").group_by(["deptno"], made);
+    let by = |aggregates| scan("emp").group_by(["deptno"], aggregates);
     check(by([count_rows().named("c")]), "10|2 20|1 30|2 50|2 60|1 NULL|1");
     check(scan("emp").aggregate([count(col("ename")), count(col("deptno"))]), "9|8");
     check(by([count_rows().named("c")]).select(["c"]).distinct(), "1 2");

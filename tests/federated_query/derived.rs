@@ -72,11 +72,11 @@ fn pairs(tables: &Snapshot) -> Vec<(Query, &'static str)> {
 fn derived_operators_match_native_sqlite() {
     let mut found = 0;
     for seed in 0..60 {
-        let mut draw = Rng(7_000 + seed);
-        let most = draw.choose(&[1, 6, 25]);
-        let tables = tables(&mut draw, most);
+        let mut rng = Rng(7_000 + seed);
+        let max_rows = rng.choose(&[1, 6, 25]);
+        let tables = tables(&mut rng, max_rows);
         let database = database(&tables);
-        let federation = crate::partitioning::Federation::partition(&tables, &mut draw);
+        let federation = crate::partitioning::Federation::partition(&tables, &mut rng);
         for (query, native_sql) in pairs(&tables) {
             let plan = query.build().expect("a plan");
             let answer = evaluate(&plan, &tables).expect("rows");
@@ -89,8 +89,14 @@ fn derived_operators_match_native_sqlite() {
             assert_same(&ours, &sorted(run_sql(&database, &text, answer.schema())), &text);
             let theirs = crate::sqlite::run_sql_any_names(&database, native_sql, answer.schema());
             assert_same(&ours, &sorted(theirs), native_sql);
-            let how = federate(&plan, &federation.catalog, &options(&mut draw)).expect("a plan");
-            assert_same_result(&plan, &answer, &how.execute(&federation).expect("rows"), &how);
+            let physical =
+                federate(&plan, &federation.catalog, &options(&mut rng)).expect("a plan");
+            assert_same_result(
+                &plan,
+                &answer,
+                &physical.execute(&federation).expect("rows"),
+                &physical,
+            );
             found += answer.rows().len();
         }
     }

@@ -18,9 +18,10 @@ fn numbers(values: &[i64]) -> Snapshot {
 #[test]
 fn slices_of_any_size_give_the_same_rows() {
     for seed in 0..200 {
-        let mut draw = Rng(seed);
-        let tables = tables(&mut draw, 30);
-        let query = PlanGenerator { draw: &mut draw, named: 0 }.query(7).build().expect("a plan");
+        let mut rng = Rng(seed);
+        let tables = tables(&mut rng, 30);
+        let query =
+            PlanGenerator { rng: &mut rng, name_count: 0 }.query(7).build().expect("a plan");
         let whole = evaluate(&query, &tables).expect("rows");
         for budget in [1, 7, 100] {
             let mut cursor = Cursor::new(&query, &tables).expect("a cursor");
@@ -106,7 +107,7 @@ fn numbers_at_their_bounds() {
     assert_eq!(value(lit(1).eq(dec("1.00"))), Ok(true.into()));
     assert_eq!(value(lit(1) + null()), Ok(Value::Null));
     let tables = numbers(&[i64::MAX, 1]);
-    let plan = |made| Query::scan(&tables, "t").aggregate([made]).build().expect("a plan");
+    let plan = |call| Query::scan(&tables, "t").aggregate([call]).build().expect("a plan");
     assert_eq!(evaluate(&plan(sum(col("n"))), &tables), Err(Error::Overflow));
     let tables = numbers(&[1, 2, 2]);
     let mean = evaluate(&plan(avg(col("n"))), &tables).expect("rows");

@@ -15,11 +15,11 @@ use patternscope::patterns::federated_query::queries::Question;
 use patternscope::patterns::federated_query::relation::{Relation, Snapshot, Tables};
 use patternscope::patterns::federated_query::sql::sql;
 
-pub fn options(draw: &mut Rng) -> Options {
+pub fn options(rng: &mut Rng) -> Options {
     Options {
-        pushdown: if draw.one_in(4) { Switch::Off } else { Switch::On },
-        join: draw.choose(&[JoinChoice::Cheapest, JoinChoice::Bind, JoinChoice::Hash]),
-        execution: draw.choose(&[Execution::Parallel, Execution::Sequential]),
+        pushdown: if rng.one_in(4) { Switch::Off } else { Switch::On },
+        join: rng.choose(&[JoinChoice::Cheapest, JoinChoice::Bind, JoinChoice::Hash]),
+        execution: rng.choose(&[Execution::Parallel, Execution::Sequential]),
         ..Options::default()
     }
 }
@@ -27,26 +27,31 @@ pub fn options(draw: &mut Rng) -> Options {
 /// Asserts that the centralized and federated results have the same rows. Order matters only if the
 /// query ends with a sort or a limit.
 #[track_caller]
-pub fn assert_same_result(query: &Plan, central: &Relation, federated: &Relation, how: &Federated) {
+pub fn assert_same_result(
+    query: &Plan,
+    central: &Relation,
+    federated: &Relation,
+    physical: &Federated,
+) {
     let ordered = matches!(query, Plan::Sort(..) | Plan::Limit(..));
     let pair = match ordered {
         true => (central.clone(), federated.clone()),
         false => (central.sorted(), federated.sorted()),
     };
     assert_eq!(pair.0.schema(), pair.1.schema(), "{}", sql(query));
-    assert_eq!(pair.0.rows(), pair.1.rows(), "{}\n{}", sql(query), describe_plan(how));
+    assert_eq!(pair.0.rows(), pair.1.rows(), "{}\n{}", sql(query), describe_plan(physical));
 }
 
 /// Describes the plan's sub-queries, for failure messages.
-pub fn describe_plan(how: &Federated) -> String {
+pub fn describe_plan(physical: &Federated) -> String {
     let mut text = String::new();
-    for part in &how.parts {
+    for part in &physical.parts {
         let keys = part.bind.as_ref().map_or(String::new(), |bind| sql(&bind.keys));
-        let asked = sql(&part.plan);
-        text.push_str(&format!("part {} at {:?} {keys}\n{asked}\n", part.number, part.source));
+        let part_sql = sql(&part.plan);
+        text.push_str(&format!("part {} at {:?} {keys}\n{part_sql}\n", part.number, part.source));
     }
-    text.push_str(&format!("finish\n{}\n", sql(&how.finish)));
-    for decision in &how.decisions {
+    text.push_str(&format!("finish\n{}\n", sql(&physical.finish)));
+    for decision in &physical.decisions {
         text.push_str(&format!("{}: {}\n", decision.rule, decision.text));
     }
     text
@@ -54,43 +59,47 @@ pub fn describe_plan(how: &Federated) -> String {
 
 #[test]
 fn any_split_leaves_every_answer_unchanged() {
-    let (mut plans_with_rows, mut binds, mut parts, mut together) = (0, 0, 0, 0);
-    let (mut shared, mut limited) = (0, 0);
+    let (mut plans_with_rows, mut binds, mut parts, mut colocated) = (0, 0, 0, 0);
+    let (mut two_phase, mut limited) = (0, 0);
     for seed in 0..300 {
-        let mut draw = Rng(1_000_000 + seed);
-        let most = draw.choose(&[4, 20, 60]);
-        let tables = tables(&mut draw, most);
+        let mut rng = Rng(1_000_000 + seed);
+        let max_rows = rng.choose(&[4, 20, 60]);
+        let tables = tables(&mut rng, max_rows);
         for _ in 0..10 {
-            let size = 1 + draw.below(7);
-            let mut plans = PlanGenerator { draw: &mut draw, named: 0 };
-            let query = match plans.draw.one_in(3) {
-                true => plans.of_one_table(),
+            let size = 1 + rng.below(7);
+            let mut plans = PlanGenerator { rng: &mut rng, name_count: 0 };
+            let query = match plans.rng.one_in(3) {
+                true => plans.single_table_query(),
                 false => plans.query(size),
             };
-            let query = if plans.draw.one_in(3) { plans.ordered(query) } else { query };
+            let query = if plans.rng.one_in(3) { plans.ordered(query) } else { query };
             let query = query.build().expect("a plan");
             let central = evaluate(&query, &tables).expect("rows");
-            let mut federation = Federation::partition(&tables, &mut draw);
-            if draw.one_in(4) {
+            let mut federation = Federation::partition(&tables, &mut rng);
+            if rng.one_in(4) {
                 federation = federation.stale();
             }
-            let how = federate(&query, &federation.catalog, &options(&mut draw));
-            let how = how.unwrap_or_else(|why| panic!("{why}: {}", sql(&query)));
-            let answer = how.execute(&federation);
-            let answer = answer.unwrap_or_else(|why| panic!("{why}\n{}", describe_plan(&how)));
-            assert_same_result(&query, &central, &answer, &how);
+            let physical = federate(&query, &federation.catalog, &options(&mut rng));
+            let physical = physical.unwrap_or_else(|why| panic!("{why}: {}", sql(&query)));
+            let answer = physical.execute(&federation);
+            let answer = answer.unwrap_or_else(|why| panic!("{why}\n{}", describe_plan(&physical)));
+            assert_same_result(&query, &central, &answer, &physical);
             plans_with_rows += usize::from(!answer.rows().is_empty());
-            binds += how.parts.iter().filter(|part| part.bind.is_some()).count();
-            parts += how.parts.len();
-            shared += usize::from(how.decisions.iter().any(|d| d.text.contains("share of")));
+            binds += physical.parts.iter().filter(|part| part.bind.is_some()).count();
+            parts += physical.parts.len();
+            two_phase +=
+                usize::from(physical.decisions.iter().any(|d| d.text.contains("share of")));
             let again = "applies the limit again";
-            limited += usize::from(how.decisions.iter().any(|d| d.text.contains(again)));
-            together += how.parts.iter().filter(|part| part.fragments.len() > 1).count();
+            limited += usize::from(physical.decisions.iter().any(|d| d.text.contains(again)));
+            colocated += physical.parts.iter().filter(|part| part.fragments.len() > 1).count();
         }
     }
-    let seen = (plans_with_rows, binds, parts, together, shared, limited);
-    assert!(plans_with_rows > 1_500 && binds > 100 && parts > 6_000, "{seen:?} tell too little");
-    assert!(together > 50 && shared > 50 && limited > 10, "{seen:?} tell too little");
+    let coverage = (plans_with_rows, binds, parts, colocated, two_phase, limited);
+    assert!(
+        plans_with_rows > 1_500 && binds > 100 && parts > 6_000,
+        "{coverage:?} tell too little"
+    );
+    assert!(colocated > 50 && two_phase > 50 && limited > 10, "{coverage:?} tell too little");
 }
 
 #[test]
@@ -102,8 +111,13 @@ fn every_question_and_every_alternative_has_one_answer() {
             let query = question.plan().expect("a plan");
             let central = evaluate(&query, &tables).expect("rows");
             let all = alternatives(&query, &data.catalog, &Options::default()).expect("plans");
-            for (_, how) in &all {
-                assert_same_result(&query, &central, &how.execute(&data).expect("rows"), how);
+            for (_, physical) in &all {
+                assert_same_result(
+                    &query,
+                    &central,
+                    &physical.execute(&data).expect("rows"),
+                    physical,
+                );
             }
         }
     }
@@ -111,23 +125,24 @@ fn every_question_and_every_alternative_has_one_answer() {
 
 /// SQLite gives the same rows as our engine for the SQL of every sub-query and of the final merge.
 #[test]
-fn sqlite_answers_every_part_and_the_finish() {
-    for (seed, rows_of, sources) in [(15, 40, 3), (16, 200, 4), (17, 400, 6)] {
-        let setup = Setup { seed, rows: rows_of, sources, ..Setup::default() };
+fn sqlite_agrees_on_every_sub_query_and_the_final_merge() {
+    for (seed, row_count, sources) in [(15, 40, 3), (16, 200, 4), (17, 400, 6)] {
+        let setup = Setup { seed, rows: row_count, sources, ..Setup::default() };
         let data = Data::generate(&setup);
         for question in questions() {
             let query = question.plan().expect("a plan");
-            for (_, how) in alternatives(&query, &data.catalog, &Options::default()).expect("plans")
+            for (_, physical) in
+                alternatives(&query, &data.catalog, &Options::default()).expect("plans")
             {
-                check_parts(&how, &data);
+                check_parts(&physical, &data);
             }
         }
     }
 }
 
-fn check_parts(how: &Federated, data: &Data) {
+fn check_parts(physical: &Federated, data: &Data) {
     let mut answers = Snapshot::new();
-    for part in &how.parts {
+    for part in &physical.parts {
         let plan = match &part.bind {
             Some(bind) => part.bound(&evaluate(&bind.keys, &answers).expect("keys")),
             None => part.plan.clone(),
@@ -136,7 +151,7 @@ fn check_parts(how: &Federated, data: &Data) {
         let answer = assert_matches_sqlite(&plan, source);
         answers.set(&part.table(), answer);
     }
-    assert_matches_sqlite(&how.finish, &answers);
+    assert_matches_sqlite(&physical.finish, &answers);
 }
 
 fn assert_matches_sqlite(plan: &Plan, tables: &Snapshot) -> Relation {
@@ -165,11 +180,11 @@ fn pruned_sources_do_not_affect_the_answer() {
         let data = Data::generate(&setup);
         let question = Question::Holdings { client };
         let query = question.plan().expect("a plan");
-        let how = federate(&query, &data.catalog, &Options::default()).expect("a plan");
-        left_out += data.sources.len() - how.sources().len();
+        let physical = federate(&query, &data.catalog, &Options::default()).expect("a plan");
+        left_out += data.sources.len() - physical.sources().len();
         let mut emptied = data.clone();
         for (at, source) in (0..).zip(&mut emptied.sources) {
-            if !how.sources().iter().any(|id| id.0 == at) {
+            if !physical.sources().iter().any(|id| id.0 == at) {
                 let empty = |r: &Relation| Relation::new(r.schema().clone(), []).expect("no rows");
                 let tables: Vec<_> = source.iter().map(|(n, r)| (n.clone(), empty(r))).collect();
                 tables.into_iter().for_each(|(name, table)| source.set(&name, table));
@@ -187,8 +202,10 @@ fn the_tree_has_every_operator_once() {
     let data = Data::generate(&Setup { sources: 6, ..Setup::default() });
     for question in questions() {
         let query = question.plan().expect("a plan");
-        for (_, how) in alternatives(&query, &data.catalog, &Options::default()).expect("plans") {
-            let tree = how.tree(&data.catalog).expect("a tree");
+        for (_, physical) in
+            alternatives(&query, &data.catalog, &Options::default()).expect("plans")
+        {
+            let tree = physical.tree(&data.catalog).expect("a tree");
             let mut sites = Vec::new();
             let mut open = vec![&tree];
             while let Some(node) = open.pop() {
@@ -196,13 +213,13 @@ fn the_tree_has_every_operator_once() {
                 open.extend(&node.inputs);
             }
             let mut expected: Vec<_> =
-                (0..how.finish.size()).map(|at| (Site::Engine, at)).collect();
-            for part in &how.parts {
+                (0..physical.finish.size()).map(|at| (Site::Engine, at)).collect();
+            for part in &physical.parts {
                 expected.extend((0..part.plan.size()).map(|at| (Site::Part(part.number), at)));
             }
             sites.sort();
             expected.sort();
-            assert_eq!(sites, expected, "{}", describe_plan(&how));
+            assert_eq!(sites, expected, "{}", describe_plan(&physical));
         }
     }
 }
@@ -213,17 +230,17 @@ fn a_plan_changes_with_statistics() {
     let binds = |rows: u32| {
         let data = Data::generate(&Setup { rows, ..Setup::default() });
         let query = Question::Holdings { client: 3 }.plan().expect("a plan");
-        let how = federate(&query, &data.catalog, &Options::default()).expect("a plan");
+        let physical = federate(&query, &data.catalog, &Options::default()).expect("a plan");
         let central = evaluate(&query, &data.centralised()).expect("rows");
-        assert_same_result(&query, &central, &how.execute(&data).expect("rows"), &how);
-        how.parts.iter().filter(|part| part.bind.is_some()).count()
+        assert_same_result(&query, &central, &physical.execute(&data).expect("rows"), &physical);
+        physical.parts.iter().filter(|part| part.bind.is_some()).count()
     };
     assert_eq!((binds(10), binds(10_000)), (0, 2));
 }
 
 /// A source that supports only key lookups gets a bind join, or planning fails with an error.
 #[test]
-fn a_source_that_wants_keys_gets_keys() {
+fn a_key_only_source_gets_a_bind_join() {
     let mut data = Data::generate(&Setup::default());
     for table in &mut data.catalog.tables {
         for fragment in table.fragments.iter_mut().filter(|_| *table.name == *"quotes") {
@@ -233,10 +250,10 @@ fn a_source_that_wants_keys_gets_keys() {
     let query = Question::Exposure { sector: None }.plan().expect("a plan");
     for join in [JoinChoice::Cheapest, JoinChoice::Bind, JoinChoice::Hash] {
         let options = Options { join, ..Options::default() };
-        let how = federate(&query, &data.catalog, &options).expect("a plan");
+        let physical = federate(&query, &data.catalog, &options).expect("a plan");
         let central = evaluate(&query, &data.centralised()).expect("rows");
-        assert_same_result(&query, &central, &how.execute(&data).expect("rows"), &how);
-        assert!(how.parts.iter().any(|part| part.bind.is_some()));
+        assert_same_result(&query, &central, &physical.execute(&data).expect("rows"), &physical);
+        assert!(physical.parts.iter().any(|part| part.bind.is_some()));
     }
     let all = Query::scan(&data.catalog, "quotes").build().expect("a plan");
     let why = federate(&all, &data.catalog, &Options::default()).expect_err("a refusal");

@@ -49,9 +49,10 @@ fn a_reachable_primary_is_never_too_old() {
     ];
     for state in states {
         for bound in ["0", "1ms", "500ms", "1s", "3s", "60s", "off"] {
-            for asked in ["2.7s", "3.1s"] {
-                let query =
-                    format!("{state}freshness={bound}&latency=constant&skip=all&do={asked}.ask.M");
+            for query_time in ["2.7s", "3.1s"] {
+                let query = format!(
+                    "{state}freshness={bound}&latency=constant&skip=all&do={query_time}.ask.M"
+                );
                 let trace = run(&query);
                 assert_eq!(metric_value(&trace, "answered"), 1.0, "{query}");
                 assert_eq!(metric_value(&trace, "partial"), 0.0, "{query}");
@@ -59,10 +60,10 @@ fn a_reachable_primary_is_never_too_old() {
         }
     }
     // Replicas that are cut off, down or restarted.
-    for trouble in ["0.cut.FB1-FB2", "1s.crash.FA2", "1s.crash.FB2~5.6s.restart.FB2"] {
+    for fault in ["0.cut.FB1-FB2", "1s.crash.FA2", "1s.crash.FB2~5.6s.restart.FB2"] {
         for bound in ["1ms", "1s", "3s"] {
             let query =
-                format!("freshness={bound}&latency=constant&skip=all&do=5.7s.ask.M~{trouble}");
+                format!("freshness={bound}&latency=constant&skip=all&do=5.7s.ask.M~{fault}");
             assert_eq!(metric_value(&run(&query), "partial"), 0.0, "{query}");
         }
     }
@@ -90,8 +91,8 @@ fn age_is_the_time_since_data_was_known_to_be_true() {
 /// too.
 #[test]
 fn a_moment_before_the_run_has_prices() {
-    for asked in ["0.1s", "1s", "2s", "2.7s"] {
-        let query = format!("moment=common&latency=constant&skip=all&do={asked}.ask.M");
+    for query_time in ["0.1s", "1s", "2s", "2.7s"] {
+        let query = format!("moment=common&latency=constant&skip=all&do={query_time}.ask.M");
         let trace = run(&query);
         assert_eq!(metric_value(&trace, "partial"), 0.0, "{query}");
         assert_eq!(metric_value(&trace, "one_moment"), 1.0, "{query}");

@@ -8,13 +8,13 @@ use patternscope::patterns::federated_query::relation::{
 };
 
 #[test]
-fn marks_change_no_row() {
+fn lineage_markers_change_no_row() {
     let mut marked = 0;
     for seed in 0..400 {
-        let mut draw = Rng(40_000 + seed);
-        let tables = tables(&mut draw, 20);
-        let size = 1 + draw.below(8);
-        let mut plans = PlanGenerator { draw: &mut draw, named: 0 };
+        let mut rng = Rng(40_000 + seed);
+        let tables = tables(&mut rng, 20);
+        let size = 1 + rng.below(8);
+        let mut plans = PlanGenerator { rng: &mut rng, name_count: 0 };
         let plan = plans.query(size).build().expect("a plan");
         let lineage = Lineage::of(&plan).expect("a plan");
         assert_eq!(lineage.tables(), plan.tables());

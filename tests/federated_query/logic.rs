@@ -24,13 +24,13 @@ fn letter(expr: &Expr) -> char {
     }
 }
 
-type Two = fn(Expr, Expr) -> Expr;
-type One = fn(Expr) -> Expr;
+type BinaryOp = fn(Expr, Expr) -> Expr;
+type UnaryOp = fn(Expr) -> Expr;
 
 #[test]
 fn every_row_of_every_truth_table() {
     let sides = ["TT", "TF", "T?", "FT", "FF", "F?", "?T", "?F", "??"];
-    let two: [(&str, Two, &str); 6] = [
+    let two: [(&str, BinaryOp, &str); 6] = [
         ("AND", |a, b| a.and(b), "TF?FFF?F?"),
         ("OR", |a, b| a.or(b), "TTTTF?T??"),
         ("=", |a, b| a.eq(b), "TF?FT????"),
@@ -45,7 +45,7 @@ fn every_row_of_every_truth_table() {
         };
         assert_eq!(sides.iter().map(of).collect::<String>(), expected, "{name}");
     }
-    let one: [(&str, One, &str); 7] = [
+    let one: [(&str, UnaryOp, &str); 7] = [
         ("NOT", |a| a.not(), "FT?"),
         ("IS TRUE", |a| a.is_true(), "TFF"),
         ("IS FALSE", |a| a.is_false(), "FTF"),
@@ -61,7 +61,7 @@ fn every_row_of_every_truth_table() {
 }
 
 #[test]
-fn numbers_of_an_expression() {
+fn numeric_edge_cases() {
     let number = |text: &str| dec(text).constant();
     for (expr, expected) in [
         (-lit(7) / 2, Ok((-3).into())),
@@ -98,5 +98,5 @@ fn an_expression_over_a_row() {
     assert_eq!(col("n").over(&columns, &row[..1]), Err(Error::Width(1, 2)));
     let wrong = col("n").eq(col("word")).over(&columns, &row);
     assert!(matches!(wrong, Err(Error::Types(Type::Integer, Type::Text, _))), "{wrong:?}");
-    assert_eq!(Comparison::Less.turned(), Comparison::Greater);
+    assert_eq!(Comparison::Less.flipped(), Comparison::Greater);
 }

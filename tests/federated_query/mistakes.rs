@@ -18,47 +18,47 @@ fn data() -> Data {
 fn run_with(mistake: Mistake, query: &Plan, data: &Data) -> (Relation, Relation, Federated) {
     let options = Options { mistake, ..Options::default() };
     let right = evaluate(query, &data.centralised()).expect("rows");
-    let how = federate(query, &data.catalog, &options).expect("a plan");
-    let wrong = how.execute(data).expect("rows");
-    let careful = federate(query, &data.catalog, &Options::default()).expect("a plan");
-    assert_eq!(careful.execute(data).expect("rows").sorted(), right.sorted(), "without it");
-    (right, wrong, how)
+    let physical = federate(query, &data.catalog, &options).expect("a plan");
+    let wrong = physical.execute(data).expect("rows");
+    let correct_plan = federate(query, &data.catalog, &Options::default()).expect("a plan");
+    assert_eq!(correct_plan.execute(data).expect("rows").sorted(), right.sorted(), "without it");
+    (right, wrong, physical)
 }
 
 #[track_caller]
-fn assert_names_rule(how: &Federated, rule: Rule) {
+fn assert_names_rule(physical: &Federated, rule: Rule) {
     let is_off = |text: &str| text.contains("that rule is off");
-    let found = how.decisions.iter().any(|d| d.rule == rule && is_off(&d.text));
-    assert!(found, "{}", describe_plan(how));
+    let found = physical.decisions.iter().any(|d| d.rule == rule && is_off(&d.text));
+    assert!(found, "{}", describe_plan(physical));
 }
 
 #[test]
 fn a_limit_below_a_union_must_be_applied_again() {
     let query = Question::Movers { since_us: -20_000_000, limit: 5 }.plan().expect("a plan");
-    let (right, wrong, how) = run_with(Mistake::LimitOnce, &query, &data());
+    let (right, wrong, physical) = run_with(Mistake::LimitOnce, &query, &data());
     assert_eq!((right.rows().len(), wrong.rows().len()), (5, 10));
-    assert_names_rule(&how, Rule::Limit);
+    assert_names_rule(&physical, Rule::Limit);
 }
 
 #[test]
 fn averages_of_averages_weigh_wrongly() {
     let query = Question::Crowded { limit: 40 }.plan().expect("a plan");
-    let (right, wrong, how) = run_with(Mistake::AverageOfAverages, &query, &data());
+    let (right, wrong, physical) = run_with(Mistake::AverageOfAverages, &query, &data());
     let pairs = || right.rows().iter().zip(wrong.rows());
     assert!(pairs().all(|(right, wrong)| right[..2] == wrong[..2]), "symbols and counts agree");
     assert!(pairs().filter(|(right, wrong)| right[2] != wrong[2]).count() > 20);
-    assert_names_rule(&how, Rule::Aggregate);
+    assert_names_rule(&physical, Rule::Aggregate);
 }
 
 #[test]
-fn a_filter_below_a_left_join_keeps_what_it_should_leave_out() {
+fn a_filter_below_a_left_join_keeps_extra_rows() {
     let query = Question::Exposure { sector: Some("Energy".into()) }.plan().expect("a plan");
-    let (right, wrong, how) = run_with(Mistake::OuterFilter, &query, &data());
+    let (right, wrong, physical) = run_with(Mistake::OuterFilter, &query, &data());
     let sectors = |answer: &Relation| answer.rows().iter().map(|row| row[0].clone()).collect();
     let found: [Vec<Value>; 2] = [sectors(&right), sectors(&wrong)];
     assert_eq!(found[0], ["Energy".into()]);
     assert!(found[1].contains(&Value::Null), "{found:?}");
-    assert_names_rule(&how, Rule::Filter);
+    assert_names_rule(&physical, Rule::Filter);
 }
 
 /// Rows have moved since the catalog was built: a client that it lists at the second source is now
@@ -76,11 +76,11 @@ fn a_stale_catalog_proves_nothing() {
         }
     }
     let query = Question::Holdings { client: 7 }.plan().expect("a plan");
-    let (right, wrong, how) = run_with(Mistake::StaleCatalog, &query, &data);
+    let (right, wrong, physical) = run_with(Mistake::StaleCatalog, &query, &data);
     assert_eq!((right.rows().len(), wrong.rows().len()), (1, 0));
-    assert_names_rule(&how, Rule::Sources);
-    let careful = federate(&query, &data.catalog, &Options::default()).expect("a plan");
-    let why = careful.decisions.iter().find(|decision| decision.rule == Rule::Sources);
+    assert_names_rule(&physical, Rule::Sources);
+    let correct_plan = federate(&query, &data.catalog, &Options::default()).expect("a plan");
+    let why = correct_plan.decisions.iter().find(|decision| decision.rule == Rule::Sources);
     let why = why.expect("a reason").text.to_string();
     assert_eq!(
         why,
@@ -106,19 +106,19 @@ fn random_plans_find_every_mistake() {
     for mistake in [Mistake::LimitOnce, Mistake::AverageOfAverages, Mistake::OuterFilter] {
         let mut found = 0;
         for seed in 0..2_000 {
-            let mut draw = Rng(seed);
-            let tables = tables(&mut draw, 60);
-            let federation = crate::partitioning::Federation::partition(&tables, &mut draw);
-            let mut plans = PlanGenerator { draw: &mut draw, named: 0 };
+            let mut rng = Rng(seed);
+            let tables = tables(&mut rng, 60);
+            let federation = crate::partitioning::Federation::partition(&tables, &mut rng);
+            let mut plans = PlanGenerator { rng: &mut rng, name_count: 0 };
             let query = match mistake {
                 Mistake::OuterFilter => plans.query(4),
-                _ => plans.of_one_table(),
+                _ => plans.single_table_query(),
             };
             let query = query.build().expect("a plan");
             let options = Options { mistake, ..Options::default() };
-            let how = federate(&query, &federation.catalog, &options).expect("a plan");
+            let physical = federate(&query, &federation.catalog, &options).expect("a plan");
             let right = evaluate(&query, &tables).expect("rows");
-            let wrong = how.execute(&federation).expect("rows");
+            let wrong = physical.execute(&federation).expect("rows");
             found += usize::from(right.sorted() != wrong.sorted());
         }
         assert!(found > 2, "{mistake:?} was found {found} times");
@@ -126,7 +126,7 @@ fn random_plans_find_every_mistake() {
 }
 
 #[test]
-fn clients_without_a_profile_are_asked_for_above_the_join() {
+fn an_is_null_filter_must_stay_above_the_left_join() {
     let data = data();
     let query = Query::scan_as(&data.catalog, "clients", "c")
         .left_join(

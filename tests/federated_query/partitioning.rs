@@ -23,15 +23,15 @@ impl Sources for Federation {
 
 impl Federation {
     /// Partitions the tables over up to five sources, by ranges of a column or at random.
-    pub fn partition(tables: &Snapshot, draw: &mut Rng) -> Federation {
-        let count = 1 + draw.below(5) as usize;
+    pub fn partition(tables: &Snapshot, rng: &mut Rng) -> Federation {
+        let count = 1 + rng.below(5) as usize;
         let source = |at: usize| Source {
             name: format!("S{at}").as_str().into(),
             replicas: vec![Replica { latency_us: 1_000 * (at as u64 + 1), lag_us: 0 }],
             row_us: 1,
             bytes_per_ms: 1_000,
         };
-        let mut made = Federation {
+        let mut federation = Federation {
             catalog: Catalog {
                 version: 1,
                 newest: 1,
@@ -41,34 +41,34 @@ impl Federation {
             sources: vec![Snapshot::new(); count],
         };
         // Sometimes co-partition all tables, so that matching rows are at the same source.
-        let shared_seed = draw.one_in(3).then_some(draw.0);
+        let shared_seed = rng.one_in(3).then_some(rng.0);
         for name in TABLES {
             let relation = tables.table(name).expect("a table");
-            let own = &mut Rng(shared_seed.unwrap_or(draw.below(u64::MAX)));
-            let pieces = 1 + own.below(count as u64) as usize;
-            let first = own.below((count - pieces + 1) as u64) as usize;
-            let by_range = shared_seed.is_some() || draw.one_in(2);
-            let cut = match by_range {
-                true => range_partitions(relation, pieces, shared_seed, own),
-                false => random_partitions(relation, pieces, draw),
+            let table_rng = &mut Rng(shared_seed.unwrap_or(rng.below(u64::MAX)));
+            let pieces = 1 + table_rng.below(count as u64) as usize;
+            let first = table_rng.below((count - pieces + 1) as u64) as usize;
+            let by_range = shared_seed.is_some() || rng.one_in(2);
+            let partitions = match by_range {
+                true => range_partitions(relation, pieces, shared_seed, table_rng),
+                false => random_partitions(relation, pieces, rng),
             };
             let mut fragments = Vec::new();
-            for (at, (rows, range)) in cut.into_iter().enumerate() {
+            for (at, (rows, range)) in partitions.into_iter().enumerate() {
                 let piece = Relation::new(relation.schema().clone(), rows).expect("rows that fit");
                 let source = SourceId((first + at) as u32);
                 // Statistics may be stale. They affect costs, but never the rows.
-                let counted = if draw.one_in(3) { relation } else { &piece };
+                let counted = if rng.one_in(3) { relation } else { &piece };
                 let mut statistics = Statistics::of(counted);
-                if draw.one_in(2) {
+                if rng.one_in(2) {
                     statistics.rows += 1_000;
                 }
-                fragments.push(Fragment { source, abilities: abilities(draw), range, statistics });
-                made.sources[first + at].set(name, piece);
+                fragments.push(Fragment { source, abilities: abilities(rng), range, statistics });
+                federation.sources[first + at].set(name, piece);
             }
             let schema = relation.schema().clone();
-            made.catalog.tables.push(Table { name: name.into(), schema, fragments });
+            federation.catalog.tables.push(Table { name: name.into(), schema, fragments });
         }
-        made
+        federation
     }
 
     /// Makes the catalog stale: it describes an older layout with wrong ranges. The sources do not
@@ -92,50 +92,55 @@ fn range_partitions(
     relation: &Relation,
     pieces: usize,
     shared_seed: Option<u64>,
-    draw: &mut Rng,
+    rng: &mut Rng,
 ) -> Vec<Piece> {
     let schema = relation.schema().columns();
     let integers: Vec<usize> =
         (0..schema.len()).filter(|at| schema[*at].kind == Type::Integer).collect();
     let column = match shared_seed {
         Some(_) => relation.schema().find("k").expect("a column"),
-        None => draw.choose(&integers),
+        None => rng.choose(&integers),
     };
-    let mut cuts: Vec<i64> = (1..pieces).map(|_| draw.below(10) as i64 - 4).collect();
+    let mut cuts: Vec<i64> = (1..pieces).map(|_| rng.below(10) as i64 - 4).collect();
     cuts.sort();
-    let home_of_null = draw.below(pieces as u64) as usize;
+    let null_partition = rng.below(pieces as u64) as usize;
     let bound = |at: Option<&i64>, more: i64| Value::from(at.map(|cut| cut + more));
     let range = |at: usize| Range {
         column: schema[column].bare().into(),
         least: bound(at.checked_sub(1).and_then(|at| cuts.get(at)), 1),
         greatest: bound(cuts.get(at), 0),
-        nulls: if at == home_of_null { Nullable::WithNull } else { Nullable::WithoutNull },
+        nulls: if at == null_partition { Nullable::WithNull } else { Nullable::WithoutNull },
     };
-    let home = |row: &Row| match &row[column] {
+    let partition_of = |row: &Row| match &row[column] {
         Value::Integer(number) => cuts.iter().take_while(|cut| **cut < *number).count(),
-        _ => home_of_null,
+        _ => null_partition,
     };
     let rows = |at: usize| {
-        relation.rows().iter().filter(|row| home(row) == at).map(|row| row.to_vec()).collect()
+        relation
+            .rows()
+            .iter()
+            .filter(|row| partition_of(row) == at)
+            .map(|row| row.to_vec())
+            .collect()
     };
     (0..pieces).map(|at| (rows(at), Some(range(at)))).collect()
 }
 
-fn random_partitions(relation: &Relation, pieces: usize, draw: &mut Rng) -> Vec<Piece> {
+fn random_partitions(relation: &Relation, pieces: usize, rng: &mut Rng) -> Vec<Piece> {
     let mut all = vec![(Vec::new(), None); pieces];
     for row in relation.rows() {
-        all[draw.below(pieces as u64) as usize].0.push(row.to_vec());
+        all[rng.below(pieces as u64) as usize].0.push(row.to_vec());
     }
     all
 }
 
-fn abilities(draw: &mut Rng) -> Abilities {
-    match draw.below(6) {
+fn abilities(rng: &mut Rng) -> Abilities {
+    match rng.below(6) {
         0 => Abilities::scan_only(),
         1 => Abilities::by_key("k"),
         2 => {
             let all = [Operation::Project, Operation::Aggregate, Operation::Limit, Operation::Join];
-            let operations = all.into_iter().filter(|_| draw.one_in(2)).collect();
+            let operations = all.into_iter().filter(|_| rng.one_in(2)).collect();
             Abilities { filters: Filters::Any, operations }
         }
         _ => Abilities::all(),

@@ -54,11 +54,11 @@ fn pushdown_never_costs_more_than_whole_tables() {
                         );
                         let pushed = cost(lesson, &query);
                         let whole = cost(lesson, &format!("{query}&pushdown=off"));
-                        let most = [
+                        let limits = [
                             whole[0] * TIME_TOLERANCE,
                             whole[1] * BYTES_TOLERANCE.0 + BYTES_TOLERANCE.1,
                         ];
-                        if pushed[0] > most[0] || pushed[1] > most[1] {
+                        if pushed[0] > limits[0] || pushed[1] > limits[1] {
                             wrong.push(format!("{query}: {pushed:?} instead of {whole:?}"));
                         }
                         cheaper += usize::from(pushed[1] * 2.0 < whole[1]);

@@ -38,30 +38,30 @@ fn columns(table: &str) -> Schema {
     })
 }
 
-fn value(kind: Type, draw: &mut Rng) -> Value {
-    if draw.one_in(6) {
+fn value(kind: Type, rng: &mut Rng) -> Value {
+    if rng.one_in(6) {
         return Value::Null;
     }
-    let small = draw.below(9) as i64 - 3;
+    let small = rng.below(9) as i64 - 3;
     match kind {
         Type::Unknown => Value::Null,
-        Type::Boolean => Value::Boolean(draw.one_in(2)),
+        Type::Boolean => Value::Boolean(rng.one_in(2)),
         Type::Integer => Value::Integer(small),
         // Multiples of 0.25 are also exact in floating point.
         Type::Decimal => Value::Decimal(Decimal(small * 250_000)),
         Type::Time => Value::Time(small * 1_000),
-        Type::Text => draw.choose(&["", "a", "A", "ab", "b", "it's"]).into(),
+        Type::Text => rng.choose(&["", "a", "A", "ab", "b", "it's"]).into(),
     }
 }
 
 /// Generates the three tables, with up to `max_rows` rows each.
-pub fn tables(draw: &mut Rng, max_rows: u64) -> Snapshot {
+pub fn tables(rng: &mut Rng, max_rows: u64) -> Snapshot {
     let mut all = Snapshot::new();
     for name in TABLES {
         let schema = columns(name);
         let mut rows = Vec::new();
-        for _ in 0..draw.below(max_rows + 1) {
-            rows.push(schema.columns().iter().map(|column| value(column.kind, draw)).collect());
+        for _ in 0..rng.below(max_rows + 1) {
+            rows.push(schema.columns().iter().map(|column| value(column.kind, rng)).collect());
         }
         all.set(name, Relation::new(schema, rows).expect("rows that fit"));
     }
@@ -70,24 +70,24 @@ pub fn tables(draw: &mut Rng, max_rows: u64) -> Snapshot {
 
 /// Generator of random plans over the generated tables.
 pub struct PlanGenerator<'d> {
-    pub draw: &'d mut Rng,
+    pub rng: &'d mut Rng,
     /// Number of names generated so far.
-    pub named: u32,
+    pub name_count: u32,
 }
 
 impl PlanGenerator<'_> {
     fn fresh_name(&mut self, word: &str) -> String {
-        self.named += 1;
-        format!("{word}{}", self.named)
+        self.name_count += 1;
+        format!("{word}{}", self.name_count)
     }
 
     /// Returns a random query with about `size` operators.
     pub fn query(&mut self, size: u64) -> Query {
         if size <= 1 {
             let alias = self.fresh_name("t");
-            return Query::scan_as(&FixedSchemas, self.draw.choose(&TABLES), &alias);
+            return Query::scan_as(&FixedSchemas, self.rng.choose(&TABLES), &alias);
         }
-        match self.draw.below(16) {
+        match self.rng.below(16) {
             0..=3 => {
                 let input = self.query(size - 1);
                 let predicate = self.predicate(&schema(&input), 2);
@@ -107,20 +107,20 @@ impl PlanGenerator<'_> {
             14 => self.union(size),
             _ => {
                 let input = self.query(size - 1);
-                let (take, skip) = (self.draw.below(6), self.draw.below(3));
+                let (take, skip) = (self.rng.below(6), self.rng.below(3));
                 self.ordered(input).limit_after(take, skip)
             }
         }
     }
 
     /// Returns a single-table query, much of which can be pushed down.
-    pub fn of_one_table(&mut self) -> Query {
+    pub fn single_table_query(&mut self) -> Query {
         let mut query = self.query(1);
-        if self.draw.one_in(2) {
+        if self.rng.one_in(2) {
             let predicate = self.predicate(&schema(&query), 1);
             query = query.filter(predicate);
         }
-        match self.draw.below(6) {
+        match self.rng.below(6) {
             0 => query.distinct(),
             1 => {
                 let columns = self.projection(&schema(&query));
@@ -129,7 +129,7 @@ impl PlanGenerator<'_> {
             2 => self.ordered(query).limit_after(4, 2),
             _ => {
                 let grouped = self.aggregation(query);
-                if self.draw.one_in(2) { self.ordered(grouped).limit(2) } else { grouped }
+                if self.rng.one_in(2) { self.ordered(grouped).limit(2) } else { grouped }
             }
         }
     }
@@ -137,46 +137,46 @@ impl PlanGenerator<'_> {
     /// Sorts `input` by a total order.
     pub fn ordered(&mut self, input: Query) -> Query {
         let schema = schema(&input);
-        let key = |column: &Column, draw: &mut Rng| {
+        let key = |column: &Column, rng: &mut Rng| {
             let key = col(&column.label);
-            let key: SortKey = if draw.one_in(2) { key.desc() } else { key.asc() };
-            match draw.below(4) {
+            let key: SortKey = if rng.one_in(2) { key.desc() } else { key.asc() };
+            match rng.below(4) {
                 0 => key.nulls_first(),
                 1 => key.nulls_last(),
                 _ => key,
             }
         };
         let mut keys: Vec<SortKey> =
-            schema.columns().iter().map(|column| key(column, self.draw)).collect();
-        let by = self.draw.below(keys.len() as u64) as usize;
+            schema.columns().iter().map(|column| key(column, self.rng)).collect();
+        let by = self.rng.below(keys.len() as u64) as usize;
         keys.rotate_left(by);
         input.order_by(keys)
     }
 
     fn join(&mut self, size: u64) -> Query {
-        let left_size = 1 + self.draw.below(size - 1);
+        let left_size = 1 + self.rng.below(size - 1);
         let (left, right) = (self.query(left_size), self.query((size - left_size).max(1)));
         let (a, b) = (schema(&left), schema(&right));
         let both = Schema::of([a.columns(), b.columns()].concat()).expect("fresh names");
         let mut on = Vec::new();
-        for _ in 0..=self.draw.below(2) {
-            let (x, y) = (self.draw.choose(a.columns()), self.draw.choose(b.columns()));
+        for _ in 0..=self.rng.below(2) {
+            let (x, y) = (self.rng.choose(a.columns()), self.rng.choose(b.columns()));
             if x.kind == y.kind || x.kind.is_number() && y.kind.is_number() {
                 on.push(col(&x.label).eq(col(&y.label)));
             }
         }
-        if self.draw.one_in(4) || on.is_empty() {
+        if self.rng.one_in(4) || on.is_empty() {
             on.push(self.predicate(&both, 1));
         }
         let on = Expr::all(on);
-        if self.draw.one_in(2) { left.join(right, on) } else { left.left_join(right, on) }
+        if self.rng.one_in(2) { left.join(right, on) } else { left.left_join(right, on) }
     }
 
     fn union(&mut self, size: u64) -> Query {
         let first = self.query(size / 2);
         let columns = self.projection(&schema(&first));
         let mut all = first.select(columns);
-        for _ in 0..=self.draw.below(2) {
+        for _ in 0..=self.rng.below(2) {
             let next = self.query((size / 2).max(1));
             let from = schema(&next);
             let mut columns = Vec::new();
@@ -191,8 +191,8 @@ impl PlanGenerator<'_> {
 
     fn projection(&mut self, input: &Schema) -> Vec<Named> {
         let mut columns = Vec::new();
-        for _ in 0..=self.draw.below(3) {
-            let kind = self.draw.choose(input.columns()).kind;
+        for _ in 0..=self.rng.below(3) {
+            let kind = self.rng.choose(input.columns()).kind;
             let expr = self.value(input, kind, 2);
             let name = self.fresh_name("c");
             columns.push(expr.named(&name));
@@ -203,22 +203,22 @@ impl PlanGenerator<'_> {
     fn aggregation(&mut self, input: Query) -> Query {
         let from = schema(&input);
         let mut keys = Vec::new();
-        for _ in 0..self.draw.below(3) {
-            let column = self.draw.choose(from.columns());
+        for _ in 0..self.rng.below(3) {
+            let column = self.rng.choose(from.columns());
             let name = self.fresh_name(stem(&column.label));
-            let expr = match self.draw.one_in(3) && stem(&column.label) != "avg" {
+            let expr = match self.rng.one_in(3) && stem(&column.label) != "avg" {
                 true => self.value(&from, column.kind, 1),
                 false => col(&column.label),
             };
             keys.push(expr.named(&name));
         }
         let mut aggregates = Vec::new();
-        for _ in 0..=self.draw.below(3) {
+        for _ in 0..=self.rng.below(3) {
             let (aggregate, word) = self.aggregate(&from);
             aggregates.push(aggregate.named(&self.fresh_name(word)));
         }
         let grouped = input.group_by(keys, aggregates);
-        if self.draw.one_in(4) {
+        if self.rng.one_in(4) {
             let having = self.predicate(&schema(&grouped), 1);
             return grouped.filter(having);
         }
@@ -226,10 +226,10 @@ impl PlanGenerator<'_> {
     }
 
     fn aggregate(&mut self, from: &Schema) -> (Aggregate, &'static str) {
-        let column = self.draw.choose(from.columns());
+        let column = self.rng.choose(from.columns());
         let any = || col(&column.label);
         let word = if stem(&column.label) == "avg" { "avg" } else { "m" };
-        match self.draw.below(6) {
+        match self.rng.below(6) {
             0 => (count_rows(), "n"),
             1 => (count(any()), "n"),
             2 => (min(any()), word),
@@ -244,17 +244,17 @@ impl PlanGenerator<'_> {
     fn value(&mut self, from: &Schema, kind: Type, depth: u32) -> Expr {
         let usable = |column: &&Column| column.kind == kind && stem(&column.label) != "avg";
         let columns: Vec<&Column> = from.columns().iter().filter(usable).collect();
-        if self.draw.one_in(5) || columns.is_empty() {
-            let value = value(kind, self.draw);
+        if self.rng.one_in(5) || columns.is_empty() {
+            let value = value(kind, self.rng);
             return if value.is_null() { null() } else { lit(value) };
         }
-        let column = col(&self.draw.choose(&columns).label);
-        if depth == 0 || self.draw.one_in(2) {
+        let column = col(&self.rng.choose(&columns).label);
+        if depth == 0 || self.rng.one_in(2) {
             return column;
         }
         let simple = if kind == Type::Decimal { Type::Integer } else { kind };
         let other = self.value(from, simple, depth - 1);
-        match (kind, self.draw.below(5)) {
+        match (kind, self.rng.below(5)) {
             (Type::Integer, 0) => column + other,
             (Type::Integer, 1) => column - other,
             (Type::Integer, 2) => column * other,
@@ -271,7 +271,7 @@ impl PlanGenerator<'_> {
 
     /// Returns a random predicate over the columns of `from`.
     pub fn predicate(&mut self, from: &Schema, depth: u32) -> Expr {
-        let column = self.draw.choose(from.columns());
+        let column = self.rng.choose(from.columns());
         let left = match depth {
             0 => col(&column.label),
             _ => match stem(&column.label) {
@@ -279,7 +279,7 @@ impl PlanGenerator<'_> {
                 _ => self.value(from, column.kind, depth - 1),
             },
         };
-        let choice = self.draw.below(if depth == 0 { 8 } else { 12 });
+        let choice = self.rng.below(if depth == 0 { 8 } else { 12 });
         let mut right = || self.value(from, column.kind, 0);
         match choice {
             0..=1 => left.eq(right()),

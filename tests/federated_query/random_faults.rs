@@ -27,19 +27,19 @@ const CHOICES: [(&str, &[&str]); 14] = [
     ("service", &["constant", "exponential", "tail"]),
 ];
 
-fn random_link(draw: &mut Rng) -> Link {
-    let chosen = CHOICES.iter().map(|(name, words)| format!("{name}={}", draw.choose(words)));
+fn random_link(rng: &mut Rng) -> Link {
+    let chosen = CHOICES.iter().map(|(name, words)| format!("{name}={}", rng.choose(words)));
     let chosen: Vec<String> = chosen.collect();
-    let (rows, seed) = (10 + draw.below(60), draw.below(1_000_000));
+    let (rows, seed) = (10 + rng.below(60), rng.below(1_000_000));
     Link::parse(&format!("#/federated-query?{}&rows={rows}&seed={seed}", chosen.join("&")))
 }
 
 /// Adds up to five random interventions, mostly faults.
-fn with_faults(fault_free: &Link, cast: &[String], draw: &mut Rng) -> Link {
+fn with_faults(fault_free: &Link, cast: &[String], rng: &mut Rng) -> Link {
     let mut link = fault_free.clone();
-    for _ in 0..1 + draw.below(5) {
-        let (ms, who) = (draw.below(10_000), draw.choose(&cast[2..]));
-        let act = match draw.below(8) {
+    for _ in 0..1 + rng.below(5) {
+        let (ms, who) = (rng.below(10_000), rng.choose(&cast[2..]));
+        let act = match rng.below(8) {
             0..=2 => format!("crash.{who}"),
             3 => format!("restart.{who}"),
             4 => format!("pause.{who}"),
@@ -64,23 +64,26 @@ fn check(link: &Link, trace: &Trace) {
 fn every_answer_equals_the_centralized_answer() {
     let all = catalog();
     let lesson = all.get("federated-query").expect("the pattern");
-    let mut draw = Rng(2_026);
+    let mut rng = Rng(2_026);
     let (mut answers, mut partial, mut failovers) = (0.0, 0.0, 0.0);
     for _ in 0..RUNS {
-        let fault_free = random_link(&mut draw);
+        let fault_free = random_link(&mut rng);
         let cast: Vec<String> =
             lesson.run_within(&fault_free, 1).cast.into_iter().map(|actor| actor.code).collect();
-        let link = with_faults(&fault_free, &cast, &mut draw);
+        let link = with_faults(&fault_free, &cast, &mut rng);
         let trace = lesson.run(&link);
         check(&link, &trace);
-        let figure = |name: &str| {
+        let metric_value = |name: &str| {
             let found = trace.metrics.iter().find(|metric| metric.name == name);
             found.and_then(|metric| metric.value).unwrap_or(0.0)
         };
-        answers += figure("answered");
-        partial += figure("partial");
-        failovers += figure("failed_over");
+        answers += metric_value("answered");
+        partial += metric_value("partial");
+        failovers += metric_value("failed_over");
     }
-    let seen = (answers, partial, failovers);
-    assert!(answers > 2_000.0 && partial > 200.0 && failovers > 500.0, "{seen:?} tell too little");
+    let coverage = (answers, partial, failovers);
+    assert!(
+        answers > 2_000.0 && partial > 200.0 && failovers > 500.0,
+        "{coverage:?} tell too little"
+    );
 }

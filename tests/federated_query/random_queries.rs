@@ -7,14 +7,14 @@ use crate::sqlite::{assert_agrees, database};
 fn sqlite_gives_the_same_rows() {
     let (mut rows, mut answers) = (0, 0);
     for seed in 0..200 {
-        let mut draw = Rng(seed);
-        let tables = tables(&mut draw, 14);
+        let mut rng = Rng(seed);
+        let tables = tables(&mut rng, 14);
         let database = database(&tables);
         for _ in 0..10 {
-            let size = 1 + draw.below(8);
-            let mut plans = PlanGenerator { draw: &mut draw, named: 0 };
+            let size = 1 + rng.below(8);
+            let mut plans = PlanGenerator { rng: &mut rng, name_count: 0 };
             let query = plans.query(size);
-            let query = if plans.draw.one_in(3) { plans.ordered(query) } else { query };
+            let query = if plans.rng.one_in(3) { plans.ordered(query) } else { query };
             let found =
                 assert_agrees(&database, &tables, &query.build().expect("a plan")).rows().len();
             rows += found;

@@ -40,13 +40,13 @@ const DEPT: [(i64, &str, &str); 4] = [
 /// Returns the tables EMP and DEPT.
 pub fn scott() -> Snapshot {
     use Type::{Integer, Text};
-    let known = |number: i64| Value::from(Some(number).filter(|number| *number >= 0));
+    let nullable = |number: i64| Value::from(Some(number).filter(|number| *number >= 0));
     let emp = [("empno", Integer), ("ename", Text), ("job", Text), ("mgr", Integer)];
     let more = [("hiredate", Text), ("sal", Integer), ("comm", Integer), ("deptno", Integer)];
     let emp = Schema::new(&[emp, more].concat());
     let employees = EMP.map(|(empno, ename, job, mgr, hired, sal, comm, deptno)| {
-        let person = [empno.into(), ename.into(), job.into(), known(mgr)];
-        [person, [hired.into(), sal.into(), known(comm), deptno.into()]].concat()
+        let person = [empno.into(), ename.into(), job.into(), nullable(mgr)];
+        [person, [hired.into(), sal.into(), nullable(comm), deptno.into()]].concat()
     });
     let dept = Schema::new(&[("deptno", Integer), ("dname", Text), ("loc", Text)]);
     let departments =
@@ -93,9 +93,9 @@ fn groups_and_sums() {
     check(emp().group_by(["deptno"], [count_rows()]), &["10|3", "20|5", "30|6"]);
     check(emp().aggregate([sum(col("sal"))]), &["29025"]);
     check(emp().filter(col("deptno").eq(10)).aggregate([sum(col("sal"))]), &["8750"]);
-    let made = [sum(col("sal")), avg(col("sal")), min(col("sal")), max(col("sal"))];
+    let aggregates = [sum(col("sal")), avg(col("sal")), min(col("sal")), max(col("sal"))];
     check(
-        emp().group_by(["deptno"], made).order_by([col("sum_sal").desc()]),
+        emp().group_by(["deptno"], aggregates).order_by([col("sum_sal").desc()]),
         &[
             "20|10875|2175.00|800|3000",
             "30|9400|1566.666667|950|2850",
@@ -165,9 +165,9 @@ fn joins() {
 
 #[test]
 fn null_is_neither_true_nor_false() {
-    let made =
+    let aggregates =
         [count_rows(), count(col("comm")), sum(col("comm")), avg(col("comm")), min(col("comm"))];
-    check(emp().aggregate(made), &["14|4|2200|550.00|0"]);
+    check(emp().aggregate(aggregates), &["14|4|2200|550.00|0"]);
     check(emp().filter(col("comm").eq(col("comm"))).aggregate([count_rows()]), &["4"]);
     check(emp().filter(col("comm").is_null()).aggregate([count_rows()]), &["10"]);
     let names = |query: Query| query.select(["ename"]);
@@ -194,12 +194,12 @@ fn null_is_neither_true_nor_false() {
 }
 
 #[test]
-fn nothing_at_all() {
+fn aggregates_and_unions_over_no_rows() {
     let nobody = || emp().filter(col("sal").gt(9_999));
-    let made =
+    let aggregates =
         || [count_rows(), count(col("sal")), sum(col("sal")), avg(col("sal")), max(col("sal"))];
-    check(nobody().aggregate(made()), &["0|0|NULL|NULL|NULL"]);
-    check(nobody().group_by(["deptno"], made()), &[]);
+    check(nobody().aggregate(aggregates()), &["0|0|NULL|NULL|NULL"]);
+    check(nobody().group_by(["deptno"], aggregates()), &[]);
     check(nobody().union_all(nobody()).distinct(), &[]);
 }
 
@@ -214,8 +214,8 @@ fn order_and_limit() {
         emp().order_by([col("sal").desc(), col("ename").asc()]).limit(3).select(["ename", "sal"]),
         &["KING|5000", "FORD|3000", "SCOTT|3000"],
     );
-    let nulls_last = [col("comm").desc().nulls_first(), col("ename").desc()];
-    check(two(emp()).order_by(nulls_last).limit(2), &["SMITH|NULL", "SCOTT|NULL"]);
+    let keys = [col("comm").desc().nulls_first(), col("ename").desc()];
+    check(two(emp()).order_by(keys).limit(2), &["SMITH|NULL", "SCOTT|NULL"]);
     check(
         two(emp()).order_by([col("comm").asc().nulls_last(), col("ename").asc()]).limit(5),
         &["TURNER|0", "ALLEN|300", "WARD|500", "MARTIN|1400", "ADAMS|NULL"],

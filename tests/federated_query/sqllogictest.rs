@@ -44,7 +44,7 @@ fn weighted<const N: usize>() -> Expr {
     terms.reduce(|all, next| all + next).expect("a term")
 }
 
-fn fifth() -> Expr {
+fn row_mean() -> Expr {
     let [a, b, c, d, e] = numbers();
     (a + b + c + d + e) / 5
 }
@@ -57,7 +57,7 @@ fn level() -> Expr {
         .otherwise(444)
 }
 
-fn follower() -> Expr {
+fn successor_case() -> Expr {
     let [a, b, c, d, e] = numbers();
     let next = || a.clone() + 1;
     let first = when(next().eq(b), 111).when(next().eq(c), 222);
@@ -131,28 +131,28 @@ fn select1_has_the_published_digests() {
     check(
         "IR",
         all(),
-        &[weighted::<5>(), fifth()],
+        &[weighted::<5>(), row_mean()],
         &[1, 2],
         "60 values hashing to 010239dc0b8e04fa7aa927551a6a231f",
     );
     check(
         "IIIRI",
         all().filter(aside().and(v(d).gt(v(e))).and(below().gt(0))),
-        &[weighted::<5>(), level(), (v(b) - v(c)).abs(), fifth(), weighted::<3>()],
+        &[weighted::<5>(), level(), (v(b) - v(c)).abs(), row_mean(), weighted::<3>()],
         &[4, 2, 1, 3, 5],
         "80 values hashing to d521bd8b9808333cf03a5a59692a240b",
     );
     check(
         "IIIII",
         all().filter(far().or(near()).or(aside())),
-        &[v(c), v(d) - v(e), follower(), weighted::<4>(), v(e)],
+        &[v(c), v(d) - v(e), successor_case(), weighted::<4>(), v(e)],
         &[1, 5, 3, 2, 4],
         "145 values hashing to 1e4da6adbf79506920a0b1e379d830d8",
     );
     check(
         "IIII",
         all().filter(v(c).le(v(d) - 2).or(v(c).ge(v(d) + 2))),
-        &[weighted::<4>(), follower(), beyond(), v(c)],
+        &[weighted::<4>(), successor_case(), beyond(), v(c)],
         &[4, 2, 1, 3],
         "60 values hashing to a2af299d7b2197866b7c8f6854b77ab5",
     );
@@ -160,7 +160,7 @@ fn select1_has_the_published_digests() {
         "IIIIIII",
         all().filter(below().gt(0).or(v(b).gt(v(c))).or(far())),
         &[
-            follower(),
+            successor_case(),
             level(),
             weighted::<4>(),
             weighted::<3>(),
@@ -192,7 +192,7 @@ fn exists_is_a_count_that_is_not_zero() {
     check(
         "IIIRI",
         found.filter(aside.and(d.gt(e))),
-        &[weighted::<5>(), level(), (b - c).abs(), fifth(), weighted::<3>()],
+        &[weighted::<5>(), level(), (b - c).abs(), row_mean(), weighted::<3>()],
         &[4, 2, 1, 3, 5],
         "80 values hashing to d521bd8b9808333cf03a5a59692a240b",
     );

@@ -51,7 +51,7 @@ impl Sources for ThreeSources {
     }
 }
 
-fn spread(tables: &Snapshot, draw: &mut Rng) -> (Catalog, ThreeSources) {
+fn partition(tables: &Snapshot, rng: &mut Rng) -> (Catalog, ThreeSources) {
     let source = |name: &str| Source {
         name: name.into(),
         replicas: vec![Replica { latency_us: 1_000, lag_us: 0 }],
@@ -64,7 +64,7 @@ fn spread(tables: &Snapshot, draw: &mut Rng) -> (Catalog, ThreeSources) {
     for (name, relation) in tables.iter() {
         let mut pieces = vec![Vec::new(); 3];
         for row in relation.rows() {
-            pieces[draw.below(3) as usize].push(row.to_vec());
+            pieces[rng.below(3) as usize].push(row.to_vec());
         }
         let mut fragments = Vec::new();
         for (at, rows) in (0..).zip(pieces) {
@@ -86,9 +86,9 @@ fn check(plan: &Plan, expected: &str) {
     let answer = assert_agrees(&database(&tables), &tables, plan);
     assert_eq!(answer.to_string(), expected);
     for seed in 0..20 {
-        let (catalog, sources) = spread(&tables, &mut Rng(seed));
-        let how = federate(plan, &catalog, &Options::default()).expect("a plan");
-        assert_eq!(how.execute(&sources).expect("rows").to_string(), expected);
+        let (catalog, sources) = partition(&tables, &mut Rng(seed));
+        let physical = federate(plan, &catalog, &Options::default()).expect("a plan");
+        assert_eq!(physical.execute(&sources).expect("rows").to_string(), expected);
     }
 }
 
@@ -97,8 +97,8 @@ fn net() -> Expr {
 }
 
 #[test]
-fn question_1_prices() {
-    let made = [
+fn q1_pricing_summary() {
+    let aggregates = [
         sum(col("quantity")),
         sum(col("price")),
         sum(net()).named("net"),
@@ -110,7 +110,7 @@ fn question_1_prices() {
     ];
     let plan = Query::scan(&tables(), "lineitem")
         .filter(col("shipdate").le("1996-12-01"))
-        .group_by(["returned", "status"], made)
+        .group_by(["returned", "status"], aggregates)
         .order_by(["returned", "status"])
         .build()
         .expect("a plan");
@@ -123,7 +123,7 @@ fn question_1_prices() {
 }
 
 #[test]
-fn question_3_shipping_priority() {
+fn q3_shipping_priority() {
     let tables = tables();
     let plan = Query::scan(&tables, "customer")
         .join(Query::scan(&tables, "orders"), col("customer.custkey").eq(col("orders.custkey")))
@@ -143,7 +143,7 @@ fn question_3_shipping_priority() {
 }
 
 #[test]
-fn question_6_what_discounts_cost() {
+fn q6_forecasting_revenue_change() {
     let year = col("shipdate").ge("1994-01-01").and(col("shipdate").lt("1995-01-01"));
     let few = col("discount").between(dec("0.05"), dec("0.07")).and(col("quantity").lt(30));
     let plan = Query::scan(&tables(), "lineitem")

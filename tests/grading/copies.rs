@@ -102,7 +102,7 @@ impl Class {
     /// students in four intervene at existing events, as the page suggests, and advance only a few
     /// events between interventions. The others type round-number times.
     fn solve(&mut self, plans: &[&str]) -> Vec<Act> {
-        let (catalog, types) = (catalog(), self.roll(4) == 0);
+        let (catalog, types_times) = (catalog(), self.roll(4) == 0);
         for _ in 0..2_000 {
             let plan = plans[self.roll(plans.len() as u64) as usize];
             let (mut acts, mut now) = (Vec::<Act>::new(), 0);
@@ -114,7 +114,7 @@ impl Class {
                     acts.push((0, step.replace('*', &format!("{us}us"))));
                     continue;
                 }
-                if types {
+                if types_times {
                     let unit = [1_000, 5_000, 10_000, 100_000][self.roll(4) as usize];
                     now = if now == 0 && self.roll(4) == 0 {
                         1_000
@@ -122,7 +122,7 @@ impl Class {
                         (now / unit + 1 + self.roll(3)) * unit
                     };
                 } else {
-                    let trace = catalog.run(&catalog.meant(Link::parse(&self.link(&acts))));
+                    let trace = catalog.run(&catalog.normalize(Link::parse(&self.link(&acts))));
                     let mut times: Vec<u64> =
                         trace.iter().flat_map(|it| &it.records).map(|it| it.time.0).collect();
                     times.retain(|time| *time >= now);
@@ -169,7 +169,7 @@ fn a_simulated_class_has_few_false_flags() {
     for (exercise, plans) in PLANS {
         let grader = ExerciseGrader::new(&catalog(), &Link::parse(exercise)).expect(exercise);
         let mut class = Class { exercise, grader, random: Pcg32::new(7, 1) };
-        let (mut accused, mut caught) = (0, [0; 6]);
+        let (mut false_positives, mut detected) = (0, [0; 6]);
         for _ in 0..classes {
             let mut all: Vec<Vec<Act>> = (0..SOLVERS).map(|_| class.solve(plans)).collect();
             for copier in 0..COPIERS {
@@ -180,17 +180,17 @@ fn a_simulated_class_has_few_false_flags() {
             for at in flagged(&book(exercise, &all.iter().enumerate().map(row).collect::<String>()))
             {
                 match at.checked_sub(SOLVERS) {
-                    Some(copier) => caught[copier % 6] += 1,
-                    None => accused += 1,
+                    Some(copier) => detected[copier % 6] += 1,
+                    None => false_positives += 1,
                 }
             }
         }
         let (solvers, copiers) = (SOLVERS as u64 * classes, COPIERS as u64 * classes);
-        let total: u64 = caught.iter().sum();
+        let total: u64 = detected.iter().sum();
         println!(
-            "{exercise}: {accused} of {solvers} solvers, {total} of {copiers} copiers {caught:?}"
+            "{exercise}: {false_positives} of {solvers} solvers, {total} of {copiers} copiers {detected:?}"
         );
-        assert!(accused * 20 <= solvers, "{exercise}: {accused} false flags");
+        assert!(false_positives * 20 <= solvers, "{exercise}: {false_positives} false flags");
         assert!(exercise != LOST_WRITE || total * 3 >= copiers, "{total} copies found");
     }
 }

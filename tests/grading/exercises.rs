@@ -102,9 +102,9 @@ fn ids_are_found_in_any_column_or_beside_the_link() {
     let names_only = book(ASSIGNED, &format!("Name,Link\nAda,{ada}\nBo,{bo}"));
     assert_eq!((totals(&names_only), names_only.warnings.len()), (vec![0.0, 0.0], 1));
     let list = format!("Student ID,Email,Link\n1,ada@example.edu,{ada}");
-    let by = |heading: &str| graded(ASSIGNED, &list, Ids::Column(heading.to_string()));
-    assert_eq!(totals(&by("student id").expect("a column").gradebook(Repeats::Best)), [0.0]);
-    assert!(by("Login").is_err_and(|why| why.contains("Student ID, Email")));
+    let by_column = |heading: &str| graded(ASSIGNED, &list, Ids::Column(heading.to_string()));
+    assert_eq!(totals(&by_column("student id").expect("a column").gradebook(Repeats::Best)), [0.0]);
+    assert!(by_column("Login").is_err_and(|why| why.contains("Student ID, Email")));
 }
 
 #[test]
@@ -135,7 +135,7 @@ fn an_altered_exercise_is_judged_and_opened_as_the_original() {
 #[test]
 fn the_lab_keeps_the_record_of_an_alteration_until_the_exercise_restarts() {
     let catalog = catalog();
-    let open = |link: Link| Session::open(&catalog, catalog.meant(link)).expect("a pattern");
+    let open = |link: Link| Session::open(&catalog, catalog.normalize(link)).expect("a pattern");
     let is_altered = |session: &Session| Altered::recorded(&session.link).parts().is_some();
     let forged = open(Link::parse(&format!("{STALE}&given=1ms.crash.B&do=40ms.read.A")));
     assert!(is_altered(&forged) && is_altered(&open(forged.address())));

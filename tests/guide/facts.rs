@@ -70,13 +70,13 @@ fn judge(trace: &Trace, at: u32, fact: &str) -> Result<(), String> {
                 format!("{received:?}")
             })
         }
-        "holds" | "breaks" => guarantee(trace, at, first == "breaks", rest),
+        "holds" | "breaks" => check_guarantee(trace, at, first == "breaks", rest),
         "after" | "concurrent" => {
             let number = rest.trim_start_matches("with ").trim_start_matches("event ");
             let other = number.parse::<u32>().map_err(|_| "no such event".to_string())?;
-            let is = trace.relation(other, at);
+            let relation = trace.relation(other, at);
             let wanted = if first == "after" { Relation::Before } else { Relation::Concurrent };
-            ensure(is == wanted, || format!("{other} is {is:?}"))
+            ensure(relation == wanted, || format!("{other} is {relation:?}"))
         }
         "says" => {
             let notes = record.notes.iter().map(|note| note.text.as_str());
@@ -84,7 +84,7 @@ fn judge(trace: &Trace, at: u32, fact: &str) -> Result<(), String> {
             ensure(all.iter().any(|text| text.contains(rest)), || format!("{all:?}"))
         }
         _ => match trace.node(first).filter(|_| !rest.is_empty() && !rest.starts_with("at ")) {
-            Some(node) => state(trace, at, node, rest),
+            Some(node) => check_state(trace, at, node, rest),
             None => match number(trace, at, first) {
                 Some(value) => compare(value, rest),
                 None => ensure(is_announced(trace, at..=at, fact), || {
@@ -110,36 +110,36 @@ fn is_announced(trace: &Trace, mut events: impl Iterator<Item = u32>, fact: &str
     })
 }
 
-fn guarantee(trace: &Trace, at: u32, broken: bool, id: &str) -> Result<(), String> {
+fn check_guarantee(trace: &Trace, at: u32, broken: bool, id: &str) -> Result<(), String> {
     let (id, here) = id.strip_suffix(" here").map_or((id, false), |id| (id, true));
     let verdict = trace.verdicts.iter().find(|verdict| verdict.id == Some(id));
     let verdict = verdict.ok_or_else(|| {
         let ids = trace.verdicts.iter().filter_map(|verdict| verdict.id);
         format!("there are {:?}", ids.collect::<Vec<_>>())
     })?;
-    let is = match verdict.standing {
+    let is_true = match verdict.standing {
         PropertyStatus::Broken(event, _) => broken && (!here || event == at),
         PropertyStatus::Held | PropertyStatus::Reached(_) => !broken,
         PropertyStatus::NeverReached | PropertyStatus::Unjudged(_) => false,
     };
-    ensure(is, || format!("{:?}", verdict.standing))
+    ensure(is_true, || format!("{:?}", verdict.standing))
 }
 
 /// Checks a fact about a node's state, such as `is down`, `lasts in doubt`, `version = v1` or `log
 /// has COMMIT`.
-fn state(trace: &Trace, at: u32, node: NodeId, fact: &str) -> Result<(), String> {
+fn check_state(trace: &Trace, at: u32, node: NodeId, fact: &str) -> Result<(), String> {
     let stage = trace.stage();
     if let Some(word) = fact.strip_prefix("is ") {
-        let is = match stage.statuses(at)[node.index()] {
+        let status = match stage.statuses(at)[node.index()] {
             Status::Up => "up",
             Status::Paused => "paused",
             Status::Down => "down",
         };
-        return ensure(is == word, || format!("it is {is}"));
+        return ensure(status == word, || format!("it is {status}"));
     }
-    if let Some(words) = fact.strip_prefix("lasts ") {
+    if let Some(label) = fact.strip_prefix("lasts ") {
         let all: Vec<String> = stage.lasting(at, node).into_iter().map(|it| it.words).collect();
-        return ensure(all.iter().any(|it| it.contains(words)), || format!("{all:?}"));
+        return ensure(all.iter().any(|it| it.contains(label)), || format!("{all:?}"));
     }
     let card = stage.card(at, node);
     let rows = || {

@@ -6,7 +6,7 @@ use patternscope::exercise::assignment::is_practice_only;
 use patternscope::guide::read::{ExampleRun, sections};
 use patternscope::lesson::{AnyLesson, Catalog};
 use patternscope::link::Link;
-use patternscope::patterns::{catalog, ready_worksheets};
+use patternscope::patterns::{builtin_worksheets, catalog};
 use patternscope::run::trace::Trace;
 use patternscope::session::Session;
 use patternscope::worksheet::{Item, Kind, Worksheet};
@@ -15,14 +15,15 @@ const CLAIMS: &str = include_str!("worksheet_claims.txt");
 
 /// Returns the ready-made worksheet that starts with a chapter of `lesson`.
 fn ready(lesson: &dyn AnyLesson) -> Worksheet {
-    let mut all = ready_worksheets().map(|file| Worksheet::from_file(file).expect("a valid file"));
+    let mut all =
+        builtin_worksheets().map(|file| Worksheet::from_file(file).expect("a valid file"));
     let name = lesson.about().name;
     let is_own = |sheet: &Worksheet| sheet.items[0].link().is_some_and(|it| it.pattern == name);
     all.find(is_own).unwrap_or_else(|| panic!("{name} has no ready worksheet"))
 }
 
 fn open(catalog: &Catalog, item: &Item) -> Option<Session> {
-    let link = catalog.meant(item.link_for("s123")?);
+    let link = catalog.normalize(item.link_for("s123")?);
     Some(Session::open(catalog, link).expect("a known pattern"))
 }
 
@@ -79,9 +80,9 @@ fn runs_show_what_the_keys_and_notes_of_ready_worksheets_claim() {
     for lesson in catalog.iter() {
         let name = lesson.about().name;
         let checked = &sections.iter().find(|it| it.kind == name).expect("a section").items;
-        let made: Vec<String> =
+        let claimed: Vec<String> =
             ready(lesson).items.iter().flat_map(|item| claims(&catalog, item)).collect();
-        assert_eq!(made, checked.iter().map(|item| item.part(0)).collect::<Vec<_>>(), "{name}");
+        assert_eq!(claimed, checked.iter().map(|item| item.part(0)).collect::<Vec<_>>(), "{name}");
         assert!(checked.iter().all(|item| !item.shown.is_empty()), "{name}: a claim has no run");
         for ExampleRun { link: text, facts } in checked.iter().flat_map(|item| &item.shown) {
             let link = Link::parse(text);

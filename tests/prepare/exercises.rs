@@ -33,7 +33,7 @@ fn the_authors_run_suggests_goal_and_budget() {
 }
 
 #[test]
-fn repairs_are_not_budgeted_and_a_changed_figure_is_a_goal() {
+fn repairs_are_not_budgeted_and_a_changed_metric_is_a_goal() {
     let mut author =
         exercise("quorum?skip=all&do=1ms.crash.B~2ms.restart.B~5ms.write.A.latex~60ms.read.B");
     give(&mut author, &[2]);
@@ -88,7 +88,7 @@ fn the_form_can_express_every_built_in_exercise() {
     for lesson in catalog().iter() {
         for original in declared(lesson.about().name, lesson.exercises()) {
             let author = Author::new(&format!("{}?exercise={}", lesson.about().name, original.id));
-            let copy = Exercise::said(&author.link());
+            let copy = Exercise::from_link(&author.link());
             let limits = |it: &Exercise| -> Vec<_> {
                 let faults = it.may.iter().filter(|allowed| allowed.verb != "set");
                 faults.cloned().collect()
@@ -153,9 +153,9 @@ fn every_goal_is_described_without_its_name() {
         let names = trace.verdicts.iter().map(|it| it.name.to_string());
         let guarantees = names.flat_map(|name| [Goal::Break(name.clone()), Goal::Keep(name)]);
         let names = trace.metrics.iter().map(|it| it.name.to_string());
-        let figures =
+        let metrics =
             names.flat_map(|name| [Goal::Least(name.clone(), 7.0), Goal::Most(name, 7.0)]);
-        for goal in guarantees.chain(figures) {
+        for goal in guarantees.chain(metrics) {
             let text = describe_goals(std::slice::from_ref(&goal), &trace).concat();
             let bound = match goal {
                 Goal::Least(..) => "at least",

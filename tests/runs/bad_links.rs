@@ -198,16 +198,16 @@ fn open(text: &str, number: u64) -> usize {
 }
 
 /// Tests one shard of the links.
-fn shard(which: u64) {
+fn shard(index: u64) {
     let corpus = seed_corpus();
     let mut events = 0;
-    for number in (0..LINKS).filter(|number| number % SHARDS == which) {
+    for number in (0..LINKS).filter(|number| number % SHARDS == index) {
         let text = fuzzed_link(&corpus, number);
         // Shows the link in the test's output if the next call panics.
         println!("{number}: {text}");
-        let one = open(&text, number);
-        assert!(one <= LINK_EVENTS_MAX, "{one} events for one link: {text}");
-        events += one;
+        let link_events = open(&text, number);
+        assert!(link_events <= LINK_EVENTS_MAX, "{link_events} events for one link: {text}");
+        events += link_events;
     }
     assert!(events > 10_000, "only {events} events: hardly a link was played");
     assert!(events < EVENTS, "{events} events are too much work");
@@ -246,9 +246,9 @@ fn sessions(query: &str) -> Vec<Rc<Session>> {
 /// Checks `query` in every pattern. It must get exactly the `expected` complaints, matched by
 /// substring, and produce the same run as the query `equivalent`.
 #[track_caller]
-fn check(query: &str, expected: &[&str], plays: &str) {
+fn check(query: &str, expected: &[&str], equivalent: &str) {
     let short: String = query.chars().take(60).collect();
-    for (session, calm) in sessions(query).iter().zip(sessions(plays)) {
+    for (session, baseline) in sessions(query).iter().zip(sessions(equivalent)) {
         let complaints: Vec<String> = session.complaints().map(ToString::to_string).collect();
         assert_eq!(complaints.len(), expected.len(), "{short}: {complaints:#?}");
         for part in expected {
@@ -257,7 +257,7 @@ fn check(query: &str, expected: &[&str], plays: &str) {
                 "{short}: no “{part}” in {complaints:#?}"
             );
         }
-        assert_eq!(session.trace.digest(), calm.trace.digest(), "{short}: the rest plays");
+        assert_eq!(session.trace.digest(), baseline.trace.digest(), "{short}: the rest plays");
     }
 }
 
@@ -301,7 +301,7 @@ fn invalid_parts_are_reported_and_the_rest_runs() {
 /// Invalid parameters and commands of the quorum pattern.
 #[test]
 fn invalid_quorum_settings_and_commands_are_reported() {
-    for (query, expected, plays) in [
+    for (query, expected, equivalent) in [
         ("n=0", &["n=0: it must be between 1 and 9; 5 is used"][..], ""),
         ("n=10", &["n=10: it must be between 1 and 9; 5 is used"], ""),
         ("r=6", &["r=6: it must be between 1 and 5; 3 is used"], ""),
@@ -317,16 +317,17 @@ fn invalid_quorum_settings_and_commands_are_reported() {
         ("do=1ms.write.Z.x", &["there is no node called “Z”; there are A, B, C, D, E"], ""),
         ("do=1ms.read.A.x", &["there is no node called “A.x”"], ""),
     ] {
-        let (query, plays) = (Link::parse(&format!("quorum?{query}")), format!("quorum?{plays}"));
+        let (query, equivalent) =
+            (Link::parse(&format!("quorum?{query}")), format!("quorum?{equivalent}"));
         let catalog = catalog();
         let lesson = catalog.get("quorum").expect("it is there");
-        let (trace, calm) = (lesson.run(&query), lesson.run(&Link::parse(&plays)));
+        let (trace, baseline) = (lesson.run(&query), lesson.run(&Link::parse(&equivalent)));
         let complaints: Vec<String> = trace.complaints.iter().map(ToString::to_string).collect();
         assert_eq!(complaints.len(), expected.len(), "{query}: {complaints:#?}");
         for (part, complaints) in expected.iter().zip(&complaints) {
             assert!(complaints.contains(part), "{query}: “{complaints}” does not say “{part}”");
         }
-        assert_eq!(trace.digest(), calm.digest(), "{query}");
+        assert_eq!(trace.digest(), baseline.digest(), "{query}");
     }
 }
 
@@ -359,8 +360,8 @@ fn a_link_over_a_limit_gets_one_complaint() {
 #[test]
 fn home_is_shown_for_what_names_no_pattern() {
     for text in ["", "#", "#/", "/", "?", "#/?n=3", "   ", "#//"] {
-        let place = Route::open(&catalog(), Link::parse(text));
-        assert!(matches!(place, Route::Home(_, None)), "{text:?}");
+        let route = Route::open(&catalog(), Link::parse(text));
+        assert!(matches!(route, Route::Home(_, None)), "{text:?}");
     }
     for text in ["#/nowhere", "%00", "quorumz", "quorum/x?n=3", "🦀"] {
         match Route::open(&catalog(), Link::parse(text)) {

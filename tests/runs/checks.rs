@@ -9,7 +9,7 @@ use patternscope::sim::{Loss, NodeId};
 
 /// Titles of the checks whose run cannot follow the counterexample exactly. In a run, a node's
 /// timers fire in clock order, but the checker fires them in any order.
-const LOOSE: &[&str] = &["Broken rule: a suspicion is not refuted"];
+const INEXACT_REPLAYS: &[&str] = &["Broken rule: a suspicion is not refuted"];
 
 /// Checks that the run follows the counterexample exactly: the same deliveries, timers, fsyncs and
 /// faults, in the same order. More events may follow if the property needs time to pass or the run
@@ -17,8 +17,8 @@ const LOOSE: &[&str] = &["Broken rule: a suspicion is not refuted"];
 fn follows_counterexample(moves: &[String], trace: &Trace, event: u32) -> Result<(), String> {
     let name = |node: Option<NodeId>| node.map_or("?", |node| trace.name(node));
     let expected = moves.iter().filter_map(|text| {
-        if let Some((who, _)) = text.split_once(", timer: ") {
-            return Some(format!("{who}: a timer"));
+        if let Some((node_name, _)) = text.split_once(", timer: ") {
+            return Some(format!("{node_name}: a timer"));
         }
         let (front, last) = text.rsplit_once(' ')?;
         match last {
@@ -28,32 +28,32 @@ fn follows_counterexample(moves: &[String], trace: &Trace, event: u32) -> Result
             _ => None,
         }
     });
-    let (expected, mut seen): (Vec<String>, Vec<String>) = (expected.collect(), Vec::new());
+    let (expected, mut actual): (Vec<String>, Vec<String>) = (expected.collect(), Vec::new());
     let settings = ["clock is set", "disk changes speed", "disk is as fast"];
-    let arrives = |delivered: &Message, seen: &mut Vec<String>| {
+    let push_arrival = |delivered: &Message, actual: &mut Vec<String>| {
         let (from, to) = (trace.name(delivered.name.from), trace.name(delivered.name.to));
-        seen.push(format!("{from} → {to}: {} arrives", delivered.label));
+        actual.push(format!("{from} → {to}: {} arrives", delivered.label));
     };
     for record in &trace.records[..=event as usize] {
         let delivered = record.message.map(|message| &trace.letters[message as usize]);
         match (record.kind, delivered) {
             // For the checker, a message that reaches a crashed node has arrived.
-            (RecordKind::Deliver, Some(delivered)) => arrives(delivered, &mut seen),
+            (RecordKind::Deliver, Some(delivered)) => push_arrival(delivered, &mut actual),
             (RecordKind::Lost, Some(delivered))
                 if matches!(delivered.ending, Ending::Lost(_, Loss::Down)) =>
             {
-                arrives(delivered, &mut seen);
+                push_arrival(delivered, &mut actual);
             }
-            (RecordKind::Timer, _) => seen.push(format!("{}: a timer", name(record.node))),
-            (RecordKind::Forced, _) => seen.push(format!("{}: a write", name(record.node))),
+            (RecordKind::Timer, _) => actual.push(format!("{}: a timer", name(record.node))),
+            (RecordKind::Forced, _) => actual.push(format!("{}: a write", name(record.node))),
             (RecordKind::Fault, _) if settings.iter().any(|set| record.text.contains(set)) => {}
-            (RecordKind::Fault, _) => seen.push(record.text.trim_end_matches('.').to_string()),
+            (RecordKind::Fault, _) => actual.push(record.text.trim_end_matches('.').to_string()),
             _ => {}
         }
     }
-    match seen.starts_with(&expected) {
+    match actual.starts_with(&expected) {
         true => Ok(()),
-        false => Err(format!("told {expected:#?}, seen {seen:#?}")),
+        false => Err(format!("told {expected:#?}, seen {actual:#?}")),
     }
 }
 
@@ -63,16 +63,17 @@ fn verify(lesson: &dyn AnyLesson, check: &Check) -> Result<(), String> {
     let found = checked.found.expect("it went to the end");
     match (&found, check.expected) {
         (CheckResult::Holds, Expected::Holds(states)) if checked.states == states => Ok(()),
-        (CheckResult::Broken(shown), Expected::Breaks(moves)) if shown.moves.len() == moves => {
-            let (link, event) = shown
-                .run
-                .as_ref()
-                .ok_or_else(|| format!("no run goes this way:\n  {}", shown.moves.join("\n  ")))?;
+        (CheckResult::Broken(counterexample), Expected::Breaks(moves))
+            if counterexample.moves.len() == moves =>
+        {
+            let (link, event) = counterexample.run.as_ref().ok_or_else(|| {
+                format!("no run goes this way:\n  {}", counterexample.moves.join("\n  "))
+            })?;
             let trace = lesson.run(link);
-            let followed = follows_counterexample(&shown.moves, &trace, *event);
+            let followed = follows_counterexample(&counterexample.moves, &trace, *event);
             // Within a tick of discrete time, timers fire in clock order.
-            let is_timed = shown.moves.iter().any(|text| text.starts_with("it is "));
-            match (followed, LOOSE.contains(&check.title)) {
+            let is_timed = counterexample.moves.iter().any(|text| text.starts_with("it is "));
+            match (followed, INEXACT_REPLAYS.contains(&check.title)) {
                 _ if is_timed => {}
                 (Ok(()), false) | (Err(_), true) => {}
                 (Ok(()), true) => return Err(format!("{link} does take the path")),
@@ -80,16 +81,20 @@ fn verify(lesson: &dyn AnyLesson, check: &Check) -> Result<(), String> {
             }
             let verdict = trace.verdicts.iter().find(|verdict| verdict.name == check.property);
             match &verdict.expect("begin looked for it").standing {
-                PropertyStatus::Broken(at, why) if (at, why) == (event, &shown.why) => Ok(()),
-                PropertyStatus::Broken(_, why) => Err(format!("“{why}” is not “{}”", shown.why)),
+                PropertyStatus::Broken(at, why) if (at, why) == (event, &counterexample.why) => {
+                    Ok(())
+                }
+                PropertyStatus::Broken(_, why) => {
+                    Err(format!("“{why}” is not “{}”", counterexample.why))
+                }
                 other => Err(format!("{link}: {other:?}")),
             }
         }
-        (CheckResult::Broken(shown), _) => Err(format!(
+        (CheckResult::Broken(counterexample), _) => Err(format!(
             "{} moves: {}\n  {}",
-            shown.moves.len(),
-            shown.why,
-            shown.moves.join("\n  ")
+            counterexample.moves.len(),
+            counterexample.why,
+            counterexample.moves.join("\n  ")
         )),
         _ => Err(format!("{} states, {found:?}", checked.states)),
     }
@@ -97,11 +102,11 @@ fn verify(lesson: &dyn AnyLesson, check: &Check) -> Result<(), String> {
 
 #[test]
 fn every_check_gives_its_declared_result() {
-    let mut all = Vec::new();
+    let mut errors = Vec::new();
     for lesson in catalog().iter() {
         for check in lesson.checks() {
             if let Err(why) = verify(lesson, check) {
-                all.push(format!("{}: {}: {why}", lesson.about().name, check.title));
+                errors.push(format!("{}: {}: {why}", lesson.about().name, check.title));
             }
         }
         let breaks = |check: &&Check| matches!(check.expected, Expected::Breaks(_));
@@ -109,12 +114,12 @@ fn every_check_gives_its_declared_result() {
         let proved = lesson.checks().len() - broken;
         assert!(proved >= 2 && broken >= 2, "{} is hardly checked", lesson.about().name);
     }
-    assert!(all.is_empty(), "{}", all.join("\n\n"));
+    assert!(errors.is_empty(), "{}", errors.join("\n\n"));
 }
 
 /// A check runs in slices, and its result does not depend on their size.
 #[test]
-fn a_check_goes_on_in_slices() {
+fn a_check_resumes_across_slices() {
     for lesson in catalog().iter() {
         let check = &lesson.checks()[0];
         let whole = lesson.check(check).go(u32::MAX);

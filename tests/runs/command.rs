@@ -12,7 +12,7 @@ fn command(args: &[&str]) -> Output {
     Command::new(program).args(args).output().expect("the command of this build runs")
 }
 
-fn out(output: &Output) -> String {
+fn stdout(output: &Output) -> String {
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     assert_eq!(String::from_utf8_lossy(&output.stderr), "");
     String::from_utf8(output.stdout.clone()).expect("it prints text")
@@ -21,18 +21,18 @@ fn out(output: &Output) -> String {
 #[test]
 fn the_command_prints_the_narrated_run() {
     for (first, second) in [("quorum?n=3", "#/quorum?n=3"), ("/quorum", "quorum")] {
-        let text = out(&command(&[first]));
-        assert_eq!(text, out(&command(&[second])), "with or without #/");
+        let text = stdout(&command(&[first]));
+        assert_eq!(text, stdout(&command(&[second])), "with or without #/");
         assert!(text.starts_with("/quorum") && text.contains("\n  digest "), "{text}");
     }
-    assert!(out(&command(&["--help"])).contains("--seeds [<A..B>]"));
+    assert!(stdout(&command(&["--help"])).contains("--seeds [<A..B>]"));
 }
 
 #[test]
 fn the_command_prints_one_json_document() {
-    let text = out(&command(&["--json", "quorum?r=9&do=1ms.crash.E"]));
+    let text = stdout(&command(&["--json", "quorum?r=9&do=1ms.crash.E"]));
     let json: serde_json::Value = serde_json::from_str(&text).expect("one JSON document");
-    for (pointer, is) in [
+    for (pointer, expected) in [
         ("/complaints/0/part", "r=9"),
         ("/events/0/kind", "start"),
         ("/cast/0/code", "A"),
@@ -42,7 +42,7 @@ fn the_command_prints_one_json_document() {
     ] {
         assert_eq!(
             json.pointer(pointer).and_then(serde_json::Value::as_str),
-            Some(is),
+            Some(expected),
             "{pointer}"
         );
     }
@@ -72,24 +72,24 @@ fn the_command_prints_one_json_document() {
 
 /// Scripts can find a guarantee by its ID, or by the name it had in the first release.
 #[test]
-fn exports_name_every_guarantee_as_ever() {
+fn exports_keep_the_id_and_released_name_of_every_guarantee() {
     for lesson in patternscope::patterns::catalog().iter() {
         let name = lesson.about().name;
-        let text = out(&command(&["--json", name]));
+        let text = stdout(&command(&["--json", name]));
         let json: serde_json::Value = serde_json::from_str(&text).expect("one JSON document");
         let all = json["properties"].as_array().expect("a list");
         let ids: BTreeSet<&str> = all.iter().filter_map(|it| it["id"].as_str()).collect();
         assert_eq!(ids.len(), all.len(), "{name}: every id is there, and once");
         let short = |id: &&str| id.chars().all(|c| c.is_ascii_lowercase() || c == '_');
         assert!(ids.iter().all(short), "{name}: {ids:?}");
-        let lines = out(&command(&["--seeds", "1..2", name]));
+        let lines = stdout(&command(&["--seeds", "1..2", name]));
         let line: serde_json::Value = serde_json::from_str(&lines).expect("JSON");
         for property in all {
             let name = property["name"].as_str().expect("a name");
             assert!(line["properties"].get(name).is_some(), "a line per seed calls it {name}, too");
         }
     }
-    let text = out(&command(&["--json", "quorum"]));
+    let text = stdout(&command(&["--json", "quorum"]));
     let json: serde_json::Value = serde_json::from_str(&text).expect("one JSON document");
     let first = &json["properties"][0];
     assert_eq!((&first["id"], &first["name"]), (&"fresh".into(), &RELEASED.into()));
@@ -109,10 +109,10 @@ fn the_command_prints_what_other_programs_read() {
         ),
         ("--svg", "<svg xmlns=", "width=\"1200\""),
     ] {
-        let text = out(&command(&[form, "quorum?seed=3"]));
+        let text = stdout(&command(&[form, "quorum?seed=3"]));
         assert!(text.starts_with(first) && text.contains(also), "{form}: {text}");
-        assert_eq!(text, out(&command(&["quorum?seed=3", form])), "in any order");
-        assert!(out(&command(&["--help"])).contains(form));
+        assert_eq!(text, stdout(&command(&["quorum?seed=3", form])), "in any order");
+        assert!(stdout(&command(&["--help"])).contains(form));
     }
 }
 
@@ -124,20 +124,20 @@ fn the_picture_is_of_the_moment_in_the_link() {
         ("quorum?at=4000000000", "The playhead is at event 26,"),
         ("quorum", "The playhead is at event 26,"),
     ] {
-        let text = out(&command(&["--svg", link]));
+        let text = stdout(&command(&["--svg", link]));
         assert!(text.contains(expected), "{link}: {}", text.lines().nth(1).unwrap_or_default());
     }
 }
 
 #[test]
 fn the_command_prints_a_line_per_seed() {
-    let text = out(&command(&["--seeds", "3..7", "quorum?loss=10%&seed=99"]));
+    let text = stdout(&command(&["--seeds", "3..7", "quorum?loss=10%&seed=99"]));
     let lines: Vec<serde_json::Value> =
         text.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect();
     let seeds: Vec<u64> = lines.iter().filter_map(|line| line["seed"].as_u64()).collect();
     assert_eq!(seeds, [3, 4, 5, 6]);
     for (line, seed) in lines.iter().zip(3..) {
-        let alone = out(&command(&["--json", &format!("quorum?loss=10%&seed={seed}")]));
+        let alone = stdout(&command(&["--json", &format!("quorum?loss=10%&seed={seed}")]));
         let alone: serde_json::Value = serde_json::from_str(&alone).expect("JSON");
         assert_eq!(line["digest"], alone["digest"], "seed {seed}");
         assert_eq!(line["metrics"], alone["metrics"], "seed {seed}");
@@ -153,20 +153,20 @@ fn label(link: &str, metric: &str) -> &'static str {
 
 #[test]
 fn the_command_compares_the_values_of_a_parameter() {
-    let text = out(&command(&["--variants", "w", "quorum?n=4&w=1"]));
+    let text = stdout(&command(&["--variants", "w", "quorum?n=4&w=1"]));
     let (differs, same) = text.split_once("The same for all values").expect("two parts");
     assert!(differs.starts_with("/quorum?n=4&w=1\n") && differs.contains("1*"), "{text}");
     let name = label("quorum", "write_latency_ms");
     let latency = differs.lines().find(|line| line.starts_with(name)).expect("a line");
-    let figures: Vec<f64> = latency.split_whitespace().filter_map(|it| it.parse().ok()).collect();
-    assert!(figures.len() == 3 && figures[0] < figures[2], "more answers take longer: {latency}");
+    let values: Vec<f64> = latency.split_whitespace().filter_map(|it| it.parse().ok()).collect();
+    assert!(values.len() == 3 && values[0] < values[2], "more answers take longer: {latency}");
     assert!(latency.ends_with('–'), "one of four is down: {latency}");
     assert!(same.contains("2: /quorum?n=4&w=2\n") && same.contains("3: /quorum?n=4\n"), "{same}");
 }
 
 #[test]
 fn the_command_prints_a_declared_sweep() {
-    let text = out(&command(&["--sweep", "duration", "lease"]));
+    let text = stdout(&command(&["--sweep", "duration", "lease"]));
     assert!(text.contains("one coordinator: /lease?workload=crash\n"), "{text}");
     let heading = format!("{}\n", label("lease?workload=crash", "unavailable_ms"));
     let table = text.split_once(&heading).expect("a table").1;
@@ -174,18 +174,18 @@ fn the_command_prints_a_declared_sweep() {
     assert_eq!(row.matches(" = ").count(), 1, "theory is known for one of two lines: {row}");
     assert!(row.contains('(') && row.contains('–'), "an interval: {row}");
     assert!(text.contains("theory: lease − renew / 2 + 4 delays"), "{text}");
-    assert_eq!(text, out(&command(&["lease", "--sweep", "duration"])), "the same seeds again");
+    assert_eq!(text, stdout(&command(&["lease", "--sweep", "duration"])), "the same seeds again");
 }
 
 #[test]
 fn the_command_runs_model_checks() {
-    let proved = out(&command(&["--check", "1", "quorum"]));
+    let proved = stdout(&command(&["--check", "1", "quorum"]));
     assert!(proved.contains("\nHolds in all "), "{proved}");
-    let broken = out(&command(&["--check", "wait-for-w", "quorum"]));
+    let broken = stdout(&command(&["--check", "wait-for-w", "quorum"]));
     assert!(broken.contains(" breaks after ") && broken.contains("   1  "), "{broken}");
     let link = broken.lines().last().and_then(|line| line.split_once(": ")).expect("a link").1;
-    assert!(out(&command(&[link])).contains("✗"), "{link}");
-    let all = out(&command(&["--check", "all", "quorum"]));
+    assert!(stdout(&command(&[link])).contains("✗"), "{link}");
+    let all = stdout(&command(&["--check", "all", "quorum"]));
     assert!(all.starts_with(&proved), "{all}");
     let catalog = catalog();
     let checks = catalog.get("quorum").expect("a pattern").checks();
@@ -197,14 +197,14 @@ fn the_command_runs_model_checks() {
 fn checks_print_the_same_on_any_number_of_threads() {
     for name in ["7", "all"] {
         let [one, five] = ["1", "5"]
-            .map(|threads| out(&command(&["--check", name, "--threads", threads, "quorum"])));
+            .map(|threads| stdout(&command(&["--check", name, "--threads", threads, "quorum"])));
         assert_eq!(five, one);
     }
 }
 
 #[test]
 fn without_a_pattern_every_check_of_every_pattern_is_tried() {
-    let all = out(&command(&["--check", "all"]));
+    let all = stdout(&command(&["--check", "all"]));
     let printed: Vec<&str> = all.split("\n\n").filter_map(|one| one.lines().next()).collect();
     let catalog = catalog();
     let declared = catalog.iter().flat_map(|lesson| {
@@ -215,19 +215,19 @@ fn without_a_pattern_every_check_of_every_pattern_is_tried() {
 
 /// Raft's default story has no standby node, so it lacks this guarantee.
 #[test]
-fn a_check_calls_its_guarantee_by_its_title_and_says_what_is_given() {
-    let printed = out(&command(&["--check", "copy-first", "raft"]));
+fn a_check_prints_its_guarantees_title_and_its_fixed_moves() {
+    let printed = stdout(&command(&["--check", "copy-first", "raft"]));
     let link = Link::parse("state-machine-replication?standby=1");
     let title = catalog().run(&link).expect("a pattern").title_of("copied");
     assert!(title != "copied" && printed.contains(&format!("“{title}” breaks")), "{printed}");
     assert!(!printed.contains("fixed"), "{printed}");
-    let printed = out(&command(&["--check", "ask-first", "raft"]));
+    let printed = stdout(&command(&["--check", "ask-first", "raft"]));
     assert!(printed.contains(" 12 moves fixed"), "{printed}");
 }
 
 #[test]
 fn many_seeds_come_in_order_and_once_each() {
-    let text = out(&command(&["--seeds", "5..75", "quorum"]));
+    let text = stdout(&command(&["--seeds", "5..75", "quorum"]));
     let seed = |line: &str| serde_json::from_str::<Value>(line).ok()?["seed"].as_u64();
     assert!(text.lines().map(seed).eq((5..75).map(Some)), "{text}");
 }
@@ -287,15 +287,15 @@ fn invalid_arguments_get_an_error_message() {
 #[test]
 fn the_command_prints_its_version_and_shell_completions() {
     let version = format!("patternscope {}\n", env!("CARGO_PKG_VERSION"));
-    assert_eq!(out(&command(&["--version"])), version);
+    assert_eq!(stdout(&command(&["--version"])), version);
     for shell in ["bash", "zsh", "fish"] {
-        assert!(out(&command(&["--completions", shell])).contains("shiviz"), "{shell}");
+        assert!(stdout(&command(&["--completions", shell])).contains("shiviz"), "{shell}");
     }
 }
 
 #[test]
 fn flags_may_repeat_and_follow_a_link_that_starts_with_a_dash() {
-    let expected = out(&command(&["--json", "quorum?n=3"]));
+    let expected = stdout(&command(&["--json", "quorum?n=3"]));
     let item = "- https://example.org/#/quorum?n=3";
-    assert_eq!(out(&command(&[item, "--json", "--json"])), expected);
+    assert_eq!(stdout(&command(&[item, "--json", "--json"])), expected);
 }

@@ -34,7 +34,7 @@ fn runs(each: u64) -> Vec<(String, Trace)> {
 }
 
 /// Returns a vertical cut, one that is vertical except at one node, or an arbitrary one.
-fn any_cut(trace: &Trace, rng: &mut Pcg32) -> Cut {
+fn random_cut(trace: &Trace, rng: &mut Pcg32) -> Cut {
     let events = u64::from(trace.last()) + 1;
     let around = below(rng, events);
     let mut cut = Cut::at(trace, around as u32);
@@ -75,7 +75,7 @@ fn a_cut_is_consistent_when_it_is_closed_under_happened_before() {
     for (number, (link, trace)) in (0..).zip(&runs(60)) {
         let rng = &mut seeded_rng(SEED + 1, number);
         for _ in 0..12 {
-            let cut = any_cut(trace, rng);
+            let cut = random_cut(trace, rng);
             let judged = cut.judge(trace);
             assert_eq!(
                 judged.consistent,
@@ -101,8 +101,8 @@ fn a_vertical_cut_is_consistent_and_its_channels_hold_what_is_in_flight() {
         for at in 0..=trace.last() {
             let judged = Cut::at(trace, at).judge(trace);
             assert!(judged.consistent, "{link} at {at}");
-            let flying: Vec<u32> = trace.in_flight(at).map(|(id, _)| id).collect();
-            assert_eq!(judged.in_channels, flying, "{link} at {at}");
+            let in_flight: Vec<u32> = trace.in_flight(at).map(|(id, _)| id).collect();
+            assert_eq!(judged.in_channels, in_flight, "{link} at {at}");
         }
     }
 }
@@ -126,7 +126,7 @@ fn every_event_is_sorted_into_past_future_and_concurrent() {
             assert_eq!(chain.is_some(), relation == Relation::Before, "{link}: {at}, {chosen}");
             let Some(chain) = chain else { continue };
             assert_eq!((chain.first(), chain.last()), (Some(&at), Some(&chosen)));
-            let linked = |pair: &[u32]| trace.reasons(pair[1]).any(|reason| reason == pair[0]);
+            let linked = |pair: &[u32]| trace.predecessors(pair[1]).any(|reason| reason == pair[0]);
             assert!(chain.windows(2).all(linked), "{link}: {chain:?}");
         }
     }
@@ -138,16 +138,16 @@ fn messages_come_in_the_order_of_their_sending() {
         let sorted = trace.letters.windows(2).all(|pair| pair[0].sent_by <= pair[1].sent_by);
         assert!(sorted, "{link}");
         for at in 0..=trace.last() {
-            let flying = (0..).zip(&trace.letters).filter(|(_, message)| {
+            let in_flight = (0..).zip(&trace.letters).filter(|(_, message)| {
                 let open = match message.ending {
                     Ending::Arrived(event) | Ending::Lost(event, _) => event > at,
                     Ending::Open(_) => true,
                 };
                 message.sent_by <= at && open
             });
-            let flying: Vec<u32> = flying.map(|(id, _)| id).collect();
+            let in_flight: Vec<u32> = in_flight.map(|(id, _)| id).collect();
             let found: Vec<u32> = trace.in_flight(at).map(|(id, _)| id).collect();
-            assert_eq!(found, flying, "{link} at {at}");
+            assert_eq!(found, in_flight, "{link} at {at}");
         }
     }
 }

@@ -32,9 +32,9 @@ fn happened_before(trace: &Trace, steps: &[(u32, &Record, &VectorClock)]) -> Vec
         let mut past = vec![false; at];
         let at_node = |other: &(u32, &Record, &VectorClock)| other.1.node == record.node;
         let before = steps[..at].iter().rposition(at_node);
-        for reason in [before, sender(trace, record).and_then(index_of)].into_iter().flatten() {
-            past[reason] = true;
-            for (earlier, was_known) in known[reason].iter().enumerate() {
+        for cause in [before, send_event(trace, record).and_then(index_of)].into_iter().flatten() {
+            past[cause] = true;
+            for (earlier, was_known) in known[cause].iter().enumerate() {
                 past[earlier] |= was_known;
             }
         }
@@ -45,7 +45,7 @@ fn happened_before(trace: &Trace, steps: &[(u32, &Record, &VectorClock)]) -> Vec
 
 /// Returns the send event of the delivered message. For a duplicate, that is the send of the
 /// original.
-fn sender(trace: &Trace, record: &Record) -> Option<u32> {
+fn send_event(trace: &Trace, record: &Record) -> Option<u32> {
     let message = &trace.letters[record.message? as usize];
     assert!(matches!(message.ending, Ending::Arrived(_)), "a step is an arrival, not a loss");
     let original = message.copy_of.map_or(message, |id| &trace.letters[id as usize]);
@@ -77,11 +77,11 @@ fn compare(label: &str, trace: &Trace) -> (u64, u64) {
 /// Calls `check` for every pattern whose nodes carry a logical clock.
 fn with_clocks(check: impl Fn(&dyn AnyLesson)) {
     let catalog = catalog();
-    let carries = |lesson: &&dyn AnyLesson| {
+    let has_clocks = |lesson: &&dyn AnyLesson| {
         let trace = lesson.run(&crate::support::link(*lesson, ""));
         trace.records.iter().any(|record| record.clock.is_some())
     };
-    let all: Vec<&dyn AnyLesson> = catalog.iter().filter(carries).collect();
+    let all: Vec<&dyn AnyLesson> = catalog.iter().filter(has_clocks).collect();
     assert!(!all.is_empty(), "some pattern carries a clock");
     all.into_iter().for_each(check);
 }
@@ -92,13 +92,13 @@ fn clocks_agree_with_happened_before_over_random_runs() {
         let (mut ordered, mut concurrent, mut faulty) = (0, 0, 0);
         for number in 0..RUNS {
             let mut rng = seeded_rng(0xec10, number);
-            let calm = random_link(lesson, Rules::MaybeOff, &mut rng);
+            let base = random_link(lesson, Rules::MaybeOff, &mut rng);
             // Without these rules, a clock does not capture causality.
-            let off = calm.param("off").unwrap_or_default();
+            let off = base.param("off").unwrap_or_default();
             if ["merge-clock", "count-events"].iter().any(|rule| off.contains(rule)) {
                 continue;
             }
-            let link = with_random_acts(lesson, &calm, &lesson.run(&calm), 14, &mut rng);
+            let link = with_random_acts(lesson, &base, &lesson.run(&base), 14, &mut rng);
             let trace = lesson.run(&link);
             let (more_ordered, more_concurrent) = compare(&link.to_string(), &trace);
             ordered += more_ordered;

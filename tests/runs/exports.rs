@@ -18,7 +18,7 @@ fn for_each_run(each: impl Fn(&Link, &Trace)) {
         for link in stories(lesson) {
             each(&link, &lesson.run(&link));
         }
-        random(lesson, &each);
+        for_each_random_run(lesson, &each);
     }
 }
 
@@ -27,7 +27,7 @@ const EVENTS: u32 = 400;
 /// Number of events per run that are compared with all others.
 const COMPARED: usize = 100;
 
-fn random(lesson: &dyn AnyLesson, each: &impl Fn(&Link, &Trace)) {
+fn for_each_random_run(lesson: &dyn AnyLesson, each: &impl Fn(&Link, &Trace)) {
     for number in 0..60 {
         let mut rng = seeded_rng(0x5e4d, number);
         let base = random_link(lesson, Rules::MaybeOff, &mut rng);
@@ -121,20 +121,20 @@ fn direct_causes(trace: &Trace, entries: &[LogEntry<'_>]) -> Vec<Vec<usize>> {
     let mut last: BTreeMap<&str, usize> = BTreeMap::new();
     let mut all = Vec::with_capacity(entries.len());
     for (at, entry) in entries.iter().enumerate() {
-        let mut reasons: Vec<usize> = last.insert(entry.host, at).into_iter().collect();
+        let mut causes: Vec<usize> = last.insert(entry.host, at).into_iter().collect();
         let record = trace.record(event_number(entry));
         if record.kind == RecordKind::Deliver {
             let arrived = &trace.letters[record.message.expect("what arrives") as usize];
             let first = arrived.copy_of.map_or(arrived, |first| &trace.letters[first as usize]);
-            reasons.push(index_of(first.sent_by, hosts[first.name.from.index()]));
+            causes.push(index_of(first.sent_by, hosts[first.name.from.index()]));
         }
-        all.push(reasons);
+        all.push(causes);
     }
     all
 }
 
 #[test]
-fn shiviz_accepts_every_log_and_its_clocks_are_the_messages() {
+fn shiviz_accepts_every_log_and_its_clocks_match_the_messages() {
     for_each_run(|link, trace| {
         let text = shiviz(trace);
         let mut lines = text.lines();
@@ -155,13 +155,13 @@ fn shiviz_accepts_every_log_and_its_clocks_are_the_messages() {
         assert_eq!(listed, events, "{link}: every event but losses");
         assert_eq!(log.lines().count(), 2 * entries.len(), "{link}");
         // In a long run, only a sample of events is compared with all others.
-        let reasons = direct_causes(trace, &entries);
+        let causes = direct_causes(trace, &entries);
         for b in (0..entries.len()).step_by(1 + entries.len() / COMPARED) {
             let mut past = vec![false; entries.len()];
             past[b] = true;
             for at in (0..=b).rev() {
                 if past[at] {
-                    reasons[at].iter().for_each(|reason| past[*reason] = true);
+                    causes[at].iter().for_each(|reason| past[*reason] = true);
                 }
             }
             let listed = trace.past(event_number(&entries[b]));
@@ -199,12 +199,12 @@ fn hosts_of_a_log_are_the_nodes_of_the_run() {
         let text = shiviz(&trace);
         let entries = parse_shiviz(&text);
         let nodes: Vec<String> = trace.cast.iter().map(|actor| actor.name.clone()).collect();
-        let words = |name: &str| name.replace(|c: char| !c.is_ascii_alphanumeric(), "_");
+        let host_name = |name: &str| name.replace(|c: char| !c.is_ascii_alphanumeric(), "_");
         for entry in &entries {
-            assert!(nodes.iter().any(|name| words(name) == entry.host), "{link}: {entry:?}");
+            assert!(nodes.iter().any(|name| host_name(name) == entry.host), "{link}: {entry:?}");
             let record = trace.record(event_number(entry));
             if let Some(node) = record.node {
-                assert_eq!(entry.host, words(&nodes[node.index()]), "{link}: {entry:?}");
+                assert_eq!(entry.host, host_name(&nodes[node.index()]), "{link}: {entry:?}");
             }
             assert!(entry.event.contains(&record.text), "{link}: {entry:?}");
         }
@@ -213,7 +213,7 @@ fn hosts_of_a_log_are_the_nodes_of_the_run() {
 
 /// Mermaid rejects long diagrams by default, so the export warns the user and suggests remedies.
 #[test]
-fn a_text_that_mermaid_refuses_is_announced() {
+fn text_that_is_too_long_for_mermaid_gets_a_warning() {
     use patternscope::export::mermaid::size_warning;
     for_each_run(|link, trace| {
         let text = mermaid(link, trace);
@@ -221,9 +221,9 @@ fn a_text_that_mermaid_refuses_is_announced() {
         assert_eq!(size_warning(&text).is_some(), long, "{link}");
     });
     assert_eq!(size_warning(&"é".repeat(50_000)), None, "characters, not bytes");
-    let listed = size_warning(&"x".repeat(1_050_001)).expect("it is refused");
+    let warning = size_warning(&"x".repeat(1_050_001)).expect("it is refused");
     for part in ["1,050,001 characters", "50,000", "shorter", "fewer nodes", "maxTextSize"] {
-        assert!(listed.contains(part), "{listed}");
+        assert!(warning.contains(part), "{warning}");
     }
 }
 
@@ -263,7 +263,7 @@ fn mermaid_line(line: &str, ids: &[&str]) -> Result<(), String> {
 }
 
 #[test]
-fn mermaid_tells_every_message_and_every_other_event_once() {
+fn mermaid_lists_every_message_and_every_other_event_once() {
     for_each_run(|link, trace| {
         let text = mermaid(link, trace);
         let mut lines = text.lines();
@@ -338,8 +338,8 @@ fn pictures_are_well_formed_and_stand_alone() {
 }
 
 #[test]
-fn what_is_not_well_formed_is_seen() {
-    for (text, well) in [
+fn malformed_xml_is_detected() {
+    for (text, is_valid) in [
         ("<a><b c=\"1\" d=\"2\"/>x &amp; y</a>\n", true),
         ("<a><b></a></b>", false),
         ("<a>", false),
@@ -350,7 +350,7 @@ fn what_is_not_well_formed_is_seen() {
         ("<a>\u{ffff}</a>", false),
         ("<a>]]></a>", false),
     ] {
-        assert_eq!(well_formed(text).is_ok(), well, "{text}");
+        assert_eq!(well_formed(text).is_ok(), is_valid, "{text}");
     }
 }
 

@@ -33,12 +33,15 @@ fn complaints(session: &Session) -> Vec<String> {
 #[test]
 fn every_form_of_a_shared_link_is_its_run() {
     let address = shared(SHARED);
-    let own = open(&address);
-    assert_eq!((own.cursor, own.shared, complaints(&own)), (9, Some(DigestMatch::Yes), vec![]));
+    let original = open(&address);
+    assert_eq!(
+        (original.cursor, original.shared, complaints(&original)),
+        (9, Some(DigestMatch::Yes), vec![])
+    );
     for (name, form) in AROUND.iter().chain(WITHIN) {
         let text = form(&address);
         let session = open(&text);
-        assert_eq!(session.trace.digest(), own.trace.digest(), "{name}: {text}");
+        assert_eq!(session.trace.digest(), original.trace.digest(), "{name}: {text}");
         assert_eq!(session.shared, Some(DigestMatch::Yes), "{name}: {text}");
         assert_eq!((session.cursor, complaints(&session)), (9, vec![]), "{name}: {text}");
         // After the first change, the link is written in its canonical form.
@@ -57,14 +60,14 @@ fn the_command_takes_what_was_pasted() {
         assert_eq!(json["complaints"], serde_json::json!([]), "{text}");
         json["digest"].to_string()
     };
-    let own = digest(&address);
+    let original = digest(&address);
     for (name, form) in AROUND {
-        assert_eq!(digest(&form(&address)), own, "{name}");
+        assert_eq!(digest(&form(&address)), original, "{name}");
     }
 }
 
 /// The mangled forms that leave user-typed words intact, and so apply to any link.
-const ANY: &[&str] = &[
+const GENERIC_FORMS: &[&str] = &[
     "~ encoded",
     "& as in HTML",
     "a full stop",
@@ -86,9 +89,9 @@ const ANY: &[&str] = &[
 
 /// Random experiments of every pattern, each mangled once inside the address and once around it.
 #[test]
-fn random_links_survive_what_is_done_to_them() {
+fn random_links_survive_mangling() {
     let forms = |all: &[Form]| -> Vec<Form> {
-        all.iter().filter(|(name, _)| ANY.contains(name)).copied().collect()
+        all.iter().filter(|(name, _)| GENERIC_FORMS.contains(name)).copied().collect()
     };
     let (within, around) = (forms(WITHIN), forms(AROUND));
     for lesson in catalog().iter() {
@@ -102,7 +105,7 @@ fn random_links_survive_what_is_done_to_them() {
             let address = format!("https://example.org/lab/#{}", link.address());
             let (one, other) = (*pick(&mut rng, &within), *pick(&mut rng, &around));
             let text = other.1(&one.1(&address));
-            let read = catalog().meant(Link::parse(&text));
+            let read = catalog().normalize(Link::parse(&text));
             let forms = format!("{}, {}: {text}", one.0, other.0);
             assert_eq!(read.pattern, link.pattern, "{forms}");
             assert_eq!(run(&read).digest(), run(&link).digest(), "{forms}\n{link}\n{read}");
@@ -136,7 +139,7 @@ fn links_that_we_write_end_safely() {
 /// Common aliases and their canonical forms.
 #[test]
 fn common_aliases_are_understood() {
-    for (text, is) in [
+    for (text, canonical) in [
         ("Quorum?N=3", "quorum?n=3"),
         ("quorums", "quorum"),
         ("QUORUM/", "quorum"),
@@ -167,11 +170,11 @@ fn common_aliases_are_understood() {
         ("quorum?skip=1,2&do=1ms.cut.a→b 5ms.heal", "quorum?do=1ms.cut.A-B~5ms.heal&skip=1~2"),
         ("quorum?select=clinic b&at=event 4", "quorum?at=4&select=B"),
     ] {
-        let (session, exact) = (open(text), open(is));
+        let (session, exact) = (open(text), open(canonical));
         assert_eq!(complaints(&session), Vec::<String>::new(), "{text}");
         assert_eq!(session.trace.digest(), exact.trace.digest(), "{text}");
         let written = session.update(&catalog(), Action::Go(session.cursor)).link.address();
-        assert_eq!(written, format!("/{is}"), "{text}");
+        assert_eq!(written, format!("/{canonical}"), "{text}");
     }
 }
 
@@ -195,12 +198,12 @@ fn guesses_are_reported_and_typos_get_a_suggestion() {
         let reported = complaints(&open(text));
         assert!(reported.len() == 1 && reported[0].contains(expected), "{text}: {reported:?}");
     }
-    for (text, near) in
+    for (text, suggestion) in
         [("quroum?n=3", "quorum"), ("ratf", "raft"), ("vektor-clock", "vector-clock")]
     {
         match Route::open(&catalog(), Link::parse(text)) {
             Route::Home(link, Some(why)) => {
-                assert!(why.why.contains(&format!("did you mean {near}?")), "{text}: {why}");
+                assert!(why.why.contains(&format!("did you mean {suggestion}?")), "{text}: {why}");
                 assert_eq!(link.to_string(), format!("/{text}"), "nothing typed is lost");
             }
             _ => panic!("{text} is a guess"),
@@ -229,14 +232,14 @@ fn free_text_is_never_reinterpreted() {
 fn a_digest_may_arrive_in_part() {
     let link = open("quorum?seed=7").share();
     let run = link.run.clone().expect("a shared link has one");
-    let is = |text: &str| open(&format!("quorum?seed=7&run={text}")).shared;
+    let match_of = |text: &str| open(&format!("quorum?seed=7&run={text}")).shared;
     for end in 0..run.len() {
         let enough = end >= run.find('-').expect("it has one") + 5;
         let expected = if enough { DigestMatch::Yes } else { DigestMatch::Unreadable };
-        assert_eq!(is(&run[..end]), Some(expected), "{}", &run[..end]);
+        assert_eq!(match_of(&run[..end]), Some(expected), "{}", &run[..end]);
     }
-    assert_eq!(is(&format!("{run}Thanks")), Some(DigestMatch::Yes));
-    assert_eq!(is(&run.to_uppercase()), Some(DigestMatch::Yes));
+    assert_eq!(match_of(&format!("{run}Thanks")), Some(DigestMatch::Yes));
+    assert_eq!(match_of(&run.to_uppercase()), Some(DigestMatch::Yes));
     let other = open(&format!("quorum?seed=8&run={}", &run[..run.len() - 9])).shared;
     assert!(matches!(other, Some(DigestMatch::Differs(..))), "{other:?}");
 }

@@ -63,7 +63,7 @@ fn no_event_line_story_verdict_bar_or_chip_has_a_code() {
                 .chain(trace.beats.iter().map(|part| part.text.as_str()))
                 .chain(reasons)
                 .chain(trace.bars.iter().map(|bar| bar.what.words.as_str()))
-                .chain(chips.map(|(words, _)| words.as_str()))
+                .chain(chips.map(|(label, _)| label.as_str()))
                 .chain(trace.letters.iter().map(|message| trace.message_title(message)));
             for text in texts {
                 assert!(!text.split(|c: char| !c.is_alphanumeric()).any(is_code), "{text}");

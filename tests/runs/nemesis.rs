@@ -58,15 +58,15 @@ fn counts_are_grammatical(lesson: &dyn AnyLesson) {
     let mut check = |link: &Link, trace: &Trace| {
         assert_eq!(check_invariants(trace), Ok(()), "{link}");
         for text in texts(trace) {
-            if let Some(words) = disagreement(&text) {
-                let kind = words.replace(|c: char| c.is_ascii_digit(), "");
-                wrong.entry(kind).or_insert_with(|| format!("“{words}” in: {text}\n  {link}"));
+            if let Some(phrase) = disagreement(&text) {
+                let kind = phrase.replace(|c: char| c.is_ascii_digit(), "");
+                wrong.entry(kind).or_insert_with(|| format!("“{phrase}” in: {text}\n  {link}"));
             }
         }
     };
     for number in 0..runs() {
-        let nasty = schedule(lesson, Rules::MaybeOff, number, EVENTS / 2);
-        for link in [nasty, extreme_counts(lesson, number)] {
+        let faulty = schedule(lesson, Rules::MaybeOff, number, EVENTS / 2);
+        for link in [faulty, extreme_counts(lesson, number)] {
             check(&link, &lesson.run_within(&link, EVENTS / 2));
         }
     }

@@ -25,7 +25,7 @@ const DRAWS: u64 = 240;
 /// Maximum number of interventions per experiment.
 const ACTS: u64 = 14;
 /// Number of events compared to decide whether two links give the same run.
-const SHORT: u32 = 600;
+const COMPARED_EVENTS: u32 = 600;
 
 /// A random experiment: one run without interventions, and one with them.
 struct Experiment {
@@ -40,12 +40,12 @@ struct Experiment {
 /// Draws random parameters, runs them without interventions, then runs them again with random
 /// interventions.
 fn experiment(lesson: &dyn AnyLesson, rules: Rules, number: u64) -> Experiment {
-    let (mut rng, within) = (seeded_rng(0xd2a3, number), event_limit(number));
+    let (mut rng, events_max) = (seeded_rng(0xd2a3, number), event_limit(number));
     let base = random_link(lesson, rules, &mut rng);
-    let before = lesson.run_within(&base, within);
+    let before = lesson.run_within(&base, events_max);
     let faulty = with_random_acts(lesson, &base, &before, ACTS, &mut rng);
-    let after = lesson.run_within(&faulty, within);
-    Experiment { base, before, faulty, after, events_max: within }
+    let after = lesson.run_within(&faulty, events_max);
+    Experiment { base, before, faulty, after, events_max }
 }
 
 impl Experiment {
@@ -56,10 +56,10 @@ impl Experiment {
 }
 
 /// Asserts that a run is sound and within its limits, and that its link causes no complaint.
-fn check(link: &Link, trace: &Trace, within: u32) {
+fn check(link: &Link, trace: &Trace, events_max: u32) {
     assert_eq!(trace.complaints, [], "{link}");
     assert_eq!(check_invariants(trace), Ok(()), "{link}");
-    let full = trace.records.len() as u32 == within;
+    let full = trace.records.len() as u32 == events_max;
     assert_eq!(trace.end == End::Events, full, "{link}: {:?}", trace.end);
 }
 
@@ -67,9 +67,9 @@ fn check(link: &Link, trace: &Trace, within: u32) {
 fn check_guarantees(shard: u64) {
     for lesson in catalog().iter() {
         for number in (0..DRAWS).filter(|number| number % 2 == shard) {
-            let made = experiment(lesson, Rules::AllOn, number);
-            made.check();
-            for (link, trace) in [(&made.base, &made.before), (&made.faulty, &made.after)] {
+            let drawn = experiment(lesson, Rules::AllOn, number);
+            drawn.check();
+            for (link, trace) in [(&drawn.base, &drawn.before), (&drawn.faulty, &drawn.after)] {
                 if let Some(broken) = violated_guarantee(trace) {
                     panic!("{link}\n{broken}");
                 }
@@ -80,12 +80,12 @@ fn check_guarantees(shard: u64) {
 
 // Split into two shards, so that two cores share the work.
 #[test]
-fn promises_are_kept_even() {
+fn guarantees_hold_even() {
     check_guarantees(0);
 }
 
 #[test]
-fn promises_are_kept_odd() {
+fn guarantees_hold_odd() {
     check_guarantees(1);
 }
 
@@ -104,18 +104,18 @@ fn runs_with_mistakes_are_sound() {
 fn an_intervention_changes_nothing_before_it() {
     for lesson in catalog().iter() {
         for number in 2_000..2_000 + DRAWS / 2 {
-            let made = experiment(lesson, Rules::MaybeOff, number);
-            let (link, before) = (made.faulty, made.after);
+            let drawn = experiment(lesson, Rules::MaybeOff, number);
+            let (link, before) = (drawn.faulty, drawn.after);
             let mut rng = seeded_rng(0x9e1f, number);
             let commands = lesson.commands(&values(lesson, &link));
             let time = random_time(&before, &mut rng);
             let act = format!("{time}{}", crate::support::random_act(&commands, &before, &mut rng));
-            let mut touched = link.clone();
-            touched.acts.push(act.clone());
-            let after = lesson.run_within(&touched, made.events_max);
+            let mut modified = link.clone();
+            modified.acts.push(act.clone());
+            let after = lesson.run_within(&modified, drawn.events_max);
             let (at, _) =
                 patternscope::link::intervention::split_time(&act).expect("it has a time");
-            assert_same_until(&touched, at, &before, &after);
+            assert_same_until(&modified, at, &before, &after);
         }
     }
 }
@@ -128,8 +128,11 @@ fn assert_same_until(link: &Link, at: Time, before: &Trace, after: &Trace) {
     let early = |trace: &Trace| trace.records.partition_point(|record| record.time < at);
     let (ours, theirs) = (early(before), early(after));
     // An intervention after the end of a run extends the run without changing its past.
-    let over = at > before.record(before.last()).time;
-    assert!(ours == theirs || (over && ours < theirs), "{link}: {ours} ≠ {theirs} before {at}");
+    let is_after_end = at > before.record(before.last()).time;
+    assert!(
+        ours == theirs || (is_after_end && ours < theirs),
+        "{link}: {ours} ≠ {theirs} before {at}"
+    );
     for index in 0..ours {
         let (one, other) = (&before.records[index], &after.records[index]);
         let label = format!("{link}\nevent {index}, before {at}");
@@ -145,9 +148,9 @@ fn assert_same_until(link: &Link, at: Time, before: &Trace, after: &Trace) {
 fn the_same_link_is_the_same_run() {
     for lesson in catalog().iter() {
         for number in 3_000..3_000 + DRAWS / 3 {
-            let made = experiment(lesson, Rules::MaybeOff, number);
-            let (link, once) = (made.faulty, made.after);
-            let again = lesson.run_within(&Link::parse(&link.to_string()), made.events_max);
+            let drawn = experiment(lesson, Rules::MaybeOff, number);
+            let (link, once) = (drawn.faulty, drawn.after);
+            let again = lesson.run_within(&Link::parse(&link.to_string()), drawn.events_max);
             assert_eq!(once.digest(), again.digest(), "{link}");
             assert_eq!(transcript(&link, &once), transcript(&link, &again), "{link}");
         }
@@ -172,17 +175,18 @@ fn what_does_not_apply_changes_nothing() {
             let mut typed = plain.clone();
             for param in params.iter() {
                 let value = param.draw(&mut rng, &values);
-                let idle = !param.applies(&values) || !param.offers(&values, value);
+                let is_inapplicable = !param.applies(&values) || !param.offers(&values, value);
                 // Skip a parameter that already has a non-default value: that choice does have an
                 // effect.
-                if idle && values.get(param.name) == param.default_for(&values) {
+                if is_inapplicable && values.get(param.name) == param.default_for(&values) {
                     typed = typed.with_param(param.name, Some(&param.text(value)));
                 }
             }
             if typed.params == plain.params {
                 continue;
             }
-            let [one, other] = [&plain, &typed].map(|link| lesson.run_within(link, SHORT));
+            let [one, other] =
+                [&plain, &typed].map(|link| lesson.run_within(link, COMPARED_EVENTS));
             assert_eq!(one.digest(), other.digest(), "{plain}\n{typed}");
         }
     }
@@ -197,8 +201,8 @@ fn links_round_trip_through_text() {
             let mut rng = seeded_rng(0xd2a3, number);
             let base = random_link(lesson, Rules::MaybeOff, &mut rng);
             // Interventions need a run from which to draw their nodes and messages.
-            let begun = lesson.run_within(&base, 200);
-            let mut link = with_random_acts(lesson, &base, &begun, ACTS, &mut rng);
+            let prefix = lesson.run_within(&base, 200);
+            let mut link = with_random_acts(lesson, &base, &prefix, ACTS, &mut rng);
             link.at = (number % 2 == 0).then(|| number.to_string());
             link.select = (number % 3 == 0).then(|| format!("event.{number}"));
             link.run = (number % 5 == 0).then(|| "3-aZ_-09".to_string());
@@ -270,10 +274,10 @@ fn parameters_are_read_back_from_their_text() {
             let (read, complaints) = params.resolve(&params.differing(&values));
             assert_eq!((read, complaints), (values.clone(), Vec::new()));
             for param in params.iter() {
-                let back = |value| param.parse(&param.text(value), &values);
+                let round_trip = |value| param.parse(&param.text(value), &values);
                 let default = param.default_for(&values);
                 let label = format!("{}.{} beside {values:?}", lesson.about().name, param.name);
-                assert_eq!(back(default), Ok(default), "{label}");
+                assert_eq!(round_trip(default), Ok(default), "{label}");
                 match param.kind {
                     Kind::Choice(words) => {
                         for (word, about) in words {
@@ -283,14 +287,14 @@ fn parameters_are_read_back_from_their_text() {
                     }
                     Kind::Several(words) => {
                         let all = Value::Several((1 << words.len()) - 1);
-                        assert_eq!(back(all), Ok(all), "{label}");
+                        assert_eq!(round_trip(all), Ok(all), "{label}");
                         assert!(param.parse("nothing~such", &values).is_err(), "{label}");
                     }
                     Kind::Number { .. } | Kind::Span => {
                         let (least, most) = param.range_for(&values);
                         assert!(least <= most, "{label}: {least} > {most}");
                         for bound in [param.of(least), param.of(most)] {
-                            assert_eq!(back(bound), Ok(bound), "{label}");
+                            assert_eq!(round_trip(bound), Ok(bound), "{label}");
                         }
                         for beyond in [least.checked_sub(1), most.checked_add(1)] {
                             let Some(beyond) = beyond.filter(|amount| *amount >= 0) else {
@@ -298,7 +302,7 @@ fn parameters_are_read_back_from_their_text() {
                             };
                             // For a parameter that can be off, 0 means off.
                             let is_off = param.can_be_off && beyond == 0;
-                            let read = back(param.of(beyond));
+                            let read = round_trip(param.of(beyond));
                             let is_right =
                                 if is_off { read == Ok(Value::Off) } else { read.is_err() };
                             assert!(is_right, "{label}: {beyond} is read as {read:?}");

@@ -44,13 +44,13 @@ fn the_right_answers_of_a_usual_run_are_shown_in_different_places() {
     for link in &LINKS[..3] {
         let session = open(link);
         let questions = session.trace.beats.iter().filter_map(|part| part.predict.as_ref());
-        let place = |question| {
+        let position = |question| {
             let order = session.option_order(question);
             order.iter().position(|option| Some(*option) == question.answer.map(|it| it.0))
         };
-        let positions: Vec<usize> = questions.filter_map(place).collect();
-        let first = positions.iter().filter(|place| **place == 0).count();
-        let varies = positions.iter().any(|place| *place != positions[0]);
+        let positions: Vec<usize> = questions.filter_map(position).collect();
+        let first = positions.iter().filter(|position| **position == 0).count();
+        let varies = positions.iter().any(|position| *position != positions[0]);
         assert!(positions.len() == 3 && first <= 1 && varies, "{link}: {positions:?}");
     }
 }

@@ -62,12 +62,12 @@ pub enum Rules {
 /// Returns a link with random parameters and no interventions.
 pub fn random_link(lesson: &dyn AnyLesson, rules: Rules, rng: &mut Pcg32) -> Link {
     let params = lesson.params();
-    let mut typed = params.differing(&params.draw(rng));
+    let mut settings = params.differing(&params.draw(rng));
     if rules == Rules::AllOn {
         let mistake = |name: &str| params.get(name).is_some_and(|p| p.group == Group::Mistake);
-        typed.retain(|(name, _)| !mistake(name));
+        settings.retain(|(name, _)| !mistake(name));
     }
-    Link { params: typed, ..Link::of(lesson.about().name) }
+    Link { params: settings, ..Link::of(lesson.about().name) }
 }
 
 /// Returns `base` with up to `most` random interventions that are based on the events of `trace`.
@@ -135,8 +135,8 @@ pub fn random_act(commands: &[CommandSpec], trace: &Trace, rng: &mut Pcg32) -> S
             format!("clock.{}.{sign}{offset}ms,{rate}", code(rng))
         }
         "disk" => {
-            let takes = pick(rng, &["0", "700us", "25ms", "500ms", "5s", "normal"]);
-            format!("disk.{}.{takes}", code(rng))
+            let latency = pick(rng, &["0", "700us", "25ms", "500ms", "5s", "normal"]);
+            format!("disk.{}.{latency}", code(rng))
         }
         "drop" | "dup" | "hold" | "deliver" => format!("{verb}.{}", random_message(trace, rng)),
         "delay" => format!("delay.{}.{}ms", random_message(trace, rng), below(rng, 300)),

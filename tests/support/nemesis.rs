@@ -55,14 +55,14 @@ pub fn with_rules_off(lesson: &dyn AnyLesson, link: Link, rng: &mut Pcg32) -> Li
 
 /// Adds continuous commands and two to four episodes of faults to `base`.
 pub fn with_faults(lesson: &dyn AnyLesson, base: &Link, events: u32, rng: &mut Pcg32) -> Link {
-    let calm = lesson.run_within(base, events);
-    let horizon = calm.record(calm.last()).time.0.max(10_000);
+    let baseline = lesson.run_within(base, events);
+    let horizon = baseline.record(baseline.last()).time.0.max(10_000);
     let mut nemesis = Nemesis { link: base.clone(), horizon, now: 0, rng };
     if nemesis.one_in(2) {
         nemesis.link.skips.push("all".to_string());
     }
     if !nemesis.one_in(4) {
-        nemesis.load(&lesson.commands(&lesson.params().resolve(&base.params).0), &calm);
+        nemesis.load(&lesson.commands(&lesson.params().resolve(&base.params).0), &baseline);
     }
     let mut victim = None;
     for _ in 0..2 + below(nemesis.rng, 3) {

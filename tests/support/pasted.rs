@@ -85,8 +85,8 @@ fn encoded(text: &str, symbols: &str) -> String {
 }
 
 /// Wraps `text` at `columns` characters.
-fn wrapped(text: &str, columns: usize, by: &str) -> String {
+fn wrapped(text: &str, columns: usize, separator: &str) -> String {
     let chars: Vec<char> = text.chars().collect();
     let lines: Vec<String> = chars.chunks(columns).map(|line| line.iter().collect()).collect();
-    lines.join(by)
+    lines.join(separator)
 }

@@ -129,13 +129,13 @@ impl Model {
     }
 
     fn phase(engine: &Engine) -> Option<Phase> {
-        let coordinator = engine.nodes[0].desk().expect("the coordinator");
+        let coordinator = engine.nodes[0].coordinator().expect("the coordinator");
         coordinator.deals.get(&T1).map(|transaction| transaction.phase)
     }
 
     /// The refinement mapping from the engine's state to that of TwoPhase.
     fn refinement_map(engine: &Engine) -> State {
-        let coordinator = engine.nodes[0].desk().expect("the coordinator");
+        let coordinator = engine.nodes[0].coordinator().expect("the coordinator");
         let of = |decision| match decision {
             Decision::Commit => Tm::Committed,
             Decision::Abort => Tm::Aborted,
@@ -196,19 +196,19 @@ impl Model {
             Self::record_sent(&mut after, id, sent);
             all.push(after);
         };
-        let heard = |from, message: &Message| Input::Message { from, message: message.clone() };
+        let delivery = |from, message: &Message| Input::Message { from, message: message.clone() };
         for (rm, prepare) in &engine.prepares {
             let bank = engine.nodes[rm.index()].bank().expect("a participant");
             if !bank.done.contains_key(&T1) && !bank.held.contains_key(&T1) {
-                step(*rm, heard(COORDINATOR, prepare));
+                step(*rm, delivery(COORDINATOR, prepare));
                 // A spontaneous abort is modeled as a request for more money than the account
                 // holds.
                 let Message::Prepare { tx, peers, .. } = prepare.clone() else { unreachable!() };
                 let change = -self.protocol.balance - 1;
-                step(*rm, heard(COORDINATOR, &Message::Prepare { tx, change, peers }));
+                step(*rm, delivery(COORDINATOR, &Message::Prepare { tx, change, peers }));
             }
             for decided in &engine.decided {
-                step(*rm, heard(COORDINATOR, decided));
+                step(*rm, delivery(COORDINATOR, decided));
             }
         }
         match Self::phase(engine) {
@@ -314,7 +314,7 @@ fn the_handlers_reach_exactly_the_states_of_two_phase() {
 
 /// TwoPhase implements TCommit, so the resource managers' states must also satisfy TCommit.
 #[test]
-fn the_handlers_do_transaction_commit() {
+fn the_handlers_refine_tcommit() {
     for variant in VARIANTS {
         for (n, states, levels) in COMMIT {
             let (_, steps) = Model::new(variant, n).explore();

@@ -45,8 +45,8 @@ fn build<const N: usize>(toolbox: &Toolbox, args: &str, names: [&str; N]) -> Res
 /// Returns the executable path in a cargo JSON message, if the message is about target `name`.
 fn executable(name: &str, message: &str) -> Option<PathBuf> {
     let message: Value = serde_json::from_str(message).ok()?;
-    let is_it = message["target"]["name"] == name;
-    is_it.then(|| message["executable"].as_str().map(PathBuf::from))?
+    let is_target = message["target"]["name"] == name;
+    is_target.then(|| message["executable"].as_str().map(PathBuf::from))?
 }
 
 /// Builds a page that runs the wasm benchmark, with the same tools and options as the release page.

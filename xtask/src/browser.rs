@@ -103,9 +103,9 @@ fn install(shell: &Shell, browser: &Browser) -> Result {
         return Err(format!("{name} is missing: install it, or set {variables} to its path."));
     }
     report(&format!("{name} is missing. Installing {packages} with apt-get."));
-    let root = shell.try_output("id", &["-u"]).is_some_and(|id| id.trim() == "0");
+    let is_root = shell.try_output("id", &["-u"]).is_some_and(|id| id.trim() == "0");
     let apt = |words: &str| {
-        let sudo = if root { "" } else { "sudo -n " };
+        let sudo = if is_root { "" } else { "sudo -n " };
         let line = format!("{sudo}env DEBIAN_FRONTEND=noninteractive apt-get {words}");
         let mut words = line.split(' ');
         shell::run(&mut shell.command(words.next().unwrap_or_default(), words))

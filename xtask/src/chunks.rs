@@ -41,24 +41,24 @@ pub fn split_engine(folder: &Path) -> Result {
     let name = engine_name(folder)?;
     let target = target_folder(shell)?;
     let program = target.join("wasm32-unknown-unknown/page/page.wasm");
-    let parts = target.join("parts");
+    let split_dir = target.join("parts");
     let mut split = shell.cargo("run --quiet --profile tool --package split --");
-    shell::run(split.arg(&program).arg(&parts))?;
-    let main = parts.join("main.wasm");
+    shell::run(split.arg(&program).arg(&split_dir))?;
+    let main = split_dir.join("main.wasm");
     // The split modules import the function table. The linker exports it, and `--keep-lld-exports`
     // stops wasm-bindgen from removing that export.
     let args = "--keep-lld-exports --target web --no-typescript --out-name page --out-dir";
     let mut bindgen = shell.command("wasm-bindgen", args.split(' '));
-    shell::run(bindgen.arg(&parts).arg(&main))?;
-    renumber_imports(&parts)?;
+    shell::run(bindgen.arg(&split_dir).arg(&main))?;
+    renumber_imports(&split_dir)?;
     let replace_file = |from: &Path, to: String| {
         let to = folder.join(to);
         fs::copy(from, &to).map_err(|error| format!("Cannot write {}: {error}.", to.display()))
     };
-    replace_file(&parts.join("page.js"), format!("{name}.js"))?;
+    replace_file(&split_dir.join("page.js"), format!("{name}.js"))?;
     relink_script(folder, &format!("{name}.js"))?;
     remove(&main)?;
-    let modules = modules(&parts)?;
+    let modules = modules(&split_dir)?;
     if toolbox.has_wasm_opt {
         optimize(shell, &modules)?;
     }
@@ -145,8 +145,8 @@ fn modules(folder: &Path) -> Result<Vec<PathBuf>> {
 
 /// Runs wasm-opt on several modules in parallel, because its npm build is single-threaded.
 fn optimize(shell: &Shell, modules: &[PathBuf]) -> Result {
-    let waiting = Mutex::new(modules.iter());
-    let next = || waiting.lock().ok().and_then(|mut waiting| waiting.next());
+    let queue = Mutex::new(modules.iter());
+    let next = || queue.lock().ok().and_then(|mut queue| queue.next());
     let work = || {
         while let Some(module) = next() {
             let mut command = shell.command("wasm-opt", WASM_OPT);
@@ -169,7 +169,7 @@ mod tests {
     use std::path::Path;
 
     #[test]
-    fn parts_are_named_after_the_engine_and_the_pattern() {
+    fn chunks_are_named_after_the_engine_and_the_pattern() {
         let name = |module| published_name("page-1f", Path::new(module));
         assert_eq!(name("parts/page_bg.wasm"), "page-1f_bg.wasm");
         assert_eq!(name("parts/two_phase_commit.wasm"), "page-1f-two-phase-commit.wasm");

@@ -248,12 +248,12 @@ fn page_with(html: &str, policy: &str, metas: &str, files: &[File]) -> Result<St
     );
     // Insert the long list of chunks further down, before the title. At the top, it could push the
     // charset declaration out of the first 1,024 bytes, where it must be.
-    let parts =
+    let chunks_meta =
         format!("<meta name=\"chunks\" content='{}'>\n    <title>", chunk_list(engine, files));
     // Split at the first `<title>` only, because the SVG drawings on the home page have titles,
     // too.
     let (head, body) = html.split_once("<title>").ok_or("The built index.html has no title.")?;
-    let html = defer_preloads(&format!("{head}{parts}{body}"));
+    let html = defer_preloads(&format!("{head}{chunks_meta}{body}"));
     let progress = format!("<progress max=\"{}\"", engine.bytes.len());
     replace_one(&html, "<progress", &progress)
 }
@@ -276,11 +276,11 @@ fn defer_preloads(html: &str) -> String {
 /// Returns the name, URL and size of each lazily loaded module, for static/boot.js.
 fn chunk_list(engine: &File, files: &[File]) -> Value {
     let start = engine.name.trim_end_matches(chunks::ENGINE);
-    let part = |file: &File| {
+    let entry = |file: &File| {
         let name = file.name.strip_prefix(start)?.strip_prefix('-')?.strip_suffix(".wasm")?;
         Some(json!([name, [format!("./{}", file.name), file.bytes.len()]]))
     };
-    files.iter().filter_map(part).collect()
+    files.iter().filter_map(entry).collect()
 }
 
 const SCRIPT: &str = "<script";

@@ -94,8 +94,8 @@ fn read() {
 }
 
 /// Runs `trials` reads. `black_box` keeps the compiler from reusing an earlier result.
-fn run_reads(method: fn(u32) -> Reads, all: u32) -> u32 {
-    black_box(method(black_box(all))).total
+fn run_reads(method: fn(u32) -> Reads, trials: u32) -> u32 {
+    black_box(method(black_box(trials))).total
 }
 
 /// Runs the functions in alternation and returns their rates per second in every round. Each

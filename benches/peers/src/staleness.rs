@@ -38,48 +38,51 @@ impl Reads {
     /// Whether the two shares differ by at most four standard errors.
     pub fn agrees_with(&self, other: &Reads) -> bool {
         let (one, two) = (f64::from(self.total), f64::from(other.total));
-        let both = (self.fresh + other.fresh) / (one + two);
-        let error = (both * (1.0 - both) * (1.0 / one + 1.0 / two)).sqrt();
+        let pooled = (self.fresh + other.fresh) / (one + two);
+        let error = (pooled * (1.0 - pooled) * (1.0 / one + 1.0 / two)).sqrt();
         (self.share() - other.share()).abs() <= 4.0 * error
     }
 }
 
 /// The fastest method: samples only the delays, in units of their mean.
-pub fn by_loop(all: u32) -> Reads {
-    let mut chance = SplitMix64(1);
+pub fn by_loop(trials: u32) -> Reads {
+    let mut rng = SplitMix64(1);
     let mut fresh = 0;
-    for _ in 0..all {
-        let written: [f64; N] = array::from_fn(|_| chance.delay());
-        let mut saved = written.map(|written| written + chance.delay());
+    for _ in 0..trials {
+        let written: [f64; N] = array::from_fn(|_| rng.delay());
+        let mut saved = written.map(|written| written + rng.delay());
         saved.sort_unstable_by(f64::total_cmp);
         let read = saved[W - 1];
         let mut answers: [(f64, bool); N] = written.map(|written| {
-            let asked = chance.delay();
-            (asked + chance.delay(), read + asked >= written)
+            let request_delay = rng.delay();
+            (request_delay + rng.delay(), read + request_delay >= written)
         });
         answers.sort_unstable_by(|one, other| one.0.total_cmp(&other.0));
         fresh += u32::from(answers[..R].iter().any(|(_, is_fresh)| *is_fresh));
     }
-    Reads { fresh: f64::from(fresh), total: all }
+    Reads { fresh: f64::from(fresh), total: trials }
 }
 
 /// Uses the model that the page shows as theory, which also computes mean latencies.
-pub fn by_model(all: u32) -> Reads {
+pub fn by_model(trials: u32) -> Reads {
     let quorum = Quorum::new(&Quorum::params().resolve(&Link::parse(LINK).params).0);
-    Reads { fresh: wars_means(&quorum, quorum.after, all).fresh * f64::from(all), total: all }
+    Reads {
+        fresh: wars_means(&quorum, quorum.after, trials).fresh * f64::from(trials),
+        total: trials,
+    }
 }
 
 /// Uses one simulated run per seed, as a survey does.
-pub fn by_engine(all: u32) -> Reads {
+pub fn by_engine(trials: u32) -> Reads {
     let (catalog, link) = (catalog(), Link::parse(LINK));
     let lesson = catalog.get(&link.pattern).expect("a pattern of this name");
     let mut fresh = 0.0;
-    lesson.measure_each(&link, (1, all), &mut |_, run| {
+    lesson.measure_each(&link, (1, trials), &mut |_, run| {
         let figure = run.metrics.iter().find(|metric| metric.name == "fresh");
         fresh += figure.and_then(|metric| metric.value).expect("one read");
         true
     });
-    Reads { fresh, total: all }
+    Reads { fresh, total: trials }
 }
 
 /// SplitMix64 (Steele, Lea, Flood 2014), which needs only a few instructions per number.

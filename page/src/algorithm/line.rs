@@ -87,7 +87,7 @@ pub struct Props {
     /// Whether optional rules are shown.
     pub shows_optional: bool,
     /// Opens or closes the explanation of the line with this id.
-    pub explain: Callback<&'static str>,
+    pub on_explain: Callback<&'static str>,
 }
 
 /// Compares the session only by its trace. Everything else that a line needs from the session is in
@@ -107,10 +107,10 @@ pub fn ListingLine(props: &Props) -> Html {
     let algorithm = &session.trace.algorithm;
     let Row::Line(line) = &algorithm.rows[props.row] else { return html! {} };
     let (id, owner) = (line.id, algorithm.owner(line).unwrap_or(line));
-    let explain = props.explain.reform(move |_: MouseEvent| id);
+    let explain = props.on_explain.reform(move |_: MouseEvent| id);
     let hidden = props.appearance.is_optional && !props.shows_optional;
     let on = session.is_on(line);
-    let words = line.words(&session.declared.params, &session.declared.values);
+    let text = line.text(&session.declared.params, &session.declared.values);
     let [state, icon_name, status] = props.appearance.state;
     let next = algorithm.rows.get(props.row + 1);
     let body_is_off = matches!(next, Some(Row::Line(it)) if it.depth > 0 && !session.is_on(it));
@@ -143,7 +143,7 @@ pub fn ListingLine(props: &Props) -> Html {
             if line.rule.is_some() {
                 <input type="checkbox" role="switch" class="switch" checked={on}
                     data-test={format!("switch-{}", line.id)}
-                    aria-label={format!("Line {}: {words}", line.number)}
+                    aria-label={format!("Line {}: {text}", line.number)}
                     onchange={toggle(panel, line.id, !on)} />
             }
         </li>
@@ -169,7 +169,7 @@ fn param_input(panel: &Panel, name: &str) -> Html {
     let declared = &panel.session.declared;
     let Some(param) = declared.params.get(name) else { return html! {} };
     let text = param.text(declared.values.get(param.name));
-    let (least, most) = param.range_for(&declared.values);
+    let (lowest, highest) = param.range_for(&declared.values);
     // A number input cannot display "10%" or "off".
     let is_number = matches!(param.kind, Kind::Number { .. }) && text.parse::<i64>().is_ok();
     let editor = Editor { panel: panel.clone(), param: param.clone() };
@@ -185,7 +185,7 @@ fn param_input(panel: &Panel, name: &str) -> Html {
     let bound = |bound: i64| is_number.then(|| bound.to_string());
     html! {
         <input type={kind} class="value" data-test={format!("value-{name}")} value={text.clone()}
-            min={bound(least)} max={bound(most)} aria-label={param.label} title={param.about}
+            min={bound(lowest)} max={bound(highest)} aria-label={param.label} title={param.about}
             style={format!("--signs:{}", text.chars().count())} {onchange} {onfocus} />
     }
 }

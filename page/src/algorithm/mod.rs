@@ -28,7 +28,7 @@ pub struct Props {
     pub is_whole: bool,
     /// Asks the parent to change `is_whole`. If `None`, the listing has no button for that.
     #[prop_or_default]
-    pub choose: Option<Callback<bool>>,
+    pub set_whole: Option<Callback<bool>>,
 }
 
 /// The algorithm listing, which marks the executed lines and the running line.
@@ -116,13 +116,13 @@ impl Component for Code {
         let class = classes!("algorithm", panel.session.line_now().is_none().then_some("at-rest"));
         let explain = ctx.link().callback(Msg::Explain);
         let row = |(at, row): (usize, &Row)| match row {
-            Row::Role(role, who) => html! {
-                <li class="role"><h3>{ role }</h3><span class="soft">{ who }</span></li>
+            Row::Role(role, nodes) => html! {
+                <li class="role"><h3>{ role }</h3><span class="soft">{ nodes }</span></li>
             },
             Row::Line(line) => html! {
                 <ListingLine panel={panel.clone()} row={at} appearance={progress.appearance(&panel.session, line)}
                     is_explained={self.explained == Some(line.id)} shows_optional={self.shows_optional}
-                    explain={explain.clone()} />
+                    on_explain={explain.clone()} />
             },
         };
         let more = algorithm.lines().filter(|line| is_hidden(&panel.session, line)).count();
@@ -166,7 +166,7 @@ impl Component for Code {
     }
 }
 
-fn whole_button(Props { is_whole, choose, .. }: &Props) -> Html {
+fn whole_button(Props { is_whole, set_whole: choose, .. }: &Props) -> Html {
     let (Some(choose), is_whole) = (choose, *is_whole) else { return html! {} };
     html! {
         <button class="inline whole-algorithm" data-test="whole-algorithm"
@@ -188,11 +188,11 @@ fn roles(ctx: &Context<Code>, off: &[&Line]) -> Html {
     let rows = &ctx.props().panel.session.trace.algorithm.rows;
     let button = |(at, row): (usize, &Row)| {
         let Row::Role(role, _) = row else { return None };
-        let mut own = rows[at + 1..].iter().map_while(|row| match row {
+        let mut role_lines = rows[at + 1..].iter().map_while(|row| match row {
             Row::Line(line) => Some(line),
             Row::Role(..) => None,
         });
-        let has_off = own.any(|line| off.iter().any(|it| std::ptr::eq(*it, line)));
+        let has_off = role_lines.any(|line| off.iter().any(|it| std::ptr::eq(*it, line)));
         let onclick = ctx.link().callback(move |_: MouseEvent| Msg::ScrollToRole(at));
         Some(html! {
             <button data-test="role" {onclick}>
@@ -229,8 +229,8 @@ impl Code {
         let line = list.query_selector(".line.now").ok().flatten();
         if let Some(line) = line.and_then(|line| line.dyn_into::<HtmlElement>().ok()) {
             let (top, height) = (line.offset_top() - list.offset_top(), list.client_height());
-            let seen = list.scroll_top()..=list.scroll_top() + height - line.offset_height();
-            if !seen.contains(&top) {
+            let visible = list.scroll_top()..=list.scroll_top() + height - line.offset_height();
+            if !visible.contains(&top) {
                 list.set_scroll_top(top - height / 3);
             }
         }
@@ -264,13 +264,13 @@ fn remark(panel: &Panel, explained: Option<&'static str>) -> Html {
     let algorithm = &panel.session.trace.algorithm;
     let now = explained.and_then(|id| algorithm.line(id)).or(panel.session.line_now());
     let Some((line, rule)) = now.and_then(|line| Some((line, line.rule?))) else {
-        let or = match panel.session.exercise {
+        let ending = match panel.session.exercise {
             Some(_) => ".",
             None => ", or switch a rule off to see what breaks.",
         };
         return html! {
             <p class="hint">{ "Each line is lit when a node runs it. Click its number to see what \
-                it is for" }{ or }</p>
+                it is for" }{ ending }</p>
         };
     };
     html! {

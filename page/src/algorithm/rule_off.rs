@@ -40,7 +40,7 @@ pub enum Msg {
 pub struct RuleOff {
     link: Link,
     /// The current run with and without the switched-off rules, for comparing metrics.
-    compared: Option<Variants>,
+    comparison: Option<Variants>,
     /// Extra runs, each with one switched-off rule back on. They show which rule a violation is due
     /// to.
     blame: Blame,
@@ -61,9 +61,9 @@ impl Component for RuleOff {
     type Properties = Panel;
 
     fn create(ctx: &Context<Self>) -> RuleOff {
-        let mut without = RuleOff::default();
-        without.sync(ctx);
-        without
+        let mut rule_off = RuleOff::default();
+        rule_off.sync(ctx);
+        rule_off
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Panel) -> bool {
@@ -74,25 +74,26 @@ impl Component for RuleOff {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Find(rule) => {
-                let notify =
-                    ctx.link().callback(move |(news, over)| Msg::Progress(rule, news, over));
-                let order = Request::Shortest(self.link.clone(), rule.line.to_string());
-                (self.search, self.found) = (Some(workers::begin(order, notify)), None);
+                let notify = ctx
+                    .link()
+                    .callback(move |(report, is_done)| Msg::Progress(rule, report, is_done));
+                let request = Request::Shortest(self.link.clone(), rule.line.to_string());
+                (self.search, self.found) = (Some(workers::start(request, notify)), None);
             }
-            Msg::Progress(rule, news, is_over) => {
-                if let Report::Checked(checked) = news {
+            Msg::Progress(rule, report, is_over) => {
+                if let Report::Checked(checked) = report {
                     self.found = Some((rule, checked));
                 }
                 self.needs_scroll = self.search.take_if(|_| is_over).is_some();
             }
             Msg::ComparisonDone(at, outcome) => {
-                if let Some(compared) = &mut self.compared {
-                    compared.take(at, outcome);
+                if let Some(compared) = &mut self.comparison {
+                    compared.set_outcome(at, outcome);
                     self.has_grown = true;
                 }
             }
             Msg::BlameDone(at, outcome) => {
-                self.blame.take(at, outcome);
+                self.blame.set_outcome(at, outcome);
                 self.has_grown = true;
             }
         }
@@ -140,12 +141,13 @@ impl RuleOff {
         self.blame =
             lesson.map(|it| Blame::new(it, session, &disabled_lines(session))).unwrap_or_default();
         let lesson = lesson.filter(|_| self.link.param("off").is_some());
-        self.compared = lesson.and_then(|lesson| Variants::new(lesson, &self.link, "off"));
-        let made = ctx.link().callback(|(at, outcome)| Msg::ComparisonDone(at, outcome));
-        let jobs = self.compared.as_ref().map(|compared| workers::compare(compared, &made));
+        self.comparison = lesson.and_then(|lesson| Variants::new(lesson, &self.link, "off"));
+        let on_comparison = ctx.link().callback(|(at, outcome)| Msg::ComparisonDone(at, outcome));
+        let jobs =
+            self.comparison.as_ref().map(|compared| workers::compare(compared, &on_comparison));
         self.jobs = jobs.unwrap_or_default();
-        let tried = ctx.link().callback(|(at, outcome)| Msg::BlameDone(at, outcome));
-        self.jobs.extend(workers::outcomes(self.blame.open(), &tried));
+        let on_blame = ctx.link().callback(|(at, outcome)| Msg::BlameDone(at, outcome));
+        self.jobs.extend(workers::outcomes(self.blame.pending_runs(), &on_blame));
     }
 
     /// Describes the effect of switching `line` off.
@@ -155,9 +157,12 @@ impl RuleOff {
         let session = &panel.session;
         let statements = session.trace.statements();
         // Hide the violation while a question is open, because it would give the answer away.
-        let blamed = self.blame.shown(line, &session.trace.verdicts).filter(|_| !session.asked());
+        let blamed = self
+            .blame
+            .shown(line, &session.trace.verdicts)
+            .filter(|_| !session.has_open_question());
         let shown = blamed.map(|(verdict, _)| verdict);
-        let without = blamed.map(|(_, cause)| cause.words(line)).unwrap_or_default();
+        let cause_text = blamed.map(|(_, cause)| cause.words(line)).unwrap_or_default();
         let is_blamed = blamed.is_some_and(|(_, cause)| cause == Cause::ThisRule);
         let example =
             Link::parse(&format!("{}?{}&off={}", session.trace.pattern, rule.run, rule.line));
@@ -174,15 +179,15 @@ impl RuleOff {
                 }) {
                     <p data-test="without-broken">
                         <b class="tone-bad">{ "✗ " }{ statements.headline(verdict) }</b>
-                        { " at " }{ event_button(panel, event) }{ without }</p>
-                } else if session.asked() {
+                        { " at " }{ event_button(panel, event) }{ cause_text }</p>
+                } else if session.has_open_question() {
                     <p>{ "The story asks about this moment. Answer it to see what the missing \
                         line changes." }</p>
                 }
                 <p class="hint"><b>{ format!("What line {} is for. ", line.number) }</b>
                     { rule.why }</p>
                 <p class="row" hidden={is_exercise}>
-                    if !is_blamed && !is_example && !session.asked() {
+                    if !is_blamed && !is_example && !session.has_open_question() {
                         <a class="button small" data-test="needs-it" href={href(&example)}>
                             { "See a run that needs it" }</a>
                     }
@@ -202,8 +207,8 @@ impl RuleOff {
     /// A table of the metrics that differ with and without the switched-off rules.
     fn metrics_table(&self, panel: &Panel) -> Html {
         let ready = |it: &&Variants| it.all.len() == 2 && it.done() == 2;
-        let Some(variants) = self.compared.as_ref().filter(ready) else { return html! {} };
-        if panel.session.asked() {
+        let Some(variants) = self.comparison.as_ref().filter(ready) else { return html! {} };
+        if panel.session.has_open_question() {
             return html! {};
         }
         let lines = variants.lines();
@@ -238,7 +243,9 @@ impl RuleOff {
 fn nothing_broken(panel: &Panel) -> Html {
     let session = &panel.session;
     let is_broken = |verdict: &Verdict| matches!(verdict.standing, PropertyStatus::Broken(..));
-    if session.asked() || session.exercise.is_some() || session.trace.verdicts.iter().any(is_broken)
+    if session.has_open_question()
+        || session.exercise.is_some()
+        || session.trace.verdicts.iter().any(is_broken)
     {
         return html! {};
     }
@@ -260,8 +267,8 @@ fn shortest(pattern: &str, rule: &Rule, checked: &Checked) -> Html {
     let headline = capitalize(&statements.violation(rule.breaks, title));
     match &checked.found {
         None => html! { <p class="soft">{ format!("{} states so far …", checked.states) }</p> },
-        Some(CheckResult::Broken(shown)) => {
-            let Counterexample { why, moves, run } = &**shown;
+        Some(CheckResult::Broken(counterexample)) => {
+            let Counterexample { why, moves, run } = &**counterexample;
             let count = match rule.check.map_or(0, |check| check.bounds.opening.len()) {
                 0 => pluralize(moves.len() as u64, "step"),
                 given => {

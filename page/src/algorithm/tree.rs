@@ -160,15 +160,15 @@ impl TreePanel {
 
     /// Starts a run for each unmeasured alternative.
     fn measure(&mut self, ctx: &Context<Self>) {
-        let job = |one: Alternative| {
-            let order = Request::Cost(alternatives::experiment(&self.link, &one));
-            let (page, params) = (ctx.link().clone(), one.params);
-            let notify = move |(news, _)| {
-                if let Report::Costs(costs) = news {
-                    page.send_message(Msg::Costs(params.clone(), costs));
+        let job = |alternative: Alternative| {
+            let request = Request::Cost(alternatives::experiment(&self.link, &alternative));
+            let (scope, params) = (ctx.link().clone(), alternative.params);
+            let notify = move |(report, _)| {
+                if let Report::Costs(costs) = report {
+                    scope.send_message(Msg::Costs(params.clone(), costs));
                 }
             };
-            workers::begin(order, Callback::from(notify))
+            workers::start(request, Callback::from(notify))
         };
         self.running = self.unmeasured(&ctx.props().session).into_iter().map(job).collect();
     }
@@ -176,8 +176,9 @@ impl TreePanel {
     /// The alternatives that are not measured yet.
     fn unmeasured(&self, session: &Session) -> Vec<Alternative> {
         let alternatives = session.trace.tree(session.cursor).alternatives.into_iter();
-        let open = |it: &Alternative| !it.chosen && !self.measured.contains_key(&it.params);
-        alternatives.filter(open).collect()
+        let is_unmeasured =
+            |it: &Alternative| !it.chosen && !self.measured.contains_key(&it.params);
+        alternatives.filter(is_unmeasured).collect()
     }
 
     fn body(&self, ctx: &Context<Self>, it: &Tree) -> Html {
@@ -200,7 +201,7 @@ impl TreePanel {
                 <div class="operator head" aria-hidden="true">
                     <span class="what" />{ for head }</div>
                 <ul role="tree" aria-label={it.title.clone()} onkeydown={Callback::from(move_focus)}>
-                    { for rows.map(|(at, (one, row))| self.row(ctx, it, at, one, row)) }
+                    { for rows.map(|(at, (operator, row))| self.row(ctx, it, at, operator, row)) }
                 </ul>
             }
             if let (Some(detail), Some(at)) = (detail, chosen) {
@@ -212,7 +213,7 @@ impl TreePanel {
             }
             // Hide the alternatives while the story asks a question, because the run's total costs
             // would give the answer away.
-            if !it.alternatives.is_empty() && !session.asked() {
+            if !it.alternatives.is_empty() && !session.has_open_question() {
                 { self.alternatives(ctx, it) }
             }
             </>
@@ -236,7 +237,7 @@ impl TreePanel {
     fn row(
         &self,
         ctx: &Context<Self>,
-        whole: &Tree,
+        tree: &Tree,
         at: usize,
         it: &Operator,
         row: &tree::Row,
@@ -244,14 +245,14 @@ impl TreePanel {
         let Highlight { enter, leave, class } = ctx.props().highlight(it.node.map(Target::Node));
         let chosen = self.chosen == Some(at);
         let is_tab_stop =
-            chosen || (at == 0 && self.chosen.is_none_or(|at| at >= whole.operators.len()));
-        let read = ctx.link().callback(move |()| Msg::ToggleDetails(at));
+            chosen || (at == 0 && self.chosen.is_none_or(|at| at >= tree.operators.len()));
+        let toggle = ctx.link().callback(move |()| Msg::ToggleDetails(at));
         let onkeydown = {
-            let read = read.clone();
+            let toggle = toggle.clone();
             Callback::from(move |event: KeyboardEvent| {
                 if matches!(event.key().as_str(), "Enter" | " ") {
                     event.prevent_default();
-                    read.emit(());
+                    toggle.emit(());
                 }
             })
         };
@@ -262,7 +263,7 @@ impl TreePanel {
                 aria-level={(it.depth + 1).to_string()} aria-selected={chosen.to_string()}
                 aria-label={row.said.clone()} title={format!("{} · {}", it.label, it.place)}
                 tabindex={if is_tab_stop { "0" } else { "-1" }} data-test="operator"
-                onclick={read.reform(|_: MouseEvent| ())} {onkeydown}
+                onclick={toggle.reform(|_: MouseEvent| ())} {onkeydown}
                 onpointerenter={enter} onpointerleave={leave}>
                 <span class="guide" style={format!("width:{}px", row.guide.width)}>
                     { picture(&row.guide) }</span>
@@ -272,7 +273,7 @@ impl TreePanel {
                         <span class="place">{ &it.place }</span>
                     }
                 </span>
-                { for (0..whole.columns.len()).map(|column| reading(it.readings.get(column))) }
+                { for (0..tree.columns.len()).map(|column| reading(it.readings.get(column))) }
             </li>
         }
     }
@@ -286,17 +287,22 @@ impl TreePanel {
             let text = |at: usize| texts.map_or("–", |texts| texts[at].as_str()).to_string();
             html! { { for (0..names.len()).map(|at| html! { <td>{ text(at) }</td> }) } }
         };
-        let line = |one: &Alternative| {
-            let href = href(&alternatives::experiment(&self.link, one));
-            let measured = if one.chosen { Some(&own) } else { self.measured.get(&one.params) };
-            let estimate = |at: usize| one.estimates.get(at).map_or("", |it| it.text.as_str());
+        let line = |alternative: &Alternative| {
+            let href = href(&alternatives::experiment(&self.link, alternative));
+            let measured = if alternative.chosen {
+                Some(&own)
+            } else {
+                self.measured.get(&alternative.params)
+            };
+            let estimate =
+                |at: usize| alternative.estimates.get(at).map_or("", |it| it.text.as_str());
             html! {
-                <tr class={one.chosen.then_some("here")}>
+                <tr class={alternative.chosen.then_some("here")}>
                     <th scope="row">
-                        if one.chosen {
-                            { format!("{} (chosen)", one.label) }
+                        if alternative.chosen {
+                            { format!("{} (chosen)", alternative.label) }
                         } else {
-                            <a {href}>{ &one.label }</a>
+                            <a {href}>{ &alternative.label }</a>
                         }
                     </th>
                     { for (0..names.len()).map(|at| html! { <td>{ estimate(at) }</td> }) }
@@ -306,13 +312,13 @@ impl TreePanel {
         };
         let span = names.len().to_string();
         let all = it.alternatives.iter();
-        let open = !self.unmeasured(&ctx.props().session).is_empty();
+        let has_unmeasured = !self.unmeasured(&ctx.props().session).is_empty();
         let onclick = ctx.link().callback(|_: MouseEvent| Msg::Measure);
         html! {
             <div class="alternatives" data-test="alternatives">
                 <div class="title">
                     <h3>{ "Other choices" }</h3>
-                    if open {
+                    if has_unmeasured {
                         <button class="button small" {onclick}
                             disabled={!self.running.is_empty()} data-test="measure">
                             { "Measure with the same seed" }</button>

@@ -42,19 +42,19 @@ struct Entry {
     /// The entry's index: the number of earlier history entries that belong to this page.
     index: u32,
     /// Index of the entry at which the current pattern was opened.
-    opened: u32,
+    opened_at: u32,
 }
 
 impl Entry {
     /// Reads the entry from `history.state`. Returns `None` if this page has not written it.
     fn read() -> Option<Entry> {
         let text = window().history().ok()?.state().ok()?.as_string()?;
-        let (place, opened) = text.split_once('.')?;
-        Some(Entry { index: place.parse().ok()?, opened: opened.parse().ok()? })
+        let (index, opened) = text.split_once('.')?;
+        Some(Entry { index: index.parse().ok()?, opened_at: opened.parse().ok()? })
     }
 
     fn state(self) -> JsValue {
-        JsValue::from_str(&format!("{}.{}", self.index, self.opened))
+        JsValue::from_str(&format!("{}.{}", self.index, self.opened_at))
     }
 }
 
@@ -108,7 +108,7 @@ impl Address {
     pub fn history(&self) -> (bool, bool) {
         let state = self.state.borrow();
         let next = state.entry.index + 1;
-        let back = state.entry.index > state.entry.opened;
+        let back = state.entry.index > state.entry.opened_at;
         (back, next <= state.last && !state.opened.contains(&next))
     }
 
@@ -164,17 +164,17 @@ impl Address {
     /// Records a press (`true`) or a release of a pointer or key. A release writes the pending
     /// address update immediately. That happens at most once per `THROTTLE_MS`, because a key may
     /// be pressed repeatedly.
-    pub fn set_pressed(&self, held: bool) {
+    pub fn set_pressed(&self, is_pressed: bool) {
         let mut state = self.state.borrow_mut();
         let now = js_sys::Date::now();
-        state.is_pressed = held;
-        if held {
+        state.is_pressed = is_pressed;
+        if is_pressed {
             // Forget the last gesture, unless its last change was recent. Otherwise this drag would
             // be merged with an old change of the same parameter, because a pressed pointer
             // continues the current gesture.
             state.gesture = state.gesture.filter(|(_, at)| now - at < SAME_GESTURE_MS);
         }
-        if held || now - state.released_at < f64::from(THROTTLE_MS) {
+        if is_pressed || now - state.released_at < f64::from(THROTTLE_MS) {
             return;
         }
         state.released_at = now;
@@ -205,20 +205,20 @@ impl Address {
 /// Records the history entry that the user navigated to, which may be a new one.
 fn record_navigation(state: &mut State, text: &str) {
     let catalog = catalog();
-    let pattern = |text: &str| catalog.called_by_name(Link::parse(text)).pattern;
+    let pattern = |text: &str| catalog.resolve_alias(Link::parse(text)).pattern;
     match Entry::read() {
         Some(entry) => state.entry = entry,
         None => {
             let same = pattern(text) == pattern(&state.known);
             push_entry(state);
             if !same {
-                state.entry.opened = state.entry.index;
+                state.entry.opened_at = state.entry.index;
             }
             write(state, text, false);
         }
     }
-    let Entry { index: place, opened } = state.entry;
-    state.last = state.last.max(place);
+    let Entry { index, opened_at: opened } = state.entry;
+    state.last = state.last.max(index);
     state.opened.insert(opened);
 }
 
@@ -226,8 +226,8 @@ fn record_navigation(state: &mut State, text: &str) {
 fn push_entry(state: &mut State) {
     state.entry.index += 1;
     state.last = state.entry.index;
-    let place = state.entry.index;
-    state.opened.retain(|opened| *opened < place);
+    let index = state.entry.index;
+    state.opened.retain(|opened| *opened < index);
 }
 
 fn write(state: &mut State, text: &str, new_entry: bool) {

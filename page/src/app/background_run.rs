@@ -25,7 +25,7 @@ pub struct PendingRun {
     /// when this run is done.
     queue: Vec<Action>,
     /// Time of the last progress bar update, in ms.
-    drawn: f64,
+    drawn_at: f64,
     timer: Option<Timeout>,
 }
 
@@ -33,7 +33,7 @@ impl App {
     /// Returns whether `action` can be applied now: it needs no new run, or its run took only one
     /// slice. Otherwise the action is stored, and applied once its run is computed.
     pub(super) fn is_ready(&mut self, ctx: &Context<App>, action: &Action) -> bool {
-        let Route::Lesson(session) = &self.place else { return true };
+        let Route::Lesson(session) = &self.route else { return true };
         let Some(link) = session.leads_to(action) else { return true };
         let mut queue = Vec::new();
         if let Some(pending) = self.pending.as_mut() {
@@ -49,7 +49,7 @@ impl App {
         let Some(lesson) = self.catalog.get(&link.pattern) else { return true };
         let (run, link, action) = (lesson.derive(&link), link.clone(), action.clone());
         let pending =
-            PendingRun { link, run, action, queue, drawn: js_sys::Date::now(), timer: None };
+            PendingRun { link, run, action, queue, drawn_at: js_sys::Date::now(), timer: None };
         self.advance_run(ctx, pending).is_some()
     }
 
@@ -74,9 +74,9 @@ impl App {
     pub(super) fn next_slice(&mut self, ctx: &Context<Self>) -> bool {
         let Some(mut pending) = self.pending.take() else { return false };
         let now = js_sys::Date::now();
-        let should_redraw = now > pending.drawn + BAR_MS;
+        let should_redraw = now > pending.drawn_at + BAR_MS;
         if should_redraw {
-            pending.drawn = now;
+            pending.drawn_at = now;
         }
         match self.advance_run(ctx, pending) {
             Some(action) => {
@@ -93,7 +93,7 @@ impl App {
         html! {
             <div class="coming" role="status" data-test="coming">
                 <span>{ "Working out the run…" }</span>
-                <progress max="1" value={format!("{:.3}", pending.run.share())}
+                <progress max="1" value={format!("{:.3}", pending.run.progress())}
                     aria-label="Working out the run"></progress>
             </div>
         }

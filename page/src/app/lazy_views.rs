@@ -32,19 +32,19 @@ use patternscope::split_point;
 use yew::prelude::*;
 
 /// Renders a view whose chunk is loaded.
-pub fn render(part: &LazyView) -> Html {
-    match part {
+pub fn render(lazy_view: &LazyView) -> Html {
+    match lazy_view {
         LazyView::Log(context) => logs::draw(context),
         LazyView::Worksheet(context, view) => worksheet::draw(context, view),
         LazyView::Ring(notify) => html! { <ring::Loaded notify={notify.clone()} /> },
-        part => draw(part),
+        lazy_view => draw(lazy_view),
     }
 }
 
 /// Renders a view of the lazy chunk. Code in the main chunk must not call these components
 /// directly, or the splitter would move them into the main chunk.
-fn render_view(part: &LazyView) -> Html {
-    match part {
+fn render_view(view: &LazyView) -> Html {
+    match view {
         LazyView::Guide(context, link) => {
             html! { <GuidePage context={context.clone()} link={link.clone()} /> }
         }
@@ -61,7 +61,7 @@ fn render_view(part: &LazyView) -> Html {
         LazyView::Selection(panel) => selection(panel),
         LazyView::End(panel) => end(panel),
         LazyView::Experiments(panel) => html! {
-            <Memo panel={panel.clone()} part={experiments as fn(&Panel) -> Html} />
+            <Memo panel={panel.clone()} view={experiments as fn(&Panel) -> Html} />
         },
         LazyView::RuleOff(panel) => html! { <RuleOff ..panel.clone() /> },
         LazyView::Shortcuts => help::shortcut_table(),
@@ -69,7 +69,9 @@ fn render_view(part: &LazyView) -> Html {
             <><SaveProgress session={session.clone()} /><BarIfActive session={session.clone()} /></>
         },
         LazyView::Print(panel) => html! { <Print ..panel.clone() /> },
-        LazyView::Share(panel, prepare) => html! { <Share panel={panel.clone()} {prepare} /> },
+        LazyView::Share(panel, open_editor) => {
+            html! { <Share panel={panel.clone()} {open_editor} /> }
+        }
         LazyView::Editor(panel, close) => html! {
             <Editor key={panel.session.trace.pattern} panel={panel.clone()} {close} />
         },

@@ -57,12 +57,12 @@ pub enum Msg {
 /// The root component.
 pub struct App {
     catalog: Rc<Catalog>,
-    place: Route,
+    route: Route,
     address: Address,
     player: Player,
     /// Created once, so that components with unchanged properties are not re-rendered.
     send: Callback<Action>,
-    travel: Callback<i32>,
+    go_history: Callback<i32>,
     /// The next run, while it is being computed.
     pending: Option<background_run::PendingRun>,
     /// The next link, while its pattern is loading.
@@ -79,19 +79,19 @@ impl Component for App {
         let catalog = ctx.props().catalog.clone();
         let link = ctx.link();
         let address = Address::new(link.callback(|()| Msg::Address));
-        let place = Route::open(&catalog, Link::parse(&address.read()));
+        let route = Route::open(&catalog, Link::parse(&address.read()));
         let player = Player::new(link.callback(|()| Msg::Do(Action::Tick)));
-        let travel = link.callback(Msg::GoHistory);
+        let go_history = link.callback(Msg::GoHistory);
         let send = link.callback(Msg::Do);
-        let keys = shortcuts::listen(send.clone(), travel.clone());
+        let keys = shortcuts::listen(send.clone(), go_history.clone());
         let pointer = pointer::listen(link.callback(Msg::Pointer));
         App {
             catalog,
-            place,
+            route,
             address,
             player,
             send,
-            travel,
+            go_history,
             pending: None,
             loading: None,
             _keys: keys,
@@ -106,8 +106,8 @@ impl Component for App {
             Msg::Do(_) if self.loading.is_some() => false,
             Msg::Do(action) => !self.is_ready(ctx, &action) || self.apply(action),
             Msg::NextSlice => self.next_slice(ctx),
-            Msg::Computed(link, trace) => self.computed(link, *trace),
-            Msg::Loaded(pattern, loaded) => self.loaded(ctx, &pattern, loaded),
+            Msg::Computed(link, trace) => self.on_computed(link, *trace),
+            Msg::Loaded(pattern, loaded) => self.on_loaded(ctx, &pattern, loaded),
             Msg::Retry => self.retry(ctx),
             Msg::Address => self.follow_address(ctx),
             Msg::Pointer(down) => {
@@ -125,14 +125,14 @@ impl Component for App {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let page = match &self.place {
+        let page = match &self.route {
             Route::Home(link, complaint) => home::view(ctx.props(), link, complaint.as_ref()),
             Route::Lesson(session) => html! {
                 <ContextProvider<AppContext> context={ctx.props().clone()}>
                 <ContextProvider<History> context={self.history()}>
                     { self.progress_bar() }
                     if !session.embedded() {
-                        <Lazy part={LazyView::Progress(session.clone())} />
+                        <Lazy view={LazyView::Progress(session.clone())} />
                     }
                     <page::Page session={session.clone()} send={self.send.clone()}
                         player={self.player.clone()} />
@@ -144,7 +144,7 @@ impl Component for App {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _first: bool) {
-        match &self.place {
+        match &self.route {
             Route::Home(..) => self.player.stop(),
             Route::Lesson(session) => {
                 self.player.show(session);
@@ -159,18 +159,18 @@ impl App {
     /// Returns whether undo and redo are available. A page without a run has neither. An embedded
     /// run has neither, because an iframe shares its host page's history.
     fn history(&self) -> History {
-        let is_disabled = match &self.place {
+        let is_disabled = match &self.route {
             Route::Home(..) => true,
             Route::Lesson(session) => session.embedded(),
         };
         let (back, forward) = self.address.history();
-        let travel = self.travel.clone();
-        History { back: back && !is_disabled, forward: forward && !is_disabled, travel }
+        let go_history = self.go_history.clone();
+        History { back: back && !is_disabled, forward: forward && !is_disabled, go_history }
     }
 
     /// Applies an action to the session and updates the address. Returns whether to re-render.
     fn apply(&mut self, action: Action) -> bool {
-        let Route::Lesson(session) = &self.place else {
+        let Route::Lesson(session) = &self.route else {
             return false;
         };
         let next = session.update(&self.catalog, action.clone());
@@ -196,7 +196,7 @@ impl App {
             self.address.replace_soon(&next.address());
         }
         let has_changed = next != **session;
-        self.place = Route::Lesson(Rc::new(next));
+        self.route = Route::Lesson(Rc::new(next));
         has_changed
     }
 
@@ -205,11 +205,11 @@ impl App {
         let Some(text) = self.address.changed() else {
             return false;
         };
-        let link = self.catalog.called_by_name(Link::parse(&text));
+        let link = self.catalog.resolve_alias(Link::parse(&text));
         self.loading = None;
-        match &self.place {
+        match &self.route {
             Route::Lesson(session) if session.link.pattern == link.pattern => {
-                let open = Action::Open(Box::new(self.catalog.meant(link)));
+                let open = Action::Open(Box::new(self.catalog.normalize(link)));
                 if self.is_ready(ctx, &open) {
                     self.apply(open);
                 }

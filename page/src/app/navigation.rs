@@ -31,13 +31,13 @@ pub struct Loading {
 pub fn when_ready(on_ready: fn(Catalog)) {
     let catalog = patternscope::patterns::catalog();
     let address = hash();
-    let link = catalog.called_by_name(Link::parse(&address));
+    let link = catalog.resolve_alias(Link::parse(&address));
     // The user can follow links on the static page, so the address may have changed by the time
     // loading is done. In that case, start over.
     let finish =
         move |catalog| if hash() == address { on_ready(catalog) } else { when_ready(on_ready) };
     if is_loaded(&link.pattern) {
-        let link = catalog.meant(link);
+        let link = catalog.normalize(link);
         let Some(run) = catalog.get(&link.pattern).map(|lesson| lesson.derive(&link)) else {
             // The address names no pattern, so its page is in the lazy chunk. Load that chunk
             // before mounting, so that the static page is not replaced by "Loading…".
@@ -62,29 +62,29 @@ impl App {
     /// Shows `link`, after loading its pattern if necessary.
     pub(super) fn open(&mut self, ctx: &Context<App>, link: Link) {
         (self.pending, self.loading) = (None, None);
-        let link = self.catalog.called_by_name(link);
-        let page = ctx.link().clone();
+        let link = self.catalog.resolve_alias(link);
+        let scope = ctx.link().clone();
         if is_loaded(&link.pattern) {
-            let link = self.catalog.meant(link);
+            let link = self.catalog.normalize(link);
             let Some(lesson) = self.catalog.get(&link.pattern) else {
-                self.place = Route::open(&self.catalog, link);
+                self.route = Route::open(&self.catalog, link);
                 return;
             };
             let (run, computed) = (lesson.derive(&link), link.clone());
             self.loading = Some(Loading { link, has_failed: false });
             return derive(run, move |trace| {
-                page.send_message(Msg::Computed(computed, trace.into()))
+                scope.send_message(Msg::Computed(computed, trace.into()))
             });
         }
         let pattern = link.pattern.clone();
-        let notify = move |loaded: bool| page.send_message(Msg::Loaded(pattern, loaded));
+        let notify = move |loaded: bool| scope.send_message(Msg::Loaded(pattern, loaded));
         bring(&link.pattern, &Closure::once_into_js(notify));
         self.loading = Some(Loading { link, has_failed: false });
     }
 
     /// Continues after a pattern has loaded or failed, unless the user has navigated elsewhere.
-    pub(super) fn loaded(&mut self, ctx: &Context<App>, pattern: &str, loaded: bool) -> bool {
-        match self.loading.take_if(|awaited| awaited.link.pattern == pattern) {
+    pub(super) fn on_loaded(&mut self, ctx: &Context<App>, pattern: &str, loaded: bool) -> bool {
+        match self.loading.take_if(|loading| loading.link.pattern == pattern) {
             Some(Loading { link, .. }) if loaded => self.open(ctx, link),
             Some(Loading { link, .. }) => self.loading = Some(Loading { link, has_failed: true }),
             None => return false,
@@ -93,19 +93,19 @@ impl App {
     }
 
     /// Shows the computed run, unless the user has navigated elsewhere.
-    pub(super) fn computed(&mut self, link: Link, trace: Trace) -> bool {
-        if self.loading.take_if(|awaited| awaited.link == link).is_none() {
+    pub(super) fn on_computed(&mut self, link: Link, trace: Trace) -> bool {
+        if self.loading.take_if(|loading| loading.link == link).is_none() {
             return false;
         }
         self.catalog.keep(&link, trace);
-        self.place = Route::open(&self.catalog, link);
+        self.route = Route::open(&self.catalog, link);
         true
     }
 
     /// Retries loading the pattern.
     pub(super) fn retry(&mut self, ctx: &Context<App>) -> bool {
-        let Some(awaited) = self.loading.take() else { return false };
-        self.open(ctx, awaited.link);
+        let Some(loading) = self.loading.take() else { return false };
+        self.open(ctx, loading.link);
         true
     }
 

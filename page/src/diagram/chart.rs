@@ -50,8 +50,8 @@ struct CurvesKey(*const Trace, usize, Axis, [f64; 4]);
 /// A chart of a run.
 #[component]
 pub fn RunChart(props: &Props) -> Html {
-    let held = use_state(|| None::<f64>);
-    let pointed = use_state(|| None::<f64>);
+    let pinned_top = use_state(|| None::<f64>);
+    let pointer_x = use_state(|| None::<f64>);
     let (session, options) = (&props.drawing.session, &props.options);
     let (trace, number) = (&session.trace, props.chart);
     let curves = {
@@ -62,17 +62,17 @@ pub fn RunChart(props: &Props) -> Html {
         })
     };
     let chosen = focused_series(session, &trace.charts[number]);
-    let view = ChartOptions { chart: number, height: props.height, chosen, top: *held };
-    let render = Render { props, view: &view, pin_top: held.setter() };
-    let left = pointed.setter();
+    let view = ChartOptions { chart: number, height: props.height, chosen, top: *pinned_top };
+    let render = Render { props, view: &view, pin_top: pinned_top.setter() };
+    let set_pointer_x = pointer_x.setter();
     let scene = Rc::new(chart::chart(trace, session.cursor, options, &view, &curves));
     html! {
-            <div class="plotted" data-test="chart" onpointermove={render.on_move(&pointed)}
-                onpointerleave={move |_: PointerEvent| left.set(None)}>
+            <div class="plotted" data-test="chart" onpointermove={render.on_move(&pointer_x)}
+                onpointerleave={move |_: PointerEvent| set_pointer_x.set(None)}>
                 <Drawing {scene} layer={Layer::Chart} player={props.drawing.player.clone()}
                     gestures={props.gestures.clone()} />
                 { for render.chart().levels.iter().map(|level| render.handle(level)) }
-                { for pointed.map(|x| render.tooltip(x)) }
+                { for pointer_x.map(|x| render.tooltip(x)) }
             </div>
     }
 }
@@ -105,20 +105,20 @@ impl Render<'_> {
             return html! {};
         };
         let editor = Editor { panel: self.props.drawing.panel(), param: param.clone() };
-        let (chart, rise, value) = (self.chart().clone(), self.y_axis(), level.value);
+        let (chart, y_axis, value) = (self.chart().clone(), self.y_axis(), level.value);
         let set = {
             let (editor, chart) = (editor.clone(), chart.clone());
             move |to: f64| {
-                let typed = |value| chart.typed(&editor.param, editor.values(), value);
+                let typed = |value| chart.param_text(&editor.param, editor.values(), value);
                 if typed(to) != typed(value) {
                     editor.set_text(typed(to));
                 }
             }
         };
-        let (least, most) = param.range_for(&declared.values);
-        let ends = [least, most].map(|end| end as f64 / chart.amounts(param));
-        let keyed = {
-            let (set, step) = (set.clone(), rise.step());
+        let (min, max) = param.range_for(&declared.values);
+        let ends = [min, max].map(|end| end as f64 / chart.unit_factor(param));
+        let on_key = {
+            let (set, step) = (set.clone(), y_axis.step());
             Callback::from(move |event: KeyboardEvent| {
                 let to = match event.key().as_str() {
                     "ArrowUp" | "ArrowRight" => value + step,
@@ -133,27 +133,27 @@ impl Render<'_> {
                 set(to);
             })
         };
-        let down = {
-            let held = self.pin_top.clone();
+        let on_down = {
+            let pin_top = self.pin_top.clone();
             Callback::from(move |event: PointerEvent| {
                 let handle = event.target_dyn_into::<Element>();
-                let caught = handle.map(|it| it.set_pointer_capture(event.pointer_id()));
-                if caught.is_some_and(|caught| caught.is_ok()) {
-                    held.set(Some(rise.top));
+                let captured = handle.map(|it| it.set_pointer_capture(event.pointer_id()));
+                if captured.is_some_and(|captured| captured.is_ok()) {
+                    pin_top.set(Some(y_axis.top));
                 }
             })
         };
-        let moved = {
-            let (room, holds) = (self.props.container.clone(), self.view.top.is_some());
+        let on_move = {
+            let (container, is_dragging) = (self.props.container.clone(), self.view.top.is_some());
             Callback::from(move |event: PointerEvent| {
                 event.stop_propagation();
-                if let Some(room) = room.cast::<Element>().filter(|_| holds) {
-                    set(rise.value(position_in(&room, &event).y));
+                if let Some(container) = container.cast::<Element>().filter(|_| is_dragging) {
+                    set(y_axis.value(position_in(&container, &event).y));
                 }
             })
         };
-        let held = self.pin_top.clone();
-        let up = Callback::from(move |_: PointerEvent| held.set(None));
+        let pin_top = self.pin_top.clone();
+        let on_up = Callback::from(move |_: PointerEvent| pin_top.set(None));
         let left = sides(self.trace(), &self.props.options).0 - PAD;
         html! {
             <div class="knob" role="slider" tabindex="0" aria-orientation="vertical"
@@ -161,18 +161,20 @@ impl Render<'_> {
                 title={format!("{}: drag, or use the arrow keys", param.label)}
                 aria-valuemin={ends[0].to_string()} aria-valuemax={ends[1].to_string()}
                 aria-valuenow={value.to_string()}
-                aria-valuetext={chart.typed(param, &declared.values, value)}
-                style={format!("left:{}px;top:{}px", number(left), number(rise.y(value)))}
-                onkeydown={keyed} onpointerdown={down} onpointermove={moved}
-                onlostpointercapture={up} />
+                aria-valuetext={chart.param_text(param, &declared.values, value)}
+                style={format!("left:{}px;top:{}px", number(left), number(y_axis.y(value)))}
+                onkeydown={on_key} onpointerdown={on_down} onpointermove={on_move}
+                onlostpointercapture={on_up} />
         }
     }
 
-    fn on_move(&self, pointed: &UseStateHandle<Option<f64>>) -> Callback<PointerEvent> {
-        let (room, set) = (self.props.container.clone(), pointed.setter());
+    fn on_move(&self, pointer_x: &UseStateHandle<Option<f64>>) -> Callback<PointerEvent> {
+        let (container, set) = (self.props.container.clone(), pointer_x.setter());
         Callback::from(move |event: PointerEvent| {
-            if let Some(room) = room.cast::<Element>().filter(|_| event.pointer_type() == "mouse") {
-                set.set(Some(position_in(&room, &event).x));
+            if let Some(container) =
+                container.cast::<Element>().filter(|_| event.pointer_type() == "mouse")
+            {
+                set.set(Some(position_in(&container, &event).x));
             }
         })
     }
@@ -183,8 +185,9 @@ impl Render<'_> {
         let (session, options) = (&self.props.drawing.session, &self.props.options);
         let (left, right) = sides(self.trace(), options);
         let time = time_at(self.trace(), options, x);
-        let known = if options.discreet { Some(session.cursor) } else { options.until };
-        let is_future = known.is_some_and(|known| time > session.trace.record(known).time);
+        let last_visible = if options.discreet { Some(session.cursor) } else { options.until };
+        let is_future =
+            last_visible.is_some_and(|last_visible| time > session.trace.record(last_visible).time);
         if is_future || !(left - PAD..=right + PAD).contains(&x) {
             return html! {};
         }
@@ -203,7 +206,7 @@ impl Render<'_> {
                 <b class="mono">{ crate::text::time(time) }</b>
                 { for all.into_iter().map(|(at, value)| html! {
                     <span>{ swatch(at) }{ &self.chart().lines[at].name }
-                        <b class="mono">{ self.y_axis().reading(Some(value)) }</b></span>
+                        <b class="mono">{ self.y_axis().format_value(Some(value)) }</b></span>
                 }) }
             </div>
             </>
@@ -226,14 +229,14 @@ pub fn ChartLegend(props: &LegendProps) -> Html {
     let LegendProps { panel, chart: number, show } = props;
     let (trace, cursor) = (&panel.session.trace, panel.session.cursor);
     let chart = &trace.charts[*number];
-    let rise = YAxis::new(trace, &ChartOptions { chart: *number, ..ChartOptions::default() });
+    let y_axis = YAxis::new(trace, &ChartOptions { chart: *number, ..ChartOptions::default() });
     let values = trace.values_at(*number, cursor);
     let chosen =
         focused_series(&panel.session, chart).or_else(|| inset_series(&panel.session, chart));
     let chosen = chosen.or(highest_series(chart, &values)).unwrap_or(0);
-    let values = values.into_iter().map(|value| rise.reading(value));
+    let values = values.into_iter().map(|value| y_axis.format_value(value));
     let lines = chart.lines.iter().zip(values).enumerate();
-    let gaps = trace.distribution(*number, chosen, cursor);
+    let distribution = trace.distribution(*number, chosen, cursor);
     let onchange = show.reform(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
         usize::try_from(select.selected_index()).unwrap_or(0)
@@ -250,7 +253,7 @@ pub fn ChartLegend(props: &LegendProps) -> Html {
             <ul class="legend">
                 { for lines.map(|(at, (line, value))| entry(panel, at, line, value)) }
             </ul>
-            if let Some(it) = gaps {
+            if let Some(it) = distribution {
                 <div class="gaps">
                     <p class="name">{ &it.title }</p>
                     { picture(&histogram::histogram(&it, HISTOGRAM_SIZE.0, HISTOGRAM_SIZE.1)) }
@@ -280,8 +283,8 @@ fn entry(panel: &Panel, at: usize, line: &Line, value: String) -> Html {
 }
 
 /// Returns the series of the hovered node, or else of the selected one.
-fn focused_series(session: &Session, of: &Chart) -> Option<usize> {
-    chart::chosen(of, session.hovered).or(chart::chosen(of, session.selected))
+fn focused_series(session: &Session, chart: &Chart) -> Option<usize> {
+    chart::chosen(chart, session.hovered).or(chart::chosen(chart, session.selected))
 }
 
 /// Returns the series of the node that the scene's inset (its close-up box) currently shows.
@@ -295,9 +298,10 @@ fn inset_series(session: &Session, chart: &Chart) -> Option<usize> {
 /// Returns the series with the highest value, if that value has reached one of the chart's
 /// thresholds. Used when no node is hovered or selected.
 fn highest_series(chart: &Chart, values: &[Option<f64>]) -> Option<usize> {
-    let least = chart.levels.iter().map(|level| level.value).fold(f64::INFINITY, f64::min);
+    let lowest_threshold =
+        chart.levels.iter().map(|level| level.value).fold(f64::INFINITY, f64::min);
     let values = values.iter().enumerate().filter_map(|(at, value)| Some((at, (*value)?)));
-    let over = values.filter(|(_, value)| *value >= least);
+    let over = values.filter(|(_, value)| *value >= lowest_threshold);
     over.max_by(|one, other| one.1.total_cmp(&other.1)).map(|(at, _)| at)
 }
 

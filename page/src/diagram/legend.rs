@@ -15,8 +15,8 @@ pub fn legend(panel: &Panel) -> Html {
     html! {
         if !all.is_empty() {
             <p class="signs-key" data-test="signs">
-                { for all.iter().map(|(sign, means)| html! {
-                    <span><b>{ *sign }</b>{ means }</span>
+                { for all.iter().map(|(sign, meaning)| html! {
+                    <span><b>{ *sign }</b>{ meaning }</span>
                 }) }
             </p>
         }

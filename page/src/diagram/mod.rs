@@ -46,7 +46,7 @@ struct Render {
     props: Props,
     options: SpacetimeOptions,
     viewport: Viewport,
-    show: Callback<Viewport>,
+    set_viewport: Callback<Viewport>,
     /// The message whose arrowhead is being dragged, and its new arrival time.
     dragged: UseStateHandle<Option<(u32, Time)>>,
 }
@@ -62,25 +62,26 @@ pub fn Diagram(props: &Props) -> Html {
 fn Lanes(props: &Props) -> Html {
     let container = use_node_ref();
     let (width, height) = use_size(&container);
-    let below = use_node_ref();
-    let chart = use_size(&below);
+    let chart_container = use_node_ref();
+    let chart = use_size(&chart_container);
     // A small screen shows either the diagram or the chart. If the diagram is hidden, its width is
     // 0, so use the chart's.
     let width = if width > 0.0 { width } else { chart.0 };
     let session = &props.session;
     let trace = &session.trace;
-    let memory = use_mut_ref(|| Viewport::initial(session));
+    let stored_viewport = use_mut_ref(|| Viewport::initial(session));
     let update = use_force_update();
-    let held = use_state(|| None::<(u32, Time)>);
-    let viewport = memory.borrow().following(session);
-    *memory.borrow_mut() = viewport;
+    let dragged = use_state(|| None::<(u32, Time)>);
+    let viewport = stored_viewport.borrow().following(session);
+    *stored_viewport.borrow_mut() = viewport;
     let ghost = session.previous.as_ref().filter(|_| session.ghost);
     let show_all = use_state(|| false);
     let (lanes, lane_count) = match trace.cast.len() {
         few if few <= fold::LANES_MAX || *show_all => (None, few),
         _ => {
-            let most = ((height - fold::BAND - 60.0) / LANE_HEIGHT_MIN).clamp(4.0, 12.0) as usize;
-            (Some(most), most)
+            let max_lanes =
+                ((height - fold::BAND - 60.0) / LANE_HEIGHT_MIN).clamp(4.0, 12.0) as usize;
+            (Some(max_lanes), max_lanes)
         }
     };
     let chosen = match session.selected {
@@ -92,7 +93,9 @@ fn Lanes(props: &Props) -> Html {
         |_| {
             let (axis, from, to) = (viewport.axis, viewport.from, viewport.to);
             let window = SpacetimeOptions { width, axis, from, to, ..Default::default() };
-            lanes.map(|most| Rc::from(fold::most_relevant_nodes(trace, &window, chosen, most)))
+            lanes.map(|max_lanes| {
+                Rc::from(fold::most_relevant_nodes(trace, &window, chosen, max_lanes))
+            })
         },
     );
     let active_lanes =
@@ -115,31 +118,31 @@ fn Lanes(props: &Props) -> Html {
         selected: session.selected,
         hovered: session.hovered,
         until: session.until(),
-        discreet: session.asked(),
+        discreet: session.has_open_question(),
         clocks: session.clocks(),
         compared: session.compared,
         cut: session.cut.clone(),
         ghost: ghost
             .and_then(|(trace, differs)| Some(Ghost { trace: trace.clone(), from: (*differs)? })),
-        dragged: *held,
+        dragged: *dragged,
         differs: session.previous.as_ref().and_then(|(_, differs)| *differs),
     };
-    let show = Callback::from(move |next: Viewport| {
-        *memory.borrow_mut() = next.pinned();
+    let set_viewport = Callback::from(move |next: Viewport| {
+        *stored_viewport.borrow_mut() = next.pinned();
         update.force_update();
     });
-    let render = Render { props: props.clone(), options, viewport, show, dragged: held };
+    let render = Render { props: props.clone(), options, viewport, set_viewport, dragged };
     use_wheel(&container, render.wheel());
-    use_wheel(&below, render.wheel());
+    use_wheel(&chart_container, render.wheel());
     use_keys(render.keys());
     let shown = use_state(|| 0);
     let charts = trace.charts.len();
-    let (number, charted) = ((*shown).min(charts.max(1) - 1), charts > 0);
+    let (number, has_chart) = ((*shown).min(charts.max(1) - 1), charts > 0);
     let shown = shown.setter();
     let part = session.part_range();
     let scene = || Rc::new(with_labels(trace, session.cursor, &render.options, part));
     html! {
-        <section class={classes!("diagram", charted.then_some("charted"))}
+        <section class={classes!("diagram", has_chart.then_some("charted"))}
             aria-label="Space-time diagram" data-test="diagram">
             <div class="room" ref={container}>
                 if height > 0.0 {
@@ -147,13 +150,13 @@ fn Lanes(props: &Props) -> Html {
                         gestures={render.gestures()} />
                 }
             </div>
-            <div class="chart" ref={below.clone()}>
-                if charted && chart.1 > 0.0 {
+            <div class="chart" ref={chart_container.clone()}>
+                if has_chart && chart.1 > 0.0 {
                     <RunChart drawing={props.clone()} options={render.options.clone()}
-                        chart={number} container={below} height={chart.1} gestures={render.gestures()} />
+                        chart={number} container={chart_container} height={chart.1} gestures={render.gestures()} />
                 }
             </div>
-            if charted {
+            if has_chart {
                 <ChartLegend panel={props.panel()} chart={number}
                     show={move |chart| shown.set(chart)} />
             }
@@ -166,7 +169,7 @@ fn Lanes(props: &Props) -> Html {
 /// lane if necessary. Users search such a log rather than play it, so the playhead can jump to any
 /// node.
 fn with_playhead(lanes: Rc<[NodeId]>, session: &Session) -> Rc<[NodeId]> {
-    let node = session.trace.record(session.cursor).node.filter(|_| session.trace.is_recorded());
+    let node = session.trace.record(session.cursor).node.filter(|_| session.trace.is_imported());
     let Some(node) = node.filter(|node| !lanes.contains(node)) else { return lanes };
     let mut lanes = lanes.to_vec();
     lanes.pop();
@@ -189,18 +192,18 @@ impl Render {
         }
     }
 
-    fn pick(&self, Pick { target, at, extends: more }: Pick) {
+    fn pick(&self, Pick { target, at, extends }: Pick) {
         let send = &self.props.send;
         // Pin the viewport so that it does not move under the pointer.
-        self.show.emit(self.viewport);
+        self.set_viewport.emit(self.viewport);
         match target {
-            Some(Target::Event(event)) if more => send.emit(Action::Compare(Some(event))),
+            Some(Target::Event(event)) if extends => send.emit(Action::Compare(Some(event))),
             Some(target) => {
                 if let Target::Event(event) = target {
                     send.emit(Action::Go(event));
                 }
-                let again = self.props.session.selected == Some(target);
-                send.emit(Action::Select((!again).then_some(target)));
+                let was_selected = self.props.session.selected == Some(target);
+                send.emit(Action::Select((!was_selected).then_some(target)));
             }
             None => send.emit(Action::Go(event_near(self.trace(), &self.options, at))),
         }
@@ -208,7 +211,7 @@ impl Render {
 
     fn drag(&self, Drag { phase, grip, target, from, last, to }: Drag) {
         let (trace, options, send) = (self.trace(), &self.options, &self.props.send);
-        self.show.emit(self.viewport);
+        self.set_viewport.emit(self.viewport);
         // Dragging a delivery event is the same as dragging its arrowhead.
         let arrival = match target {
             Some(Target::Event(event)) if trace.record(event).kind == RecordKind::Deliver => {
@@ -218,7 +221,7 @@ impl Render {
         };
         match grip.or(arrival) {
             // Messages in an imported log cannot be delayed.
-            Some(Grip::Head(_)) if trace.is_recorded() => self.pan(last.x - to.x),
+            Some(Grip::Head(_)) if trace.is_imported() => self.pan(last.x - to.x),
             Some(Grip::Head(message)) => {
                 let time = time_at(trace, options, to.x);
                 self.dragged.set((phase == Phase::Moving).then_some((message, time)));
@@ -242,7 +245,7 @@ impl Render {
     }
 
     fn pan(&self, by: f64) {
-        self.show.emit(self.viewport.panned(self.fraction_of(by)));
+        self.set_viewport.emit(self.viewport.panned(self.fraction_of(by)));
     }
 
     /// Converts a horizontal distance in the drawing to a fraction of the whole axis.
@@ -253,20 +256,20 @@ impl Render {
 
     fn pinch(&self, Pinch { factor, at }: Pinch) {
         let around = share_at(self.trace(), &self.options, at.x);
-        self.show.emit(self.viewport.zoomed(self.trace(), 1.0 / factor, around));
+        self.set_viewport.emit(self.viewport.zoomed(self.trace(), 1.0 / factor, around));
     }
 
     fn wheel(&self) -> Callback<WheelGesture, bool> {
         let me = self.clone();
-        Callback::from(move |turn: WheelGesture| match turn {
+        Callback::from(move |gesture: WheelGesture| match gesture {
             WheelGesture::Zoom(factor, x) => {
                 let around = share_at(me.trace(), &me.options, x);
-                me.show.emit(me.viewport.zoomed(me.trace(), factor, around));
+                me.set_viewport.emit(me.viewport.zoomed(me.trace(), factor, around));
                 true
             }
             WheelGesture::Pan(by) => {
                 let next = me.viewport.panned(me.fraction_of(by));
-                me.show.emit(next);
+                me.set_viewport.emit(next);
                 // Report the event as unhandled at either end of the axis, so that the page can
                 // scroll.
                 next != me.viewport
@@ -286,7 +289,7 @@ impl Render {
                 }
                 _ => return false,
             };
-            me.show.emit(next);
+            me.set_viewport.emit(next);
             true
         })
     }
@@ -302,15 +305,16 @@ impl Render {
     fn toolbar(&self, show_all: Option<&UseStateHandle<bool>>) -> Html {
         let session = &self.props.session;
         let set = |label: &'static str, name: &'static str, next: Viewport, test: &'static str| {
-            let (show, off) = (self.show.clone(), next == self.viewport);
+            let (set_viewport, off) = (self.set_viewport.clone(), next == self.viewport);
             html! {
                 <button class="button square small" aria-label={label} title={label} disabled={off}
-                    data-test={test} onclick={move |_: MouseEvent| show.emit(next)}>
+                    data-test={test} onclick={move |_: MouseEvent| set_viewport.emit(next)}>
                     { icon(name) }
                 </button>
             }
         };
-        let (show, turned) = (self.show.clone(), self.viewport.with_other_axis(session));
+        let (set_viewport, other_axis) =
+            (self.set_viewport.clone(), self.viewport.with_other_axis(session));
         let axis = match self.viewport.axis {
             Axis::Time => "by time",
             Axis::Steps => "by step",
@@ -328,7 +332,7 @@ impl Render {
         });
         html! {
             <div class="tools">
-                <Memo panel={panel.clone()} part={legend as fn(&Panel) -> Html} />
+                <Memo panel={panel.clone()} view={legend as fn(&Panel) -> Html} />
                 <p class="could" data-test="hint">{ session.hint() }</p>
                 <div class="findings">
                     if cut || matches!(session.selected, Some(Target::Event(_))) {
@@ -343,7 +347,7 @@ impl Render {
                         { "Previous run" }</button>
                 }
                 { for all_lanes }
-                if !self.trace().counters().is_empty() {
+                if !self.trace().clock_nodes().is_empty() {
                     <button class="button small" data-test="clocks"
                         aria-pressed={session.clocks().to_string()}
                         title="Write beside every event its logical clock: what its node knew of"
@@ -355,7 +359,7 @@ impl Render {
                     onclick={panel.on(Action::ToggleCut)}>{ "Check a snapshot" }</button>
                 if self.trace().is_timed() {
                     <button class="button small" data-test="axis" {title}
-                        onclick={move |_: MouseEvent| show.emit(turned)}>
+                        onclick={move |_: MouseEvent| set_viewport.emit(other_axis)}>
                         <span class="word">{ "Scale " }</span>{ axis }</button>
                 }
                 { set("Zoom in", "plus", self.zoomed(0.5), "zoom-in") }

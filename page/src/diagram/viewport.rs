@@ -19,7 +19,7 @@ pub struct Viewport {
     pub to: f64,
     /// The cursor and the trace at the last update, for detecting that either has changed.
     cursor: u32,
-    run: *const Trace,
+    trace: *const Trace,
     /// The first and last event of the current story part, while the viewport is fitted to that
     /// part.
     part: Option<(u32, u32)>,
@@ -35,24 +35,25 @@ impl Viewport {
         // variant may begin after a long wait.
         let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);
         let is_variant = is_assignment(id) || student_of(id).is_some();
-        let axis = if session.trace.is_recorded() || is_variant { Axis::Steps } else { Axis::Time };
+        let axis = if session.trace.is_imported() || is_variant { Axis::Steps } else { Axis::Time };
         let to = default_width(&session.trace, axis);
         let run = Rc::as_ptr(&session.trace);
         let (cursor, part) = (session.cursor, None);
-        Viewport { axis, from: 0.0, to, cursor, run, part, is_pinned: false }.keep_in_view(session)
+        Viewport { axis, from: 0.0, to, cursor, trace: run, part, is_pinned: false }
+            .keep_in_view(session)
     }
 
     /// Returns the viewport updated to keep the playhead in view, or fitted to a new story part. It
     /// stays the same unless the cursor or the run has changed.
     pub fn following(self, session: &Session) -> Viewport {
         let run = Rc::as_ptr(&session.trace);
-        let same = (self.cursor, self.run) == (session.cursor, run);
+        let same = (self.cursor, self.trace) == (session.cursor, run);
         if same {
             return self;
         }
-        let is_held = self.is_pinned && !session.playing;
-        let mut next = Viewport { cursor: session.cursor, run, is_pinned: is_held, ..self };
-        if self.part.is_some() && part_to_follow(session).is_none() && !is_held {
+        let is_pinned = self.is_pinned && !session.playing;
+        let mut next = Viewport { cursor: session.cursor, trace: run, is_pinned, ..self };
+        if self.part.is_some() && part_to_follow(session).is_none() && !is_pinned {
             next = Viewport {
                 from: 0.0,
                 to: default_width(&session.trace, next.axis),
@@ -60,10 +61,10 @@ impl Viewport {
                 ..next
             };
         }
-        if self.run != run || self.is_pinned && !is_held {
+        if self.trace != run || self.is_pinned && !is_pinned {
             next.part = None;
         }
-        if self.run != run && next.to - next.from > default_width(&session.trace, next.axis) {
+        if self.trace != run && next.to - next.from > default_width(&session.trace, next.axis) {
             // The run has changed. Limit the width to the default, because the same fraction of a
             // longer run could hold thousands of events.
             next.to = next.from + default_width(&session.trace, next.axis);
@@ -118,8 +119,8 @@ impl Viewport {
 
     /// Scales the width by `factor`. The point `around`, a fraction of the axis, stays in place.
     pub fn zoomed(self, trace: &Trace, factor: f64, around: f64) -> Viewport {
-        let least = least_width(trace, self.axis);
-        let factor = factor.max(least / (self.to - self.from).max(1e-9));
+        let min_width = least_width(trace, self.axis);
+        let factor = factor.max(min_width / (self.to - self.from).max(1e-9));
         let (from, to) = zoomed((self.from, self.to), factor, around);
         Viewport { from, to, ..self }
     }

@@ -14,7 +14,7 @@ struct CopyState {
     url: Rc<str>,
     onclick: Callback<MouseEvent>,
     /// Whether the browser has copied this URL, or `None` before the first click.
-    is_done: Option<bool>,
+    is_copied: Option<bool>,
 }
 
 #[hook]
@@ -27,17 +27,21 @@ fn use_copy(link: &Link) -> CopyState {
         let (last, url) = (last.setter(), url.clone());
         Callback::from(move |_| {
             let (last, copied) = (last.clone(), url.clone());
-            copy(&url, Callback::from(move |is_done| last.set(Some((copied.clone(), is_done)))));
+            copy(
+                &url,
+                Callback::from(move |is_copied| last.set(Some((copied.clone(), is_copied)))),
+            );
         })
     };
-    let is_done = last.as_ref().filter(|(copied, _)| *copied == url).map(|(_, is_done)| *is_done);
-    CopyState { url, onclick, is_done }
+    let is_copied =
+        last.as_ref().filter(|(copied, _)| *copied == url).map(|(_, is_copied)| *is_copied);
+    CopyState { url, onclick, is_copied }
 }
 
 impl CopyState {
     /// Shows `confirmation`, or the URL in a field named `label` if the browser did not copy it.
     fn status(&self, confirmation: &'static str, label: &'static str) -> Html {
-        match self.is_done {
+        match self.is_copied {
             None => html! {},
             Some(true) => html! { confirmation },
             Some(false) => html! {
@@ -57,7 +61,7 @@ pub struct HandInProps {
 /// Copies the hand-in link, which holds only the exercise and the learner's changes.
 #[component]
 pub fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
-    let copying = use_copy(&panel.session.hand_in());
+    let copy_state = use_copy(&panel.session.hand_in());
     let is_begun = panel.session.attempt().is_some_and(|attempt| attempt.spent.count > 0);
     let (label, confirmation) = if is_begun {
         ("Copy hand-in", "Copied. Send this link to your lecturer.")
@@ -67,9 +71,9 @@ pub fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
     html! {
         <>
             <button class={classes!("button", "next", solved.then_some("primary"))}
-                data-test="hand-in" onclick={&copying.onclick}>{ label }</button>
+                data-test="hand-in" onclick={&copy_state.onclick}>{ label }</button>
             <span class="copied" role="status" data-test="handed">
-                { copying.status(confirmation, "Your hand-in") }</span>
+                { copy_state.status(confirmation, "Your hand-in") }</span>
         </>
     }
 }
@@ -87,7 +91,7 @@ pub struct AssignProps {
 /// exercise cannot be graded fairly.
 #[component]
 pub fn Assign(AssignProps { pattern, exercises, id }: &AssignProps) -> Html {
-    let copying = use_copy(&Link { exercise: Some(assignment_id(id)), ..Link::of(pattern) });
+    let copy_state = use_copy(&Link { exercise: Some(assignment_id(id)), ..Link::of(pattern) });
     html! {
         <section class="assign" aria-label="For a course">
             <h3>{ "For a course" }</h3>
@@ -98,10 +102,10 @@ pub fn Assign(AssignProps { pattern, exercises, id }: &AssignProps) -> Html {
                     <span><b>{ "Practice only. " }</b>{ why }
                         { " Students can copy it from each other." }</span></p>
             }
-            <button class="button small" data-test="copy-assignment" onclick={&copying.onclick}>
+            <button class="button small" data-test="copy-assignment" onclick={&copy_state.onclick}>
                 { "Copy assignment link" }</button>
             <p class="copied" role="status" data-test="assignment-copied">
-                { copying.status("Copied. Send this link to your students.", "Assignment link") }
+                { copy_state.status("Copied. Send this link to your students.", "Assignment link") }
             </p>
         </section>
     }

@@ -26,14 +26,14 @@ pub fn of_pattern(panel: &Panel) -> Html {
     let catalog = catalog_with_exercises();
     let pattern = panel.session.trace.pattern;
     let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
-    let now = panel.session.exercise.as_ref().map(|it| base_name(&it.id));
+    let current_id = panel.session.exercise.as_ref().map(|it| base_name(&it.id));
     html! {
         <div class="column" data-test="exercises">
             <div class="telling">
                 <h2>{ "Exercises" }</h2>
                 <p>{ "Reach a goal with few interventions. The engine checks your solution." }</p>
             </div>
-            { listed.map(|listed| items(listed, now)).unwrap_or_default() }
+            { listed.map(|listed| items(listed, current_id)).unwrap_or_default() }
             <h3>{ "For a course" }</h3>
             <ul class="links">
                 <li>{ page_link(Page::WORKSHEET) }</li>
@@ -65,34 +65,35 @@ fn grading_link(panel: &Panel) -> Link {
 
 /// A card for the pattern's first unsolved exercise, or for its first exercise if all are solved.
 pub fn next_exercise(pattern: &str) -> Html {
-    let (catalog, known) = (catalog_with_exercises(), progress());
+    let (catalog, saved) = (catalog_with_exercises(), progress());
     let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
     let all = listed.map(|it| declared(pattern, it.exercises)).unwrap_or_default();
-    let is_new = |one: &&Exercise| known.exercise(&format!("{pattern}.{}", one.id)).is_none();
-    let Some(one) = all.iter().find(is_new).or(all.first()) else { return html! {} };
-    let link = Link { exercise: Some(one.id.clone()), ..Link::of(pattern) };
+    let is_new =
+        |exercise: &&Exercise| saved.exercise(&format!("{pattern}.{}", exercise.id)).is_none();
+    let Some(exercise) = all.iter().find(is_new).or(all.first()) else { return html! {} };
+    let link = Link { exercise: Some(exercise.id.clone()), ..Link::of(pattern) };
     html! {
         <section class="card next-exercise">
             <p class="eyebrow">{ "Exercise" }</p>
-            <h2>{ &one.title }</h2>
-            <p>{ &one.task }</p>
+            <h2>{ &exercise.title }</h2>
+            <p>{ &exercise.task }</p>
             <a class="button primary" data-test="to-exercise" href={href(&link)}>{ "Solve it" }</a>
         </section>
     }
 }
 
-fn items(listed: &CatalogEntry, now: Option<&str>) -> Html {
+fn items(listed: &CatalogEntry, current_id: Option<&str>) -> Html {
     let pattern = listed.about.name;
-    let (known, all) = (progress(), declared(pattern, listed.exercises));
-    let item = |one: Exercise| {
-        let link = Link { exercise: Some(one.id.clone()), ..Link::of(pattern) };
-        let solved = known.exercise(&format!("{pattern}.{}", one.id));
-        let is_practice = is_practice_only(listed.exercises, &one.id);
+    let (saved, all) = (progress(), declared(pattern, listed.exercises));
+    let item = |exercise: Exercise| {
+        let link = Link { exercise: Some(exercise.id.clone()), ..Link::of(pattern) };
+        let solved = saved.exercise(&format!("{pattern}.{}", exercise.id));
+        let is_practice = is_practice_only(listed.exercises, &exercise.id);
         html! {
             <li>
                 <a href={href(&link)} data-test="exercise-link"
-                    aria-current={(now == Some(one.id.as_str())).then_some("true")}>
-                    { one.title }</a>
+                    aria-current={(current_id == Some(exercise.id.as_str())).then_some("true")}>
+                    { exercise.title }</a>
                 if is_practice {
                     <span class="tag" data-test="practice-tag">{ "practice only" }</span>
                 }
@@ -114,7 +115,7 @@ pub fn AllExercises() -> Html {
     let catalog = catalog_with_exercises();
     // This counter changes when progress is imported from a file, which re-renders the whole page.
     let revision = use_state(|| 0);
-    let read = {
+    let on_import = {
         let revision = revision.clone();
         Callback::from(move |()| revision.set(*revision + 1))
     };
@@ -138,31 +139,31 @@ pub fn AllExercises() -> Html {
                     }) }
                 </div>
                 <p class="hint assigning">{ ASSIGNMENT_HINT }</p>
-                <ProgressFile {read} />
+                <ProgressFile on_import={on_import} />
             </article>
         </main>
     }
 }
 
 fn solved_count(catalog: &Catalog) -> (usize, usize) {
-    let known = progress();
+    let saved = progress();
     let names = catalog.listed().iter().flat_map(|listed| {
         let pattern = listed.about.name;
         let all = declared(pattern, listed.exercises);
-        all.into_iter().map(move |one| format!("{pattern}.{}", one.id))
+        all.into_iter().map(move |exercise| format!("{pattern}.{}", exercise.id))
     });
     let names: Vec<String> = names.collect();
-    (names.iter().filter(|name| known.exercise(name).is_some()).count(), names.len())
+    (names.iter().filter(|name| saved.exercise(name).is_some()).count(), names.len())
 }
 
 #[derive(Properties, PartialEq)]
 struct ProgressFileProps {
-    read: Callback<()>,
+    on_import: Callback<()>,
 }
 
 /// Exports and imports progress, to move it to another browser or to back it up.
 #[component]
-fn ProgressFile(ProgressFileProps { read }: &ProgressFileProps) -> Html {
+fn ProgressFile(ProgressFileProps { on_import }: &ProgressFileProps) -> Html {
     let status = use_state(String::new);
     let field = use_node_ref();
     let save = {
@@ -181,16 +182,16 @@ fn ProgressFile(ProgressFileProps { read }: &ProgressFileProps) -> Html {
         }
     };
     let onchange = {
-        let (status, read) = (status.setter(), read.clone());
+        let (status, on_import) = (status.setter(), on_import.clone());
         move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
-            let (status, read) = (status.clone(), read.clone());
+            let (status, on_import) = (status.clone(), on_import.clone());
             super::read_chosen_file(&field, move |bytes| {
                 let text = String::from_utf8_lossy(&bytes);
                 status.set(match Progress::read(text.trim()) {
                     Some(progress) => {
                         replace(&progress);
-                        read.emit(());
+                        on_import.emit(());
                         "Your progress is as it was in the file.".to_string()
                     }
                     None => "This file holds no progress that this version can read. Nothing was \

@@ -18,7 +18,7 @@ pub struct Props {
 }
 
 pub enum Msg {
-    Begin,
+    Start,
     /// Progress of the search.
     Progress(Report),
 }
@@ -48,10 +48,10 @@ impl Component for MinimalityCheck {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Begin => {
+            Msg::Start => {
                 let Props { link, count } = ctx.props().clone();
-                let notify = ctx.link().callback(|(news, _)| Msg::Progress(news));
-                self.job = Some(workers::begin(Request::Fewer(link, count), notify));
+                let notify = ctx.link().callback(|(report, _)| Msg::Progress(report));
+                self.job = Some(workers::start(Request::Fewer(link, count), notify));
             }
             Msg::Progress(Report::Checked(checked)) => self.checked = Some(checked),
             Msg::Progress(_) => self.method = None,
@@ -94,7 +94,7 @@ impl Component for MinimalityCheck {
                     <p class="soft">{ format!("Trying every {case} …") }</p>
                 } else if self.method.is_some() {
                     <button class="button small" data-test="try-fewer"
-                        onclick={ctx.link().callback(|_: MouseEvent| Msg::Begin)}>
+                        onclick={ctx.link().callback(|_: MouseEvent| Msg::Start)}>
                         { format!("Can it be done with {count}? Try every {case}") }</button>
                 }
             </div>
@@ -104,6 +104,6 @@ impl Component for MinimalityCheck {
 
 fn method(link: &Link) -> Option<Method> {
     let catalog = patternscope::patterns::catalog();
-    let link = catalog.meant(link.clone());
+    let link = catalog.normalize(link.clone());
     proof::method(catalog.get(&link.pattern)?, &catalog.exercise(&link)?)
 }

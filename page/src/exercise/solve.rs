@@ -41,7 +41,7 @@ pub fn Solve(panel: &Panel) -> Html {
         };
     }
     let pattern = session.trace.pattern;
-    let done: Vec<(u32, &PlannedIntervention)> =
+    let own_acts: Vec<(u32, &PlannedIntervention)> =
         session.trace.acts.iter().filter_map(learners_act).collect();
     // The explanation goes below the settings. Above them, it would appear out of view while the
     // learner drags a slider.
@@ -55,7 +55,7 @@ pub fn Solve(panel: &Panel) -> Html {
                             altered the exercise's {parts}. It is shown and judged with the \
                             original exercise.") }</span></p>
                     }
-                    { verdict(session, attempt, &done) }
+                    { verdict(session, attempt, &own_acts) }
                     if let Some(why) = &session.refused {
                         <p class="notice warn" role="alert" data-test="refused">
                             <span>{ capitalize(why) }{ ". Nothing was changed." }</span></p>
@@ -66,10 +66,10 @@ pub fn Solve(panel: &Panel) -> Html {
                     { explanation(panel, exercise, attempt.spent.count) }
                 }
                 { budget(panel, exercise, attempt) }
-                if !done.is_empty() {
+                if !own_acts.is_empty() {
                     <h3>{ "What you have done" }</h3>
                     <ul class="done" data-test="done">
-                        { for done.into_iter().map(|(index, act)| item(panel, index, act)) }
+                        { for own_acts.into_iter().map(|(index, act)| item(panel, index, act)) }
                     </ul>
                 }
                 { settings(panel, exercise) }
@@ -86,7 +86,7 @@ pub fn Solve(panel: &Panel) -> Html {
                     { "Start again" }</button>
                 <HandIn panel={panel.clone()} {solved} />
             </div>
-            if !exercise.is_own() && student_of(&exercise.id).is_none() {
+            if !exercise.is_custom() && student_of(&exercise.id).is_none() {
                 <Assign {pattern} exercises={exercises_source(pattern)} id={exercise.id.clone()} />
             }
         </>
@@ -182,15 +182,15 @@ fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> Html {
         let trace = &panel.session.trace;
         trace.node(code).map_or_else(|| code.clone(), |node| trace.name(node).to_string())
     };
-    let one = |(allowed, used): (&Allowed, &u32)| {
-        let whom: Vec<String> = match allowed.verb.as_str() {
+    let row = |(allowed, used): (&Allowed, &u32)| {
+        let targets: Vec<String> = match allowed.verb.as_str() {
             "set" => Vec::new(),
             _ => allowed.only.iter().map(name).collect(),
         };
         let (text, left) = match allowed.most {
-            Some(most) => {
-                let left = most.saturating_sub(*used);
-                (noun(&allowed.verb, most, commands), Some(format!("{left} left")))
+            Some(limit) => {
+                let left = limit.saturating_sub(*used);
+                (noun(&allowed.verb, limit, commands), Some(format!("{left} left")))
             }
             None if allowed.verb == "set" => {
                 ("the settings below".to_string(), Some(String::new()))
@@ -200,17 +200,17 @@ fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> Html {
                 (many.trim_start_matches("2 ").trim_start_matches("× ").to_string(), None)
             }
         };
-        let is_used_up = allowed.most.is_some_and(|most| *used >= most);
+        let is_used_up = allowed.most.is_some_and(|limit| *used >= limit);
         html! {
             <li class={is_used_up.then_some("used-up")}>
                 <b>{ text }</b>
-                if !whom.is_empty() { { " " }{ whom.join(", ") } }
+                if !targets.is_empty() { { " " }{ targets.join(", ") } }
                 <span class="soft">{ left.unwrap_or_else(|| "as many as you like".to_string()) }
                 </span>
             </li>
         }
     };
-    let how = match panel.session.gestures().join(" ").as_str() {
+    let instructions = match panel.session.gestures().join(" ").as_str() {
         "" => "Everything else is locked.".to_string(),
         gestures => format!(
             "Play the run once, to see what happens by itself. Then go to a moment of it. \
@@ -221,8 +221,8 @@ fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> Html {
     html! {
         <>
             <h3>{ "You may use" }</h3>
-            <ul class="budget" data-test="budget">{ for all.map(one) }</ul>
-            <p class="hint">{ how }</p>
+            <ul class="budget" data-test="budget">{ for all.map(row) }</ul>
+            <p class="hint">{ instructions }</p>
         </>
     }
 }
@@ -236,14 +236,14 @@ fn settings(panel: &Panel, exercise: &Exercise) -> Html {
 }
 
 /// Whether the exercise is solved, and if not, what happened instead. Empty until the first try.
-fn verdict(session: &Session, attempt: &Attempt, done: &[(u32, &PlannedIntervention)]) -> Html {
+fn verdict(session: &Session, attempt: &Attempt, own_acts: &[(u32, &PlannedIntervention)]) -> Html {
     let used = attempt.spent.count;
     match &attempt.missing {
         None => html! {
             <p class="pinned good" data-test="solved">
                 <b>{ format!("Solved with {}", interventions(used)) }</b>{ play_prompt(session) }</p>
         },
-        Some(_) if done.is_empty() && used == 0 => html! {},
+        Some(_) if own_acts.is_empty() && used == 0 => html! {},
         Some(why) => html! {
             <p class="pinned open" data-test="unsolved">
                 <b>{ "Not solved. " }</b>{ prose(&capitalize(why)) }{ "." }</p>

@@ -25,8 +25,11 @@ impl Component for Solver {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Solver {
-        let order = Request::Solve(ctx.props().link.clone());
-        Solver { progress: 0.0, _job: workers::begin(order, ctx.link().callback(|(news, _)| news)) }
+        let request = Request::Solve(ctx.props().link.clone());
+        Solver {
+            progress: 0.0,
+            _job: workers::start(request, ctx.link().callback(|(report, _)| report)),
+        }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
@@ -36,10 +39,10 @@ impl Component for Solver {
         true
     }
 
-    fn update(&mut self, ctx: &Context<Self>, news: Report) -> bool {
-        match news {
-            Report::Underway(share) => self.progress = share,
-            Report::Sought(sought) => ctx.props().notify.emit(sought),
+    fn update(&mut self, ctx: &Context<Self>, report: Report) -> bool {
+        match report {
+            Report::Underway(fraction) => self.progress = fraction,
+            Report::Sought(result) => ctx.props().notify.emit(result),
             _ => ctx.props().notify.emit(SolveResult::Nothing),
         }
         true

@@ -35,25 +35,27 @@ pub struct Props {
 pub fn AnotherVariant(Props { pattern, id }: &Props) -> Html {
     // The number of the variant being tried.
     let candidate = use_state(|| None::<u32>);
-    let (name, now) = id.split_once('.').unwrap_or((id, ""));
-    let now: u32 = now.parse().unwrap_or(0);
+    let (name, current) = id.split_once('.').unwrap_or((id, ""));
+    let current: u32 = current.parse().unwrap_or(0);
     let variant = |number: u32| format!("{name}.{number}");
-    let begin = {
+    let toggle = {
         let candidate = candidate.clone();
-        move |_: MouseEvent| candidate.set(if candidate.is_some() { None } else { Some(now + 1) })
+        move |_: MouseEvent| {
+            candidate.set(if candidate.is_some() { None } else { Some(current + 1) })
+        }
     };
     let search = (*candidate).map(|number| {
         let (candidate, exercise) = (candidate.setter(), variant(number));
         let link = Link { exercise: Some(exercise.clone()), ..Link::of(pattern) };
         let address = href(&link);
-        let notify = Callback::from(move |sought| match sought {
+        let notify = Callback::from(move |result| match result {
             SolveResult::With(count) => {
                 FEWEST.with_borrow_mut(|all| all.push((exercise.clone(), count)));
                 candidate.set(None);
                 let _ = window().location().set_hash(&address);
             }
             SolveResult::Already | SolveResult::Nothing => {
-                candidate.set(Some(number + 1).filter(|next| *next <= now + VARIANTS_MAX));
+                candidate.set(Some(number + 1).filter(|next| *next <= current + VARIANTS_MAX));
             }
         });
         html! { <Solver {link} {notify} /> }
@@ -61,7 +63,7 @@ pub fn AnotherVariant(Props { pattern, id }: &Props) -> Html {
     let label = if candidate.is_some() { "Stop looking" } else { "Another one like this" };
     html! {
         <>
-            <button class="button" data-test="another" onclick={begin}>{ label }</button>
+            <button class="button" data-test="another" onclick={toggle}>{ label }</button>
             { search.unwrap_or_default() }
         </>
     }

@@ -23,25 +23,25 @@ pub enum Command<'p> {
 impl Command<'_> {
     /// Serializes the command as a tag byte, a `u32` and the pixels.
     pub fn to_bytes(self) -> Vec<u8> {
-        let (tag, number, picture): (u8, u32, &[u8]) = match self {
-            Command::Count(picture) => (b'C', 0, picture),
+        let (tag, number, pixels): (u8, u32, &[u8]) = match self {
+            Command::Count(pixels) => (b'C', 0, pixels),
             Command::Begin(width, height) => {
                 (b'B', u32::from(width) << 16 | u32::from(height), &[])
             }
-            Command::Add(picture, ms) => (b'A', ms, picture),
+            Command::Add(pixels, ms) => (b'A', ms, pixels),
             Command::End => (b'E', 0, &[]),
         };
-        [&[tag][..], &number.to_le_bytes(), picture].concat()
+        [&[tag][..], &number.to_le_bytes(), pixels].concat()
     }
 
     fn from_bytes(bytes: &[u8]) -> Option<Command<'_>> {
         let (tag, rest) = bytes.split_first()?;
-        let (number, picture) = rest.split_first_chunk()?;
+        let (number, pixels) = rest.split_first_chunk()?;
         let number = u32::from_le_bytes(*number);
         match tag {
-            b'C' => Some(Command::Count(picture)),
+            b'C' => Some(Command::Count(pixels)),
             b'B' => Some(Command::Begin((number >> 16) as u16, number as u16)),
-            b'A' => Some(Command::Add(picture, number)),
+            b'A' => Some(Command::Add(pixels, number)),
             b'E' => Some(Command::End),
             _ => None,
         }
@@ -49,8 +49,8 @@ impl Command<'_> {
 }
 
 /// Decodes the file size so far from the reply to [`Command::Add`].
-pub fn file_size(answer: &[u8]) -> usize {
-    answer.try_into().map_or(0, usize::from_le_bytes)
+pub fn file_size(reply: &[u8]) -> usize {
+    reply.try_into().map_or(0, usize::from_le_bytes)
 }
 
 /// The encoder's state between commands.
@@ -64,10 +64,10 @@ pub struct Encoder {
 impl Encoder {
     /// Executes a serialized command and returns its reply. Returns `None` if the command fails or
     /// comes in the wrong order, such as `Add` before `Begin`.
-    pub fn execute(&mut self, step: &[u8]) -> Option<Vec<u8>> {
-        match Command::from_bytes(step)? {
-            Command::Count(picture) => {
-                self.colors.get_or_insert_default().add(picture);
+    pub fn execute(&mut self, command: &[u8]) -> Option<Vec<u8>> {
+        match Command::from_bytes(command)? {
+            Command::Count(pixels) => {
+                self.colors.get_or_insert_default().add(pixels);
                 Some(Vec::new())
             }
             Command::Begin(width, height) => {
@@ -77,9 +77,9 @@ impl Encoder {
                 self.writer = Some(GifWriter::new(self.palette.clone()?, (width, height)).ok()?);
                 Some(Vec::new())
             }
-            Command::Add(picture, ms) => {
+            Command::Add(pixels, ms) => {
                 let writer = self.writer.as_mut()?;
-                writer.add(picture, ms).ok()?;
+                writer.add(pixels, ms).ok()?;
                 Some(writer.bytes().to_le_bytes().into())
             }
             Command::End => self.writer.take()?.finish().ok(),
@@ -100,19 +100,20 @@ mod tests {
         writer.add(&picture, 700).expect("a picture");
 
         let mut encoder = Encoder::default();
-        let mut take = |step: Command<'_>| encoder.execute(&step.to_bytes()).expect("an answer");
-        take(Command::Count(&picture));
-        take(Command::Begin(3, 2));
-        take(Command::Add(&[255; 24], 0));
-        take(Command::Begin(3, 2));
-        assert_eq!(file_size(&take(Command::Add(&picture, 700))), writer.bytes());
-        assert_eq!(take(Command::End), writer.finish().expect("a file"));
+        let mut run =
+            |command: Command<'_>| encoder.execute(&command.to_bytes()).expect("an answer");
+        run(Command::Count(&picture));
+        run(Command::Begin(3, 2));
+        run(Command::Add(&[255; 24], 0));
+        run(Command::Begin(3, 2));
+        assert_eq!(file_size(&run(Command::Add(&picture, 700))), writer.bytes());
+        assert_eq!(run(Command::End), writer.finish().expect("a file"));
     }
 
     #[test]
     fn a_command_out_of_order_has_no_reply() {
-        for step in [Command::Begin(1, 1), Command::Add(&[0; 4], 10), Command::End] {
-            assert_eq!(Encoder::default().execute(&step.to_bytes()), None, "{step:?}");
+        for command in [Command::Begin(1, 1), Command::Add(&[0; 4], 10), Command::End] {
+            assert_eq!(Encoder::default().execute(&command.to_bytes()), None, "{command:?}");
         }
     }
 }

@@ -21,7 +21,7 @@ pub enum EncoderClient {
 
 impl EncoderClient {
     /// Starts a worker, and falls back to the main thread if it does not reply.
-    pub async fn begin() -> EncoderClient {
+    pub async fn start() -> EncoderClient {
         match Worker::spawn() {
             Ok(worker) if worker.request(Command::Count(&[])).await.is_some() => {
                 EncoderClient::InWorker(worker)
@@ -31,15 +31,15 @@ impl EncoderClient {
     }
 
     /// Executes an encoder command and returns its reply, or an error if the encoder fails.
-    pub async fn execute(&mut self, step: Command<'_>) -> Result<Vec<u8>, JsValue> {
-        let answer = match self {
-            EncoderClient::InWorker(worker) => worker.request(step).await,
+    pub async fn execute(&mut self, command: Command<'_>) -> Result<Vec<u8>, JsValue> {
+        let reply = match self {
+            EncoderClient::InWorker(worker) => worker.request(command).await,
             EncoderClient::OnMainThread(encoder) => {
                 pause(0.0).await;
-                encoder.execute(&step.to_bytes())
+                encoder.execute(&command.to_bytes())
             }
         };
-        answer.ok_or_else(|| "the GIF cannot be encoded".into())
+        reply.ok_or_else(|| "the GIF cannot be encoded".into())
     }
 }
 
@@ -54,9 +54,9 @@ impl Worker {
     fn spawn() -> Result<Worker, JsValue> {
         let waiting: Rc<Cell<Option<Function>>> = Rc::default();
         let resolve = waiting.clone();
-        let handler = Closure::<dyn FnMut(JsValue)>::new(move |answer: JsValue| {
+        let handler = Closure::<dyn FnMut(JsValue)>::new(move |reply: JsValue| {
             if let Some(resolve) = resolve.take() {
-                let _ = resolve.call1(&JsValue::NULL, &answer);
+                let _ = resolve.call1(&JsValue::NULL, &reply);
             }
         });
         // The same handler receives replies and worker failures. On a failure it is called without
@@ -65,12 +65,12 @@ impl Worker {
         Ok(Worker { send: hire(&handler, &handler)?, waiting })
     }
 
-    async fn request(&self, step: Command<'_>) -> Option<Vec<u8>> {
-        let answer = Promise::new(&mut |resolve, _| self.waiting.set(Some(resolve)));
+    async fn request(&self, command: Command<'_>) -> Option<Vec<u8>> {
+        let reply = Promise::new(&mut |resolve, _| self.waiting.set(Some(resolve)));
         self.send
-            .call2(&JsValue::NULL, &"".into(), &Uint8Array::from(&step.to_bytes()[..]))
+            .call2(&JsValue::NULL, &"".into(), &Uint8Array::from(&command.to_bytes()[..]))
             .ok()?;
-        Some(JsFuture::from(answer).await.ok()?.dyn_ref::<Uint8Array>()?.to_vec())
+        Some(JsFuture::from(reply).await.ok()?.dyn_ref::<Uint8Array>()?.to_vec())
     }
 }
 

@@ -60,16 +60,16 @@ pub fn export_film(settings: Settings, notify: Callback<Progress>) -> Export {
     let export = Export(canceled.clone());
     spawn_local(async move {
         let plan = settings.plan();
-        let share = |share| notify.emit(Progress::Fraction(share));
-        let (extension, made) = match settings.format {
-            Format::Gif => ("gif", gif(&settings, &plan, &canceled, &share).await),
+        let progress = |progress| notify.emit(Progress::Fraction(progress));
+        let (extension, result) = match settings.format {
+            Format::Gif => ("gif", gif(&settings, &plan, &canceled, &progress).await),
             Format::Video => {
                 let extension = video::extension(video::mime_type().unwrap_or_default());
-                (extension, video::record(&settings, &plan, &canceled, &share).await)
+                (extension, video::record(&settings, &plan, &canceled, &progress).await)
             }
         };
         let name = format!("{}.{extension}", settings.session.link.pattern);
-        let saved = match made {
+        let saved = match result {
             Ok(None) => return,
             Ok(Some(film)) => download(&name, &film).map(|()| film.size()),
             Err(_) if canceled.get() => return,
@@ -104,8 +104,8 @@ pub fn export_still(session: &Rc<Session>, notify: Callback<String>) {
             };
             let current =
                 plan::captions(&session, event).into_iter().rfind(is_shown).unwrap_or_default();
-            let happened = plan::describe_event(trace, event);
-            let below = if current.text == happened { String::new() } else { happened };
+            let description = plan::describe_event(trace, event);
+            let below = if current.text == description { String::new() } else { description };
             let current = Caption { below, ..current };
             renderer.draw(frame, &current).await?;
             let drawn = Promise::new(&mut |done, failed| {
@@ -146,39 +146,39 @@ async fn sample(
     };
     let (transitions, moving): (Vec<usize>, Vec<usize>) =
         (1..plan.frames.len()).map(|at| at - 1).partition(is_transition);
-    let (mut encoding, mut pictures) = (EncoderClient::begin().await, Vec::new());
-    encoding.execute(Command::Count(&renderer.theme_pixels())).await?;
-    let some = |indices: &[usize]| {
+    let (mut encoder, mut pictures) = (EncoderClient::start().await, Vec::new());
+    encoder.execute(Command::Count(&renderer.theme_pixels())).await?;
+    let pick_samples = |indices: &[usize]| {
         let step = indices.len().div_ceil(SAMPLES).max(1);
         indices.iter().copied().step_by(step).collect::<Vec<usize>>()
     };
-    let chosen = [some(&transitions), some(&moving)];
+    let chosen = [pick_samples(&transitions), pick_samples(&moving)];
     for frame in chosen.iter().flatten().flat_map(|at| &plan.frames[*at..at + 2]) {
         renderer.draw(*frame, &plan.caption(frame)).await?;
         if canceled.get() {
             return Ok(None);
         }
         let pixels = renderer.pixels()?;
-        encoding.execute(Command::Count(&pixels)).await?;
+        encoder.execute(Command::Count(&pixels)).await?;
         pictures.push(pixels);
     }
     let (width, height) = settings.size.pixels();
     let begin = Command::Begin(width as u16, height as u16);
-    encoding.execute(begin).await?;
+    encoder.execute(begin).await?;
     let mut sum = 0;
     let mut pairs = pictures.chunks(2);
     for (chosen, all) in chosen.iter().zip([&transitions, &moving]) {
         let mut changed = 0;
         for pair in pairs.by_ref().take(chosen.len()) {
-            let before = file_size(&encoding.execute(Command::Add(&pair[0], 0)).await?);
+            let before = file_size(&encoder.execute(Command::Add(&pair[0], 0)).await?);
             // The film's first frame is stored in full, so count the size of one full frame.
             sum = if sum == 0 { before } else { sum };
-            changed += file_size(&encoding.execute(Command::Add(&pair[1], 0)).await?) - before;
+            changed += file_size(&encoder.execute(Command::Add(&pair[1], 0)).await?) - before;
         }
         sum += changed * all.len() / chosen.len().max(1);
     }
-    encoding.execute(begin).await?;
-    Ok(Some((encoding, sum)))
+    encoder.execute(begin).await?;
+    Ok(Some((encoder, sum)))
 }
 
 async fn gif(
@@ -187,16 +187,16 @@ async fn gif(
     canceled: &CancelFlag,
     notify: &dyn Fn(f64),
 ) -> Result<Option<Blob>, JsValue> {
-    let Some((mut encoding, _)) = sample(settings, plan, canceled).await? else { return Ok(None) };
+    let Some((mut encoder, _)) = sample(settings, plan, canceled).await? else { return Ok(None) };
     let renderer = Renderer::new(&settings.session, settings.size, settings.from, settings.to)?;
     for (number, frame) in (1..).zip(&plan.frames) {
         renderer.draw(*frame, &plan.caption(frame)).await?;
         if canceled.get() {
             return Ok(None);
         }
-        encoding.execute(Command::Add(&renderer.pixels()?, frame.ms)).await?;
+        encoder.execute(Command::Add(&renderer.pixels()?, frame.ms)).await?;
         notify(f64::from(number) / plan.frames.len() as f64);
     }
-    let file = encoding.execute(Command::End).await?;
+    let file = encoder.execute(Command::End).await?;
     blob_of("image/gif", &Array::of1(&Uint8Array::from(&file[..]))).map(Some)
 }

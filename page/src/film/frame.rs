@@ -134,7 +134,7 @@ impl Renderer {
         let fonts = css.split_once("--sans:").and_then(|(_, rest)| rest.split(';').next());
         let fonts = fonts.unwrap_or("sans-serif").trim().to_string();
         let palette = css.split_inclusive('}').next().unwrap_or_default();
-        let words = format!(
+        let caption_css = format!(
             "{palette}
              .drawing {{ font-family: var(--sans); }}
              .paper {{ fill: var(--panel); }}
@@ -144,15 +144,16 @@ impl Renderer {
             text - 3.0
         );
         let trace = &session.trace;
-        let [_, _, wide, high] = layout.stage;
-        let least = if trace.cast.len() <= FEW_NODES { (wide / BASE_WIDTH).max(1.0) } else { 1.0 };
+        let [_, _, area_width, area_height] = layout.stage;
+        let min_zoom =
+            if trace.cast.len() <= FEW_NODES { (area_width / BASE_WIDTH).max(1.0) } else { 1.0 };
         Ok(Renderer {
-            zoom: max_zoom(trace, (wide, high), CARD_ZOOM_MAX).max(least),
+            zoom: max_zoom(trace, (area_width, area_height), CARD_ZOOM_MAX).max(min_zoom),
             diagram: diagram(session, layout.diagram, from, to),
             session: session.clone(),
             size,
             css,
-            caption_css: words,
+            caption_css,
             fonts,
             canvas,
             context,
@@ -166,7 +167,7 @@ impl Renderer {
         self.diagram = SpacetimeOptions {
             selected: session.selected,
             until: session.until(),
-            discreet: session.asked(),
+            discreet: session.has_open_question(),
             clocks: session.clocks(),
             compared: session.compared,
             cut: session.cut.clone(),
@@ -178,10 +179,10 @@ impl Renderer {
 
     /// Draws a frame on the canvas. Yields to the browser after rendering the stage and after
     /// rendering the diagram.
-    pub async fn draw(&self, shot: Frame, caption: &Caption) -> Result<(), JsValue> {
-        let stage = self.scene(shot, caption).unwrap_or_else(|| self.stage(shot));
+    pub async fn draw(&self, frame: Frame, caption: &Caption) -> Result<(), JsValue> {
+        let stage = self.scene(frame, caption).unwrap_or_else(|| self.stage(frame));
         pause(0.0).await;
-        let diagram = self.diagram(shot);
+        let diagram = self.diagram(frame);
         pause(0.0).await;
         let mut text = svg(&self.caption_scene(caption), Sheet::Diagram, &self.caption_css);
         text.truncate(text.rfind("</svg>").unwrap_or(text.len()));
@@ -198,10 +199,10 @@ impl Renderer {
     /// Returns synthetic pixels in every theme color, for building the palette. Sampled frames
     /// alone can miss colors that are rare or appear late.
     pub fn theme_pixels(&self) -> Vec<u8> {
-        const OFTEN: usize = 1_000;
+        const REPEATS: usize = 1_000;
         let colors = self.caption_css.split('#').skip(1).filter_map(|rest| rest.get(..6));
         let colors = colors.filter_map(|digits| u32::from_str_radix(digits, 16).ok());
-        colors.flat_map(|color| (color << 8).to_be_bytes().repeat(OFTEN)).collect()
+        colors.flat_map(|color| (color << 8).to_be_bytes().repeat(REPEATS)).collect()
     }
 
     /// Returns the canvas's RGBA pixels.
@@ -213,54 +214,57 @@ impl Renderer {
 
     /// Returns the pattern's own scene as SVG, or `None` if it has no scene that is legible at this
     /// size.
-    fn scene(&self, shot: Frame, caption: &Caption) -> Option<String> {
-        let (session, [left, top, wide, high]) = (&self.session, self.size.layout().stage);
+    fn scene(&self, frame: Frame, caption: &Caption) -> Option<String> {
+        let (session, [left, top, area_width, area_height]) =
+            (&self.session, self.size.layout().stage);
         let at = |event: u32, room: Room| {
             stage::scene(&session.trace, event, room, &session.direction_at(event, caption.part))
         };
-        let rooms = Room::fitting(wide, high, MIN_SIZE);
-        let mut scene = rooms.into_iter().find_map(|room| at(shot.event, room))?;
-        if shot.percent > 0 {
-            let next = at(shot.event + 1, scene.room)?;
-            scene = stage::frame(&scene, &next, f64::from(shot.percent) / 100.0);
+        let rooms = Room::fitting(area_width, area_height, MIN_SIZE);
+        let mut scene = rooms.into_iter().find_map(|room| at(frame.event, room))?;
+        if frame.percent > 0 {
+            let next = at(frame.event + 1, scene.room)?;
+            scene = stage::frame(&scene, &next, f64::from(frame.percent) / 100.0);
         }
-        let (area, scale) = (scene.room.area(), scene.room.scale_in(wide, high));
-        let (x, y) = ((wide - area.width * scale) / 2.0, (high - area.height * scale) / 2.0);
+        let (area, scale) = (scene.room.area(), scene.room.scale_in(area_width, area_height));
+        let (x, y) =
+            ((area_width - area.width * scale) / 2.0, (area_height - area.height * scale) / 2.0);
         let background = self.css.split_once("--bg:")?.1.split(';').next()?.trim();
         Some(format!(
             "<g transform=\"translate({left} {top})\">\
-             <rect width=\"{wide}\" height=\"{high}\" fill=\"{background}\"/>\
+             <rect width=\"{area_width}\" height=\"{area_height}\" fill=\"{background}\"/>\
              <g transform=\"translate({x:.0} {y:.0}) scale({scale:.3})\">{}</g></g>",
             stage::to_svg(&scene, &self.css)
         ))
     }
 
-    fn stage(&self, shot: Frame) -> String {
-        let (session, [left, top, wide, high]) = (&self.session, self.size.layout().stage);
+    fn stage(&self, frame: Frame) -> String {
+        let (session, [left, top, area_width, area_height]) =
+            (&self.session, self.size.layout().stage);
         let options = TopologyOptions {
-            width: wide / self.zoom,
-            height: high / self.zoom,
+            width: area_width / self.zoom,
+            height: area_height / self.zoom,
             selected: self.diagram.selected,
             whole: !session.follows(),
             ..TopologyOptions::default()
         };
-        let scene = topology(&session.trace, shot.event, &options);
-        self.positioned(scene, shot, Sheet::Stage, [left, top, self.zoom])
+        let scene = topology(&session.trace, frame.event, &options);
+        self.positioned(scene, frame, Sheet::Stage, [left, top, self.zoom])
     }
 
-    fn diagram(&self, shot: Frame) -> String {
-        let [left, top, _, high] = self.size.layout().diagram;
+    fn diagram(&self, frame: Frame) -> String {
+        let [left, top, _, area_height] = self.size.layout().diagram;
         // Hide later events, which would give answers away.
-        let until = Some(self.diagram.until.unwrap_or(shot.event).max(shot.event));
+        let until = Some(self.diagram.until.unwrap_or(frame.event).max(frame.event));
         let options = SpacetimeOptions { until, ..self.diagram.clone() };
-        let scene = spacetime(&self.session.trace, shot.event, &options);
-        let zoom = diagram_zoom(&self.session).min(high / scene.height);
-        self.positioned(scene, shot, Sheet::Diagram, [left, top, zoom])
+        let scene = spacetime(&self.session.trace, frame.event, &options);
+        let zoom = diagram_zoom(&self.session).min(area_height / scene.height);
+        self.positioned(scene, frame, Sheet::Diagram, [left, top, zoom])
     }
 
     /// Returns a drawing as SVG, positioned by `place`, which is `[left, top, scale]`.
-    fn positioned(&self, mut scene: Scene, shot: Frame, sheet: Sheet, place: [f64; 3]) -> String {
-        move_to(&mut scene.shapes, shot.time);
+    fn positioned(&self, mut scene: Scene, frame: Frame, sheet: Sheet, place: [f64; 3]) -> String {
+        move_to(&mut scene.shapes, frame.time);
         let ([left, top, scale], drawn) = (place, svg(&scene, sheet, &self.css));
         format!("<g transform=\"translate({left} {top}) scale({scale:.3})\">{drawn}</g>")
     }
@@ -268,11 +272,11 @@ impl Renderer {
     /// Returns the background with the caption on it.
     fn caption_scene(&self, caption: &Caption) -> Scene {
         let layout = self.size.layout();
-        let ([left, top, wide, foot], [title, text]) = (layout.caption, layout.font_sizes);
+        let ([left, top, area_width, bottom], [title, text]) = (layout.caption, layout.font_sizes);
         let (width, height) = self.size.pixels();
         let mut scene = Scene { width: width.into(), height: height.into(), ..Scene::default() };
         let mut y = top;
-        for (class, size, weight, words) in [
+        for (class, size, weight, content) in [
             ("film-name", text - 3.0, 400, self.session.declared.about.title),
             ("film-title", title, 700, &caption.title),
             ("film-text", text, 400, &caption.text),
@@ -282,8 +286,8 @@ impl Renderer {
             let measured = |text: &str| {
                 self.context.measure_text(text).map_or(f64::INFINITY, |measured| measured.width())
             };
-            let room = ((foot - y) / (size * 1.32)).max(0.0) as usize;
-            for line in lines(words, wide, room, &measured) {
+            let max_lines = ((bottom - y) / (size * 1.32)).max(0.0) as usize;
+            for line in lines(content, area_width, max_lines, &measured) {
                 y += size * 1.32;
                 let at = Point::new(left, y - size * 0.3);
                 scene.shapes.push(Shape::text(at, Anchor::Start, line, class));
@@ -297,7 +301,7 @@ impl Renderer {
 /// Returns the diagram's options: the whole run, or the film's range if the run is long.
 fn diagram(
     session: &Session,
-    [_, _, wide, high]: [f64; 4],
+    [_, _, area_width, area_height]: [f64; 4],
     from: u32,
     to: u32,
 ) -> SpacetimeOptions {
@@ -311,7 +315,7 @@ fn diagram(
         }
     };
     let zoom = diagram_zoom(session);
-    let (width, height) = (wide / zoom, high / zoom);
+    let (width, height) = (area_width / zoom, area_height / zoom);
     let options =
         SpacetimeOptions { width, from: window.0, to: window.1, ..SpacetimeOptions::default() };
     match trace.cast.len() {

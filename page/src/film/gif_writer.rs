@@ -39,11 +39,11 @@ impl Histogram {
     /// Counts the colors of a frame.
     pub fn add(&mut self, rgba: &[u8]) {
         for color in colors(rgba) {
-            let known = &mut self.0[bucket(color)];
-            if known.0 == 0 {
-                known.1 = color;
+            let entry = &mut self.0[bucket(color)];
+            if entry.0 == 0 {
+                entry.1 = color;
             }
-            known.0 += 1;
+            entry.0 += 1;
         }
     }
 
@@ -56,12 +56,12 @@ impl Histogram {
         );
         let mut chosen = Vec::new();
         while chosen.len() < COLORS {
-            let missed = all.iter().max_by_key(|(count, _, far)| count * far);
-            let Some((_, color, _)) = missed.copied().filter(|(_, _, far)| *far > 0) else {
+            let missed = all.iter().max_by_key(|(count, _, gap)| count * gap);
+            let Some((_, color, _)) = missed.copied().filter(|(_, _, gap)| *gap > 0) else {
                 break;
             };
-            for (_, other, far) in &mut all {
-                *far = distance(color, *other).min(*far);
+            for (_, other, gap) in &mut all {
+                *gap = distance(color, *other).min(*gap);
             }
             chosen.push(color);
         }
@@ -80,13 +80,13 @@ pub struct Palette {
 
 impl Palette {
     fn index_of(&mut self, color: [u8; 3]) -> u8 {
-        let place = bucket(color);
-        if self.cache[place] == TRANSPARENT {
+        let index = bucket(color);
+        if self.cache[index] == TRANSPARENT {
             let numbers = (1..).zip(&self.colors);
             let nearest = numbers.min_by_key(|(_, other)| distance(color, **other));
-            self.cache[place] = nearest.map_or(1, |(number, _)| number);
+            self.cache[index] = nearest.map_or(1, |(number, _)| number);
         }
-        self.cache[place]
+        self.cache[index]
     }
 }
 
@@ -113,11 +113,11 @@ impl GifWriter {
 
     /// Adds a frame that lasts `ms`. An unchanged frame extends the previous one instead.
     pub fn add(&mut self, rgba: &[u8], ms: u32) -> Result<(), EncodingError> {
-        let now: Vec<u8> = colors(rgba).map(|color| self.palette.index_of(color)).collect();
+        let current: Vec<u8> = colors(rgba).map(|color| self.palette.index_of(color)).collect();
         if self.previous.is_empty() {
-            self.previous = vec![TRANSPARENT; now.len()];
+            self.previous = vec![TRANSPARENT; current.len()];
         }
-        match (changes(&self.previous, &now, self.width), &mut self.pending) {
+        match (changes(&self.previous, &current, self.width), &mut self.pending) {
             (Some(frame), _) => {
                 self.write()?;
                 self.pending = Some((frame, ms));
@@ -125,7 +125,7 @@ impl GifWriter {
             (None, Some((_, duration))) => *duration += ms,
             (None, None) => {}
         }
-        self.previous = now;
+        self.previous = current;
         Ok(())
     }
 
@@ -150,8 +150,8 @@ impl GifWriter {
 
 /// Returns a frame with only the rectangle that changed, or `None` if the images are equal. Both
 /// images hold palette indices.
-fn changes(before: &[u8], now: &[u8], width: usize) -> Option<Frame<'static>> {
-    let rows = || before.chunks_exact(width).zip(now.chunks_exact(width));
+fn changes(before: &[u8], current: &[u8], width: usize) -> Option<Frame<'static>> {
+    let rows = || before.chunks_exact(width).zip(current.chunks_exact(width));
     let differ = |(one, other): (&u8, &u8)| one != other;
     let top = rows().position(|(one, other)| one != other)?;
     let bottom = rows().rposition(|(one, other)| one != other)?;
@@ -191,8 +191,8 @@ mod tests {
 
     /// A background with a square that has one antialiased edge.
     fn picture(at: usize) -> Vec<u8> {
-        let pixel = |place: usize| {
-            let (x, y) = (place % 40, place / 40);
+        let pixel = |index: usize| {
+            let (x, y) = (index % 40, index / 40);
             let inside = (at..at + 5).contains(&x) && (10..15).contains(&y);
             match inside {
                 true if x == at => [128, 179, 210, 255],
@@ -218,24 +218,24 @@ mod tests {
         let mut options = DecodeOptions::new();
         options.set_color_output(ColorOutput::RGBA);
         let mut decoder = options.read_info(&file[..]).expect("a GIF");
-        let (mut seen, mut stands) = (vec![0; 40 * 30 * 4], Vec::new());
+        let (mut canvas, mut frames) = (vec![0; 40 * 30 * 4], Vec::new());
         for picture in [&pictures[0], &pictures[1], &pictures[3]] {
             let frame = decoder.read_next_frame().expect("a frame").expect("as many as differ");
             let (left, top) = (usize::from(frame.left), usize::from(frame.top));
             for (at, pixel) in frame.buffer.chunks(4).enumerate().filter(|(_, it)| it[3] > 0) {
                 let width = usize::from(frame.width);
-                let place = ((top + at / width) * 40 + left + at % width) * 4;
-                seen[place..place + 4].copy_from_slice(pixel);
+                let offset = ((top + at / width) * 40 + left + at % width) * 4;
+                canvas[offset..offset + 4].copy_from_slice(pixel);
             }
-            assert_eq!(&seen, picture);
-            stands.push((frame.delay, frame.width));
+            assert_eq!(&canvas, picture);
+            frames.push((frame.delay, frame.width));
         }
-        assert_eq!(stands, [(30, 40), (60, 6), (30, 21)]);
+        assert_eq!(frames, [(30, 40), (60, 6), (30, 21)]);
         assert!(decoder.read_next_frame().expect("an end").is_none());
     }
 
     #[test]
-    fn a_palette_has_what_is_there_often_and_what_stands_out() {
+    fn palette_has_frequent_and_distinct_colors() {
         let mut colors = Histogram::default();
         let shade = |at: u32| [(at % 256) as u8, (at / 256) as u8, 40, 255];
         colors.add(&(0..65_536).flat_map(shade).collect::<Vec<u8>>());

@@ -17,7 +17,7 @@ use crate::widgets::scroll;
 use export::{Export, Progress, estimate_size, export_film, export_still, format_size};
 use frame::Size;
 use patternscope::session::Session;
-use plan::LONGEST_MS;
+use plan::DURATION_MAX_MS;
 use settings::{Format, Settings};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -33,9 +33,9 @@ pub enum Msg {
     /// Open or close the form.
     Toggle,
     /// The settings were changed.
-    Choose(Settings),
+    SetSettings(Settings),
     /// Start the export.
-    Make,
+    Export,
     /// Cancel the export.
     Stop,
     /// Save a still image.
@@ -72,10 +72,10 @@ impl Component for Film {
         let session = ctx.props().session.clone();
         let (from, to) = plan::part_range(&session);
         let settings = Settings { session, from, to, size: Size::Chat, format: Format::Gif };
-        let (is_open, opens, status) = (false, false, String::new());
+        let (is_open, needs_scroll, status) = (false, false, String::new());
         Film {
             is_open,
-            needs_scroll: opens,
+            needs_scroll,
             settings,
             ms: 0,
             estimate: None,
@@ -93,11 +93,11 @@ impl Component for Film {
                 self.needs_scroll = self.is_open;
                 self.refresh(ctx);
             }
-            Msg::Choose(settings) => {
+            Msg::SetSettings(settings) => {
                 self.settings = settings;
                 self.refresh(ctx);
             }
-            Msg::Make => {
+            Msg::Export => {
                 (self.progress, self.status, self.is_estimating) =
                     (Some(0.0), String::new(), false);
                 self.job =
@@ -109,7 +109,7 @@ impl Component for Film {
                 export_still(&ctx.props().session, notify);
             }
             Msg::Report(Progress::Estimate(size)) => self.estimate = Some(size),
-            Msg::Report(Progress::Fraction(share)) => self.progress = Some(share),
+            Msg::Report(Progress::Fraction(done)) => self.progress = Some(done),
             Msg::Report(Progress::Finished(status)) => {
                 (self.progress, self.status) = (None, status)
             }
@@ -168,33 +168,33 @@ impl Film {
         let (whole, part) =
             (plan::whole_range(&settings.session), plan::part_range(&settings.session));
         let follows = settings.session.follows();
-        let chip = |words: &str, test: &'static str, next: Settings| {
+        let chip = |text: &str, test: &'static str, next: Settings| {
             let pressed = (next == *settings).to_string();
             html! {
                 <button class="chip" aria-pressed={pressed} data-test={test}
-                    onclick={link.callback(move |_: MouseEvent| Msg::Choose(next.clone()))}>
-                    { words }</button>
+                    onclick={link.callback(move |_: MouseEvent| Msg::SetSettings(next.clone()))}>
+                    { text }</button>
             }
         };
-        let stretch = |(from, to)| Settings { from, to, ..settings.clone() };
-        let sized = |size| Settings { size, ..settings.clone() };
-        let saved = |format| Settings { format, ..settings.clone() };
+        let with_range = |(from, to)| Settings { from, to, ..settings.clone() };
+        let with_size = |size| Settings { size, ..settings.clone() };
+        let with_format = |format| Settings { format, ..settings.clone() };
         let event =
-            |words: &'static str, test: &'static str, value: u32, set: fn(&mut Settings, u32)| {
+            |text: &'static str, test: &'static str, value: u32, set: fn(&mut Settings, u32)| {
                 let next = settings.clone();
                 let onchange = link.callback(move |event: Event| {
                     let mut next = next.clone();
                     let typed = event.target_unchecked_into::<HtmlInputElement>().value();
                     set(&mut next, typed.trim().parse().unwrap_or(value));
-                    Msg::Choose(next)
+                    Msg::SetSettings(next)
                 });
                 let last = settings.session.trace.last().to_string();
                 html! {
-                    <label>{ words }<input class="text" type="number" min="0" max={last}
+                    <label>{ text }<input class="text" type="number" min="0" max={last}
                         value={value.to_string()} data-test={test} {onchange} /></label>
                 }
             };
-        let whole_words = match settings.session.part() {
+        let whole_label = match settings.session.part() {
             Some(_) => "This chapter",
             None if follows => "Whole story",
             None => "Whole run",
@@ -207,17 +207,17 @@ impl Film {
                 </div>
                 <div class="row">
                     if follows {
-                        { chip("This part", "film-part", stretch(part)) }
+                        { chip("This part", "film-part", with_range(part)) }
                     }
-                    { chip(whole_words, "film-whole", stretch(whole)) }
+                    { chip(whole_label, "film-whole", with_range(whole)) }
                 </div>
                 <div class="row">
-                    { chip("Chat 640 × 640", "film-chat", sized(Size::Chat)) }
-                    { chip("Slide 1280 × 720", "film-slide", sized(Size::Slide)) }
+                    { chip("Chat 640 × 640", "film-chat", with_size(Size::Chat)) }
+                    { chip("Slide 1280 × 720", "film-slide", with_size(Size::Slide)) }
                 </div>
                 <div class="row">
-                    { chip("GIF", "film-gif", saved(Format::Gif)) }
-                    { chip("Video", "film-video", saved(Format::Video)) }
+                    { chip("GIF", "film-gif", with_format(Format::Gif)) }
+                    { chip("Video", "film-video", with_format(Format::Video)) }
                 </div>
                 { self.summary(ctx) }
             </div>
@@ -229,10 +229,10 @@ impl Film {
         let (settings, last) = (&self.settings, self.settings.session.trace.last());
         if settings.from >= settings.to || settings.to > last {
             Some(format!("Choose a first event before the last one, and none after event {last}."))
-        } else if self.ms > LONGEST_MS {
-            let (seconds, most) = (self.ms.div_ceil(1_000), LONGEST_MS / 1_000);
+        } else if self.ms > DURATION_MAX_MS {
+            let (seconds, limit) = (self.ms.div_ceil(1_000), DURATION_MAX_MS / 1_000);
             Some(format!(
-                "This film would play for {seconds}\u{a0}s, but {most}\u{a0}s is the limit. Choose \
+                "This film would play for {seconds}\u{a0}s, but {limit}\u{a0}s is the limit. Choose \
                  fewer events."
             ))
         } else if settings.format == Format::Video && video::mime_type().is_none() {
@@ -244,8 +244,8 @@ impl Film {
 
     /// The film's duration, size and export button, or the reason why it cannot be made.
     fn summary(&self, ctx: &Context<Film>) -> Html {
-        if let Some(refused) = self.problem() {
-            return html! { <p class="hint" data-test="film-refused">{ refused }</p> };
+        if let Some(problem) = self.problem() {
+            return html! { <p class="hint" data-test="film-refused">{ problem }</p> };
         }
         let (settings, seconds) = (&self.settings, (self.ms + 500) / 1_000);
         let about = match (settings.format, self.estimate) {
@@ -255,18 +255,18 @@ impl Film {
                 format!("It will have about {}.", format_size(size as f64))
             }
             (Format::Video, _) => {
-                let most = format_size(video::max_size(settings, self.ms) as f64);
-                format!("It will have at most {most}. Recording it takes as long as playing it.")
+                let limit = format_size(video::max_size(settings, self.ms) as f64);
+                format!("It will have at most {limit}. Recording it takes as long as playing it.")
             }
         };
         let (is_running, link) = (self.progress.is_some(), ctx.link());
-        let (words, test) = match settings.format {
+        let (text, test) = match settings.format {
             _ if is_running => ("Stop", "film-stop"),
             Format::Gif => ("Save as GIF", "film-make"),
             Format::Video => ("Save as video", "film-make"),
         };
         let onclick =
-            link.callback(move |_: MouseEvent| if is_running { Msg::Stop } else { Msg::Make });
+            link.callback(move |_: MouseEvent| if is_running { Msg::Stop } else { Msg::Export });
         html! {
             <>
                 <p class="hint" data-test="film-about">
@@ -274,11 +274,11 @@ impl Film {
                 // Use one button for both starting and stopping, because replacing the focused
                 // button with another would lose the focus.
                 <div class="row">
-                    if let Some(share) = self.progress {
-                        <ProgressBar label="Making the film" fraction={share} />
+                    if let Some(done) = self.progress {
+                        <ProgressBar label="Making the film" fraction={done} />
                     }
                     <button class={classes!("button", "small", (!is_running).then_some("primary"))}
-                        data-test={test} {onclick}>{ words }</button>
+                        data-test={test} {onclick}>{ text }</button>
                 </div>
             </>
         }

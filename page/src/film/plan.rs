@@ -10,7 +10,7 @@ use patternscope::run::trace::{Ending, RecordKind};
 use patternscope::session::{Session, Time};
 
 /// Maximum duration of a film. In a chat, nobody watches a longer one.
-pub const LONGEST_MS: u32 = 90_000;
+pub const DURATION_MAX_MS: u32 = 90_000;
 /// Frame interval while something moves.
 const FRAME_MS: u32 = 100;
 /// Playback time for a message with the median latency. This sets the film's speed.
@@ -125,10 +125,10 @@ pub fn part_range(session: &Session) -> (u32, u32) {
     let now = stops.iter().rposition(|at| *at <= session.cursor).unwrap_or(0);
     let until = |to: usize| Some((stops[to.checked_sub(1)?], *stops.get(to)?));
     let both = || [until(now), until(now + 1)].into_iter().flatten();
-    let moves = |(from, to): &(u32, u32)| {
+    let has_message = |(from, to): &(u32, u32)| {
         (from + 1..=*to).any(|at| session.trace.record(at).message.is_some())
     };
-    both().find(moves).or(both().next()).unwrap_or((first, last))
+    both().find(has_message).or(both().next()).unwrap_or((first, last))
 }
 
 /// Returns the first and last event for a film of the whole run. The film starts at the event at
@@ -166,23 +166,23 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
         // viewer can read on during that time (`later`), so the caption's pause is shorter by as
         // much. This does not apply in a chapter, which hides its captions during motion.
         let later: u32 = gaps[(at - from) as usize..(next - from) as usize].iter().sum();
-        for (place, number) in (1..).zip(&here) {
-            let later = if place == here.len() && !is_chapter { later } else { 0 };
+        for (position, number) in (1..).zip(&here) {
+            let later = if position == here.len() && !is_chapter { later } else { 0 };
             let ms = reading_ms(&captions[*number]).saturating_sub(later).max(READING_MS.0);
             caption = *number;
             frames.push(Frame { event: at, time, percent: 0, caption, ms });
         }
         let Some(gap) = gaps.get((at - from) as usize) else { continue };
-        let whole = trace.record(at + 1).time.since(time).0;
-        let pictures = (gap / FRAME_MS).max(1);
-        let way = (0..pictures).map(|number| Frame {
+        let span = trace.record(at + 1).time.since(time).0;
+        let frame_count = (gap / FRAME_MS).max(1);
+        let motion = (0..frame_count).map(|number| Frame {
             event: at,
-            time: Time(time.0 + whole * u64::from(number) / u64::from(pictures)),
-            percent: 100 * (number + 1) / (pictures + 1),
+            time: Time(time.0 + span * u64::from(number) / u64::from(frame_count)),
+            percent: 100 * (number + 1) / (frame_count + 1),
             caption,
-            ms: gap / pictures,
+            ms: gap / frame_count,
         });
-        frames.extend(way);
+        frames.extend(motion);
     }
     frames.push(Frame { event: to, time: trace.record(to).time, percent: 0, caption, ms: END_MS });
     shorten_pauses(&mut frames);
@@ -191,13 +191,13 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
 
 /// Shortens the reading times of a long film.
 fn shorten_pauses(frames: &mut [Frame]) {
-    let reads = |frame: &&mut Frame| !frame.is_brief();
-    let whole: u32 = frames.iter().map(|frame| frame.ms).sum();
-    let reading: u32 = frames.iter_mut().filter(reads).map(|frame| frame.ms).sum();
-    let left = TARGET_MS.saturating_sub(whole - reading);
-    let share = (f64::from(left) / f64::from(reading.max(1))).clamp(PAUSE_SCALE_MIN, 1.0);
-    for frame in frames.iter_mut().filter(reads) {
-        frame.ms = ((f64::from(frame.ms) * share) as u32 / 10 * 10).max(READING_MS.0);
+    let is_pause = |frame: &&mut Frame| !frame.is_brief();
+    let total: u32 = frames.iter().map(|frame| frame.ms).sum();
+    let reading: u32 = frames.iter_mut().filter(is_pause).map(|frame| frame.ms).sum();
+    let left = TARGET_MS.saturating_sub(total - reading);
+    let scale = (f64::from(left) / f64::from(reading.max(1))).clamp(PAUSE_SCALE_MIN, 1.0);
+    for frame in frames.iter_mut().filter(is_pause) {
+        frame.ms = ((f64::from(frame.ms) * scale) as u32 / 10 * 10).max(READING_MS.0);
     }
 }
 
@@ -212,23 +212,23 @@ fn reading_ms(caption: &Caption) -> u32 {
 /// Returns the playback time in ms of each gap between consecutive events. The speed is chosen so
 /// that a viewer can follow a typical message. `moving_ms` is the limit on the total.
 fn gaps(trace: &Trace, from: u32, to: u32, moving_ms: u32) -> Vec<u32> {
-    let passed = |at: u32, later: u32| trace.record(later).time.since(trace.record(at).time).0;
-    let flights = trace.letters.iter().filter_map(|message| match message.ending {
+    let elapsed = |at: u32, later: u32| trace.record(later).time.since(trace.record(at).time).0;
+    let latencies = trace.letters.iter().filter_map(|message| match message.ending {
         Ending::Arrived(end) | Ending::Lost(end, _) if message.sent_by < to && end > from => {
-            Some(passed(message.sent_by, end))
+            Some(elapsed(message.sent_by, end))
         }
         _ => None,
     });
-    let (usual, takes) = match median(flights) {
-        Some(flight) => (flight, MESSAGE_MS),
-        None => (median((from..to).map(|at| passed(at, at + 1))).unwrap_or(1), IDLE_MS),
+    let (typical, typical_ms) = match median(latencies) {
+        Some(latency) => (latency, MESSAGE_MS),
+        None => (median((from..to).map(|at| elapsed(at, at + 1))).unwrap_or(1), IDLE_MS),
     };
-    let (least, most) = GAP_MS;
+    let (min_ms, max_ms) = GAP_MS;
     let gap = |at: u32| {
         // Keep the gap short when no message is in flight.
-        let most = if trace.in_flight(at).next().is_some() { most } else { IDLE_MS };
-        let gap = passed(at, at + 1).saturating_mul(u64::from(takes)) / usual;
-        gap.clamp(u64::from(least), u64::from(most)) as u32
+        let max_ms = if trace.in_flight(at).next().is_some() { max_ms } else { IDLE_MS };
+        let gap = elapsed(at, at + 1).saturating_mul(u64::from(typical_ms)) / typical;
+        gap.clamp(u64::from(min_ms), u64::from(max_ms)) as u32
     };
     let gaps: Vec<u32> = (from..to).map(gap).collect();
     let sum: u32 = gaps.iter().sum();
@@ -243,9 +243,9 @@ fn gaps(trace: &Trace, from: u32, to: u32, moving_ms: u32) -> Vec<u32> {
 
 /// Returns the median of the nonzero values.
 fn median(all: impl Iterator<Item = u64>) -> Option<u64> {
-    let mut known: Vec<u64> = all.filter(|one| *one > 0).collect();
-    sort_by_key(&mut known, |one| *one);
-    known.get(known.len() / 2).copied()
+    let mut values: Vec<u64> = all.filter(|one| *one > 0).collect();
+    sort_by_key(&mut values, |one| *one);
+    values.get(values.len() / 2).copied()
 }
 
 /// Returns all captions up to event `to`: the story's parts, the link's notes, interventions and
@@ -257,11 +257,11 @@ pub fn captions(session: &Session, to: u32) -> Vec<Caption> {
     let mut all = Vec::new();
     for at in 0..=to {
         let record = trace.record(at);
-        let told = stops.iter().filter(|stop| stop.at == at);
-        let parts: Vec<_> = told.flat_map(|stop| &stop.parts).collect();
+        let stops_here = stops.iter().filter(|stop| stop.at == at);
+        let parts: Vec<_> = stops_here.flat_map(|stop| &stop.parts).collect();
         let announced = !session.follows() && !record.notes.is_empty();
-        let done = matches!(record.kind, RecordKind::Command | RecordKind::Fault);
-        let is_notable = at == 0 || announced || done || !record.breaks.is_empty();
+        let is_intervention = matches!(record.kind, RecordKind::Command | RecordKind::Fault);
+        let is_notable = at == 0 || announced || is_intervention || !record.breaks.is_empty();
         // Describe a notable event that no story part covers. In a chapter, do so only for event 0,
         // because the chapter's parts cover every event that matters.
         if parts.is_empty() && is_notable && (session.part().is_none() || at == 0) {
@@ -311,22 +311,22 @@ mod tests {
     fn a_film_goes_from_an_event_to_another() {
         for lesson in catalog().iter() {
             let session = open(lesson.about().name);
-            let stretches =
+            let ranges =
                 [whole_range(&session), part_range(&session), (3, 3), (5, 9), (9, 5), (2, 9_999)];
-            for (from, to) in stretches {
+            for (from, to) in ranges {
                 let Plan { captions, frames, .. } = plan(&session, from, to);
-                let told = format!("{}: {from} to {to}", session.link);
+                let context = format!("{}: {from} to {to}", session.link);
                 let last = session.trace.last();
                 let (first, end) = (frames[0], frames[frames.len() - 1]);
-                assert_eq!((first.event, end.event), (from.min(to), to.min(last)), "{told}");
+                assert_eq!((first.event, end.event), (from.min(to), to.min(last)), "{context}");
                 for pair in frames.windows(2) {
-                    assert!(pair[0].time <= pair[1].time, "{told}: {pair:?}");
-                    assert!(pair[1].event - pair[0].event <= 1, "{told}: {pair:?}");
-                    assert!(pair[0].caption <= pair[1].caption, "{told}: {pair:?}");
+                    assert!(pair[0].time <= pair[1].time, "{context}: {pair:?}");
+                    assert!(pair[1].event - pair[0].event <= 1, "{context}: {pair:?}");
+                    assert!(pair[0].caption <= pair[1].caption, "{context}: {pair:?}");
                 }
                 for frame in frames {
-                    assert!(frame.ms >= 50 && frame.ms <= READING_MS.1, "{told}: {frame:?}");
-                    assert!(captions[frame.caption].at <= frame.event, "{told}: {frame:?}");
+                    assert!(frame.ms >= 50 && frame.ms <= READING_MS.1, "{context}: {frame:?}");
+                    assert!(captions[frame.caption].at <= frame.event, "{context}: {frame:?}");
                 }
             }
         }
@@ -336,10 +336,10 @@ mod tests {
     fn the_story_is_told_at_a_readable_pace() {
         let session = open("quorum");
         let film = plan(&session, 0, session.trace.last());
-        assert!(film.ms() <= LONGEST_MS, "{}", film.ms());
+        assert!(film.ms() <= DURATION_MAX_MS, "{}", film.ms());
         for (number, caption) in film.captions.iter().enumerate() {
-            let stands = film.frames.iter().filter(|frame| frame.caption == number);
-            let ms: u32 = stands.map(|frame| frame.ms).sum();
+            let showing = film.frames.iter().filter(|frame| frame.caption == number);
+            let ms: u32 = showing.map(|frame| frame.ms).sum();
             assert!(
                 f64::from(ms) >= f64::from(reading_ms(caption)) * PAUSE_SCALE_MIN,
                 "{ms}: {caption:?}"
@@ -348,14 +348,14 @@ mod tests {
     }
 
     #[test]
-    fn every_chapter_makes_a_film_whose_texts_stand_only_at_their_own_moment() {
+    fn chapter_captions_show_only_at_their_own_event() {
         for lesson in catalog().iter() {
             for chapter in lesson.storyboard().map_or(&[][..], |it| it.chapters) {
                 let session = open(&chapter.link(lesson.about().name).to_string());
                 let (from, to) = whole_range(&session);
                 let film = plan(&session, from, to);
-                assert!(film.ms() <= LONGEST_MS, "{}: {} ms", session.link, film.ms());
-                let mut told = Vec::new();
+                assert!(film.ms() <= DURATION_MAX_MS, "{}: {} ms", session.link, film.ms());
+                let mut shown = Vec::new();
                 for (frame, caption) in film.frames.iter().map(|frame| (frame, film.caption(frame)))
                 {
                     if !caption.text.is_empty() {
@@ -365,11 +365,11 @@ mod tests {
                             "{}",
                             caption.part
                         );
-                        told.push(caption.part);
+                        shown.push(caption.part);
                     }
                 }
-                told.dedup();
-                assert!(told.into_iter().eq(chapter.parts.iter().map(|part| part.id)));
+                shown.dedup();
+                assert!(shown.into_iter().eq(chapter.parts.iter().map(|part| part.id)));
             }
         }
     }
@@ -381,9 +381,9 @@ mod tests {
         // The events from a doctor's request to its response.
         let (from, to) = (12, 20);
         let gaps = gaps(&session.trace, from, to, MOVING_MS);
-        let within = session.trace.letters.iter().filter_map(|letter| match letter.ending {
-            Ending::Arrived(end) if letter.sent_by >= from && end <= to => {
-                Some((letter.sent_by, end))
+        let within = session.trace.letters.iter().filter_map(|message| match message.ending {
+            Ending::Arrived(end) if message.sent_by >= from && end <= to => {
+                Some((message.sent_by, end))
             }
             _ => None,
         });
@@ -401,14 +401,14 @@ mod tests {
     #[test]
     fn a_film_asks_nothing() {
         let session = open("quorum");
-        let told = captions(&session, session.trace.last());
+        let shown = captions(&session, session.trace.last());
         let asking = session.trace.beats.iter().filter(|part| part.predict.is_some());
         let asking: Vec<_> = asking.filter(|part| part.at.is_some()).collect();
         assert!(!asking.is_empty());
         for part in asking {
             let question = part.predict.as_ref().map_or("", |predict| predict.question);
-            assert!(told.iter().all(|caption| caption.title != question), "{question}");
-            let texts = told.iter().filter(|caption| caption.text == part.text);
+            assert!(shown.iter().all(|caption| caption.title != question), "{question}");
+            let texts = shown.iter().filter(|caption| caption.text == part.text);
             assert_eq!(texts.count(), 1, "{}", part.title);
         }
     }
@@ -416,7 +416,7 @@ mod tests {
     /// The range of a story part ends at the event where the story stops to show that part.
     #[test]
     fn a_part_leads_to_its_stop() {
-        for (link, stretch) in [
+        for (link, range) in [
             ("quorum?seed=1", (0, 1)),
             ("quorum?seed=1&at=1", (0, 1)),
             ("quorum?seed=1&at=10", (2, 10)),
@@ -428,7 +428,7 @@ mod tests {
             // In a chapter, two parts may share an event.
             ("quorum?at=20", (19, 20)),
         ] {
-            assert_eq!(part_range(&open(link)), stretch, "{link}");
+            assert_eq!(part_range(&open(link)), range, "{link}");
         }
         let raft = open("state-machine-replication?seed=1");
         let is_elected = |part: &&NarratedPart| part.title == "A leader is elected";

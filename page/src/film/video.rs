@@ -22,14 +22,14 @@ const REDRAW_MS: f64 = 250.0;
 
 /// Returns the first MIME type that the browser can record, if any.
 pub fn mime_type() -> Option<&'static str> {
-    let there = js_sys::Reflect::has(&js_sys::global(), &"MediaRecorder".into());
-    let records = |kind: &&&str| MediaRecorder::is_type_supported(kind);
-    MIME_TYPES.iter().filter(|_| there == Ok(true)).find(records).copied()
+    let has_recorder = js_sys::Reflect::has(&js_sys::global(), &"MediaRecorder".into());
+    let is_supported = |mime: &&&str| MediaRecorder::is_type_supported(mime);
+    MIME_TYPES.iter().filter(|_| has_recorder == Ok(true)).find(is_supported).copied()
 }
 
 /// Returns the file extension for a MIME type.
-pub fn extension(kind: &str) -> &'static str {
-    if kind.starts_with("video/mp4") { "mp4" } else { "webm" }
+pub fn extension(mime: &str) -> &'static str {
+    if mime.starts_with("video/mp4") { "mp4" } else { "webm" }
 }
 
 fn bit_rate(settings: &Settings) -> f64 {
@@ -50,34 +50,34 @@ pub async fn record(
     canceled: &CancelFlag,
     notify: &dyn Fn(f64),
 ) -> Result<Option<Blob>, JsValue> {
-    let kind = mime_type().ok_or(JsValue::NULL)?;
+    let mime = mime_type().ok_or(JsValue::NULL)?;
     let renderer = Renderer::new(&settings.session, settings.size, settings.from, settings.to)?;
     let options = MediaRecorderOptions::new();
-    options.set_mime_type(kind);
+    options.set_mime_type(mime);
     options.set_video_bits_per_second(bit_rate(settings) as u32);
     let stream = renderer.canvas.capture_stream()?;
     let recorder =
         MediaRecorder::new_with_media_stream_and_media_recorder_options(&stream, &options)?;
     let recording = Recording::of(&recorder);
-    let whole = f64::from(plan.ms().max(1));
+    let total_ms = f64::from(plan.ms().max(1));
     let mut played = 0.0;
     let mut due = 0.0;
-    let mut shots = plan.frames.iter().peekable();
-    while let Some(shot) = shots.next() {
+    let mut remaining = plan.frames.iter().peekable();
+    while let Some(frame) = remaining.next() {
         // Skip motion frames if the browser draws too slowly, so that the video keeps the duration
         // that the form showed.
-        let is_late = played > 0.0 && due + f64::from(shot.ms) < Date::now();
-        if is_late && shot.is_brief() && shots.peek().is_some() {
-            due += f64::from(shot.ms);
-            played += f64::from(shot.ms);
+        let is_late = played > 0.0 && due + f64::from(frame.ms) < Date::now();
+        if is_late && frame.is_brief() && remaining.peek().is_some() {
+            due += f64::from(frame.ms);
+            played += f64::from(frame.ms);
             continue;
         }
-        renderer.draw(*shot, &plan.caption(shot)).await?;
+        renderer.draw(*frame, &plan.caption(frame)).await?;
         if played == 0.0 {
             recorder.start()?;
             due = Date::now();
         }
-        due += f64::from(shot.ms);
+        due += f64::from(frame.ms);
         while !canceled.get() {
             recording.check()?;
             let left = due - Date::now();
@@ -99,9 +99,9 @@ pub async fn record(
         if canceled.get() {
             return Ok(None);
         }
-        played += f64::from(shot.ms);
-        notify(played / whole);
+        played += f64::from(frame.ms);
+        notify(played / total_ms);
     }
-    let file = recording.finish(kind.split(';').next().unwrap_or(kind)).await;
+    let file = recording.finish(mime.split(';').next().unwrap_or(mime)).await;
     if canceled.get() { Ok(None) } else { file.map(Some) }
 }

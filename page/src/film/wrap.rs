@@ -7,12 +7,12 @@ pub fn lines(
     text: &str,
     width: f64,
     max_lines: usize,
-    measured: &dyn Fn(&str) -> f64,
+    width_of: &dyn Fn(&str) -> f64,
 ) -> Vec<String> {
     let (mut all, mut line) = (Vec::new(), String::new());
     for word in terms(text) {
         let longer = if line.is_empty() { word.to_string() } else { format!("{line} {word}") };
-        if measured(&longer) <= width {
+        if width_of(&longer) <= width {
             line = longer;
             continue;
         }
@@ -22,7 +22,7 @@ pub fn lines(
         // User text can contain words longer than a line.
         for ch in word.chars() {
             line.push(ch);
-            if measured(&line) > width && line.chars().count() > 1 {
+            if width_of(&line) > width && line.chars().count() > 1 {
                 line.pop();
                 all.push(std::mem::replace(&mut line, ch.to_string()));
             }
@@ -33,7 +33,7 @@ pub fn lines(
     if all.len() > max_lines {
         all.truncate(max_lines);
         if let Some(last) = all.last_mut() {
-            while measured(&format!("{last}…")) > width && last.pop().is_some() {}
+            while width_of(&format!("{last}…")) > width && last.pop().is_some() {}
             last.push('…');
         }
     }
@@ -63,8 +63,8 @@ fn terms(text: &str) -> Vec<String> {
 mod tests {
     use super::*;
 
-    fn cut(text: &str, most: usize) -> Vec<String> {
-        lines(text, 10.0, most, &|text| text.chars().count() as f64)
+    fn cut(text: &str, max_lines: usize) -> Vec<String> {
+        lines(text, 10.0, max_lines, &|text| text.chars().count() as f64)
     }
 
     #[test]

@@ -24,12 +24,12 @@ const REQUIRED: [Meaning; 2] = [Meaning::Host, Meaning::Event];
 
 /// A summary of the column mapping that expands into its controls.
 pub fn columns(link: &Scope<LogViewer>, columns: &Columns) -> Html {
-    let taken = columns.all().filter_map(|(name, meaning)| {
+    let assigned = columns.all().filter_map(|(name, meaning)| {
         let (_, _, word) = ROLES.iter().find(|(it, ..)| *it == meaning)?;
         Some(format!("“{name}” as the {word}"))
     });
     let select = |(meaning, label, word): (Meaning, &'static str, &'static str)| {
-        let chosen = columns.place(meaning);
+        let chosen = columns.index_of(meaning);
         let free = columns.all().enumerate();
         let free = free.filter(|(_, (_, it))| *it == meaning || !REQUIRED.contains(it));
         let onchange = link.callback(move |event: Event| {
@@ -52,7 +52,7 @@ pub fn columns(link: &Scope<LogViewer>, columns: &Columns) -> Html {
     };
     html! {
         <details class="columns-read" data-test="log-columns">
-            <summary>{ format!("Columns: {}", taken.collect::<Vec<String>>().join(", ")) }</summary>
+            <summary>{ format!("Columns: {}", assigned.collect::<Vec<String>>().join(", ")) }</summary>
             <p class="row">{ for ROLES.into_iter().map(select) }</p>
             <p class="hint">{ "Events with the same message ID are its sending and its receipts. \
                 Events with the same request ID follow each other. With “Sent to”, each row is a \

@@ -24,8 +24,8 @@ pub struct Comparison<'c> {
 
 /// Renders, for each of two compared executions, the events that the other one lacks. Renders
 /// nothing if `comparison` is `None`.
-pub fn compared(link: &Scope<LogViewer>, found: &Option<Comparison<'_>>) -> Html {
-    let Some(Comparison { shared, only }) = found else { return html! {} };
+pub fn comparison_lists(link: &Scope<LogViewer>, comparison: &Option<Comparison<'_>>) -> Html {
+    let Some(Comparison { shared, only }) = comparison else { return html! {} };
     let list = |(at, (name, execution, only)): (usize, &(String, &Execution, &Vec<u32>))| {
         html! {
             <section class="card" data-test={format!("only-{at}")}>
@@ -77,7 +77,7 @@ fn events(count: usize) -> String {
 /// A list of events. Clicking one selects it in the diagram of the pane with index `pane`.
 fn list(link: &Scope<LogViewer>, pane: usize, execution: &Execution, events: &[u32]) -> Html {
     let trace = &execution.trace;
-    let one = |event: &u32| {
+    let item = |event: &u32| {
         let (event, record) = (*event, trace.record(*event));
         let host = record.node.map_or("", |node| trace.name(node));
         let go = link.callback(move |_: MouseEvent| Msg::Reveal(pane, event));
@@ -88,7 +88,7 @@ fn list(link: &Scope<LogViewer>, pane: usize, execution: &Execution, events: &[u
     };
     html! {
         <>
-            <ul class="events">{ for events.iter().take(EVENTS_MAX).map(one) }</ul>
+            <ul class="events">{ for events.iter().take(EVENTS_MAX).map(item) }</ul>
             if events.len() > EVENTS_MAX {
                 <p class="soft">{ format!("{} more are not listed.", events.len() - EVENTS_MAX) }</p>
             }

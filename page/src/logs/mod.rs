@@ -26,7 +26,7 @@ use crate::browser::set_title;
 use crate::context::AppContext;
 use crate::shortcuts::{Listener, intercept};
 use gloo_timers::callback::Timeout;
-use lists::{Comparison, compared};
+use lists::{Comparison, comparison_lists};
 use open_form::{DropListener, RegexField, open_form};
 use opening::{Job, Selection};
 use pane::Pane;
@@ -99,7 +99,7 @@ pub struct LogViewer {
     catalog: Rc<Catalog>,
     expressions: Expressions,
     /// The files or pasted text that were opened most recently, even if parsing them failed.
-    last: Vec<Source>,
+    last_sources: Vec<Source>,
     /// The beginning of the log that was most recently opened or pasted, for the preview.
     sample: AttrValue,
     /// Whether the most recent log could not be parsed, although it contains text. If so, the form
@@ -124,17 +124,17 @@ impl Component for LogViewer {
     fn create(ctx: &Context<Self>) -> LogViewer {
         let link = ctx.link().clone();
         let handler = Callback::from(move |action: Action| {
-            let looks = action.only_looks();
-            if looks {
+            let is_read_only = action.is_read_only();
+            if is_read_only {
                 link.send_message(Msg::Key(action));
             }
-            looks
+            is_read_only
         });
         set_title(&format!("{} · patternscope", Page::Log.title()));
         LogViewer {
             catalog: ctx.props().catalog.clone(),
             expressions: Expressions::default(),
-            last: Vec::new(),
+            last_sources: Vec::new(),
             sample: AttrValue::default(),
             has_parse_failed: false,
             selection: Selection::default(),
@@ -152,7 +152,9 @@ impl Component for LogViewer {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Files(files) => self.load_files(ctx, files),
-            Msg::Read(selection, index, source) => self.loaded(ctx, selection, index, source),
+            Msg::Read(selection, index, source) => {
+                self.on_file_loaded(ctx, selection, index, source)
+            }
             Msg::Pasted(text) => {
                 self.open(ctx, vec![Source::new("Pasted log".to_string(), text.into_bytes())]);
             }
@@ -163,7 +165,7 @@ impl Component for LogViewer {
             }
             Msg::Edit(RegexField::Event, text) => self.expressions.event = text,
             Msg::Edit(RegexField::Separator, text) => self.expressions.between = text,
-            Msg::Reparse => self.open(ctx, self.last.clone()),
+            Msg::Reparse => self.open(ctx, self.last_sources.clone()),
             Msg::Column(meaning, place) => self.remap_column(ctx, meaning, place),
             Msg::Found(found) => {
                 if let Some(job) = &mut self.job {
@@ -218,15 +220,15 @@ impl Component for LogViewer {
                     { status }
                     if is_open {
                         { self.selectors(ctx) }
-                        if let Some(read) = &self.logs[self.panes[0].place.0].columns {
-                            { columns::columns(link, read) }
+                        if let Some(mapping) = &self.logs[self.panes[0].place.0].columns {
+                            { columns::columns(link, mapping) }
                         }
                         <div class={if self.panes.len() > 1 { "beside" } else { "" }}>
                             { for self.panes.iter().enumerate().map(|(at, pane)| {
                                 pane.view(link, at, &self.name(pane.place))
                             }) }
                         </div>
-                        { compared(link, &self.compared()) }
+                        { comparison_lists(link, &self.comparison()) }
                         <details class="card" data-test="log-more" open={self.has_parse_failed}>
                             <summary>{ "Open another log" }</summary>{ form }
                         </details>
@@ -292,7 +294,7 @@ impl LogViewer {
     }
 
     /// Returns the events that only one pane has, with each pane's name.
-    fn compared(&self) -> Option<Comparison<'_>> {
+    fn comparison(&self) -> Option<Comparison<'_>> {
         let Difference { first, second, shared } = self.difference.as_ref()?;
         let [one, other] = self.panes.as_slice() else { return None };
         let only = [(one, first), (other, second)]
@@ -301,7 +303,7 @@ impl LogViewer {
     }
 
     fn dispatch(&mut self, pane: usize, action: Action) -> bool {
-        let Some(shown) = self.panes.get_mut(pane).filter(|_| action.only_looks()) else {
+        let Some(shown) = self.panes.get_mut(pane).filter(|_| action.is_read_only()) else {
             return false;
         };
         if !matches!(action, Action::Hover(_)) {

@@ -74,7 +74,7 @@ impl Drop for DropListener {
 
 /// The form for opening a log.
 pub fn open_form(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
-    let LogViewer { expressions: typed, sample, has_parse_failed: is_refused, last, .. } = viewer;
+    let LogViewer { expressions, sample, has_parse_failed, last_sources, .. } = viewer;
     let edited = link.callback(|event: InputEvent| {
         let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
         Msg::Sample(text[..text.floor_char_boundary(SAMPLE_MAX)].to_string())
@@ -127,7 +127,7 @@ pub fn open_form(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
                 <button class="button" data-test="log-open" onclick={pasted}>
                     { "Show the diagram" }</button>
             </p>
-            <details open={*is_refused}>
+            <details open={*has_parse_failed}>
                 <summary>{ "How to read it" }</summary>
                 <ul class="said">
                     <li>{ "A table has a line for each event. Its first line names the columns: \
@@ -141,12 +141,12 @@ pub fn open_form(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
                     <li>{ "For any other text, type a regular expression with the groups event and \
                         host, and if you have them time, clock and message." }</li>
                 </ul>
-                { field(RegexField::Event, "Expression for an event", &typed.event,
+                { field(RegexField::Event, "Expression for an event", &expressions.event,
                     r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})", "log-expression") }
-                { field(RegexField::Separator, "Expression between two executions", &typed.between,
+                { field(RegexField::Separator, "Expression between two executions", &expressions.between,
                     r"^=== (?<trace>.*) ===$", "log-between") }
                 if !sample.trim().is_empty() {
-                    <Preview text={sample.clone()} typed={typed.clone()} />
+                    <Preview text={sample.clone()} expressions={expressions.clone()} />
                 }
                 <p class="row">
                     if !sample.trim().is_empty() {
@@ -154,7 +154,7 @@ pub fn open_form(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
                             onclick={link.callback(|_: MouseEvent| Msg::Suggest)}>
                             { "Suggest an expression" }</button>
                     }
-                    if !last.is_empty() {
+                    if !last_sources.is_empty() {
                         <button class="button" data-test="log-again"
                             onclick={link.callback(|_: MouseEvent| Msg::Reparse)}>
                             { "Read the last log again" }</button>

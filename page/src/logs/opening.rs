@@ -54,7 +54,13 @@ impl LogViewer {
     }
 
     /// Stores a loaded file. Once all files of the selection have loaded, opens them as one log.
-    pub(super) fn loaded(&mut self, ctx: &Context<Self>, number: u32, index: usize, file: Source) {
+    pub(super) fn on_file_loaded(
+        &mut self,
+        ctx: &Context<Self>,
+        number: u32,
+        index: usize,
+        file: Source,
+    ) {
         if number != self.selection.number {
             return;
         }
@@ -71,7 +77,7 @@ impl LogViewer {
     pub(super) fn open(&mut self, ctx: &Context<Self>, sources: Vec<Source>) {
         let name = name_of(sources.iter().map(Source::name));
         self.sample = sources.first().and_then(Source::start).unwrap_or_default().into();
-        self.last.clone_from(&sources);
+        self.last_sources.clone_from(&sources);
         self.start(ctx, name, LogReader::new(sources, self.expressions.clone(), None), None);
     }
 
@@ -89,20 +95,20 @@ impl LogViewer {
         };
         columns.choose(meaning, column);
         let columns = Some(columns.clone());
-        let reading = LogReader::new(sources.clone(), Expressions::default(), columns);
+        let reader = LogReader::new(sources.clone(), Expressions::default(), columns);
         let name = name.clone();
-        self.start(ctx, name, reading, Some(place));
+        self.start(ctx, name, reader, Some(place));
     }
 
     fn start(
         &mut self,
         ctx: &Context<Self>,
         name: String,
-        reading: LogReader,
+        reader: LogReader,
         replaces: Option<(usize, usize)>,
     ) {
         self.status = format!("Reading {name}…");
-        self.job = Some(Job { loader: Loader::start(reading, ctx.link()), name, replaces });
+        self.job = Some(Job { loader: Loader::start(reader, ctx.link()), name, replaces });
     }
 
     /// Parses for one time slice, and returns whether the view needs to be rendered again.
@@ -136,7 +142,7 @@ impl LogViewer {
         if self.logs.len() == LOGS_MAX {
             self.logs.remove(0);
         }
-        let (name, sources) = (self.unique_name(name), self.last.clone());
+        let (name, sources) = (self.unique_name(name), self.last_sources.clone());
         self.logs.push(OpenLog { name, executions, columns: log.columns, sources });
         self.set_pane(0, Some((self.logs.len() - 1, 0)));
     }

@@ -43,7 +43,7 @@ pub struct Pane {
     player: Player,
     /// The search text, and the events that match it.
     pub query: String,
-    found: Rc<[u32]>,
+    matches: Rc<[u32]>,
     /// The hosts that the user chose to show, or `None` to let the diagram show as many as fit.
     lanes: Option<Rc<[NodeId]>>,
     /// Number of hosts that match the name filter, if one is set.
@@ -60,7 +60,7 @@ impl Pane {
             session,
             player,
             query: String::new(),
-            found: Rc::from([]),
+            matches: Rc::from([]),
             lanes: None,
             matching_hosts: None,
         }
@@ -68,15 +68,15 @@ impl Pane {
 
     /// Searches for `query`. Returns the first match from the cursor on, wrapping around.
     pub fn set_query(&mut self, query: String) -> Option<u32> {
-        self.found = matching_events(&self.execution, &query).into();
+        self.matches = matching_events(&self.execution, &query).into();
         self.query = query;
         let here = self.session.cursor;
-        self.found.iter().find(|at| **at >= here).or(self.found.first()).copied()
+        self.matches.iter().find(|at| **at >= here).or(self.matches.first()).copied()
     }
 
     /// Returns the next or the previous match.
     pub fn next(&self, is_back: bool) -> Option<u32> {
-        next(&self.found, self.session.cursor, is_back)
+        next(&self.matches, self.session.cursor, is_back)
     }
 
     /// Toggles a host's lane. The last visible lane cannot be hidden.
@@ -120,7 +120,7 @@ impl Pane {
         let height = lanes.min(BUTTONS_MAX) * 44 + 180;
         let (execution, lanes_shown) = (self.execution.clone(), self.lanes.clone());
         let (session, file) = (self.session.clone(), stem(name).into());
-        let logged = SaveLogProps { execution, session, lanes: lanes_shown, name: file };
+        let save_props = SaveLogProps { execution, session, lanes: lanes_shown, name: file };
         let (hosts, events) =
             (pluralize(trace.cast.len() as u64, "host"), pluralize(trace.last(), "event"));
         let has_no_messages = trace.letters.is_empty() && trace.cast.len() > 1;
@@ -130,7 +130,7 @@ impl Pane {
                 <p class="row">
                     <b>{ name }</b>
                     <span data-test="log-size">{ format!("{hosts}, {events}") }</span>
-                    <Lazy part={LazyView::SaveLog(logged)} />
+                    <Lazy view={LazyView::SaveLog(save_props)} />
                 </p>
                 { self.notes(link, at) }
                 if has_no_messages {
@@ -141,8 +141,8 @@ impl Pane {
                 <div class="log-panes" style={format!("--high:clamp(340px,{height}px,66vh)")}>
                     <div class="frame"><Diagram ..props /></div>
                     <EventList execution={self.execution.clone()} cursor={self.session.cursor}
-                        found={(!self.query.trim().is_empty()).then(|| self.found.clone())}
-                        go={link.callback(move |event| Msg::Do(at, Action::Go(event)))} />
+                        matches={(!self.query.trim().is_empty()).then(|| self.matches.clone())}
+                        on_select={link.callback(move |event| Msg::Do(at, Action::Go(event)))} />
                 </div>
                 if let Some(Target::Event(event)) = self.session.selected {
                     { past_and_future(link, at, &self.execution, event) }
@@ -155,39 +155,41 @@ impl Pane {
     /// not be used.
     fn notes(&self, link: &Scope<super::LogViewer>, at: usize) -> Html {
         let notes = &self.execution.notes;
-        let one = |note: &Note| {
+        let item = |note: &Note| {
             let event = note.event(&self.execution);
-            let place = format!("Line {}", note.line);
+            let location = format!("Line {}", note.line);
             let go = event.map(|event| link.callback(move |_: MouseEvent| Msg::Reveal(at, event)));
             html! {
                 <li data-test={if note.is_wrong { "contradiction" } else { "remark" }}>
                     { match go {
                         Some(onclick) => html! {
-                            <button class="inline" {onclick}>{ place }</button>
+                            <button class="inline" {onclick}>{ location }</button>
                         },
-                        None if note.line > 0 => html! { place },
+                        None if note.line > 0 => html! { location },
                         None => html! {},
                     } }
                     { if note.line > 0 { ": " } else { "" } }{ &note.text }
                 </li>
             }
         };
-        let wrong = notes.iter().filter(|note| note.is_wrong).count();
-        let unfolded = notes[..wrong.min(CONTRADICTIONS_SHOWN)].iter().chain(&notes[wrong..]);
-        let title = match wrong {
+        let contradictions = notes.iter().filter(|note| note.is_wrong).count();
+        let unfolded = notes[..contradictions.min(CONTRADICTIONS_SHOWN)]
+            .iter()
+            .chain(&notes[contradictions..]);
+        let title = match contradictions {
             0 => "About this log",
             _ => "This log contradicts itself",
         };
         html! {
             if !notes.is_empty() {
-                <section class={classes!("notice", if wrong > 0 { "warn" } else { "info" })}
+                <section class={classes!("notice", if contradictions > 0 { "warn" } else { "info" })}
                     data-test="log-notes">
                     <h2>{ title }</h2>
-                    <ul>{ for unfolded.map(one) }</ul>
-                    if wrong > CONTRADICTIONS_SHOWN {
+                    <ul>{ for unfolded.map(item) }</ul>
+                    if contradictions > CONTRADICTIONS_SHOWN {
                         <details>
                             <summary>{ "Show more contradictions" }</summary>
-                            <ul>{ for notes[CONTRADICTIONS_SHOWN..wrong].iter().map(one) }</ul>
+                            <ul>{ for notes[CONTRADICTIONS_SHOWN..contradictions].iter().map(item) }</ul>
                         </details>
                     }
                 </section>
@@ -202,8 +204,8 @@ impl Pane {
         let onkeydown = link.batch_callback(move |event: KeyboardEvent| {
             (event.key() == "Enter").then(|| Msg::Next(at, event.shift_key()))
         });
-        let index = self.found.binary_search(&self.session.cursor);
-        let count = match (self.found.len(), index) {
+        let index = self.matches.binary_search(&self.session.cursor);
+        let count = match (self.matches.len(), index) {
             _ if self.query.trim().is_empty() => String::new(),
             (0, _) => "No event says that.".to_string(),
             (1, _) => "1 event".to_string(),
@@ -214,7 +216,7 @@ impl Pane {
             |label: &'static str, icon_name: &'static str, is_back: bool, test: &'static str| {
                 html! {
                     <button class="button square small" aria-label={label} title={label}
-                        data-test={test} disabled={self.found.is_empty()}
+                        data-test={test} disabled={self.matches.is_empty()}
                         onclick={link.callback(move |_: MouseEvent| Msg::Next(at, is_back))}>
                         { icon(icon_name) }</button>
                 }
@@ -271,18 +273,18 @@ impl Pane {
     /// The details of the current event.
     fn event(&self, link: &Scope<super::LogViewer>, pane: usize) -> Html {
         let (trace, at) = (&self.execution.trace, self.session.cursor);
-        let (record, told) = (trace.record(at), &self.execution.told[at as usize]);
+        let (record, details) = (trace.record(at), &self.execution.told[at as usize]);
         let host = record.node.map(|node| trace.name(node));
-        let line = (told.line > 0).then(|| format!("line {}", told.line));
-        let when = (!told.when.is_empty()).then(|| told.when.clone());
+        let line = (details.line > 0).then(|| format!("line {}", details.line));
+        let when = (!details.when.is_empty()).then(|| details.when.clone());
         let parts = [Some(format!("Event {at}")), line, when];
-        let place = parts.into_iter().flatten().collect::<Vec<String>>().join(" · ");
+        let location = parts.into_iter().flatten().collect::<Vec<String>>().join(" · ");
         html! {
             <p class="told-event" aria-live="polite" data-test="log-event">
-                <span class="soft">{ place }</span>{ " " }
+                <span class="soft">{ location }</span>{ " " }
                 { for host.map(|host| html! { <b>{ host }{ ": " }</b> }) }{ &record.text }
                 { for record.notes.iter().map(|note| html! { <>{ " " }{ &note.text }</> }) }
-                { for told.fields.iter().map(|(name, value)| html! {
+                { for details.fields.iter().map(|(name, value)| html! {
                     <span class="soft">{ " · " }{ name }{ ": " }{ value }</span>
                 }) }
                 { " " }<button class="inline" data-test="log-causes"

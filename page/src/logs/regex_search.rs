@@ -28,7 +28,7 @@ impl Drop for RegexSearch {
 impl RegexSearch {
     /// Starts a search. `notify` receives the matches or an error message. Returns `None` if the
     /// worker cannot be started.
-    pub fn begin(search: &Search, notify: &Callback<Result<Found, String>>) -> Option<RegexSearch> {
+    pub fn start(search: &Search, notify: &Callback<Result<Found, String>>) -> Option<RegexSearch> {
         let worker = Worker::new("./expressions.js").ok()?;
         let handler = {
             let notify = notify.clone();
@@ -43,7 +43,7 @@ impl RegexSearch {
                 });
             })
         };
-        let lost = {
+        let on_error = {
             let notify = notify.clone();
             Closure::<dyn FnMut(Event)>::new(move |_| {
                 notify.emit(Err(
@@ -52,7 +52,7 @@ impl RegexSearch {
             })
         };
         worker.set_onmessage(Some(handler.as_ref().unchecked_ref()));
-        worker.set_onerror(Some(lost.as_ref().unchecked_ref()));
+        worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
         worker.post_message(&serde_json::to_string(search).ok()?.into()).ok()?;
         let notify = notify.clone();
         let timer = Timeout::new(TIMEOUT_MS, move || {
@@ -62,6 +62,6 @@ impl RegexSearch {
                 TIMEOUT_MS / 1_000
             )));
         });
-        Some(RegexSearch { worker, _on_message: handler, _on_error: lost, _timer: timer })
+        Some(RegexSearch { worker, _on_message: handler, _on_error: on_error, _timer: timer })
     }
 }

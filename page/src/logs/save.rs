@@ -73,7 +73,7 @@ pub fn SaveLog(log: &SaveLogProps) -> Html {
 
 fn save(log: &SaveLogProps, format: Format, status: &UseStateSetter<String>) {
     let SaveLogProps { execution, name, .. } = log;
-    let (kind, extension, text) = match format {
+    let (mime, extension, text) = match format {
         Format::Svg => return drawing(log, format!("{name}.svg"), status),
         Format::Png => return drawing(log, format!("{name}.png"), status),
         Format::Shiviz => ("text/plain", "shiviz.log", export::shiviz(execution)),
@@ -85,13 +85,13 @@ fn save(log: &SaveLogProps, format: Format, status: &UseStateSetter<String>) {
         true => " It has what the diagram shows, without the contradictions of your log.",
         false => "",
     };
-    let has_fields = execution.told.iter().any(|told| !told.fields.is_empty());
+    let has_fields = execution.told.iter().any(|details| !details.fields.is_empty());
     let fields = match format {
         Format::Shiviz if has_fields => " Only JSON and Table keep the other fields of your log.",
         _ => "",
     };
     status.set(match text {
-        Ok(text) => save_text(&format!("{name}.{extension}"), kind, &text) + caveat + fields,
+        Ok(text) => save_text(&format!("{name}.{extension}"), mime, &text) + caveat + fields,
         Err(why) => why,
     });
 }

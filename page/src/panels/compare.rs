@@ -38,7 +38,7 @@ pub struct Compare {
     link: Link,
     /// The chosen parameter, or `None` for the pattern's default.
     chosen: Option<String>,
-    open: bool,
+    is_open: bool,
     /// Whether rows that are equal in all runs are shown.
     shows_same: bool,
     /// The displayed comparison. While the same parameter is compared again, the old results stay
@@ -51,7 +51,7 @@ pub struct Compare {
     jobs: Vec<Job>,
     /// Whether the user has already seen these results. If so, they stay visible when the story
     /// asks a question.
-    seen: bool,
+    was_seen: bool,
     /// Whether the dialog is open.
     is_enlarged: bool,
     dialog: NodeRef,
@@ -66,12 +66,12 @@ impl Component for Compare {
             catalog: patternscope::patterns::catalog(),
             link: ctx.props().session.link.experiment(),
             chosen: None,
-            open: false,
+            is_open: false,
             shows_same: false,
             shown: None,
             pending: None,
             jobs: Vec::new(),
-            seen: false,
+            was_seen: false,
             is_enlarged: false,
             dialog: NodeRef::default(),
         }
@@ -83,28 +83,28 @@ impl Component for Compare {
         let link = ctx.props().session.link.experiment();
         if link != self.link {
             if link.pattern != self.link.pattern {
-                (self.chosen, self.open, self.shown) = (None, false, None);
+                (self.chosen, self.is_open, self.shown) = (None, false, None);
             }
             self.link = link;
-            self.begin(ctx);
+            self.start(ctx);
         }
-        self.seen |= self.open && !ctx.props().session.asked();
+        self.was_seen |= self.is_open && !ctx.props().session.has_open_question();
         true
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Toggle => {
-                self.open = !self.open;
-                self.begin(ctx);
+                self.is_open = !self.is_open;
+                self.start(ctx);
             }
             Msg::Choose(name) => {
-                (self.chosen, self.open) = (Some(name), true);
-                self.begin(ctx);
+                (self.chosen, self.is_open) = (Some(name), true);
+                self.start(ctx);
             }
             Msg::RunDone(at, outcome) => {
-                if let Some(making) = &mut self.pending {
-                    making.take(at, outcome);
+                if let Some(pending) = &mut self.pending {
+                    pending.set_outcome(at, outcome);
                 }
                 self.show_if_done();
             }
@@ -115,16 +115,16 @@ impl Component for Compare {
             }
             Msg::Closed => self.is_enlarged = false,
         }
-        self.seen |= self.open && !ctx.props().session.asked();
+        self.was_seen |= self.is_open && !ctx.props().session.has_open_question();
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let panel = ctx.props();
-        let (asked, open) = (panel.session.asked() && !self.seen, self.open);
+        let (is_hidden, open) = (panel.session.has_open_question() && !self.was_seen, self.is_open);
         let toggle = ctx.link().callback(|_: MouseEvent| Msg::Toggle);
         let onclick = ctx.link().callback(|_: MouseEvent| Msg::Enlarge);
-        let shown = self.shown.as_ref().filter(|_| open && !asked);
+        let shown = self.shown.as_ref().filter(|_| open && !is_hidden);
         html! {
             <section class="block" aria-labelledby="variants-title" data-test="variants">
                 <h2 id="variants-title">{ "Compare settings" }</h2>
@@ -141,7 +141,7 @@ impl Component for Compare {
                             { "Enlarge" }</button>
                     }
                 </div>
-                if open && asked {
+                if open && is_hidden {
                     // Hide the results, which would give the answer away.
                     <p class="hint">{ "Shown when the open question is answered." }</p>
                 }
@@ -216,9 +216,9 @@ impl Compare {
     }
 
     /// Starts computing the comparison if the panel is open.
-    fn begin(&mut self, ctx: &Context<Self>) {
+    fn start(&mut self, ctx: &Context<Self>) {
         (self.pending, self.jobs) = (None, Vec::new());
-        let Some(lesson) = self.catalog.get(&self.link.pattern).filter(|_| self.open) else {
+        let Some(lesson) = self.catalog.get(&self.link.pattern).filter(|_| self.is_open) else {
             return;
         };
         let Some(name) = self.name(ctx) else { return };
@@ -227,21 +227,21 @@ impl Compare {
             Some(old) => old.again(lesson, &self.link),
             None => Variants::new(lesson, &self.link, name),
         };
-        let known = self.pending.as_ref().is_some_and(|it| it.done() == it.all.len());
-        self.seen &= known;
+        let is_complete = self.pending.as_ref().is_some_and(|it| it.done() == it.all.len());
+        self.was_seen &= is_complete;
         if old.is_none() || self.pending.is_none() {
             self.shown = self.pending.clone();
         }
-        if let Some(making) = &self.pending {
-            let made = ctx.link().callback(|(at, outcome)| Msg::RunDone(at, outcome));
-            self.jobs = workers::compare(making, &made);
+        if let Some(pending) = &self.pending {
+            let on_done = ctx.link().callback(|(at, outcome)| Msg::RunDone(at, outcome));
+            self.jobs = workers::compare(pending, &on_done);
         }
         self.show_if_done();
     }
 
     fn show_if_done(&mut self) {
-        let made = self.pending.take_if(|making| making.done() == making.all.len());
-        self.shown = made.or(self.shown.take());
+        let finished = self.pending.take_if(|pending| pending.done() == pending.all.len());
+        self.shown = finished.or(self.shown.take());
     }
 
     fn parameters(&self, ctx: &Context<Self>) -> Html {
@@ -277,7 +277,7 @@ impl Compare {
                     </caption>
                     <thead><tr>
                         <th scope="col">{ variants.label }</th>
-                        { for variants.all.iter().map(|one| head(panel, variants, one)) }
+                        { for variants.all.iter().map(|variant| head(panel, variants, variant)) }
                     </tr></thead>
                     <tbody>
                         { for differing.iter().map(|line| row(variants, line)) }

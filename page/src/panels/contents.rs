@@ -14,7 +14,7 @@ use yew::prelude::*;
 pub fn settings(panel: &Panel) -> Html {
     html! {
         <>
-            <Memo panel={panel.clone()} part={parameters as fn(&Panel) -> Html} />
+            <Memo panel={panel.clone()} view={parameters as fn(&Panel) -> Html} />
             { faults(panel) }
         </>
     }
@@ -27,8 +27,8 @@ pub fn inspect(panel: &Panel) -> Html {
             { inspector(panel) }
             // Hide the costs of the whole run while the story asks a question or still hides later
             // events, because they could give an answer away.
-            if !panel.session.asked() && panel.session.until().is_none() {
-                <Memo panel={panel.clone()} part={costs as fn(&Panel) -> Html} />
+            if !panel.session.has_open_question() && panel.session.until().is_none() {
+                <Memo panel={panel.clone()} view={costs as fn(&Panel) -> Html} />
             }
         </>
     }

@@ -27,39 +27,40 @@ pub fn guarantees(panel: &Panel) -> Html {
 }
 
 fn item(panel: &Panel, verdict: &Verdict) -> Html {
-    let now = panel.session.stands(verdict);
+    let status = panel.session.guarantee_status(verdict);
     let promised = verdict.promised.is_ok();
-    let (class, icon_name) = match now.sign {
+    let (class, icon_name) = match status.sign {
         Sign::Holds if promised => ("holds", "check"),
         Sign::Broken => ("broken", "cross"),
         Sign::Open if promised => ("open", "circle"),
         Sign::Holds | Sign::Open => ("unpromised", "bar"),
     };
-    let place = now.event.map(|event| html! { <>{ " " }{ event_button(panel, event) }</> });
-    let Highlight { enter, leave, class: lit } = panel.highlight(now.event.map(Target::Event));
+    let event_link = status.event.map(|event| html! { <>{ " " }{ event_button(panel, event) }</> });
+    let Highlight { enter, leave, class: highlight_class } =
+        panel.highlight(status.event.map(Target::Event));
     html! {
-        <li class={classes!(class, lit)} data-test="guarantee" onpointerenter={enter}
+        <li class={classes!(class, highlight_class)} data-test="guarantee" onpointerenter={enter}
             onpointerleave={leave}>
             { icon(icon_name) }
-            <details open={now.sign == Sign::Broken}>
+            <details open={status.sign == Sign::Broken}>
                 <summary>
                     { verdict.title }
                     if !promised {
                         <span class="tag">{ "not guaranteed here" }</span>
                     }
-                    <span class="hidden">{ format!(" {}", with_period(now.words.clone())) }</span>
+                    <span class="hidden">{ format!(" {}", with_period(status.words.clone())) }</span>
                 </summary>
                 <p class="hint">
-                    if now.sign == Sign::Broken {
+                    if status.sign == Sign::Broken {
                         <b>{ panel.session.trace.statements().headline(verdict) }{ ". " }</b>
                     }
-                    { text::prose(&with_period(text::capitalize(&now.words))) }
-                    { place.unwrap_or_default() }
+                    { text::prose(&with_period(text::capitalize(&status.words))) }
+                    { event_link.unwrap_or_default() }
                 </p>
                 if let Err(why) = &verdict.promised {
                     <p class="hint"><em>{ "Not guaranteed here: " }</em>{ with_period(why.clone()) }</p>
                 }
-                if now.sign != Sign::Broken {
+                if status.sign != Sign::Broken {
                     <p class="hint">{ verdict.about }</p>
                 }
             </details>

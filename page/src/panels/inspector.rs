@@ -42,7 +42,7 @@ pub fn inspector(panel: &Panel) -> Html {
                 <h2 id="inspector-title">{ session.trace.name(node) }</h2>
                 { node_picker(panel) }
             </div>
-            <p class="change" data-test="change">{ text::prose(&session.change_words(node)) }</p>
+            <p class="change" data-test="change">{ text::prose(&session.describe_changes(node)) }</p>
             { rows(panel, node, card, old) }
             { comparison(panel, node) }
             if let Some(Target::Letter(message)) = session.selected {
@@ -90,33 +90,33 @@ fn rows(panel: &Panel, node: NodeId, card: &Card, old: Option<&Card>) -> Html {
     let clock = stage.clocks(session.cursor)[node.index()];
     let disk = stage.disks(session.cursor)[node.index()];
     let now = session.trace.record(session.cursor).time;
-    let wrong = i64::try_from(now.0) != Ok(clock.0);
+    let is_skewed = i64::try_from(now.0) != Ok(clock.0);
     let new = old.map(|old| changed(old, card)).unwrap_or_default();
     let row = |row: &Row| {
-        let was = old.and_then(|old| old.rows.iter().find(|was| was.name == row.name));
+        let old_row = old.and_then(|old| old.rows.iter().find(|old_row| old_row.name == row.name));
         let is_new = new.contains(&row.name.as_str());
-        state_row(panel, node, row, was, is_new)
+        state_row(panel, node, row, old_row, is_new)
     };
     html! {
         <>
         <table class="card" data-test="card">
             <tbody>
                 { for card.rows.iter().map(row) }
-                if let Some(wait) = session.trace.wait(node, session.cursor) {
+                if let Some(wait) = session.trace.countdown(node, session.cursor) {
                     <tr>
                         <th scope="row">{ "timer" }</th>
-                        <td data-test="timer">{ wait.words(now) }</td>
+                        <td data-test="timer">{ wait.describe(now) }</td>
                     </tr>
                 }
                 <tr><th scope="row">{ "status" }</th><td>{ status }</td></tr>
                 <tr>
                     <th scope="row">{ "clock" }</th>
-                    <td class={wrong.then_some("tone-warn")}>{ text::local_time(clock) }</td>
+                    <td class={is_skewed.then_some("tone-warn")}>{ text::local_time(clock) }</td>
                 </tr>
-                if let Some(takes) = disk {
+                if let Some(latency) = disk {
                     <tr>
                         <th scope="row">{ "disk" }</th>
-                        <td class="tone-warn">{ format!("a forced write takes {takes}") }</td>
+                        <td class="tone-warn">{ format!("a forced write takes {latency}") }</td>
                     </tr>
                 }
             </tbody>
@@ -169,36 +169,36 @@ fn comparison(panel: &Panel, node: NodeId) -> Html {
     }
 }
 
-fn state_row(panel: &Panel, node: NodeId, row: &Row, was: Option<&Row>, is_new: bool) -> Html {
-    let (keep, means) = match row.keep {
+fn state_row(panel: &Panel, node: NodeId, row: &Row, old_row: Option<&Row>, is_new: bool) -> Html {
+    let (keep, meaning) = match row.keep {
         Durability::Durable => ("keep durable", "survives a crash"),
         Durability::Volatile => ("keep volatile", "lost in a crash"),
     };
     let value = match row.cells.as_slice() {
         [] => {
-            let was = was.filter(|was| is_new && was.value != row.value);
+            let old_row = old_row.filter(|old_row| is_new && old_row.value != row.value);
             html! {
                 <>
-                    if let Some(was) = was {
-                        <del>{ text::prose(&was.value) }</del>{ " " }
+                    if let Some(old_row) = old_row {
+                        <del>{ text::prose(&old_row.value) }</del>{ " " }
                     }
                     { text::prose(&row.value) }
                 </>
             }
         }
         _ => {
-            let old = was.cloned();
+            let old = old_row.cloned();
             let label = format!("{}: {}", row.name, row.value);
             let name = row.name.clone();
             let origin = move |cell| Action::Origin(node, name.clone(), cell);
-            let asked = panel.send.reform(origin);
-            html! { <Cells {node} {label} row={row.clone()} {old} on_click={asked} /> }
+            let show_origin = panel.send.reform(origin);
+            html! { <Cells {node} {label} row={row.clone()} {old} on_click={show_origin} /> }
         }
     };
     html! {
         <tr class={is_new.then_some("changed")} data-test={is_new.then_some("changed")}>
             <th scope="row">
-                <i class={keep} role="img" aria-label={means} title={means}></i>{ &row.name }
+                <i class={keep} role="img" aria-label={meaning} title={meaning}></i>{ &row.name }
             </th>
             <td class={tone(row.tone)}>
                 { value }

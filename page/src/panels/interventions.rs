@@ -20,8 +20,8 @@ pub fn Interventions(panel: &Panel) -> Html {
     let mut acts: Vec<&PlannedIntervention> = session.trace.acts.iter().collect();
     sort_by_key(&mut acts, |act| (act.skipped, act.time.is_none(), act.time, act.event));
     let row = |act: &PlannedIntervention| match act.source {
-        Source::Link(place) if *edited == Some(place) => html! {
-            <Editor key={format!("edit-{place}")} panel={panel.clone()} {place}
+        Source::Link(index) if *edited == Some(index) => html! {
+            <Editor key={format!("edit-{index}")} panel={panel.clone()} index={index}
                 close={close(&edited)} />
         },
         _ => item(panel, act, &edited),
@@ -55,16 +55,16 @@ fn item(panel: &Panel, act: &PlannedIntervention, edited: &UseStateHandle<Option
     let is_given = matches!(act.source, Source::Given(_));
     let test = if act.skipped { "unskip" } else { "remove-act" };
     let past = act.event.is_some_and(|event| event <= panel.session.cursor);
-    let words = match act.unread {
+    let description = match act.unread {
         Some(_) => act.text.clone(),
         None => text::capitalize(&act.text),
     };
-    let label = format!("{verb}: {words}");
+    let label = format!("{verb}: {description}");
     let text = match act.event {
         Some(event) => html! {
-            <button class="plain" onclick={panel.on(Action::Go(event))}>{ &words }</button>
+            <button class="plain" onclick={panel.on(Action::Go(event))}>{ &description }</button>
         },
-        None => html! { <span>{ &words }</span> },
+        None => html! { <span>{ &description }</span> },
     };
     let why = match (&act.unread, act.void, act.event) {
         _ if act.skipped => Some("Left out.".to_string()),
@@ -76,7 +76,7 @@ fn item(panel: &Panel, act: &PlannedIntervention, edited: &UseStateHandle<Option
     let edit = match act.source {
         Source::Link(index) => {
             let edited = edited.setter();
-            let label = format!("Change: {words}");
+            let label = format!("Change: {description}");
             html! {
                 <button class="button square small bare" aria-label={label.clone()} title={label}
                     data-test="edit-act" onclick={move |_: MouseEvent| edited.set(Some(index))}>
@@ -85,9 +85,10 @@ fn item(panel: &Panel, act: &PlannedIntervention, edited: &UseStateHandle<Option
         }
         Source::Script(_) | Source::Given(_) => html! {},
     };
-    let Highlight { enter, leave, class: lit } = panel.highlight(act.event.map(Target::Event));
+    let Highlight { enter, leave, class: highlight_class } =
+        panel.highlight(act.event.map(Target::Event));
     html! {
-        <li class={classes!(class, past.then_some("past"), lit)}
+        <li class={classes!(class, past.then_some("past"), highlight_class)}
             data-test={if act.skipped { "skipped" } else { "act" }}
             onpointerenter={enter} onpointerleave={leave}>
             <span class="mono time">
@@ -114,7 +115,7 @@ fn item(panel: &Panel, act: &PlannedIntervention, edited: &UseStateHandle<Option
 struct EditorProps {
     panel: Panel,
     /// Index of the intervention in the link.
-    place: u32,
+    index: u32,
     close: Callback<()>,
 }
 
@@ -123,7 +124,7 @@ struct EditorProps {
 fn Editor(props: &EditorProps) -> Html {
     let (time, what) = (use_node_ref(), use_node_ref());
     let acts = &props.panel.session.link.acts;
-    let text = acts.get(props.place as usize).cloned().unwrap_or_default();
+    let text = acts.get(props.index as usize).cloned().unwrap_or_default();
     let (old_time, old_what) = match split_time(&text) {
         Some((_, rest)) => (text[..text.len() - rest.len() - 1].to_string(), rest.to_string()),
         None => (String::new(), text),
@@ -147,7 +148,7 @@ fn Editor(props: &EditorProps) -> Html {
             let (time, what) = (value(&time), value(&what));
             let parts = [time.trim(), what.trim()];
             let parts: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
-            props.panel.send.emit(Action::EditAct(props.place, parts.join(".")));
+            props.panel.send.emit(Action::EditAct(props.index, parts.join(".")));
             props.close.emit(());
         })
     };

@@ -27,7 +27,7 @@ pub fn message_card(panel: &Panel, at: u32) -> Html {
 }
 
 fn ending(panel: &Panel, message: &Message) -> Html {
-    let (words, event) = match message.ending {
+    let (text, event) = match message.ending {
         Ending::Arrived(event) => ("Arrives in ", event),
         Ending::Lost(event, Loss::Weather) => ("Lost by chance in ", event),
         Ending::Lost(event, Loss::Cut) => ("Lost on a cut connection in ", event),
@@ -35,5 +35,5 @@ fn ending(panel: &Panel, message: &Message) -> Html {
         Ending::Lost(event, Loss::Dropped) => ("Dropped by hand in ", event),
         Ending::Open(_) => return html! { "Still on its way when the run ends." },
     };
-    html! { <>{ words }{ event_button(panel, event) }{ "." }</> }
+    html! { <>{ text }{ event_button(panel, event) }{ "." }</> }
 }

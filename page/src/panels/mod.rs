@@ -28,7 +28,7 @@ use yew::prelude::*;
 /// A panel in the tool menu.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Tool {
-    /// The algorithm listing or the node state (see `Base`). The menu opens it when the layout has
+    /// The algorithm listing or the node state (see `DefaultView`). The menu opens it when the layout has
     /// no separate column for it.
     Algorithm,
     /// Parameters, network settings, the seed and interventions.
@@ -59,24 +59,28 @@ impl Tool {
 
 /// The content that is shown while no panel is open.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Base {
+pub enum DefaultView {
     /// The lines of the algorithm.
     Listing,
     /// The state of a node.
     State,
 }
 
-impl Base {
+impl DefaultView {
     /// Returns `Listing` if the run has an algorithm listing, and `State` otherwise.
-    pub fn of(session: &Session) -> Base {
-        if session.trace.algorithm.rows.is_empty() { Base::State } else { Base::Listing }
+    pub fn of(session: &Session) -> DefaultView {
+        if session.trace.algorithm.rows.is_empty() {
+            DefaultView::State
+        } else {
+            DefaultView::Listing
+        }
     }
 
     /// Returns the label in the tool menu.
     pub fn label(self) -> &'static str {
         match self {
-            Base::Listing => "Algorithm",
-            Base::State => "State",
+            DefaultView::Listing => "Algorithm",
+            DefaultView::State => "State",
         }
     }
 }
@@ -98,7 +102,7 @@ pub fn Panels(props: &Props) -> Html {
     // Keep the Measure panel mounted once opened, so that its results survive closing it.
     let measured = use_mut_ref(|| false);
     *measured.borrow_mut() |= *open == Some(Tool::Measure);
-    let base = Base::of(session);
+    let base = DefaultView::of(session);
     let closed = open.is_none_or(|open| open == Tool::Algorithm);
     let sheet = |which: Tool, body: Html| {
         let (title, word) = which.label_and_id();
@@ -121,7 +125,7 @@ pub fn Panels(props: &Props) -> Html {
     };
     html! {
         <aside class="right" aria-label="Algorithm and tools">
-            if base != Base::Listing {
+            if base != DefaultView::Listing {
                 <div class="side base" hidden={!closed}>
                     <div class="scroll">{ lazy(LazyView::State, panel) }</div>
                 </div>
@@ -138,7 +142,7 @@ pub fn Panels(props: &Props) -> Html {
 }
 
 /// The tool menu.
-fn tool_menu(Props { panel, open, show, .. }: &Props, base: Base) -> Html {
+fn tool_menu(Props { panel, open, show, .. }: &Props, base: DefaultView) -> Html {
     let tree = panel.session.trace.tree.map(Tool::Tree);
     let all = [Tool::Algorithm, Tool::Settings, Tool::Guarantees].into_iter().chain(tree);
     let all = all.chain([Tool::Inspect, Tool::Measure]);
@@ -162,7 +166,7 @@ fn tool_menu(Props { panel, open, show, .. }: &Props, base: Base) -> Html {
 
 /// An icon that shows whether any guarantee is broken so far.
 fn status_icon(session: &Session) -> Html {
-    let broken = |verdict: &Verdict| session.stands(verdict).sign == Sign::Broken;
+    let broken = |verdict: &Verdict| session.guarantee_status(verdict).sign == Sign::Broken;
     let is_broken = session.trace.verdicts.iter().any(broken);
     let (class, icon_name, word) = match is_broken {
         true => ("tone-bad", "cross", "one is broken"),

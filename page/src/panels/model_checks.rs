@@ -101,13 +101,14 @@ impl Component for Checks {
                 self.checked.remove(&at);
                 if self.running.remove(&at).is_none() {
                     let pattern = ctx.props().session.trace.pattern.to_string();
-                    let notify =
-                        ctx.link().callback(move |(news, over)| Msg::Progress(at, news, over));
-                    self.running.insert(at, workers::begin(Request::Check(pattern, at), notify));
+                    let notify = ctx
+                        .link()
+                        .callback(move |(report, is_done)| Msg::Progress(at, report, is_done));
+                    self.running.insert(at, workers::start(Request::Check(pattern, at), notify));
                 }
             }
-            Msg::Progress(at, news, is_over) => {
-                if let Report::Checked(checked) = news {
+            Msg::Progress(at, report, is_over) => {
+                if let Report::Checked(checked) = report {
                     self.checked.insert(at, checked);
                 }
                 if is_over {
@@ -169,16 +170,16 @@ impl Checks {
 }
 
 /// Describes a check's bounds, such as "Clinic B: read the record; up to 1 message lost".
-fn bounds(check: &Check, asked: &[String]) -> String {
+fn bounds(check: &Check, requests: &[String]) -> String {
     let Bounds { opening, crashes, restarts, drops, duplicates, mail, timers } = check.bounds;
-    let some = [
+    let limits = [
         (crashes, "crash", "crashes"),
         (restarts, "restart", "restarts"),
         (drops, "message lost", "messages lost"),
         (duplicates, "message twice", "messages twice"),
     ];
-    let some = some.into_iter().filter(|(count, ..)| *count > 0);
-    let mut parts: Vec<String> = some
+    let limits = limits.into_iter().filter(|(count, ..)| *count > 0);
+    let mut parts: Vec<String> = limits
         .map(|(count, one, many)| format!("{count} {}", if count == 1 { one } else { many }))
         .collect();
     if mail == DeliveryMode::Kept {
@@ -188,7 +189,7 @@ fn bounds(check: &Check, asked: &[String]) -> String {
         Timers::Never => {}
         Timers::Any => parts.push("timers at any moment".to_string()),
         Timers::AtMost(1) => parts.push("1 timer at any moment".to_string()),
-        Timers::AtMost(most) => parts.push(format!("{most} timers at any moment")),
+        Timers::AtMost(limit) => parts.push(format!("{limit} timers at any moment")),
         Timers::Counted(pace) => parts.extend(time_bounds(pace)),
     }
     let begins = match opening.len() {
@@ -199,7 +200,7 @@ fn bounds(check: &Check, asked: &[String]) -> String {
         true => String::new(),
         false => format!("up to {}", parts.join(", ")),
     };
-    let all = [asked.join(" · "), begins, bounds];
+    let all = [requests.join(" · "), begins, bounds];
     all.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("; ")
 }
 
@@ -244,17 +245,19 @@ fn result(headlines: &Headlines, check: &Check, checked: &Checked) -> Html {
                 { " " }{ &headlines.settings }
             </p>
         },
-        Some(CheckResult::Broken(shown)) => broken(&headlines.broken, check, shown),
+        Some(CheckResult::Broken(counterexample)) => {
+            broken(&headlines.broken, check, counterexample)
+        }
     }
 }
 
-fn broken(headline: &str, check: &Check, shown: &Counterexample) -> Html {
-    let Counterexample { why, moves, run } = shown;
+fn broken(headline: &str, check: &Check, counterexample: &Counterexample) -> Html {
+    let Counterexample { why, moves, run } = counterexample;
     let given = check.bounds.opening.len();
     let (count, then) = (moves.len() - given, if given > 0 { " more" } else { "" });
     let list = |moves: &[String]| {
         html! {
-            <ol class="moves">{ for moves.iter().map(|way| html! { <li>{ prose(way) }</li> }) }
+            <ol class="moves">{ for moves.iter().map(|step| html! { <li>{ prose(step) }</li> }) }
             </ol>
         }
     };

@@ -13,9 +13,9 @@ pub fn Partition(panel: &Panel) -> Html {
     let side = use_state(SortedSet::<NodeId>::new);
     let session = &panel.session;
     let trace = &session.trace;
-    let cut = !trace.stage().cuts(session.cursor).is_empty();
+    let is_cut = !trace.stage().cuts(session.cursor).is_empty();
     let chip = |node: NodeId| {
-        let (here, side) = (side.contains(&node), side.clone());
+        let (is_chosen, side) = (side.contains(&node), side.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             let mut next = (*side).clone();
             if !next.remove(&node) {
@@ -24,7 +24,7 @@ pub fn Partition(panel: &Panel) -> Html {
             side.set(next);
         });
         html! {
-            <button class="chip" aria-pressed={here.to_string()} {onclick}
+            <button class="chip" aria-pressed={is_chosen.to_string()} {onclick}
                 data-test={format!("side-{}", trace.cast[node.index()].code)}>
                 { trace.name(node) }
             </button>
@@ -43,7 +43,7 @@ pub fn Partition(panel: &Panel) -> Html {
             side.set(next);
         })
     };
-    let halves = !codes.is_empty() && codes.len() < trace.cast.len();
+    let has_two_sides = !codes.is_empty() && codes.len() < trace.cast.len();
     let others: Vec<&str> = nodes(trace)
         .filter(|node| !side.contains(node))
         .map(|node| trace.cast[node.index()].code.as_str())
@@ -51,13 +51,13 @@ pub fn Partition(panel: &Panel) -> Html {
     let (codes, others) = (codes.join(","), others.join(","));
     let button = |label: &'static str, test: &'static str, act: String| {
         html! {
-            <button class="button small" disabled={!halves} data-test={test}
+            <button class="button small" disabled={!has_two_sides} data-test={test}
                 onclick={panel.on(Action::AddAct(act))}>{ label }</button>
         }
     };
     html! {
-        <details class="fold" open={cut} data-test="partition">
-            <summary>{ "Partition" }{ if cut { " (connections are cut)" } else { "" } }</summary>
+        <details class="fold" open={is_cut} data-test="partition">
+            <summary>{ "Partition" }{ if is_cut { " (connections are cut)" } else { "" } }</summary>
             <p class="hint">{ "Choose one side, or draw a line across the stage. Messages between \
                 the sides are lost: all, or only those in one direction." }</p>
             <div class="row">
@@ -72,7 +72,7 @@ pub fn Partition(panel: &Panel) -> Html {
                 { button("Split", "split", format!("split.{codes}")) }
                 { button("Nothing gets out", "cut-out", format!("cut.{codes}-{others}")) }
                 { button("Nothing gets in", "cut-in", format!("cut.{others}-{codes}")) }
-                <button class="button small" disabled={!cut} data-test="heal"
+                <button class="button small" disabled={!is_cut} data-test="heal"
                     onclick={panel.on(Action::AddAct("heal".to_string()))}>{ "Heal" }</button>
             </div>
         </details>

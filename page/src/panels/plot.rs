@@ -45,16 +45,16 @@ type RowStats = Option<(Summary, String)>;
 /// Summarizes every row of every series, indexed by series and then by row. This sorts all samples,
 /// so it is done once and shared by the chart and the table.
 fn summarize(survey: &Survey, plot: &Plot) -> Vec<Vec<RowStats>> {
-    let one = |row: &SurveyRow| {
+    let row_stats = |row: &SurveyRow| {
         let summary = row.summary(plot)?;
         Some((summary, href(&row.nearest(plot, summary.mean)?)))
     };
-    survey.lines.iter().map(|line| line.rows.iter().map(one).collect()).collect()
+    survey.lines.iter().map(|line| line.rows.iter().map(row_stats).collect()).collect()
 }
 
 /// The survey's results so far.
 #[component]
-pub fn SurveyResults(Props { survey, plots, kind: asked }: &Props) -> Html {
+pub fn SurveyResults(Props { survey, plots, kind: survey_kind }: &Props) -> Html {
     // Render the tables only once the user has expanded them, because they take half of the render
     // time.
     let was_opened = use_state_eq(|| false);
@@ -69,7 +69,7 @@ pub fn SurveyResults(Props { survey, plots, kind: asked }: &Props) -> Html {
     let mut cited: Vec<&str> = plots.iter().flat_map(sources).collect();
     cited.dedup();
     let source = |source: &&str| html! { <p class="hint">{ format!("Theory: {source}.") }</p> };
-    let tables = || all.iter().map(|(plot, seen)| table(survey, plot, seen));
+    let tables = || all.iter().map(|(plot, stats)| table(survey, plot, stats));
     html! {
         <>
             if varied && (theory || names.len() > 1) {
@@ -79,10 +79,10 @@ pub fn SurveyResults(Props { survey, plots, kind: asked }: &Props) -> Html {
             }
             if varied {
                 <div class="plots">
-                    { for all.iter().map(|(plot, seen)| chart(survey, plot, seen)) }
+                    { for all.iter().map(|(plot, stats)| chart(survey, plot, stats)) }
                 </div>
             }
-            if *asked == SurveyKind::Declared {
+            if *survey_kind == SurveyKind::Declared {
                 <details data-test="sweep-figures" {ontoggle}>
                     <summary>{ "The figures" }</summary>
                     if *was_opened {
@@ -144,9 +144,9 @@ fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Html {
 }
 
 /// Formats a summary as "12.5 ± 0.4", or a proportion as "0.03 (0.01–0.08)".
-fn format_summary(seen: &Summary, plot: &Plot) -> String {
+fn format_summary(summary: &Summary, plot: &Plot) -> String {
     let [mean, low, high, margin] =
-        [seen.mean, seen.band.0, seen.band.1, seen.margin()].map(format_rounded);
+        [summary.mean, summary.band.0, summary.band.1, summary.margin()].map(format_rounded);
     match plot.figures {
         MetricKind::Amounts => format!("{mean} ± {margin}"),
         MetricKind::Shares => format!("{mean} ({low}–{high})"),

@@ -17,8 +17,8 @@ fn use_printing() -> bool {
     use_effect_with((), move |()| {
         let query = window().match_media("print").ok().flatten();
         let handler = query.map(|query| {
-            let asked = query.clone();
-            let closure = Closure::<dyn FnMut()>::new(move || setter.set(asked.matches()));
+            let media = query.clone();
+            let closure = Closure::<dyn FnMut()>::new(move || setter.set(media.matches()));
             query.set_onchange(Some(closure.as_ref().unchecked_ref()));
             (query, closure)
         });

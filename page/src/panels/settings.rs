@@ -23,9 +23,9 @@ pub fn parameters(panel: &Panel) -> Html {
                 }
             </div>
             { fields(panel, Group::Pattern) }
-            { folded(panel, Group::More, "More") }
-            { folded(panel, Group::Network, "Network and seed") }
-            { folded(panel, Group::Mistake, "Broken rules") }
+            { collapsible_group(panel, Group::More, "More") }
+            { collapsible_group(panel, Group::Network, "Network and seed") }
+            { collapsible_group(panel, Group::Mistake, "Broken rules") }
         </section>
     }
 }
@@ -34,11 +34,11 @@ pub fn parameters(panel: &Panel) -> Html {
 fn members(panel: &Panel, group: Group) -> Vec<&Param> {
     let declared = &panel.session.declared;
     let all = declared.params.iter().filter(|param| param.group == group);
-    let typed = |param: &Param| panel.session.link.param(param.name).is_some();
+    let is_in_link = |param: &Param| panel.session.link.param(param.name).is_some();
     // Leave out the list of switched-off rules, because the algorithm listing has a switch for each
     // rule.
     let all = all.filter(|param| !matches!(param.kind, Kind::Several(_)));
-    all.filter(|param| param.applies(&declared.values) || typed(param)).collect()
+    all.filter(|param| param.applies(&declared.values) || is_in_link(param)).collect()
 }
 
 fn fields(panel: &Panel, group: Group) -> Html {
@@ -49,7 +49,7 @@ fn fields(panel: &Panel, group: Group) -> Html {
 }
 
 /// A collapsible group of parameters, whose heading shows how many of them the link sets.
-fn folded(panel: &Panel, group: Group, title: &'static str) -> Html {
+fn collapsible_group(panel: &Panel, group: Group, title: &'static str) -> Html {
     let members = members(panel, group);
     let changed = members.iter().filter(|param| panel.session.link.param(param.name).is_some());
     let changed = changed.count();

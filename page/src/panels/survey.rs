@@ -20,7 +20,7 @@ const RUNS: u32 = 400;
 /// Maximum number of broken guarantees in the summary above the charts.
 const FINDINGS_SHOWN: usize = 2;
 /// Minimum interval between redraws while results arrive.
-const PAINT_MS: f64 = 200.0;
+const REDRAW_MS: f64 = 200.0;
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
@@ -103,11 +103,11 @@ impl Component for Surveys {
         match msg {
             Msg::Toggle(id) => {
                 if self.running.remove(&id).is_none() {
-                    self.begin(ctx, id);
+                    self.start(ctx, id);
                 }
                 self.snapshot(id);
             }
-            Msg::Measured(id, row, news) => return self.add_results(id, row, news),
+            Msg::Measured(id, row, report) => return self.add_results(id, row, report),
             Msg::Metric(name) => self.metric = Some(name),
             Msg::Vary(name) => {
                 self.vary = (!name.is_empty()).then_some(name);
@@ -166,7 +166,7 @@ impl Surveys {
     }
 
     /// Starts a survey, or resumes a stopped one.
-    fn begin(&mut self, ctx: &Context<Self>, id: SurveyId) {
+    fn start(&mut self, ctx: &Context<Self>, id: SurveyId) {
         let Some(lesson) = self.catalog.get(&self.link.pattern) else { return };
         let stopped = self.surveys.get(&id).is_some_and(|survey| survey.progress() < 1.0);
         if !stopped {
@@ -184,26 +184,26 @@ impl Surveys {
         }
         let Some(survey) = self.surveys.get(&id) else { return };
         let job = |(row, link, seeds): Batch| {
-            let to_msg = move |(news, _)| Msg::Measured(id, row, news);
-            workers::begin(Request::Measure(link, seeds), ctx.link().callback(to_msg))
+            let to_msg = move |(report, _)| Msg::Measured(id, row, report);
+            workers::start(Request::Measure(link, seeds), ctx.link().callback(to_msg))
         };
-        let jobs = survey.parcels(workers::max_workers()).into_iter().map(job).collect();
+        let jobs = survey.batches(workers::max_workers()).into_iter().map(job).collect();
         self.running.insert(id, jobs);
     }
 
     /// Adds results. Returns whether to redraw now.
-    fn add_results(&mut self, id: SurveyId, row: usize, news: Report) -> bool {
-        let (Some(survey), Report::Measured(tally)) = (self.surveys.get_mut(&id), news) else {
+    fn add_results(&mut self, id: SurveyId, row: usize, report: Report) -> bool {
+        let (Some(survey), Report::Measured(tally)) = (self.surveys.get_mut(&id), report) else {
             // The job could not run. Stop, so that the button offers to resume.
             return self.running.remove(&id).is_some();
         };
-        survey.take(row, tally);
-        let (now, is_over) = (js_sys::Date::now(), survey.progress() >= 1.0);
-        if is_over {
+        survey.merge(row, tally);
+        let (now, is_done) = (js_sys::Date::now(), survey.progress() >= 1.0);
+        if is_done {
             self.running.remove(&id);
         }
         let should_redraw =
-            is_over || self.snapshots.get(&id).is_none_or(|(_, ms)| now > ms + PAINT_MS);
+            is_done || self.snapshots.get(&id).is_none_or(|(_, ms)| now > ms + REDRAW_MS);
         if should_redraw {
             self.snapshot(id);
         }
@@ -217,19 +217,19 @@ impl Surveys {
         }
     }
 
-    fn button(&self, ctx: &Context<Self>, id: SurveyId, word: &str, title: &str) -> Html {
+    fn button(&self, ctx: &Context<Self>, id: SurveyId, text: &str, title: &str) -> Html {
         let onclick = ctx.link().callback(move |_: MouseEvent| Msg::Toggle(id));
         let stopped = self.surveys.get(&id).is_some_and(|survey| survey.progress() < 1.0);
-        let word = match (self.is_running(id), stopped) {
+        let text = match (self.is_running(id), stopped) {
             (true, _) => "Stop",
             (false, true) => "Go on",
-            (false, false) => word,
+            (false, false) => text,
         };
         let test = if id == SurveyId::Current { "many-run" } else { "sweep-run" };
         html! {
             <button class="button small" data-test={test} {onclick}
-                aria-label={(!title.is_empty()).then(|| format!("{word}: {title}"))}>
-                { word.to_string() }
+                aria-label={(!title.is_empty()).then(|| format!("{text}: {title}"))}>
+                { text.to_string() }
             </button>
         }
     }
@@ -397,19 +397,19 @@ fn broken(lesson: &dyn AnyLesson, survey: &Survey) -> Html {
     let rows = survey.lines.iter().flat_map(|line| line.rows.iter().map(|row| (line.name, row)));
     let row_html = |(name, row): (&str, &SurveyRow)| {
         let name = if name.is_empty() { String::new() } else { format!(" ({name})") };
-        let place = survey.over.map(|over| format!("{} = {}{name}: in", over.label, row.value));
-        broken_in(lesson, row, place.as_deref().unwrap_or("In"))
+        let prefix = survey.over.map(|over| format!("{} = {}{name}: in", over.label, row.value));
+        broken_in(lesson, row, prefix.as_deref().unwrap_or("In"))
     };
     rows.map(row_html).collect()
 }
 
-fn broken_in(lesson: &dyn AnyLesson, row: &SurveyRow, place: &str) -> Html {
+fn broken_in(lesson: &dyn AnyLesson, row: &SurveyRow, prefix: &str) -> Html {
     let line = |(title, (count, seed)): (&&'static str, &(u32, u32))| {
         let href = href(&row.link(*seed));
         let (runs, statement) = (pluralize(row.done, "run"), violation_by_title(lesson, title));
         html! {
             <p class="hint" data-test="many-broken-row">
-                { format!("{place} {count} of {runs}, {statement}. ") }
+                { format!("{prefix} {count} of {runs}, {statement}. ") }
                 <a {href}>{ format!("See it: seed {seed}") }</a>
             </p>
         }

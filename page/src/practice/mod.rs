@@ -32,22 +32,22 @@ struct Visit {
 thread_local! {
     /// The state of the latest visit to the practice page. It is cleared when the reader opens the
     /// home page.
-    static ASKED: RefCell<Option<Visit>> = const { RefCell::new(None) };
+    static VISIT: RefCell<Option<Visit>> = const { RefCell::new(None) };
     /// The reader's answers by question id, kept until the page is reloaded.
-    static WRITTEN: RefCell<Vec<(String, String)>> = const { RefCell::new(Vec::new()) };
+    static ANSWERS: RefCell<Vec<(String, String)>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Ends the practice visit.
 pub fn end_visit() {
-    ASKED.take();
+    VISIT.take();
 }
 
 /// A link back to the practice page, shown beside a run. Empty unless a practice visit is in
 /// progress.
 pub fn back_link() -> Html {
-    let is_asked = ASKED.with_borrow(Option::is_some);
+    let is_visiting = VISIT.with_borrow(Option::is_some);
     html! {
-        if is_asked {
+        if is_visiting {
             <p class="way-back">
                 <a class="button small" data-test="to-question" href="#/interview">
                     { "Back to your question" }</a>
@@ -60,11 +60,11 @@ fn saved_answer(id: &str) -> String {
     let own = |all: &Vec<(String, String)>| {
         all.iter().find(|(known, _)| known == id).map(|(_, text)| text.clone())
     };
-    WRITTEN.with_borrow(own).unwrap_or_default()
+    ANSWERS.with_borrow(own).unwrap_or_default()
 }
 
 fn save_answer(id: &str, text: String) {
-    WRITTEN.with_borrow_mut(|all| {
+    ANSWERS.with_borrow_mut(|all| {
         all.retain(|(known, _)| known != id);
         all.push((id.to_string(), text));
     });
@@ -141,31 +141,31 @@ pub struct Props {
 #[component]
 pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Props) -> Html {
     // Resume the earlier visit, unless the address asks for a different topic.
-    let earlier = ASKED.with_borrow(Clone::clone);
+    let earlier = VISIT.with_borrow(Clone::clone);
     let earlier = earlier.filter(|visit| address.is_empty() || visit.address == *address);
     let earlier = earlier.as_ref();
     let topic = use_state(|| earlier.map_or(address, |visit| &visit.topic).clone());
     let all = use_memo((*topic).clone(), |topic| questions(topic));
     let ids: Vec<String> = all.iter().map(Question::id).collect();
-    let now = use_state(|| {
-        let asked = earlier.and_then(|visit| ids.iter().position(|id| *id == visit.question));
-        asked.or_else(|| progress().next(&ids)).unwrap_or(0)
+    let index = use_state(|| {
+        let current = earlier.and_then(|visit| ids.iter().position(|id| *id == visit.question));
+        current.or_else(|| progress().next(&ids)).unwrap_or(0)
     });
     let is_open = use_state(|| earlier.is_some_and(|visit| visit.is_open));
     let root = use_node_ref();
     let onclick = use_open_answers(&root);
-    let Some(asked) = all.get(*now).or(all.first()) else { return html! {} };
-    ASKED.replace(Some(Visit {
+    let Some(current) = all.get(*index).or(all.first()) else { return html! {} };
+    VISIT.replace(Some(Visit {
         address: earlier.map_or(address, |visit| &visit.address).clone(),
         topic: (*topic).clone(),
-        question: asked.id(),
+        question: current.id(),
         is_open: *is_open,
     }));
     let rate = |well: bool| {
-        let (id, ids, now, is_open) = (asked.id(), ids.clone(), now.clone(), is_open.clone());
+        let (id, ids, index, is_open) = (current.id(), ids.clone(), index.clone(), is_open.clone());
         Callback::from(move |_: MouseEvent| {
             change(|progress| progress.answered(&id, well));
-            now.set(progress().next(&ids).unwrap_or(0));
+            index.set(progress().next(&ids).unwrap_or(0));
             is_open.set(false);
         })
     };
@@ -174,16 +174,16 @@ pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Prop
         move |_: MouseEvent| is_open.set(true)
     };
     let choose = {
-        let (topic, now, is_open) = (topic.clone(), now.clone(), is_open.clone());
+        let (topic, index, is_open) = (topic.clone(), index.clone(), is_open.clone());
         move |event: Event| {
             let chosen = event.target_unchecked_into::<HtmlSelectElement>().value();
             let ids: Vec<String> = questions(&chosen).iter().map(Question::id).collect();
-            now.set(progress().next(&ids).unwrap_or(0));
+            index.set(progress().next(&ids).unwrap_or(0));
             is_open.set(false);
             topic.set(chosen);
         }
     };
-    let id = asked.id();
+    let id = current.id();
     let typed = {
         let id = id.clone();
         move |event: InputEvent| {
@@ -194,9 +194,9 @@ pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Prop
         let name = listed.about.name;
         html! { <option value={name} selected={*topic == name}>{ listed.about.title }</option> }
     };
-    let known = progress().answers;
-    let well = ids.iter().filter(|id| known.iter().any(|it| it.question == **id && it.well));
-    let senior = closing(asked.topic).into_iter().find(|section| section.kind == "senior");
+    let answers = progress().answers;
+    let well = ids.iter().filter(|id| answers.iter().any(|it| it.question == **id && it.well));
+    let senior = closing(current.topic).into_iter().find(|section| section.kind == "senior");
     html! {
         <main ref={root} {onclick}>
             <article class="guide practice" data-test="practice">
@@ -205,15 +205,15 @@ pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Prop
                     { format!("{} of {} questions went well", well.count(), all.len()) }</p>
                 <label class="topic">{ "Questions about " }
                     <select data-test="topic" onchange={choose}>
-                        <option value="" selected={*topic != asked.topic}>
+                        <option value="" selected={*topic != current.topic}>
                             { "all patterns" }</option>
                         <option value={designs::TOPIC} selected={*topic == designs::TOPIC}>
                             { designs::TITLE }</option>
                         { for catalog.listed().iter().map(option) }
                     </select></label>
-                <section class="card asked" key={asked.id()}>
-                    <p class="eyebrow">{ title(catalog, asked.topic) }</p>
-                    <h2 data-test="asked">{ format!("“{}”", asked.section.title) }</h2>
+                <section class="card asked" key={current.id()}>
+                    <p class="eyebrow">{ title(catalog, current.topic) }</p>
+                    <h2 data-test="asked">{ format!("“{}”", current.section.title) }</h2>
                     <label class="own">
                         { "Say your answer aloud, or write it down. It stays on this page." }
                         <textarea rows="4" data-test="own-answer" value={saved_answer(&id)}
@@ -222,10 +222,10 @@ pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Prop
                     if *is_open {
                         <div class="answer" data-test="one-minute">
                             <h3>{ "A one-minute answer" }</h3>
-                            { raw(sentences(UrlContext::Lab, &asked.section).into_string()) }
+                            { raw(sentences(UrlContext::Lab, &current.section).into_string()) }
                             <p class="hint">{ "▷ shows a run in which this happens." }</p>
-                            if asked.topic == designs::TOPIC {
-                                { patterns_used(catalog, &asked.section) }
+                            if current.topic == designs::TOPIC {
+                                { patterns_used(catalog, &current.section) }
                             }
                             if let Some(senior) = senior {
                                 <h3>{ "A senior is also asked" }</h3>

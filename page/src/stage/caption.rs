@@ -5,7 +5,7 @@ use crate::panel::Panel;
 use crate::text;
 use patternscope::run::trace::RecordKind;
 use patternscope::session::Session;
-use patternscope::view::stage::cuts_in_words;
+use patternscope::view::stage::describe_cuts;
 use yew::prelude::*;
 
 /// Length of the caption, in bytes, above which its font shrinks, since there is room for only two
@@ -44,7 +44,7 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
     let tip = tip(&panel.session);
     let is_long = notes_length + record.text.len() + tip.len() > LONG_CAPTION;
     // List the cut connections as text, because a scene draws only some of the connections.
-    let cuts = panel.session.storyboard().map(|_| cuts_in_words(trace, panel.session.cursor));
+    let cuts = panel.session.storyboard().map(|_| describe_cuts(trace, panel.session.cursor));
     let cuts = cuts.unwrap_or_default().join("; ");
     html! {
         <section class="caption" aria-label="What happened">
@@ -77,7 +77,7 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
 /// Returns the tip on how to intervene, for the start of a run that is not a chapter. It goes into
 /// the caption, because a scene may fill the whole stage.
 fn tip(session: &Session) -> String {
-    let is_start = session.cursor == 0 && session.part().is_none() && !session.trace.is_recorded();
+    let is_start = session.cursor == 0 && session.part().is_none() && !session.trace.is_imported();
     if is_start { session.gestures().join(" ") } else { String::new() }
 }
 
@@ -101,12 +101,12 @@ fn screen_reader_text(session: &Session) -> String {
             all.push_str(&format!(" {} {answer}. {verdict}.", question.puzzle.question));
         }
     }
-    if let Some((_, asked)) = session.question() {
-        all.push_str(&format!(" Question: {} {}.", asked.question, asked.options.join(", or ")));
+    if let Some((_, puzzle)) = session.question() {
+        all.push_str(&format!(" Question: {} {}.", puzzle.question, puzzle.options.join(", or ")));
     }
     if let Some(line) = session.line_now() {
-        let words = line.words(&session.declared.params, &session.declared.values);
-        all.push_str(&format!(" Line {} runs: {words}.", line.number));
+        let code = line.text(&session.declared.params, &session.declared.values);
+        all.push_str(&format!(" Line {} runs: {code}.", line.number));
     }
     all
 }

@@ -29,34 +29,34 @@ pub fn Clock(props: &Props) -> Html {
     // `preview_state` holds the setting that is previewed while the user turns the dial. Discard it
     // when the run, the cursor or the node changes. Setting the clock, here or elsewhere, changes
     // the run.
-    let turning = use_state(|| None::<Setting>);
+    let preview_state = use_state(|| None::<Setting>);
     {
-        let turning = turning.setter();
+        let preview_state = preview_state.setter();
         let at = (Rc::as_ptr(trace), session.cursor, node);
-        use_effect_with(at, move |_| turning.set(None));
+        use_effect_with(at, move |_| preview_state.set(None));
     }
-    let turned = turning.unwrap_or(setting);
-    let turn = {
-        let turning = turning.setter();
-        Callback::from(move |setting| turning.set(Some(setting)))
+    let preview = preview_state.unwrap_or(setting);
+    let on_preview = {
+        let preview_state = preview_state.setter();
+        Callback::from(move |setting| preview_state.set(Some(setting)))
     };
     let set =
         props.send.reform(move |(offset, rate): Setting| Action::SetClock(node, offset, rate));
-    let ran = clock.stopwatch(now);
-    let reading = LocalTime(ran.0.saturating_add(turned.0));
-    let truth = LocalTime(i64::try_from(now.0).unwrap_or(i64::MAX));
+    let raw_time = clock.monotonic(now);
+    let reading = LocalTime(raw_time.0.saturating_add(preview.0));
+    let true_time = LocalTime(i64::try_from(now.0).unwrap_or(i64::MAX));
     let name = trace.name(node).to_string();
-    let (true_again, is_true) = (set.reform(|_: MouseEvent| TRUE_CLOCK), setting == TRUE_CLOCK);
+    let (reset, is_true) = (set.reform(|_: MouseEvent| TRUE_CLOCK), setting == TRUE_CLOCK);
     html! {
         <div class="timepiece" data-test="clock">
-            <ClockDial {name} dial={Dial::of(trace)} {ran} now={truth} {setting} {turned} {turn}
+            <ClockDial {name} dial={Dial::of(trace)} raw_time={raw_time} now={true_time} {setting} preview={preview} on_preview={on_preview}
                 set={set.clone()} />
             <div class="reads">
                 <p>{ "Its clock shows " }<b class="mono">{ text::local_time(reading) }</b>
-                    { ", true is " }<span class="mono">{ text::local_time(truth) }</span></p>
-                <ExactFields key={format!("{turned:?}")} props={props.clone()} {turned} />
+                    { ", true is " }<span class="mono">{ text::local_time(true_time) }</span></p>
+                <ExactFields key={format!("{preview:?}")} props={props.clone()} preview={preview} />
                 if !is_true {
-                    <button class="inline" data-test="clock-true" onclick={true_again}>
+                    <button class="inline" data-test="clock-true" onclick={reset}>
                         { "make it true" }</button>
                 }
                 <p class="hint">{ "The hand sets what it shows, the ring how fast it runs." }</p>
@@ -68,12 +68,12 @@ pub fn Clock(props: &Props) -> Html {
 #[derive(Properties, Clone, PartialEq)]
 struct ExactFieldsProps {
     props: Props,
-    turned: Setting,
+    preview: Setting,
 }
 
 /// Text fields for the exact offset and rate.
 #[component]
-fn ExactFields(ExactFieldsProps { props, turned }: &ExactFieldsProps) -> Html {
+fn ExactFields(ExactFieldsProps { props, preview }: &ExactFieldsProps) -> Html {
     let (offset, rate) = (use_node_ref(), use_node_ref());
     let onsubmit = {
         let (send, offset, rate) = (props.send.clone(), offset.clone(), rate.clone());
@@ -92,10 +92,10 @@ fn ExactFields(ExactFieldsProps { props, turned }: &ExactFieldsProps) -> Html {
     html! {
         <form class="row command" {onsubmit} data-test="clock-typed">
             <input ref={offset} class="text mono" aria-label="Offset"
-                title="How far it is off: 5ms, -1.5s" value={format_offset(turned.0)} />
+                title="How far it is off: 5ms, -1.5s" value={format_offset(preview.0)} />
             <input ref={rate} class="text mono" aria-label="Speed"
                 title="How fast it runs: 100%, 120%"
-                value={format!("{}%", f64::from(turned.1) / 10_000.0)} />
+                value={format!("{}%", f64::from(preview.1) / 10_000.0)} />
             <button class="button small">{ "Set clock" }</button>
         </form>
     }

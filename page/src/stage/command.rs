@@ -60,23 +60,23 @@ pub fn Command(props: &Props) -> Html {
             typed.set(next);
         })
     };
-    let offers: Vec<Vec<RowOption>> =
+    let options: Vec<Vec<RowOption>> =
         spec.args.iter().map(|arg| row_options(session, to, arg)).collect();
     // The text to submit for each argument. If the chosen row is no longer on the node's card, fall
     // back to the first row that can be chosen.
-    let values = typed.iter().zip(spec.args).zip(&offers).map(|((text, arg), offers)| {
+    let values = typed.iter().zip(spec.args).zip(&options).map(|((text, arg), options)| {
         let text = match (text, arg.kind) {
             (None, ArgKind::Number(least, _, usual)) => {
                 session.suggested_number_at(to, spec.verb, (least, usual)).to_string()
             }
             _ => text.clone().unwrap_or_default(),
         };
-        let known = offers.iter().find(|offer| offer.name == text).or(offers.first());
-        known.map_or(text, |offer| offer.name.clone())
+        let selected = options.iter().find(|option| option.name == text).or(options.first());
+        selected.map_or(text, |option| option.name.clone())
     });
     let values: Vec<String> = values.collect();
-    let lacks_option = (spec.args.iter().zip(&offers))
-        .any(|(arg, offers)| matches!(arg.kind, ArgKind::Row(..)) && offers.is_empty());
+    let lacks_option = (spec.args.iter().zip(&options))
+        .any(|(arg, options)| matches!(arg.kind, ArgKind::Row(..)) && options.is_empty());
     let onsubmit = {
         let (send, verb, args) = (send.clone(), spec.verb, spec.args);
         let values = values.clone();
@@ -103,12 +103,12 @@ pub fn Command(props: &Props) -> Html {
     let args = spec.args.iter().enumerate().filter(|(_, arg)| !is_short || is_value(arg));
     // Prefix element ids with the form's location, because one command can have three forms on the
     // page.
-    let (class, name, place) = match (props.fields, props.to) {
+    let (class, name, id_prefix) = match (props.fields, props.to) {
         (Fields::Values | Fields::Inline, _) => ("quick", "quick", "quick"),
         (Fields::All, Some(_)) => ("row command", "command", "node"),
         (Fields::All, None) => ("row command", "command", "act"),
     };
-    let place = format!("{place}-{}", spec.verb);
+    let id_prefix = format!("{id_prefix}-{}", spec.verb);
     html! {
         <form {class} {onsubmit} data-test={format!("{name}-{}", spec.verb)}>
             <button class="button small" type="submit" disabled={lacks_option}
@@ -117,8 +117,8 @@ pub fn Command(props: &Props) -> Html {
                 { node_select(trace, spec.to, Some(to), &format!("{}: at", spec.label), pick) }
             }
             { for args.map(|(at, arg)| match arg.kind {
-                ArgKind::Row(..) => choice(arg.label, &offers[at], &values[at], set(at)),
-                _ => field(trace, (arg, &place), &values[at], set(at)),
+                ArgKind::Row(..) => choice(arg.label, &options[at], &values[at], set(at)),
+                _ => field(trace, (arg, &id_prefix), &values[at], set(at)),
             }) }
         </form>
     }
@@ -137,26 +137,26 @@ struct RowOption {
 fn row_options(session: &Session, to: NodeId, arg: &ArgSpec) -> Vec<RowOption> {
     let ArgKind::Row(first, _) = arg.kind else { return Vec::new() };
     let rows = session.trace.stage().card(session.cursor, to).rows.into_iter();
-    let offer = |row: Row| {
+    let option = |row: Row| {
         let name = row.name.strip_prefix(first)?.trim_start().to_string();
         Some(RowOption { name, value: row.value })
     };
-    rows.filter_map(offer).collect()
+    rows.filter_map(option).collect()
 }
 
-fn choice(label: &'static str, offers: &[RowOption], chosen: &str, set: Callback<String>) -> Html {
+fn choice(label: &'static str, options: &[RowOption], chosen: &str, set: Callback<String>) -> Html {
     let onchange = set.reform(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
         select.value()
     });
-    let option = |offer: &RowOption| {
-        html! { <option value={offer.name.clone()} selected={offer.name == chosen}>
-        { format!("{}: {}", offer.name, offer.value) }</option> }
+    let option = |row: &RowOption| {
+        html! { <option value={row.name.clone()} selected={row.name == chosen}>
+        { format!("{}: {}", row.name, row.value) }</option> }
     };
     html! {
-        <select class="offers" aria-label={label} disabled={offers.is_empty()} {onchange}>
-            if offers.is_empty() { <option>{ format!("no {label} yet") }</option> }
-            { for offers.iter().map(option) }
+        <select class="offers" aria-label={label} disabled={options.is_empty()} {onchange}>
+            if options.is_empty() { <option>{ format!("no {label} yet") }</option> }
+            { for options.iter().map(option) }
         </select>
     }
 }
@@ -173,8 +173,8 @@ fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<Op
             let lesson = patternscope::patterns::catalog().get(trace.pattern);
             let usual = lesson.and_then(|it| it.usual_node(&session.declared.values, spec.verb));
             let clicked = usual.or(to).map(|to| &trace.cast[to.index()]);
-            let meant = clicked.or_else(|| trace.cast.iter().rfind(|actor| actor.kind == kind));
-            meant.map_or_else(String::new, |actor| actor.code.clone())
+            let target = clicked.or_else(|| trace.cast.iter().rfind(|actor| actor.kind == kind));
+            target.map_or_else(String::new, |actor| actor.code.clone())
         }
         ArgKind::Node(kind) => {
             // If several arguments are nodes of the same kind, each defaults to a different node,
@@ -190,7 +190,7 @@ fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<Op
 
 fn field(
     trace: &Rc<Trace>,
-    (arg, place): (&ArgSpec, &str),
+    (arg, id_prefix): (&ArgSpec, &str),
     value: &str,
     set: Callback<String>,
 ) -> Html {
@@ -201,7 +201,7 @@ fn field(
     let value = value.to_string();
     match arg.kind {
         ArgKind::Word(words) => {
-            let list = format!("{place}-words-{}", arg.label.replace(' ', "-"));
+            let list = format!("{id_prefix}-words-{}", arg.label.replace(' ', "-"));
             html! {
                 <>
                     <input class="text" type="text" maxlength="40" aria-label={arg.label}

@@ -33,15 +33,15 @@ pub struct Props {
     pub name: AttrValue,
     pub dial: Dial,
     /// The clock's reading without its offset.
-    pub ran: LocalTime,
+    pub raw_time: LocalTime,
     /// True time.
     pub now: LocalTime,
     /// The current setting.
     pub setting: Setting,
     /// The previewed setting.
-    pub turned: Setting,
+    pub preview: Setting,
     /// Receives a preview.
-    pub turn: Callback<Setting>,
+    pub on_preview: Callback<Setting>,
     /// Receives the final setting.
     pub set: Callback<Setting>,
 }
@@ -61,55 +61,55 @@ type DragState = Option<(Part, f64, f64)>;
 #[component]
 pub fn ClockDial(props: &Props) -> Html {
     let root = use_node_ref();
-    let grip = use_mut_ref(|| None::<(Part, f64, f64)>);
+    let drag = use_mut_ref(|| None::<(Part, f64, f64)>);
     let debounce = use_mut_ref(|| None::<Timeout>);
-    let place_of = {
+    let pointer_position = {
         let root = root.clone();
         move |event: &PointerEvent| crate::widgets::gesture::position_of(event, &root, 2.0 * HALF)
     };
     let from_middle = |at: Point| Point::new(at.x - HALF, at.y - HALF);
     let onpointerdown = {
-        let (root, grip, place_of) = (root.clone(), grip.clone(), place_of.clone());
+        let (root, drag, pointer_position) = (root.clone(), drag.clone(), pointer_position.clone());
         Callback::from(move |event: PointerEvent| {
-            let at = from_middle(place_of(&event));
-            let far = at.distance(Point::default());
-            if event.button() != 0 || far > HALF {
+            let at = from_middle(pointer_position(&event));
+            let radius = at.distance(Point::default());
+            if event.button() != 0 || radius > HALF {
                 return;
             }
-            let part = if far > RING_INNER { Part::Ring } else { Part::Hand };
-            *grip.borrow_mut() = Some((part, angle_of(at), 0.0));
+            let part = if radius > RING_INNER { Part::Ring } else { Part::Hand };
+            *drag.borrow_mut() = Some((part, angle_of(at), 0.0));
             if let Some(root) = root.cast::<Element>() {
                 let _ = root.set_pointer_capture(event.pointer_id());
             }
         })
     };
     let onpointermove = {
-        let (grip, props) = (grip.clone(), props.clone());
+        let (drag, props) = (drag.clone(), props.clone());
         Callback::from(move |event: PointerEvent| {
-            let Some((part, last, by)) = *grip.borrow() else { return };
-            let angle = angle_of(from_middle(place_of(&event)));
+            let Some((part, last, by)) = *drag.borrow() else { return };
+            let angle = angle_of(from_middle(pointer_position(&event)));
             let by = by + rotation(last, angle);
-            *grip.borrow_mut() = Some((part, angle, by));
-            props.turn.emit(match part {
-                Part::Hand => (props.dial.turned(props.setting.0, by), props.turned.1),
-                Part::Ring => (props.turned.0, rate_at(angle)),
+            *drag.borrow_mut() = Some((part, angle, by));
+            props.on_preview.emit(match part {
+                Part::Hand => (props.dial.turned(props.setting.0, by), props.preview.1),
+                Part::Ring => (props.preview.0, rate_at(angle)),
             });
         })
     };
     let onpointerup = {
-        let (grip, props) = (grip.clone(), props.clone());
+        let (drag, props) = (drag.clone(), props.clone());
         Callback::from(move |_: PointerEvent| {
-            if grip.borrow_mut().take().is_some() && props.turned != props.setting {
-                props.set.emit(props.turned);
+            if drag.borrow_mut().take().is_some() && props.preview != props.setting {
+                props.set.emit(props.preview);
             }
         })
     };
     let onpointercancel = {
-        let (turn, setting) = (props.turn.clone(), props.setting);
+        let (on_preview, setting) = (props.on_preview.clone(), props.setting);
         Callback::from(move |_: PointerEvent| {
-            let held: DragState = grip.borrow_mut().take();
+            let held: DragState = drag.borrow_mut().take();
             if held.is_some() {
-                turn.emit(setting);
+                on_preview.emit(setting);
             }
         })
     };
@@ -118,16 +118,16 @@ pub fn ClockDial(props: &Props) -> Html {
         Callback::from(move |event: KeyboardEvent| {
             let Some(next) = after_key(&props, part, &event.key()) else { return };
             event.prevent_default();
-            props.turn.emit(next);
+            props.on_preview.emit(next);
             let set = props.set.clone();
-            let rest = if event.key() == "Enter" { 0 } else { DEBOUNCE_MS };
-            *debounce.borrow_mut() = Some(Timeout::new(rest, move || set.emit(next)));
+            let delay_ms = if event.key() == "Enter" { 0 } else { DEBOUNCE_MS };
+            *debounce.borrow_mut() = Some(Timeout::new(delay_ms, move || set.emit(next)));
         })
     };
-    let (offset, rate) = props.turned;
-    let reading = LocalTime(props.ran.0.saturating_add(offset));
-    let (hand, truth) = (props.dial.angle(reading), props.dial.angle(props.now));
-    let [hand_end, true_end] = [point_at(hand, HAND), point_at(truth, TRUE_HAND)];
+    let (offset, rate) = props.preview;
+    let reading = LocalTime(props.raw_time.0.saturating_add(offset));
+    let (hand, true_angle) = (props.dial.angle(reading), props.dial.angle(props.now));
+    let [hand_end, true_end] = [point_at(hand, HAND), point_at(true_angle, TRUE_HAND)];
     let knob = point_at(rate_angle(rate), RING);
     let percent = f64::from(rate) / 10_000.0;
     let middle = format!("{} {} {} {}", -HALF, -HALF, 2.0 * HALF, 2.0 * HALF);
@@ -140,7 +140,7 @@ pub fn ClockDial(props: &Props) -> Html {
             <circle class="dial-face" r="36" />
             <path class="dial-marks" d={marks()} />
             if offset != 0 {
-                <path class="dial-off" d={arc(20.0, truth, truth + rotation(truth, hand))} />
+                <path class="dial-off" d={arc(20.0, true_angle, true_angle + rotation(true_angle, hand))} />
             }
             <line class="dial-true" x2={svg(true_end.x)} y2={svg(true_end.y)} />
             <g class="dial-hand" role="slider" tabindex="0" aria-label="Offset"
@@ -166,7 +166,7 @@ pub fn ClockDial(props: &Props) -> Html {
 
 /// Returns the setting after a key press.
 fn after_key(props: &Props, part: Part, key: &str) -> Option<Setting> {
-    let (offset, rate) = props.turned;
+    let (offset, rate) = props.preview;
     let steps = match key {
         "ArrowRight" | "ArrowUp" => 1,
         "ArrowLeft" | "ArrowDown" => -1,

@@ -26,14 +26,14 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
     html! {
         <div class="key-settings" data-test="key-settings">
             <Settings panel={panel.clone()} {shown} />
-            if let Some((words, color)) = verdict {
+            if let Some((text, color)) = verdict {
                 <strong data-test="live-verdict" style={format!("color:var({})", color.variable())}>
                     { match color {
                         Color::Answer => icon("check"),
                         Color::Bad => icon("cross"),
                         _ => html! {},
                     } }
-                    { clauses(words) }
+                    { clauses(text) }
                 </strong>
             }
         </div>
@@ -113,10 +113,10 @@ fn setting(panel: &Panel, param: &Param, label: &'static str) -> Html {
 /// The editor of a number or duration: a text field, a slider if the range is small enough, and a
 /// switch if the setting can be turned off.
 fn amount(editor: Editor, value: Value, id: &str) -> Html {
-    let (param, typed) = (&editor.param, editor.clone());
+    let (param, text_editor) = (&editor.param, editor.clone());
     let (least, most) = param.range_for(editor.values());
     let onchange = move |event: Event| {
-        typed.set_text(event.target_unchecked_into::<HtmlInputElement>().value());
+        text_editor.set_text(event.target_unchecked_into::<HtmlInputElement>().value());
     };
     html! {
         <span class="amount">

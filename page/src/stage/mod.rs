@@ -110,10 +110,10 @@ pub fn Stage(props: &Props) -> Html {
     };
     let pick = {
         let (selected, send, line) = (session.selected, props.send.clone(), line.setter());
-        Callback::from(move |Pick { target, extends: more, .. }: Pick| {
+        Callback::from(move |Pick { target, extends, .. }: Pick| {
             line.set(None);
             if let (true, Some(Target::Node(node)), Some(Target::Node(other))) =
-                (more, selected, target)
+                (extends, selected, target)
             {
                 return send.emit(Action::Beside(node, Some(other)));
             }
@@ -135,9 +135,9 @@ pub fn Stage(props: &Props) -> Html {
                 (None, Some(ring)) => (ring.sides_of_line)(&trace, &options, from, to),
                 (None, None) => return,
             };
-            let parts = !sides.0.is_empty() && !sides.1.is_empty();
+            let splits = !sides.0.is_empty() && !sides.1.is_empty();
             let done = phase == Phase::Dropped;
-            line.set((parts || !done).then_some(CutLine { from, to, sides, done }));
+            line.set((splits || !done).then_some(CutLine { from, to, sides, done }));
         })
     };
     let gestures = Gestures { pick, hover: props.on_hover(), drag, pinch: Callback::from(|_| ()) };
@@ -145,7 +145,7 @@ pub fn Stage(props: &Props) -> Html {
     let menu = toolbar::size(session).unwrap_or(TOOLBAR);
     let size = (menu.0 / zoom, menu.1 / zoom);
     // Place the menu near the selection, where it covers the least.
-    let place = match (session.selected, &fitted) {
+    let menu_position = match (session.selected, &fitted) {
         (Some(target), Some(fitted)) => fitted.menu(target, menu),
         (Some(Target::Node(node)), None) if measured => ring.map(|ring| {
             let at = (ring.beside)(&session.trace, &options, node, size);
@@ -165,9 +165,9 @@ pub fn Stage(props: &Props) -> Html {
             } else if let Some(ring) = ring.filter(|_| measured) {
                 <Drawing scene={Rc::new((ring.topology)(&session.trace, session.cursor, &options))}
                     {zoom} layer={Layer::Stage} player={props.player.clone()} {gestures}
-                    reachable={true} />
+                    is_focusable={true} />
             } else if measured {
-                <Lazy part={LazyView::Ring(on_ring_loaded)} />
+                <Lazy view={LazyView::Ring(on_ring_loaded)} />
             }
             if let Some(line) = &*line {
                 { draw_line(line, (options.width, options.height)) }
@@ -178,7 +178,7 @@ pub fn Stage(props: &Props) -> Html {
                 { cut_menu(&panel, cut_line, side, line.setter()) }
             }
         } else if session.selected.is_some() {
-            <Lazy part={LazyView::Toolbar(panel, side, place, props.inspect.clone())} />
+            <Lazy view={LazyView::Toolbar(panel, side, menu_position, props.inspect.clone())} />
         }
         </>
     }

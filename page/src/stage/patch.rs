@@ -6,7 +6,7 @@
 //! DOM.
 
 use crate::widgets::dom;
-use crate::widgets::gesture::write_target;
+use crate::widgets::gesture::encode_target;
 use patternscope::draw::{Item, Rect, Shape, Subject};
 use patternscope::view::stage::element;
 use patternscope::view::{Target, number};
@@ -74,8 +74,9 @@ pub fn sync(parent: &Element, groups: &mut Vec<Group>, items: &[&Item], handles:
     // element would take the keyboard focus from it.
     let mut at_same_index = items.iter();
     groups.retain(|group| {
-        let is_own = |item: &&Item| item.key == group.key;
-        let stays = at_same_index.next().is_some_and(is_own) || items.iter().any(is_own);
+        let has_same_key = |item: &&Item| item.key == group.key;
+        let stays =
+            at_same_index.next().is_some_and(has_same_key) || items.iter().any(has_same_key);
         if !stays {
             group.tag.element.remove();
         }
@@ -170,8 +171,8 @@ impl Group {
 
 fn group_attributes(item: &Item, handle: Option<&Handle>) -> Attributes {
     let target = item.subject.map(|subject| match subject {
-        Subject::Node(node) | Subject::PartOf(node) => write_target(Target::Node(node)),
-        Subject::Message(id) => write_target(Target::Letter(id)),
+        Subject::Node(node) | Subject::PartOf(node) => encode_target(Target::Node(node)),
+        Subject::Message(id) => encode_target(Target::Letter(id)),
     });
     let is_button = matches!(item.subject, Some(Subject::Node(_)));
     let all = [

@@ -91,7 +91,7 @@ pub fn SceneView(Props { session, fitted, gestures }: &Props) -> Html {
 fn handles(session: &Session, scene: &Scene) -> Rc<[Handle]> {
     let (trace, cursor) = (&session.trace, session.cursor);
     let handle = |target: Target, kind: &str, label: String| {
-        let mark = match session.lit(target) {
+        let mark = match session.emphasis(target) {
             Some(Emphasis::Selected) => " selected",
             Some(Emphasis::Hovered) => " hovered",
             None => "",

@@ -81,9 +81,9 @@ fn node_body(panel: &Panel, node: NodeId) -> Html {
         None => (QUICK_COMMANDS, Fields::Values, &commands[..]),
     };
     // Disk speed is irrelevant in a run without an fsync.
-    let writes = session.trace.costs.forced_writes > 0 && accepts("disk");
+    let has_disk = session.trace.costs.forced_writes > 0 && accepts("disk");
     let clock = accepts("clock");
-    let more = clock || writes || !folded.is_empty();
+    let more = clock || has_disk || !folded.is_empty();
     let faults: Vec<Fault> = status_faults(session, node).chain(cut_off(session, node)).collect();
     if commands.is_empty() && faults.is_empty() && !more {
         return nothing_allowed(session);
@@ -106,7 +106,7 @@ fn node_body(panel: &Panel, node: NodeId) -> Html {
                         <Clock key="clock" session={session.clone()} send={panel.send.clone()}
                             {node} />
                     }
-                    if writes {
+                    if has_disk {
                         <Disk key="disk" session={session.clone()} send={panel.send.clone()}
                             {node} />
                     }
@@ -133,14 +133,14 @@ fn nothing_allowed(session: &Session) -> Html {
 /// A fault or repair that one click applies to a node.
 struct Fault {
     label: &'static str,
-    test: &'static str,
+    test_id: &'static str,
     act: String,
 }
 
 impl Fault {
     fn button(self, panel: &Panel) -> Html {
         html! {
-            <button class="button small" data-test={self.test}
+            <button class="button small" data-test={self.test_id}
                 onclick={panel.on(Action::AddAct(self.act))}>{ self.label }</button>
         }
     }
@@ -158,7 +158,7 @@ fn status_faults(session: &Session, node: NodeId) -> impl Iterator<Item = Fault>
         Status::Down => &[("Restart", "restart")],
     };
     let code = &session.trace.cast[node.index()].code;
-    let fault = move |&(label, verb)| Fault { label, test: verb, act: format!("{verb}.{code}") };
+    let fault = move |&(label, verb)| Fault { label, test_id: verb, act: format!("{verb}.{code}") };
     all.iter().map(fault).filter(|fault| session.accepts(&fault.act))
 }
 
@@ -171,7 +171,7 @@ fn cut_off(session: &Session, node: NodeId) -> Option<Fault> {
         true => ("Reconnect", "reconnect", "heal".to_string()),
         false => ("Cut off", "cut-off", format!("split.{}", trace.cast[node.index()].code)),
     };
-    (trace.cast.len() > 1 && session.accepts(&act)).then_some(Fault { label, test, act })
+    (trace.cast.len() > 1 && session.accepts(&act)).then_some(Fault { label, test_id: test, act })
 }
 
 /// The fault buttons for the message with index `at`. If the message is in flight, a fault is added

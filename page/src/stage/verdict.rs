@@ -41,7 +41,7 @@ impl Component for VerdictBanner {
     }
 
     fn update(&mut self, _: &Context<Self>, (at, outcome): (usize, Outcome)) -> bool {
-        self.blame.take(at, outcome);
+        self.blame.set_outcome(at, outcome);
         true
     }
 
@@ -91,7 +91,8 @@ impl VerdictBanner {
         self.blamed = Some(session.link.experiment());
         if let Some(lesson) = catalog().get(session.trace.pattern) {
             self.blame = Blame::new(lesson, session, &disabled_lines(session));
-            self.jobs = workers::outcomes(self.blame.open(), &ctx.link().callback(|tried| tried));
+            self.jobs =
+                workers::outcomes(self.blame.pending_runs(), &ctx.link().callback(|result| result));
         }
     }
 }

@@ -14,21 +14,21 @@ pub fn about(panel: &Panel) -> Html {
         let mut all = declared.presets.iter();
         all.find(|preset| preset.shows == Shows::Claim(number))
     };
-    let trade_off = |good: bool, trade: &TradeOff| {
+    let trade_off = |is_advantage: bool, trade: &TradeOff| {
         let see = claim(trade.claim).map(|preset| {
             let href = href(&preset.opening(about.name));
             html! { <>{ " " }<a {href} aria-label={format!("See it: {}", preset.title)}>
             { "See it" }</a></> }
         });
         html! {
-            <li class={if good { "for" } else { "against" }}>
+            <li class={if is_advantage { "for" } else { "against" }}>
                 { trade.text }{ see.unwrap_or_default() }
             </li>
         }
     };
-    let side = |good: bool| {
-        let all = about.trade_offs.iter().filter(move |trade| trade.good == good);
-        html! { <ul class="trades">{ for all.map(|trade| trade_off(good, trade)) }</ul> }
+    let side = |is_advantage: bool| {
+        let all = about.trade_offs.iter().filter(move |trade| trade.good == is_advantage);
+        html! { <ul class="trades">{ for all.map(|trade| trade_off(is_advantage, trade)) }</ul> }
     };
     html! {
         <section class="block" aria-labelledby="about-title" data-test="about">

@@ -25,19 +25,19 @@ const RECAP_PARTS: usize = 3;
 /// texts are worded as in this run.
 fn recap_parts(session: &Session) -> Vec<KeyMoment> {
     let parts = key_moments(session.declared.about.name);
-    let to_seen = |part: &patternscope::run::trace::NarratedPart| {
+    let to_moment = |part: &patternscope::run::trace::NarratedPart| {
         let (title, text) = (part.title.to_string(), part.text.clone());
         Some(KeyMoment { title, text, at: part.at? })
     };
     let beats = || session.trace.beats.iter();
     let same: Vec<KeyMoment> = parts
         .iter()
-        .filter_map(|(_, name)| to_seen(beats().find(|beat| beat.name == *name)?))
+        .filter_map(|(_, name)| to_moment(beats().find(|beat| beat.name == *name)?))
         .collect();
     if same.len() == RECAP_PARTS {
         return same;
     }
-    let all: Vec<KeyMoment> = beats().filter_map(to_seen).collect();
+    let all: Vec<KeyMoment> = beats().filter_map(to_moment).collect();
     all[all.len().saturating_sub(RECAP_PARTS)..].to_vec()
 }
 
@@ -59,14 +59,14 @@ pub fn Closing(panel: &Panel) -> Html {
         }
     };
     let right = judged.iter().filter(|is_right| **is_right).count();
-    let card = |seen: KeyMoment| {
-        let direction = session.direction_at(seen.at, "");
+    let card = |moment: KeyMoment| {
+        let direction = session.direction_at(moment.at, "");
         html! {
-            <button class="card seen" data-test="seen" onclick={panel.on(Action::Go(seen.at))}>
-                { raw(pictures::still(&session.trace, seen.at, &direction).into_string()) }
+            <button class="card seen" data-test="seen" onclick={panel.on(Action::Go(moment.at))}>
+                { raw(pictures::still(&session.trace, moment.at, &direction).into_string()) }
                 <span class="lesson">
-                    <strong>{ seen.title }</strong>
-                    <span>{ seen.text }</span>
+                    <strong>{ moment.title }</strong>
+                    <span>{ moment.text }</span>
                 </span>
             </button>
         }
@@ -100,13 +100,13 @@ pub fn Closing(panel: &Panel) -> Html {
                     <section class="card try">
                         <h2>{ "Experiments" }</h2>
                         <Memo panel={panel.clone()}
-                            part={experiments::suggestions as fn(&Panel) -> Html} />
+                            view={experiments::suggestions as fn(&Panel) -> Html} />
                     </section>
                     { raw(next_pattern_link(&catalog, pattern, UrlContext::Lab).into_string()) }
                 </div>
             </div>
             <div class="further">{ raw(misconceptions_and_figures(pattern, UrlContext::Lab).into_string()) }</div>
-            <Memo panel={panel.clone()} part={about::about as fn(&Panel) -> Html} />
+            <Memo panel={panel.clone()} view={about::about as fn(&Panel) -> Html} />
         </main>
     }
 }

@@ -50,10 +50,10 @@ fn Story(panel: &Panel) -> Html {
     // scrolling to the answers could hide the explanation above them.
     let verdicts = if session.part().is_some() { 0 } else { page.judged.len() };
     let shown = (page.number, verdicts, page.question.is_some());
-    use_effect_with(shown, move |&(part, verdicts, asks)| {
+    use_effect_with(shown, move |&(part, verdicts, has_question)| {
         // Scroll the story text and the graded answer into view, since a short screen can hide
         // them.
-        if part > 1 || asks {
+        if part > 1 || has_question {
             scroll_into_view(".column > .telling", (PROGRESS_HEIGHT, 0.0));
         }
         scroll_into_view(".progress", (0.0, 0.0));
@@ -74,7 +74,7 @@ fn Story(panel: &Panel) -> Html {
                 { notices::notices(panel) }
                 if session.exercise.is_none() && !session.hides_story() {
                     <Memo panel={panel.clone()}
-                        part={experiments::current_experiment as fn(&Panel) -> Html} />
+                        view={experiments::current_experiment as fn(&Panel) -> Html} />
                 }
                 if session.story.is_some() {
                     { free_play(panel, &page) }
@@ -145,9 +145,9 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
         return html! {
             <section class="telling" aria-label="Exercise">
                 { announcement(panel) }
-                <h2>{ if exercise.is_own() { "Your task" } else { &exercise.title } }</h2>
+                <h2>{ if exercise.is_custom() { "Your task" } else { &exercise.title } }</h2>
                 <p>{ &exercise.task }</p>
-                if exercise.is_own() { { lazy(LazyView::Goals, panel) } }
+                if exercise.is_custom() { { lazy(LazyView::Goals, panel) } }
                 { notes(panel) }
             </section>
         };
@@ -189,8 +189,8 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
                     <b>{ "Result: " }</b>{ result }</p>
             }
             { notes(panel) }
-            if let Some(asked) = &page.question {
-                { question::question(panel, asked) }
+            if let Some(open_question) = &page.question {
+                { question::question(panel, open_question) }
             }
         </section>
     }
@@ -207,9 +207,10 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
             std::cmp::Ordering::Equal => "bar now",
             std::cmp::Ordering::Greater => "bar",
         };
-        let Highlight { enter, leave, class: lit } = panel.highlight(Some(Target::Event(stop.at)));
+        let Highlight { enter, leave, class: highlight_class } =
+            panel.highlight(Some(Target::Event(stop.at)));
         html! {
-            <i class={classes!(class, lit)} data-test="beat" onpointerenter={enter}
+            <i class={classes!(class, highlight_class)} data-test="beat" onpointerenter={enter}
                 onpointerleave={leave} onclick={panel.on(go_to_stop(panel, stop))}></i>
         }
     };
@@ -309,32 +310,32 @@ pub fn step_buttons(panel: &Panel) -> Html {
 pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let session = &panel.session;
     let last = session.trace.last();
-    let (asks, over) = (session.question(), session.cursor == last);
+    let (has_question, is_at_end) = (session.question(), session.cursor == last);
     let next = session.next_stop();
     let is_note = session.notes().iter().any(|note| note.at == next && note.stops);
     let more = !session.hides_story() && session.stops().iter().any(|stop| stop.at == next);
-    let label = match asks {
+    let label = match has_question {
         Some(_) => "Skip question",
         None if session.playing => "Skip the wait",
         None if session.next_chapter().is_some() => "Next chapter",
         None if session.ends_chapter() => "What you have seen",
         None if session.has_another_part_here() => "Next part",
-        None if over && session.hides_story() => "Play again",
-        None if over => "What you have seen",
+        None if is_at_end && session.hides_story() => "Play again",
+        None if is_at_end => "What you have seen",
         None if more => "Next part",
         None if is_note => "Next note",
         None if next == last => "Play to the end",
         None => "See the answer",
     };
-    let action = match asks {
+    let action = match has_question {
         Some((part, _)) if !session.playing => Action::Guess(part.name, Guess::Skipped),
-        _ if over && session.hides_story() => Action::TogglePlay,
+        _ if is_at_end && session.hides_story() => Action::TogglePlay,
         _ => Action::Onward,
     };
-    let class = classes!("button", "next", asks.is_none().then_some("primary"));
+    let class = classes!("button", "next", has_question.is_none().then_some("primary"));
     html! {
         <button {class} data-test={test} onclick={panel.on(action)}>
-            { label }{ if asks.is_none() { icon("right") } else { html! {} } }</button>
+            { label }{ if has_question.is_none() { icon("right") } else { html! {} } }</button>
     }
 }
 
@@ -351,7 +352,7 @@ pub fn end(panel: &Panel) -> Html {
     html! {
         <section class="end" aria-labelledby="end-title" data-test="end">
             <h2 id="end-title">{ "Try it yourself" }</h2>
-            <Memo panel={panel.clone()} part={experiments::suggestions as fn(&Panel) -> Html} />
+            <Memo panel={panel.clone()} view={experiments::suggestions as fn(&Panel) -> Html} />
             <p><button class="inline" data-test="again" onclick={panel.on(Action::Home)}>
                 { "Play the story again" }</button></p>
             if !missed.is_empty() {
@@ -361,7 +362,7 @@ pub fn end(panel: &Panel) -> Html {
                     <ul class="missed">{ for missed.iter().map(part) }</ul>
                 </details>
             }
-            <Memo panel={panel.clone()} part={about::about as fn(&Panel) -> Html} />
+            <Memo panel={panel.clone()} view={about::about as fn(&Panel) -> Html} />
         </section>
     }
 }

@@ -17,8 +17,8 @@ pub fn notices(panel: &Panel) -> Html {
     let session = &panel.session;
     let complaints: Vec<_> = session.complaints().collect();
     // Omit the divergence notice during an exercise, which gives its own verdict on every change.
-    let tells = |notice: Option<Html>| notice.filter(|_| session.exercise.is_none());
-    let notes = [shared(panel), tells(divergence(panel)), end_reason(panel)];
+    let unless_exercise = |notice: Option<Html>| notice.filter(|_| session.exercise.is_none());
+    let notes = [shared(panel), unless_exercise(divergence(panel)), end_reason(panel)];
     html! {
         <div class="notices" role="status">
             if !complaints.is_empty() {
@@ -57,14 +57,14 @@ fn shared(panel: &Panel) -> Option<Html> {
             ("good", html! { "Reproduced: this is exactly the run that was shared." })
         }
         DigestMatch::Differs(first, last) => {
-            let place = if first == last {
+            let location = if first == last {
                 html! { <>{ "first differs at " }{ event_button(panel, first) }</> }
             } else {
                 html! { <>{ "first differs between " }{ event_button(panel, first) }{ " and " }
                 { event_button(panel, last) }</> }
             };
             let body = html! { <>
-                { "This run is not the one that was shared: it " }{ place }
+                { "This run is not the one that was shared: it " }{ location }
                 { ". Another version of the page, or an edited link." }
             </> };
             ("warn", body)

@@ -51,16 +51,16 @@ pub fn Cells(props: &Props) -> Html {
     // Scroll again when the row becomes visible, because it has no size in a hidden tab.
     let is_visible = use_size(&list).0 > 0.0;
     {
-        let (list, log) = (list.clone(), has_groups(&row.cells));
-        use_effect_with((first, all.len(), is_visible), move |_| show_changed(&list, log));
+        let (list, is_log) = (list.clone(), has_groups(&row.cells));
+        use_effect_with((first, all.len(), is_visible), move |_| show_changed(&list, is_log));
     }
     let tab = (all.len() >= SCROLLING_CELLS).then_some("0");
     let mut items = Vec::with_capacity(all.len());
-    for (at, one) in (1..).zip(&all) {
+    for (at, diff) in (1..).zip(&all) {
         if at == 1 {
             items.extend(markers(&row.marks, &old.marks, 0));
         }
-        items.push(cell(one, &props.on_click));
+        items.push(cell(diff, &props.on_click));
         if at <= row.cells.len() as u32 {
             items.extend(markers(&row.marks, &old.marks, at));
         }
@@ -81,7 +81,7 @@ pub fn Cells(props: &Props) -> Html {
 fn markers(marks: &[Mark], old: &[Mark], at: u32) -> Option<Html> {
     let here: Vec<&Mark> = marks.iter().filter(|mark| mark.at == at).collect();
     let names = mark_names(here.iter().copied());
-    let one = |name: &&str| {
+    let diff = |name: &&str| {
         let named: Vec<&Mark> = here.iter().filter(|mark| mark.name == *name).copied().collect();
         let whose: Vec<&str> = named.iter().map(|mark| mark.whose.as_str()).collect();
         html! { <span>{ name.to_string() }{ " " }<b>{ whose.join(" ") }</b></span> }
@@ -93,7 +93,7 @@ fn markers(marks: &[Mark], old: &[Mark], at: u32) -> Option<Html> {
         html! {
             <li class={classes!("post", moved.then_some("changed"))} title={titles.join(", ")}
                 data-test="post">
-                { for names.iter().map(one) }
+                { for names.iter().map(diff) }
                 if moved {
                     <span class="hidden">{ " (moved in this step)" }</span>
                 }
@@ -104,7 +104,7 @@ fn markers(marks: &[Mark], old: &[Mark], at: u32) -> Option<Html> {
 
 /// Scrolls a long row to its first changed cell. If no cell has changed and the row is a log,
 /// scrolls to its end.
-fn show_changed(list: &NodeRef, log: bool) {
+fn show_changed(list: &NodeRef, is_log: bool) {
     let Some(list) = list.cast::<HtmlElement>() else { return };
     if list.scroll_height() <= list.client_height() {
         return;
@@ -112,21 +112,21 @@ fn show_changed(list: &NodeRef, log: bool) {
     let found = list.query_selector(".box.changed").ok().flatten();
     if let Some(found) = found.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
         list.set_scroll_top(found.offset_top() - list.client_height() / 2);
-    } else if log {
+    } else if is_log {
         list.set_scroll_top(list.scroll_height());
     }
 }
 
-fn cell(one: &CellDiff<'_>, on_click: &Callback<String>) -> Html {
-    let Some(shown) = one.is.or(one.was) else { return html! {} };
+fn cell(diff: &CellDiff<'_>, on_click: &Callback<String>) -> Html {
+    let Some(shown) = diff.is.or(diff.was) else { return html! {} };
     let keep = match shown.keep {
         Durability::Durable => "durable",
         Durability::Volatile => "volatile",
     };
-    let changed = one.changed().then_some("changed");
-    let gone = one.is.is_none().then_some("gone");
-    let old = one.was.filter(|was| one.is.is_none_or(|is| is.value != was.value));
-    let change = match (one.changed(), one.is) {
+    let changed = diff.changed().then_some("changed");
+    let gone = diff.is.is_none().then_some("gone");
+    let old = diff.was.filter(|was| diff.is.is_none_or(|is| is.value != was.value));
+    let change = match (diff.changed(), diff.is) {
         (false, _) => "",
         (true, Some(_)) => " (changed in this step)",
         (true, None) => " (gone in this step)",
@@ -142,16 +142,16 @@ fn cell(one: &CellDiff<'_>, on_click: &Callback<String>) -> Html {
     html! {
         <li>
             <button class={classes!("box", keep, tone(shown.tone), changed, gone)} {title} {onclick}
-                data-test={changed.map_or("cell", |_| "changed-cell")} disabled={one.is.is_none()}>
+                data-test={changed.map_or("cell", |_| "changed-cell")} disabled={diff.is.is_none()}>
                 <span class="of">{ &shown.label }</span>
                 if let Some(group) = shown.group {
                     <span class={classes!("group", group_class(shown.group))}>{ group }</span>
                 }
                 <span class="says">
-                    if let Some(old) = old.filter(|_| one.changed()) {
+                    if let Some(old) = old.filter(|_| diff.changed()) {
                         <del>{ prose(&old.value) }</del>{ " " }
                     }
-                    { prose(one.is.map_or("", |is| &is.value)) }
+                    { prose(diff.is.map_or("", |is| &is.value)) }
                 </span>
                 if !change.is_empty() || !shown.about.is_empty() {
                     <span class="hidden">{ format!("{change} {}", shown.about) }</span>

@@ -12,10 +12,10 @@ use yew::prelude::*;
 /// thousand interventions, which are too many to copy at every event.
 #[hook]
 pub fn use_experiment(link: &Link) -> Rc<Link> {
-    let known = use_mut_ref(Rc::<Link>::default);
-    let mut known = known.borrow_mut();
-    if !known.same_experiment(link) {
-        *known = Rc::new(link.experiment());
+    let cached = use_mut_ref(Rc::<Link>::default);
+    let mut cached = cached.borrow_mut();
+    if !cached.same_experiment(link) {
+        *cached = Rc::new(link.experiment());
     }
-    known.clone()
+    cached.clone()
 }

@@ -49,7 +49,7 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
     let declared = &panel.session.declared;
     let editor = Editor { panel: panel.clone(), param: param.clone() };
     let value = declared.values.get(param.name);
-    let idle = !param.applies(&declared.values) || !param.offers(&declared.values, value);
+    let has_no_effect = !param.applies(&declared.values) || !param.offers(&declared.values, value);
     let id = format!("param-{}", param.name);
     let input = match param.kind {
         Kind::Choice(words) if words == Switch::WORDS => switch(editor, value, &id),
@@ -69,7 +69,7 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
             <label for={id.clone()}>{ label(param.label) }</label>
             { input }
             <p class="hint" id={format!("{id}-hint")}>
-                if idle {
+                if has_no_effect {
                     <b>{ "Does nothing here. " }</b>
                 }
                 { param.about }
@@ -169,7 +169,7 @@ fn amount(editor: &Editor, value: Value, id: &str) -> Html {
         })
     };
     let off = value == Value::Off;
-    let slides = param.kind != Kind::Span && most.saturating_sub(least) <= STOPS_MAX;
+    let has_slider = param.kind != Kind::Span && most.saturating_sub(least) <= STOPS_MAX;
     html! {
         <>
             <div class="amount">
@@ -177,18 +177,18 @@ fn amount(editor: &Editor, value: Value, id: &str) -> Html {
                     { off_switch(editor.clone(), value, id) }
                 }
                 if !off {
-                    if !slides {
+                    if !has_slider {
                         { step_button(editor, value, false) }
                     }
                     <input type="text" class="text mono" id={id.to_string()} autocomplete="off"
                         aria-describedby={format!("{id}-hint")} value={param.text(value)}
                         {onchange} />
-                    if !slides {
+                    if !has_slider {
                         { step_button(editor, value, true) }
                     }
                 }
             </div>
-            if slides && !off {
+            if has_slider && !off {
                 { slider(editor.clone(), value, (least, most)) }
             }
         </>
@@ -275,10 +275,10 @@ fn next_round(amount: i64) -> i64 {
 
 /// The largest of 1, 2, 5, 10, 20, 50, … that is not above `amount`, or 0 if `amount` is below 1.
 fn round_down(amount: i64) -> i64 {
-    let mut ten = 1_i64;
-    while ten.checked_mul(10).is_some_and(|next| next <= amount) {
-        ten *= 10;
+    let mut power = 1_i64;
+    while power.checked_mul(10).is_some_and(|next| next <= amount) {
+        power *= 10;
     }
-    let steps = [5, 2, 1].into_iter().map(|step| step * ten);
+    let steps = [5, 2, 1].into_iter().map(|step| step * power);
     steps.filter(|step| *step <= amount).max().unwrap_or(0)
 }

@@ -185,10 +185,10 @@ impl Handlers {
     pub fn key(&self) -> Callback<KeyboardEvent> {
         let pick = self.gestures.pick.clone();
         Callback::from(move |event: KeyboardEvent| {
-            let (target, more) = (read_target(&event), event.shift_key());
+            let (target, extends) = (read_target(&event), event.shift_key());
             if let (" " | "Enter", Some(_)) = (event.key().as_str(), target) {
                 event.prevent_default();
-                pick.emit(Pick { target, at: Point::default(), extends: more });
+                pick.emit(Pick { target, at: Point::default(), extends });
             }
         })
     }
@@ -232,15 +232,15 @@ pub fn position_of(event: &MouseEvent, root: &NodeRef, width: f64) -> Point {
 /// from the viewport's pixels in presentation mode, which scales the page.
 pub fn position_in(element: &Element, event: &MouseEvent) -> Point {
     let bounds = element.get_bounding_client_rect();
-    let own = f64::from(element.client_width()) / bounds.width().max(1.0);
+    let scale = f64::from(element.client_width()) / bounds.width().max(1.0);
     Point {
-        x: (f64::from(event.client_x()) - bounds.left()) * own,
-        y: (f64::from(event.client_y()) - bounds.top()) * own,
+        x: (f64::from(event.client_x()) - bounds.left()) * scale,
+        y: (f64::from(event.client_y()) - bounds.top()) * scale,
     }
 }
 
 /// Encodes a target for the `data-target` attribute.
-pub fn write_target(target: Target) -> String {
+pub fn encode_target(target: Target) -> String {
     match target {
         Target::Node(node) => format!("n{}", node.0),
         Target::Event(event) => format!("e{event}"),
@@ -249,7 +249,7 @@ pub fn write_target(target: Target) -> String {
 }
 
 /// Encodes a handle for the `data-grip` attribute.
-pub fn write_grip(grip: Grip) -> String {
+pub fn encode_grip(grip: Grip) -> String {
     match grip {
         Grip::Head(message) => format!("h{message}"),
         Grip::Cut(node) => format!("c{}", node.0),

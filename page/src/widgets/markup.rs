@@ -5,7 +5,7 @@
 //! selects, and its `data-grip` attribute says what a drag moves.
 //! [`gesture`](crate::widgets::gesture) reads both.
 
-use crate::widgets::gesture::{write_grip, write_target};
+use crate::widgets::gesture::{encode_grip, encode_target};
 use patternscope::view::svg::anchor_word;
 use patternscope::view::{Dial, Grip, Group, Point, Shape, Target, Track, number};
 use std::borrow::Cow;
@@ -34,8 +34,8 @@ impl Value<'_> {
             Value::Translate(at) => {
                 ["translate(", &number(at.x), " ", &number(at.y), ")"].concat().into()
             }
-            Value::Target(target) => write_target(*target).into(),
-            Value::Grip(grip) => write_grip(*grip).into(),
+            Value::Target(target) => encode_target(*target).into(),
+            Value::Grip(grip) => encode_grip(*grip).into(),
         })
     }
 }
@@ -62,7 +62,7 @@ pub struct Markup<'s> {
 }
 
 impl<'s> Markup<'s> {
-    pub fn of(shape: &'s Shape, reach: InputMode) -> Markup<'s> {
+    pub fn of(shape: &'s Shape, input_mode: InputMode) -> Markup<'s> {
         match shape {
             Shape::Line { from, to, class } => {
                 let ends = [("x1", from.x), ("y1", from.y), ("x2", to.x), ("y2", to.y)];
@@ -85,7 +85,7 @@ impl<'s> Markup<'s> {
                 Markup { text: Some(text), ..anchored }
             }
             Shape::Dial(dial) => Markup::dial(dial),
-            Shape::Group(group) => Markup::group(group, reach),
+            Shape::Group(group) => Markup::group(group, input_mode),
         }
     }
 
@@ -101,12 +101,12 @@ impl<'s> Markup<'s> {
         self
     }
 
-    fn group(group: &'s Group, reach: InputMode) -> Markup<'s> {
+    fn group(group: &'s Group, input_mode: InputMode) -> Markup<'s> {
         let is_placed = group.motion.is_some() || group.at != Point::default();
         // A node without a label, as in a large cluster, is not a tab stop. The N key still cycles
         // through all nodes.
         let is_named_node = group.label.is_some() && matches!(group.target, Some(Target::Node(_)));
-        let is_button = reach == InputMode::PointerAndKeyboard && is_named_node;
+        let is_button = input_mode == InputMode::PointerAndKeyboard && is_named_node;
         let for_button = |word| if is_button { Value::Word(word) } else { Value::Absent };
         let markup = Markup::new("g", &group.class, &[])
             .with("transform", if is_placed { Value::Translate(group.at) } else { Value::Absent })
@@ -133,6 +133,6 @@ impl<'s> Markup<'s> {
         track
             .with("data-motion", Value::Word(""))
             .with("stroke-dasharray", Value::Text(format!("{length} {length}").into()))
-            .with("stroke-dashoffset", Value::Length(dial.gone(dial.now)))
+            .with("stroke-dashoffset", Value::Length(dial.elapsed_length(dial.now)))
     }
 }

@@ -24,7 +24,7 @@ pub fn sync(
     nodes: &mut Vec<Node>,
     old: &[Shape],
     new: &[Shape],
-    reach: InputMode,
+    input_mode: InputMode,
 ) {
     let origins = origins(old, new);
     let mut unused: Vec<Option<Node>> = nodes.drain(..).map(Some).collect();
@@ -32,14 +32,14 @@ pub fn sync(
     // in place.
     for (shape, origin) in new.iter().zip(origins).rev() {
         let node = match origin {
-            Origin::New => Node::new(shape, reach),
+            Origin::New => Node::new(shape, input_mode),
             Origin::Kept(index) | Origin::Moved(index) => {
                 let mut node = unused[index].take().expect("an old shape is matched once");
                 if old[index] != *shape {
                     node.write(
-                        Some(&Markup::of(&old[index], reach)),
-                        &Markup::of(shape, reach),
-                        reach,
+                        Some(&Markup::of(&old[index], input_mode)),
+                        &Markup::of(shape, input_mode),
+                        input_mode,
                     );
                 }
                 node
@@ -76,15 +76,15 @@ pub fn collect_movers(nodes: &[Node], shapes: &[Shape], movers: &mut Vec<Mover>)
 }
 
 impl Node {
-    fn new(shape: &Shape, reach: InputMode) -> Node {
-        let markup = Markup::of(shape, reach);
+    fn new(shape: &Shape, input_mode: InputMode) -> Node {
+        let markup = Markup::of(shape, input_mode);
         let mut node = Node { element: dom::create(markup.tag), title: None, children: Vec::new() };
-        node.write(None, &markup, reach);
+        node.write(None, &markup, input_mode);
         node
     }
 
     /// Writes the differences between two shapes of one kind, or all of `new` if there is no `old`.
-    fn write(&mut self, old: Option<&Markup>, new: &Markup, reach: InputMode) {
+    fn write(&mut self, old: Option<&Markup>, new: &Markup, input_mode: InputMode) {
         for (index, (name, value)) in new.attributes.iter().enumerate() {
             if value != old.map_or(&Value::Absent, |old| &old.attributes[index].1) {
                 set(&self.element, name, value);
@@ -98,7 +98,7 @@ impl Node {
         }
         let children = old.map_or(&[][..], |old| old.children);
         if children != new.children {
-            sync(&self.element, &mut self.children, children, new.children, reach);
+            sync(&self.element, &mut self.children, children, new.children, input_mode);
         }
     }
 

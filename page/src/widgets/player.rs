@@ -48,8 +48,8 @@ pub struct Mover {
 }
 
 impl Mover {
-    pub fn new(element: Element, moves: Animation) -> Mover {
-        Mover { element, animation: moves, written: String::new() }
+    pub fn new(element: Element, animation: Animation) -> Mover {
+        Mover { element, animation, written: String::new() }
     }
 
     fn place(&mut self, now: Time) {
@@ -58,7 +58,7 @@ impl Mover {
                 let at = motion.at(now);
                 ("transform", format!("translate({} {})", number(at.x), number(at.y)))
             }
-            Animation::Dial(dial) => ("stroke-dashoffset", number(dial.gone(now))),
+            Animation::Dial(dial) => ("stroke-dashoffset", number(dial.elapsed_length(now))),
         };
         if value == self.written {
             return;
@@ -77,8 +77,8 @@ impl Mover {
 struct Tween {
     from_us: f64,
     to_us: f64,
-    begin_ms: f64,
-    length_ms: f64,
+    start_ms: f64,
+    duration_ms: f64,
     /// Whether this is playback, so that reaching the end calls `tick` to advance to the next
     /// event.
     is_playback: bool,
@@ -91,7 +91,7 @@ struct State {
     movers: [Vec<Mover>; 3],
     now_us: f64,
     tween: Option<Tween>,
-    seen: Option<(Rc<Trace>, u32)>,
+    last_position: Option<(Rc<Trace>, u32)>,
 }
 
 struct Inner {
@@ -146,13 +146,13 @@ impl Player {
     pub fn show(&self, session: &Session) {
         let mut state = self.0.state.borrow_mut();
         let (trace, cursor) = (&session.trace, session.cursor);
-        let came_from = match &state.seen {
+        let previous_cursor = match &state.last_position {
             Some((seen, at)) if Rc::ptr_eq(seen, trace) => Some(*at),
             _ => None,
         };
         let here_us = trace.record(cursor).time.0 as f64;
-        let same = came_from == Some(cursor);
-        state.seen = Some((trace.clone(), cursor));
+        let same = previous_cursor == Some(cursor);
+        state.last_position = Some((trace.clone(), cursor));
         if session.playing && cursor < trace.last() {
             if same && state.tween.as_ref().is_some_and(|tween| tween.is_playback) {
                 return;
@@ -170,7 +170,7 @@ impl Player {
             }
             state.place();
             return;
-        } else if came_from.is_some_and(|at| at.abs_diff(cursor) == 1) && !reduced_motion() {
+        } else if previous_cursor.is_some_and(|at| at.abs_diff(cursor) == 1) && !reduced_motion() {
             let from_us = state.now_us;
             state.start(from_us, here_us, STEP_MS, false);
         } else {
@@ -198,10 +198,10 @@ impl Inner {
             drop(state);
             return deferred::flush();
         };
-        if tween.begin_ms < 0.0 {
-            tween.begin_ms = now_ms;
+        if tween.start_ms < 0.0 {
+            tween.start_ms = now_ms;
         }
-        let fraction = (now_ms - tween.begin_ms) / tween.length_ms;
+        let fraction = (now_ms - tween.start_ms) / tween.duration_ms;
         if fraction < 1.0 {
             let now_us = tween.from_us + (tween.to_us - tween.from_us) * fraction.max(0.0);
             if !tween.is_frozen {
@@ -212,30 +212,24 @@ impl Inner {
             self.request();
             return deferred::redraw_next();
         }
-        let ticks = tween.is_playback;
+        let is_playback = tween.is_playback;
         state.now_us = tween.to_us;
         state.tween = None;
         state.place();
         drop(state);
         deferred::skip_frame();
-        if ticks {
+        if is_playback {
             self.tick.emit(());
         }
     }
 }
 
 impl State {
-    fn start(&mut self, from_us: f64, to_us: f64, length_ms: f64, ticks: bool) {
+    fn start(&mut self, from_us: f64, to_us: f64, duration_ms: f64, is_playback: bool) {
         self.now_us = from_us;
-        let (length_ms, still) = (length_ms.max(1.0), ticks && reduced_motion());
-        self.tween = Some(Tween {
-            from_us,
-            to_us,
-            begin_ms: -1.0,
-            length_ms,
-            is_playback: ticks,
-            is_frozen: still,
-        });
+        let (duration_ms, is_frozen) = (duration_ms.max(1.0), is_playback && reduced_motion());
+        self.tween =
+            Some(Tween { from_us, to_us, start_ms: -1.0, duration_ms, is_playback, is_frozen });
     }
 
     /// Positions every element at the current time.

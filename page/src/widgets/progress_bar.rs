@@ -14,12 +14,12 @@ pub struct Props {
 
 /// A progress bar with the remaining time, estimated from the rate since it was mounted.
 #[component]
-pub fn ProgressBar(Props { label, fraction: share }: &Props) -> Html {
-    let (first, begun_ms) = *use_memo((), |()| (*share, Date::now()));
-    let left = time_left(first, *share, (Date::now() - begun_ms) / 1e3);
+pub fn ProgressBar(Props { label, fraction: done }: &Props) -> Html {
+    let (first, start_ms) = *use_memo((), |()| (*done, Date::now()));
+    let left = time_left(first, *done, (Date::now() - start_ms) / 1e3);
     html! {
         <span class="underway">
-            <progress max="1" value={format!("{share:.3}")} aria-label={*label}></progress>
+            <progress max="1" value={format!("{done:.3}")} aria-label={*label}></progress>
             <span aria-live="off" data-test="time-left">{ left.unwrap_or_default() }</span>
         </span>
     }

@@ -21,7 +21,7 @@ pub struct Props {
     pub gestures: Gestures,
     /// Whether nodes can be reached and selected by keyboard. It must not change.
     #[prop_or_default]
-    pub reachable: bool,
+    pub is_focusable: bool,
     /// The zoom factor.
     #[prop_or(1.0)]
     pub zoom: f64,
@@ -32,7 +32,7 @@ pub struct Props {
 pub fn Drawing(props: &Props) -> Html {
     let root = use_node_ref();
     let shown = use_mut_ref(<(Rc<Scene>, Vec<Node>)>::default);
-    let (role, reach) = if props.reachable {
+    let (role, input_mode) = if props.is_focusable {
         ("group", InputMode::PointerAndKeyboard)
     } else {
         ("img", InputMode::Pointer)
@@ -43,7 +43,7 @@ pub fn Drawing(props: &Props) -> Html {
         use_effect(move || {
             let Some(root) = root.cast::<Element>() else { return };
             let (old, nodes) = &mut *shown.borrow_mut();
-            sync(&root, nodes, &old.shapes, &scene.shapes, reach);
+            sync(&root, nodes, &old.shapes, &scene.shapes, input_mode);
             let mut movers = Vec::new();
             collect_movers(nodes, &scene.shapes, &mut movers);
             player.set_movers(layer, movers);
@@ -69,17 +69,17 @@ pub fn picture(scene: &Scene) -> Html {
 }
 
 /// A static drawing with an interactive overlay.
-pub fn overlaid(scene: &Scene, over: Html) -> Html {
-    still(scene, "group", over)
+pub fn overlaid(scene: &Scene, overlay: Html) -> Html {
+    still(scene, "group", overlay)
 }
 
-fn still(scene: &Scene, role: &'static str, over: Html) -> Html {
+fn still(scene: &Scene, role: &'static str, overlay: Html) -> Html {
     let (width, height) = (number(scene.width), number(scene.height));
     html! {
         <svg class="drawing" {role} aria-label={scene.label.clone()}
             viewBox={format!("0 0 {width} {height}")}>
             { for scene.shapes.iter().map(draw) }
-            { over }
+            { overlay }
         </svg>
     }
 }

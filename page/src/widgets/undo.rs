@@ -13,7 +13,7 @@ pub struct History {
     /// Whether the next history entry belongs to this pattern.
     pub forward: bool,
     /// Moves through the history by this many entries.
-    pub travel: Callback<i32>,
+    pub go_history: Callback<i32>,
 }
 
 /// The undo and redo buttons.
@@ -24,7 +24,7 @@ pub fn Undo() -> Html {
     };
     let button =
         |label: &'static str, name: &'static str, keys: &'static str, by: i32, on: bool| {
-            let onclick = history.travel.reform(move |_: MouseEvent| by);
+            let onclick = history.go_history.reform(move |_: MouseEvent| by);
             html! {
                 <button class="round" aria-label={label} title={format!("{label}: {keys}")}
                     data-test={name} disabled={!on} {onclick}>{ icon(name) }</button>

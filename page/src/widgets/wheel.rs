@@ -32,10 +32,10 @@ pub fn use_wheel(node: &NodeRef, on_wheel: Callback<WheelGesture, bool>) {
     let node = node.clone();
     use_effect_with((), move |()| {
         let handler = node.cast::<Element>().map(|element| {
-            let over = element.clone();
+            let target = element.clone();
             let closure = Closure::<dyn FnMut(WheelEvent)>::new(move |event: WheelEvent| {
                 let on_wheel = latest.borrow().clone();
-                if gesture_for(&over, &event).is_some_and(|turn| on_wheel.emit(turn)) {
+                if gesture_for(&target, &event).is_some_and(|gesture| on_wheel.emit(gesture)) {
                     event.prevent_default();
                 }
             });
@@ -57,15 +57,15 @@ pub fn use_wheel(node: &NodeRef, on_wheel: Callback<WheelGesture, bool>) {
     });
 }
 
-fn gesture_for(over: &Element, event: &WheelEvent) -> Option<WheelGesture> {
+fn gesture_for(target: &Element, event: &WheelEvent) -> Option<WheelGesture> {
     let unit = if event.delta_mode() == WheelEvent::DOM_DELTA_PIXEL { 1.0 } else { LINE_PX };
     let (dx, dy) = (event.delta_x() * unit, event.delta_y() * unit);
     if event.shift_key() || dx.abs() > dy.abs() {
         return Some(WheelGesture::Pan(if dx == 0.0 { dy } else { dx }));
     }
-    let scrolls = over.scroll_height() > over.client_height();
+    let scrolls = target.scroll_height() > target.client_height();
     if scrolls && !event.ctrl_key() && !event.meta_key() {
         return None;
     }
-    Some(WheelGesture::Zoom(libm::exp(dy / DOUBLING_PX * LN_2), position_in(over, event).x))
+    Some(WheelGesture::Zoom(libm::exp(dy / DOUBLING_PX * LN_2), position_in(target, event).x))
 }

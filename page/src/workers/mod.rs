@@ -55,12 +55,12 @@ impl Drop for Job {
 }
 
 /// Starts a job.
-pub fn begin(request: Request, notify: OnProgress) -> Job {
+pub fn start(request: Request, notify: OnProgress) -> Job {
     static NEXT: AtomicU32 = AtomicU32::new(1);
     let job = Job(Rc::new(NEXT.fetch_add(1, Ordering::Relaxed)));
-    let wanted = Rc::downgrade(&job.0);
-    when_loaded(CHUNK, move |loaded| match wanted.upgrade() {
-        Some(number) if loaded => call(&Call::Begin(*number, &request, &notify)),
+    let weak_id = Rc::downgrade(&job.0);
+    when_loaded(CHUNK, move |loaded| match weak_id.upgrade() {
+        Some(number) if loaded => call(&Call::Start(*number, &request, &notify)),
         Some(_) => notify.emit((Report::Unknown, true)),
         None => {}
     });
@@ -70,19 +70,19 @@ pub fn begin(request: Request, notify: OnProgress) -> Job {
 /// Starts the runs of "Compare settings" that have no result yet. `notify` gets the index and the
 /// outcome of each.
 pub fn compare(variants: &Variants, notify: &Callback<(usize, Outcome)>) -> Vec<Job> {
-    outcomes(variants.open(), notify)
+    outcomes(variants.pending_runs(), notify)
 }
 
 /// Starts a job for each of `runs`. `notify` gets the index and the outcome of each.
 pub fn outcomes(runs: Vec<(usize, Link)>, notify: &Callback<(usize, Outcome)>) -> Vec<Job> {
     let job = |(at, link): (usize, Link)| {
         let notify = notify.clone();
-        let on_report = Callback::from(move |(on_report, _)| {
-            if let Report::Compared(outcome) = on_report {
+        let on_report = Callback::from(move |(report, _)| {
+            if let Report::Compared(outcome) = report {
                 notify.emit((at, outcome));
             }
         });
-        begin(Request::Compare(link), on_report)
+        start(Request::Compare(link), on_report)
     };
     runs.into_iter().map(job).collect()
 }
@@ -94,23 +94,23 @@ pub fn max_workers() -> usize {
 
 /// The entry point of a worker.
 pub fn serve_jobs() {
-    let take =
+    let handler =
         Closure::<dyn FnMut(JsValue)>::new(|message: JsValue| call(&Call::Receive(&message)));
-    serve(&take.into_js_value());
+    serve(&handler.into_js_value());
 }
 
 /// A call into the lazily loaded chunk. All calls go through the single split point below.
 #[derive(Copy, Clone)]
 enum Call<'c> {
-    Begin(u32, &'c Request, &'c OnProgress),
+    Start(u32, &'c Request, &'c OnProgress),
     Cancel(u32),
     Receive(&'c JsValue),
 }
 
 fn dispatch(call: &Call<'_>) {
     match *call {
-        Call::Begin(number, request, notify) => {
-            pool::begin(number, request.clone(), notify.clone())
+        Call::Start(number, request, notify) => {
+            pool::start(number, request.clone(), notify.clone())
         }
         Call::Cancel(number) => pool::cancel(number),
         Call::Receive(message) => worker::on_message(message),

@@ -14,7 +14,7 @@ use wasm_bindgen::prelude::*;
 const SLICE_MS: f64 = 10.0;
 
 /// Starts `request` as job `number`.
-pub fn begin(number: u32, request: Request, notify: OnProgress) {
+pub fn start(number: u32, request: Request, notify: OnProgress) {
     POOL.with_borrow_mut(|pool| {
         let worker = pool.least_busy();
         pool.tasks.push(Task { number, request, notify, worker });
@@ -66,12 +66,12 @@ impl Pool {
     /// a new one. Returns `None` if jobs must run on the main thread.
     fn least_busy(&mut self) -> Option<usize> {
         let busy = |at: usize| self.tasks.iter().filter(|task| task.worker == Some(at)).count();
-        let least = (0..self.workers.len()).min_by_key(|at| busy(*at));
+        let best = (0..self.workers.len()).min_by_key(|at| busy(*at));
         if self.is_main_thread_only
-            || least.is_some_and(|at| busy(at) == 0)
+            || best.is_some_and(|at| busy(at) == 0)
             || self.workers.len() >= max_workers()
         {
-            return least.filter(|_| !self.is_main_thread_only);
+            return best.filter(|_| !self.is_main_thread_only);
         }
         let at = self.workers.len();
         let handler = Closure::<dyn FnMut(String)>::new(|text: String| on_reply(&text));
@@ -79,8 +79,8 @@ impl Pool {
             Ok(worker) => self.workers.push(worker),
             // Keep using the existing workers, if there are any: they still hold jobs.
             Err(_) => {
-                self.is_main_thread_only = least.is_none();
-                return least;
+                self.is_main_thread_only = best.is_none();
+                return best;
             }
         }
         Some(at)
@@ -95,10 +95,10 @@ impl Pool {
                 // Defer with a timeout. If the chunk is already loaded, `when_loaded` calls back at
                 // once, which would borrow the pool while it is still borrowed.
                 let checks = format!("{}-checks", task.request.pattern());
-                let ask = move || {
-                    when_loaded(&checks, move |loaded| begin_on_main_thread(number, loaded))
+                let load = move || {
+                    when_loaded(&checks, move |loaded| start_on_main_thread(number, loaded))
                 };
-                Timeout::new(0, ask).forget();
+                Timeout::new(0, load).forget();
             }
         }
     }
@@ -117,12 +117,12 @@ impl Pool {
     }
 
     /// Records a job's progress and returns its callback.
-    fn record(&mut self, (number, report, is_over): &(u32, Report, bool)) -> Option<OnProgress> {
+    fn record(&mut self, (number, report, is_done): &(u32, Report, bool)) -> Option<OnProgress> {
         let at = self.tasks.iter().position(|task| task.number == *number)?;
-        if *is_over {
+        if *is_done {
             return Some(self.tasks.remove(at).notify);
         }
-        self.tasks[at].request.go_on_after(report);
+        self.tasks[at].request.resume_after(report);
         Some(self.tasks[at].notify.clone())
     }
 
@@ -132,9 +132,9 @@ impl Pool {
     }
 }
 
-fn deliver_report(notify: (u32, Report, bool)) {
-    if let Some(callback) = POOL.with_borrow_mut(|pool| pool.record(&notify)) {
-        callback.emit((notify.1, notify.2));
+fn deliver_report(message: (u32, Report, bool)) {
+    if let Some(callback) = POOL.with_borrow_mut(|pool| pool.record(&message)) {
+        callback.emit((message.1, message.2));
     }
 }
 
@@ -151,16 +151,16 @@ fn on_reply(text: &str) {
 fn on_worker_failure() {
     POOL.with_borrow_mut(|pool| {
         pool.is_main_thread_only = true;
-        let theirs = pool.tasks.iter_mut();
-        let theirs = theirs.filter_map(|task| task.worker.take().map(|_| task.number));
-        let numbers: Vec<u32> = theirs.collect();
+        let orphaned = pool.tasks.iter_mut();
+        let orphaned = orphaned.filter_map(|task| task.worker.take().map(|_| task.number));
+        let numbers: Vec<u32> = orphaned.collect();
         numbers.into_iter().for_each(|number| pool.dispatch(number));
     });
 }
 
 /// Starts a job on the main thread. If the chunk with the job's code failed to load, the job ends
 /// with `Report::Unknown`.
-fn begin_on_main_thread(number: u32, is_loaded: bool) {
+fn start_on_main_thread(number: u32, is_loaded: bool) {
     if !is_loaded {
         return deliver_report((number, Report::Unknown, true));
     }
@@ -176,7 +176,7 @@ fn begin_on_main_thread(number: u32, is_loaded: bool) {
 fn slice() {
     let until = js_sys::Date::now() + SLICE_MS;
     let report = POOL.with_borrow_mut(|pool| {
-        let report = pool.scheduler.turn(&|| js_sys::Date::now() < until);
+        let report = pool.scheduler.run_slice(&|| js_sys::Date::now() < until);
         pool.schedule();
         report
     });

@@ -20,7 +20,7 @@ extern "C" {
 
 thread_local! {
     static CATALOG: Catalog = patternscope::patterns::catalog();
-    static DESK: RefCell<Scheduler> = RefCell::default();
+    static SCHEDULER: RefCell<Scheduler> = RefCell::default();
     static ENCODER: RefCell<Encoder> = RefCell::default();
 }
 
@@ -28,9 +28,9 @@ thread_local! {
 pub fn on_message(message: &JsValue) {
     if let Some(text) = message.as_string() {
         on_request(&text);
-    } else if let Some(step) = message.dyn_ref::<Uint8Array>() {
-        let answer = ENCODER.with_borrow_mut(|encoder| encoder.execute(&step.to_vec()));
-        tell(&answer.map_or(JsValue::NULL, |bytes| Uint8Array::from(&bytes[..]).into()));
+    } else if let Some(command) = message.dyn_ref::<Uint8Array>() {
+        let reply = ENCODER.with_borrow_mut(|encoder| encoder.execute(&command.to_vec()));
+        tell(&reply.map_or(JsValue::NULL, |bytes| Uint8Array::from(&bytes[..]).into()));
     }
 }
 
@@ -39,7 +39,7 @@ fn on_request(text: &str) {
     let Ok((number, request)) = serde_json::from_str::<(u32, Option<Request>)>(text) else {
         return;
     };
-    DESK.with_borrow_mut(|scheduler| {
+    SCHEDULER.with_borrow_mut(|scheduler| {
         if scheduler.is_empty() {
             schedule_slice();
         }
@@ -52,14 +52,14 @@ fn on_request(text: &str) {
 
 /// Runs time slices while there is work, yielding between them to receive messages.
 fn schedule_slice() {
-    let turn = || {
+    let slice = || {
         let until = Date::now() + SLICE_MS;
         if let Some(report) =
-            DESK.with_borrow_mut(|scheduler| scheduler.turn(&|| Date::now() < until))
+            SCHEDULER.with_borrow_mut(|scheduler| scheduler.run_slice(&|| Date::now() < until))
         {
             tell(&serde_json::to_string(&report).unwrap_or_default().into());
             schedule_slice();
         }
     };
-    Timeout::new(0, turn).forget();
+    Timeout::new(0, slice).forget();
 }

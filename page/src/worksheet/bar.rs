@@ -49,10 +49,11 @@ impl Component for Bar {
         let (is_own_tab, opened) = (tab.is_some(), tab.as_ref().and_then(|(_, item)| *item));
         let fingerprint = tab.map(|(fingerprint, _)| fingerprint).or_else(|| Slot::Latest.get());
         let sheet = fingerprint.and_then(|it| storage::sheet(&it));
-        let home = sheet.as_ref().map_or_else(String::new, |it| format!("#{}", it.to_link()));
+        let worksheet_href =
+            sheet.as_ref().map_or_else(String::new, |it| format!("#{}", it.to_link()));
         let work = Submission::default();
         let mut bar =
-            Bar { sheet, worksheet_href: home, submission: work, opened, shown: None, is_own_tab };
+            Bar { sheet, worksheet_href, submission: work, opened, shown: None, is_own_tab };
         bar.locate(ctx);
         bar.record(ctx);
         bar
@@ -130,9 +131,9 @@ impl Bar {
         // A student may open an item in a new tab, so items count there too. Chapters are the
         // exception: in a tab that did not come from the worksheet, a chapter is more likely an
         // ordinary visit to the lab.
-        let is_meant =
+        let counts =
             |at: &usize| self.is_own_tab || !matches!(sheet.items[*at].kind, Kind::Chapter(_));
-        self.shown = found.filter(is_meant);
+        self.shown = found.filter(counts);
         if self.shown.is_some() {
             (self.opened, self.is_own_tab) = (self.shown, true);
             storage::activate(sheet, self.shown);

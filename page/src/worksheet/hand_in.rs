@@ -13,7 +13,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub sheet: Rc<Worksheet>,
-    pub work: Submission,
+    pub submission: Submission,
     /// Asks the student for a valid ID.
     pub need_id: Callback<()>,
     /// Deletes the student's work.
@@ -22,12 +22,12 @@ pub struct Props {
 
 /// The hand-in section.
 #[component]
-pub fn HandIn(Props { sheet, work, need_id, clear }: &Props) -> Html {
+pub fn HandIn(Props { sheet, submission, need_id, clear }: &Props) -> Html {
     let saved = use_state(String::new);
-    let problems = work.problems();
-    let link = problems.is_empty().then(|| url(&work.to_link()));
+    let problems = submission.problems();
+    let link = problems.is_empty().then(|| url(&submission.to_link()));
     let show_problem = {
-        let (need_id, lacks_id) = (need_id.clone(), normalize_id(&work.student).is_err());
+        let (need_id, lacks_id) = (need_id.clone(), normalize_id(&submission.student).is_err());
         let item = problems.first().and_then(|problem| problem.item);
         Callback::from(move |()| match item {
             _ if lacks_id => need_id.emit(()),
@@ -37,7 +37,7 @@ pub fn HandIn(Props { sheet, work, need_id, clear }: &Props) -> Html {
     };
     let save = {
         let (saved, link, show_problem) = (saved.setter(), link.clone(), show_problem.clone());
-        let name = file_name(&format!("hand-in {} {}", work.student, sheet.title));
+        let name = file_name(&format!("hand-in {} {}", submission.student, sheet.title));
         move |_: MouseEvent| match &link {
             Some(link) => saved.set(save_text(&name, "text/plain", &format!("{link}\n"))),
             None => show_problem.emit(()),
@@ -46,7 +46,7 @@ pub fn HandIn(Props { sheet, work, need_id, clear }: &Props) -> Html {
     html! {
         <section class="card hand-in" tabindex="-1" aria-labelledby="hand-in">
             <h2 id="hand-in">{ "Hand in" }</h2>
-            { unanswered_items(sheet, work) }
+            { unanswered_items(sheet, submission) }
             <>{ for problems.iter().map(|problem| html! {
                 <p class="notice warn" data-test="problem">{ sentence(&with_id_label(sheet,
                     &format!("you cannot hand in yet: {problem}"))) }</p>
@@ -68,10 +68,10 @@ pub fn HandIn(Props { sheet, work, need_id, clear }: &Props) -> Html {
     }
 }
 
-fn unanswered_items(sheet: &Worksheet, work: &Submission) -> Html {
-    let open: Vec<usize> =
-        (0..sheet.items.len()).filter(|at| !work.has_answered(sheet, *at)).collect();
-    if open.is_empty() {
+fn unanswered_items(sheet: &Worksheet, submission: &Submission) -> Html {
+    let unanswered: Vec<usize> =
+        (0..sheet.items.len()).filter(|at| !submission.has_answered(sheet, *at)).collect();
+    if unanswered.is_empty() {
         return html! { <p>{ "Every item is done. One link holds all your answers." }</p> };
     }
     let button = |at: usize| {
@@ -82,6 +82,6 @@ fn unanswered_items(sheet: &Worksheet, work: &Submission) -> Html {
     };
     html! {
         <p class="actions" data-test="open-items">{ "Not done yet:" }
-            { for open.into_iter().map(button) }</p>
+            { for unanswered.into_iter().map(button) }</p>
     }
 }

@@ -84,7 +84,8 @@ fn Route(RouteProps { context, link }: &RouteProps) -> Html {
     let address = use_memo(link.clone(), |_| hash());
     let key = address.as_str();
     let shown = if Submission::is_link(key) {
-        Submission::from_link(key).map(|work| html! { <review::Review {key} {work} /> })
+        Submission::from_link(key)
+            .map(|submission| html! { <review::Review {key} submission={submission} /> })
     } else if Worksheet::is_link(key) || link.param("v").is_some() {
         Worksheet::from_link(key)
             .map(|sheet| html! { <student::Student {key} sheet={Rc::new(sheet)} /> })
@@ -124,5 +125,5 @@ pub struct Props {
 pub fn BarIfActive(Props { session }: &Props) -> Html {
     let is_active = *use_state(storage::has_active);
     let Some(context) = use_context::<AppContext>().filter(|_| is_active) else { return html! {} };
-    html! { <Lazy part={LazyView::Worksheet(context, View::Bar(session.clone()))} /> }
+    html! { <Lazy view={LazyView::Worksheet(context, View::Bar(session.clone()))} /> }
 }

@@ -11,15 +11,15 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub work: Submission,
+    pub submission: Submission,
 }
 
 /// The read-only view of a hand-in.
 #[component]
-pub fn Review(Props { work }: &Props) -> Html {
+pub fn Review(Props { submission }: &Props) -> Html {
     use_effect_with((), |()| set_title("Hand-in · patternscope"));
-    let known = [Some(storage::draft()), storage::sheet(&work.worksheet)];
-    let sheet = known.into_iter().flatten().find(|sheet| work.is_for(sheet));
+    let known = [Some(storage::draft()), storage::sheet(&submission.worksheet)];
+    let sheet = known.into_iter().flatten().find(|sheet| submission.is_for(sheet));
     let card = |(at, answer): (usize, &Answer)| {
         let item = sheet.as_ref().map(|sheet| &sheet.items[at]);
         html! {
@@ -30,7 +30,7 @@ pub fn Review(Props { work }: &Props) -> Html {
                         <p class="eyebrow">{ describe(item) }</p>
                         <h2 class="written" dir="auto">{ &item.title }</h2>
                     }
-                    { show(answer, item, &work.student) }
+                    { show(answer, item, &submission.student) }
                 </div>
             </li>
         }
@@ -40,9 +40,9 @@ pub fn Review(Props { work }: &Props) -> Html {
             <h1>{ "Hand-in" }
                 if let Some(sheet) = &sheet { { ": " }<bdi>{ &sheet.title }</bdi> }
             </h1>
-            <p class="lead"><bdi>{ &work.name }</bdi>
-                { if work.name.is_empty() { "Student ID " } else { ", student ID " } }
-                <bdi>{ &work.student }</bdi></p>
+            <p class="lead"><bdi>{ &submission.name }</bdi>
+                { if submission.name.is_empty() { "Student ID " } else { ", student ID " } }
+                <bdi>{ &submission.student }</bdi></p>
             <p class="notice"><span>
                 if sheet.is_none() {
                     { "A hand-in holds only the answers. To see the questions too, open the \
@@ -52,7 +52,7 @@ pub fn Review(Props { work }: &Props) -> Html {
                 { "Lecturers get the points from " }
                 <a href={format!("#/{}", Page::Mark.name())}>{ Page::Mark.title() }</a>{ "." }
             </span></p>
-            <ol class="items">{ for work.answers.iter().enumerate().map(card) }</ol>
+            <ol class="items">{ for submission.answers.iter().enumerate().map(card) }</ol>
         </article>
     }
 }

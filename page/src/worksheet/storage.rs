@@ -114,9 +114,9 @@ pub fn submission(sheet: &Worksheet) -> Submission {
 /// Applies `change` to the saved submission. It is reloaded from storage first, because another tab
 /// may have added answers.
 pub fn edit_submission(sheet: &Worksheet, change: impl FnOnce(&mut Submission)) {
-    let mut work = submission(sheet);
-    change(&mut work);
-    Slot::Answers(&work.worksheet).set(&work.to_link());
+    let mut edited = submission(sheet);
+    change(&mut edited);
+    Slot::Answers(&edited.worksheet).set(&edited.to_link());
 }
 
 /// Makes `sheet` the active worksheet, which the bar above the lab shows. `item` is the index of

@@ -42,9 +42,9 @@ pub enum Msg {
 pub struct Student {
     /// The submission exactly as the student entered it. The copy in storage differs, because its
     /// texts are trimmed.
-    work: Submission,
+    submission: Submission,
     /// For each item, the reason why this version of the lab cannot open it, or `None` if it can.
-    unknown: Vec<Option<String>>,
+    open_errors: Vec<Option<String>>,
     /// Whether to report an empty ID.
     needs_id: bool,
     /// Whether the worksheet is the draft in this browser's builder.
@@ -54,18 +54,18 @@ pub struct Student {
 
 /// Returns the link that opens the item at index `at`, or the student's solution if there is one.
 /// Returns `None` for a question, and for a per-student exercise until the student ID is valid.
-pub fn lab_link(sheet: &Worksheet, work: &Submission, at: usize) -> Option<Link> {
+pub fn lab_link(sheet: &Worksheet, submission: &Submission, at: usize) -> Option<Link> {
     let item = sheet.items.get(at)?;
-    match &work.answers[at] {
-        Answer::Solution(link) if work.has_answered(sheet, at) => Some((**link).clone()),
-        _ if item.is_per_student() => item.link_for(&normalize_id(&work.student).ok()?),
+    match &submission.answers[at] {
+        Answer::Solution(link) if submission.has_answered(sheet, at) => Some((**link).clone()),
+        _ if item.is_per_student() => item.link_for(&normalize_id(&submission.student).ok()?),
         _ => item.link().cloned(),
     }
 }
 
 /// Returns the number of items that have an answer.
-pub fn answered_count(sheet: &Worksheet, work: &Submission) -> usize {
-    (0..sheet.items.len()).filter(|at| work.has_answered(sheet, *at)).count()
+pub fn answered_count(sheet: &Worksheet, submission: &Submission) -> usize {
+    (0..sheet.items.len()).filter(|at| submission.has_answered(sheet, *at)).count()
 }
 
 /// Returns the CSS selector of the card of the item at index `at`.
@@ -80,8 +80,8 @@ impl Component for Student {
     fn create(ctx: &Context<Self>) -> Student {
         let (sheet, catalog) = (&ctx.props().sheet, catalog_with_exercises());
         Student {
-            work: storage::submission(sheet),
-            unknown: sheet.items.iter().map(|item| item.unknown_target(&catalog)).collect(),
+            submission: storage::submission(sheet),
+            open_errors: sheet.items.iter().map(|item| item.unknown_target(&catalog)).collect(),
             needs_id: false,
             is_preview: storage::draft().to_link() == sheet.to_link(),
             _watcher: Watcher::new(ctx.link().callback(|()| Msg::Reload)),
@@ -91,7 +91,7 @@ impl Component for Student {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let sheet = &ctx.props().sheet;
         let mut edit = |change: &dyn Fn(&mut Submission)| {
-            change(&mut self.work);
+            change(&mut self.submission);
             storage::edit_submission(sheet, change);
         };
         match msg {
@@ -105,13 +105,13 @@ impl Component for Student {
             }
             Msg::Clear => {
                 Slot::Answers(&sheet.fingerprint()).set("");
-                (self.work, self.needs_id) = (Submission::new(sheet), false);
+                (self.submission, self.needs_id) = (Submission::new(sheet), false);
                 focus(ID_FIELD);
             }
             Msg::Reload => {
                 let saved = storage::submission(sheet);
-                if saved.to_link() != self.work.to_link() {
-                    self.work = saved;
+                if saved.to_link() != self.submission.to_link() {
+                    self.submission = saved;
                 }
             }
         }
@@ -124,7 +124,8 @@ impl Component for Student {
         }
         let sheet = &ctx.props().sheet;
         set_title(&format!("{} · patternscope", sheet.title));
-        let tab = storage::tab().filter(|(fingerprint, _)| *fingerprint == self.work.worksheet);
+        let tab =
+            storage::tab().filter(|(fingerprint, _)| *fingerprint == self.submission.worksheet);
         match tab.and_then(|(_, item)| item) {
             Some(at) if at < sheet.items.len() => focus(&card_selector(at)),
             Some(_) => focus(".hand-in"),
@@ -135,7 +136,7 @@ impl Component for Student {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (sheet, link) = (&ctx.props().sheet, ctx.link());
-        let (done, count) = (answered_count(sheet, &self.work), sheet.items.len());
+        let (done, count) = (answered_count(sheet, &self.submission), sheet.items.len());
         html! {
             <article class="guide worksheet" data-test="worksheet">
                 if self.is_preview {
@@ -155,7 +156,7 @@ impl Component for Student {
                 <ol class="items">
                     { for sheet.items.iter().enumerate().map(|(at, it)| self.item(ctx, at, it)) }
                 </ol>
-                <HandIn sheet={sheet.clone()} work={self.work.clone()}
+                <HandIn sheet={sheet.clone()} submission={self.submission.clone()}
                     need_id={link.callback(|()| Msg::NeedId)}
                     clear={link.callback(|()| Msg::Clear)} />
             </article>
@@ -165,16 +166,16 @@ impl Component for Student {
 
 impl Student {
     fn identity(&self, ctx: &Context<Self>) -> Html {
-        let (work, link) = (&self.work, ctx.link());
-        let is_due = self.needs_id || !work.student.trim().is_empty();
+        let (submission, link) = (&self.submission, ctx.link());
+        let is_due = self.needs_id || !submission.student.trim().is_empty();
         let sheet = &ctx.props().sheet;
-        let error = normalize_id(&work.student).err().filter(|_| is_due);
+        let error = normalize_id(&submission.student).err().filter(|_| is_due);
         let label = if sheet.id_label.is_empty() { "Student ID" } else { &sheet.id_label };
         html! {
             <section class="card" aria-label="About you">
                 <div class="identity">
-                    { text_field(label, "student-id", &work.student, &link.callback(Msg::Id)) }
-                    { text_field("Name", "student-name", &work.name, &link.callback(Msg::Name)) }
+                    { text_field(label, "student-id", &submission.student, &link.callback(Msg::Id)) }
+                    { text_field("Name", "student-name", &submission.name, &link.callback(Msg::Name)) }
                 </div>
                 <p class="status error" role="alert" data-test="id-error">
                     { error.map(|why| sentence(&with_id_label(sheet, &why))) }</p>
@@ -189,10 +190,10 @@ impl Student {
     }
 
     fn item(&self, ctx: &Context<Self>, at: usize, item: &Item) -> Html {
-        let is_done = self.work.has_answered(&ctx.props().sheet, at);
+        let is_done = self.submission.has_answered(&ctx.props().sheet, at);
         let heading = format!("item-{}", at + 1);
         let answer = ctx.link().callback(move |answer| Msg::Answer(at, answer));
-        let given = &self.work.answers[at];
+        let given = &self.submission.answers[at];
         // The page cannot judge the answer to a question. So an answered question gets no check
         // mark, which would suggest that the answer is right.
         let (class, state) = match (is_done, item.link()) {
@@ -213,7 +214,7 @@ impl Student {
                     { match &item.kind {
                         Kind::Choice { options, .. } => choice(&heading, options, given, &answer),
                         Kind::Text { .. } => free_text(&heading, given, &answer),
-                        _ => self.opener(ctx, at, &heading, &answer),
+                        _ => self.open_button(ctx, at, &heading, &answer),
                     } }
                 </div>
             </li>
@@ -222,22 +223,22 @@ impl Student {
 
     /// The button that opens a chapter, run or exercise in the lab. Next to it is the "seen"
     /// checkbox of a chapter or run, or a warning if a saved solution does not count.
-    fn opener(
+    fn open_button(
         &self,
         ctx: &Context<Self>,
         at: usize,
         heading: &str,
         set: &Callback<Answer>,
     ) -> Html {
-        let (sheet, work) = (&ctx.props().sheet, &self.work);
-        if let Some(why) = &self.unknown[at] {
+        let (sheet, submission) = (&ctx.props().sheet, &self.submission);
+        if let Some(why) = &self.open_errors[at] {
             return html! {
                 <p class="notice warn">
                     { sentence(&format!("this item cannot be opened: {why}")) }</p>
             };
         }
         let (is_done, is_exercise) =
-            (work.has_answered(sheet, at), sheet.items[at].kind.is_graded());
+            (submission.has_answered(sheet, at), sheet.items[at].kind.is_graded());
         let label = match (is_exercise, is_done) {
             (true, true) => "Open your solution",
             (true, false) => "Solve in the lab",
@@ -247,7 +248,7 @@ impl Student {
         let toggled = if is_done { Answer::Blank } else { Answer::Seen };
         html! {
             <p class="actions">
-                if let Some(link) = lab_link(sheet, work, at) {
+                if let Some(link) = lab_link(sheet, submission, at) {
                     <a {class} href={href(&link)} aria-describedby={heading.to_string()}
                         data-test="open-item"
                         onclick={ctx.link().callback(move |_: MouseEvent| Msg::Open(at))}>
@@ -264,7 +265,7 @@ impl Student {
                             onchange={set.reform(move |_: Event| toggled.clone())} />
                         { "I have seen it" }
                     </label>
-                } else if !is_done && !work.answers[at].is_blank() {
+                } else if !is_done && !submission.answers[at].is_blank() {
                     <span class="error" data-test="other-variant">
                         { "Your solution is for another student ID, so it does not count." }</span>
                 }

@@ -201,10 +201,10 @@ fn evidence_bits(origin: Origin, count: usize, others: usize) -> f64 {
 /// Merges the choices of all hand-ins into numbered features. Returns each hand-in's choices with
 /// their feature numbers, and the total number of features.
 fn features<'c>(hand_ins: &[(usize, &'c Solution)]) -> (Vec<Vec<(usize, &'c Choice)>>, usize) {
-    let owned = |(at, (_, solution)): (usize, &(usize, &'c Solution))| {
+    let with_index = |(at, (_, solution)): (usize, &(usize, &'c Solution))| {
         solution.choices.iter().map(move |choice| (choice, at))
     };
-    let mut all: Vec<(&Choice, usize)> = hand_ins.iter().enumerate().flat_map(owned).collect();
+    let mut all: Vec<(&Choice, usize)> = hand_ins.iter().enumerate().flat_map(with_index).collect();
     sort_by_key(&mut all, |&(choice, _)| (choice.subject.as_str(), choice.value));
     let mut choices: Vec<Vec<(usize, &Choice)>> = vec![Vec::new(); hand_ins.len()];
     let (mut count, mut lowest) = (0, None::<&Choice>);

@@ -8,9 +8,9 @@ use crate::worksheet::{Item, Kind};
 
 /// The last fixed columns of the table with one row per student. They follow the points of each
 /// item.
-const SUMMARY: [&str; 5] = ["total", "possible", "ungraded", "reasons", "flags"];
+const SUMMARY_COLUMNS: [&str; 5] = ["total", "possible", "ungraded", "reasons", "flags"];
 /// The last columns of the table with one row per hand-in. They follow those of [`HEAD`].
-const ADDED: [&str; 3] = ["student_id", "copy_of", "flags"];
+const EXTRA_COLUMNS: [&str; 3] = ["student_id", "copy_of", "flags"];
 /// Maximum length of an item's title in a heading, in characters.
 const TITLE_MAX: usize = 60;
 
@@ -23,7 +23,7 @@ impl Gradebook {
         };
         let mut head = self.headings.clone();
         head.extend(self.items.iter().map(title));
-        head.extend(SUMMARY.map(str::to_string));
+        head.extend(SUMMARY_COLUMNS.map(str::to_string));
         let manual = self.items.iter().filter(|(_, item)| is_graded_by_hand(item));
         head.extend(manual.map(|(number, _)| format!("answer_{number}")));
         table(std::iter::once(head).chain(self.students.iter().map(|it| self.record(it))))
@@ -81,7 +81,7 @@ impl Grader {
         if !self.plan.is_single() {
             return None;
         }
-        let head = HEAD.split(',').chain(ADDED).map(str::to_string).collect();
+        let head = HEAD.split(',').chain(EXTRA_COLUMNS).map(str::to_string).collect();
         let records =
             self.entries.iter().zip(&self.list.hand_ins).filter_map(|(entry, hand_in)| {
                 let row = &entry.attempts.first()?.judgment.as_ref()?.row;

@@ -81,7 +81,7 @@ impl Grader {
                 continue;
             }
             if !Submission::is_link(text) {
-                links.push(catalog.called_by_name(Link::parse(text)));
+                links.push(catalog.resolve_alias(Link::parse(text)));
             } else if let Err(why) = self.judge_submission(catalog, &hand_in, at, &mut entry) {
                 entry
                     .remarks
@@ -175,7 +175,7 @@ impl Grader {
         for (at, task) in self.tasks.iter_mut().enumerate() {
             let (mut grade, mut judgment) = match &submission.answers[task.number - 1] {
                 Answer::Solution(link) => {
-                    let link = catalog.called_by_name((**link).clone());
+                    let link = catalog.resolve_alias((**link).clone());
                     task.grade_solution(catalog, hand_in, vec![link], Some(&claim))
                 }
                 answer => (task.grade_answer(answer, hand_in.line), None),

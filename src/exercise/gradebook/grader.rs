@@ -81,7 +81,8 @@ impl Grader {
                 task.judge.as_ref().map(|it| &it.exercise).filter(|_| item.title.is_empty())
             {
                 task.item.title =
-                    if exercise.is_own() { "Your exercise" } else { &exercise.title }.to_string();
+                    if exercise.is_custom() { "Your exercise" } else { &exercise.title }
+                        .to_string();
             }
             warnings.extend(task_warning(catalog, &task));
             tasks.push(task);

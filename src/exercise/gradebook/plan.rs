@@ -66,7 +66,7 @@ impl Plan {
     /// Returns the names of the patterns whose engines grading needs.
     pub fn patterns(&self, catalog: &Catalog) -> Vec<&'static str> {
         let exercises = self.sheet.items.iter().filter(|item| item.kind.is_graded());
-        let links = exercises.filter_map(Item::link).map(|it| catalog.called_by_name(it.clone()));
+        let links = exercises.filter_map(Item::link).map(|it| catalog.resolve_alias(it.clone()));
         let names: Vec<String> = links.map(|link| link.pattern).collect();
         let all = catalog.listed().iter().map(|listed| listed.about.name);
         all.filter(|name| names.iter().any(|it| it == name)).collect()

@@ -27,12 +27,12 @@ impl Grader {
         let columns = &self.list.columns;
         let kept: Vec<usize> =
             (0..columns.len()).filter(|at| columns[*at].is_about_student()).collect();
-        let rows = rows.iter().filter(|own| !own.is_empty());
+        let rows = rows.iter().filter(|indexes| !indexes.is_empty());
         let mut book = Gradebook {
             items: self.tasks.iter().map(|task| (task.number, task.item.clone())).collect(),
             headings: kept.iter().map(|at| columns[*at].heading.clone()).collect(),
             id_heading: self.id_column.map(|at| columns[at].heading.clone()),
-            students: rows.map(|own| self.student(own, &kept, repeats)).collect(),
+            students: rows.map(|indexes| self.student(indexes, &kept, repeats)).collect(),
             warnings: self.warnings.clone(),
         };
         // Every row must identify its student. Add an ID column and a name column if the list's own
@@ -60,10 +60,10 @@ impl Grader {
 
     /// Merges the entries of one student. `indexes` identifies those entries, and `kept` identifies
     /// the list's columns that are copied into the gradebook.
-    fn student(&self, own: &[usize], kept: &[usize], repeats: Repeats) -> Student {
-        let entries = || own.iter().map(|at| &self.entries[*at]);
-        let hand_ins = || own.iter().map(|at| &self.list.hand_ins[*at]);
-        let (grades, count) = self.grades(own, repeats);
+    fn student(&self, indexes: &[usize], kept: &[usize], repeats: Repeats) -> Student {
+        let entries = || indexes.iter().map(|at| &self.entries[*at]);
+        let hand_ins = || indexes.iter().map(|at| &self.list.hand_ins[*at]);
+        let (grades, count) = self.grades(indexes, repeats);
         // Cells such as a timestamp describe a hand-in, so they come from the one that counts.
         let line = grades.iter().map(|grade| grade.line).max();
         let counted = hand_ins().filter(|it| Some(it.line) == line);
@@ -77,9 +77,9 @@ impl Grader {
             let which = repeats.name();
             remarks.push(format!("Of {count} hand-ins, the {which} one counts."));
         }
-        let first = &self.list.hand_ins[own[0]];
+        let first = &self.list.hand_ins[indexes[0]];
         let claim = entries().find_map(|entry| entry.claim.clone()).filter(|_| !self.checks_ids);
-        let derived = self.entries[own[0]].identity.id.clone().filter(|_| self.checks_ids);
+        let derived = self.entries[indexes[0]].identity.id.clone().filter(|_| self.checks_ids);
         Student {
             line: first.line,
             name: entries().map(|it| it.name.clone()).find(|it| !it.is_empty()).unwrap_or_default(),
@@ -93,13 +93,14 @@ impl Grader {
 
     /// Returns the grade that counts for each task, and the largest number of hand-ins that the
     /// student made for any one task.
-    fn grades(&self, own: &[usize], repeats: Repeats) -> (Vec<Grade>, usize) {
+    fn grades(&self, indexes: &[usize], repeats: Repeats) -> (Vec<Grade>, usize) {
         let attempts = |at: &usize| self.entries[*at].attempts.as_slice();
         let points = |attempt: &&Attempt| attempt.grade.points.unwrap_or_default();
         // Pick one worksheet hand-in as a whole, not the best answer to each question. Otherwise a
         // student could get any multiple-choice question right by handing in once per option.
-        let hand_ins =
-            || own.iter().flat_map(|at| attempts(at).chunk_by(|a, b| a.submission == b.submission));
+        let hand_ins = || {
+            indexes.iter().flat_map(|at| attempts(at).chunk_by(|a, b| a.submission == b.submission))
+        };
         let sheets = || hand_ins().filter(|all| all[0].submission.is_some());
         let sheet = repeats.pick(sheets(), |all| all.iter().map(|it| points(&it)).sum());
         let counts = |all: &&[Attempt]| {

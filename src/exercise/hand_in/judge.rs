@@ -64,7 +64,7 @@ pub(crate) struct Judge {
 impl Judge {
     /// Creates a judge of the exercise that `link` names or defines.
     pub(crate) fn new(catalog: &Catalog, link: &Link) -> Result<Judge, String> {
-        let link = catalog.called_by_name(link.clone());
+        let link = catalog.resolve_alias(link.clone());
         let lesson = catalog.get(&link.pattern).ok_or("there is no such pattern")?;
         let link = Link { given: canonical(lesson, &link, &link.given), ..link };
         let exercise = catalog.exercise(&link).ok_or_else(|| match &link.exercise {
@@ -122,7 +122,7 @@ impl Judge {
         let signals = [
             link.exercise.as_ref() == Some(id),
             link.exercise.as_deref().and_then(student_of).is_some() && is_assignment(id),
-            link.exercise.is_some() != self.exercise.is_own(),
+            link.exercise.is_some() != self.exercise.is_custom(),
             link.goal.is_some() && link.goal == self.definition.goal,
             link.may.is_some() && link.may == self.definition.may,
             link.task.is_some() && link.task == self.definition.task,
@@ -228,7 +228,7 @@ impl Judge {
         typed.given = canonical(self.lesson, &exercise.start, &typed.given);
         let altered = exercise.altered_by(&typed);
         let mut run = Link { at: None, run: None, ..exercise.run(&typed) };
-        if exercise.is_own() {
+        if exercise.is_custom() {
             // The link in the results must open the lecturer's definition of the exercise, not the
             // student's possibly altered one.
             let Link { goal, may, task, .. } = self.definition.clone();
@@ -237,15 +237,15 @@ impl Judge {
         }
         // Build the memoization key before sorting the interventions, because the order of
         // simultaneous ones can change the run.
-        let mut done = run.experiment();
-        let key = format!("{}{done}", exercise.id);
+        let mut normalized = run.experiment();
+        let key = format!("{}{normalized}", exercise.id);
         let outcome = self.outcomes.get(&key).cloned().unwrap_or_else(|| self.run(exercise, &run));
         self.outcomes.insert(key, outcome.clone());
-        sort_by_key(&mut done.acts, Clone::clone);
+        sort_by_key(&mut normalized.acts, Clone::clone);
 
         let row = &mut judgment.row;
-        let first = self.first_lines.get(&done.to_string()).copied();
-        self.first_lines.insert(done.to_string(), first.unwrap_or(row.line));
+        let first = self.first_lines.get(&normalized.to_string()).copied();
+        self.first_lines.insert(normalized.to_string(), first.unwrap_or(row.line));
         row.solved = outcome.failure.is_none();
         row.interventions = Some(outcome.count);
         row.reason = outcome.failure.unwrap_or_default();

@@ -47,8 +47,7 @@ fn find(text: &str) -> Option<Range<usize>> {
     let from = |start: usize| start..start + token(&text[start..]).len();
     let starts =
         |marker: &'static str| text.match_indices(marker).map(|(at, _)| at).take(CANDIDATES_MAX);
-    let is_address =
-        |at: &usize| ["http://", "https://"].iter().any(|it| text[*at..].starts_with(it));
+    let is_url = |at: &usize| ["http://", "https://"].iter().any(|it| text[*at..].starts_with(it));
     let is_run = |span: &Range<usize>| {
         ["#/", "%23", "exercise", "do="].iter().any(|marker| text[span.clone()].contains(marker))
     };
@@ -58,8 +57,8 @@ fn find(text: &str) -> Option<Range<usize>> {
         let start = text[..mark].trim_end_matches(in_name).len();
         (start < mark && token(&text[mark..]).contains('=')).then(|| from(start))
     };
-    let address = starts("http").filter(is_address).map(from).find(is_run);
-    address.or_else(|| starts("#/").next().map(from)).or_else(|| starts("?").find_map(bare))
+    let url = starts("http").filter(is_url).map(from).find(is_run);
+    url.or_else(|| starts("#/").next().map(from)).or_else(|| starts("?").find_map(bare))
 }
 
 /// Returns the start of `text`, up to the first character that cannot be part of a link.

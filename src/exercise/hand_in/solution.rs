@@ -69,14 +69,14 @@ impl Solution {
         let mut earlier = SortedSet::new();
         for (us, act) in effective_acts(link, trace) {
             let verb = act.split('.').next().unwrap_or_default();
-            let (subject, amount) = split_amount(&act);
+            let (subject, duration) = split_duration(&act);
             let mut choose = |suffix: &str, value: u64, origin: Origin| {
                 choices.push(Choice { subject: format!("{subject}{suffix}"), value, origin });
             };
             let is_repair = matches!(verb, "restart" | "resume" | "heal" | "deliver");
             choose("", 0, if is_repair { Origin::Implied } else { Origin::Picked });
-            if let Some(amount) = amount {
-                choose(" by", amount, typed_origin(amount));
+            if let Some(duration) = duration {
+                choose(" by", duration, typed_origin(duration));
             }
             // The time of these message faults does not count as a choice. A fault that is
             // scheduled before its message is sent takes effect when the message is sent, so its
@@ -137,7 +137,7 @@ fn effective_acts(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
 
 /// Splits a delay into its subject and its duration in microseconds: `delay.A-B.1.8ms` gives
 /// `delay.A-B.1` and 8,000. Other interventions are returned whole.
-fn split_amount(act: &str) -> (&str, Option<u64>) {
+fn split_duration(act: &str) -> (&str, Option<u64>) {
     let dot = act.match_indices('.').nth(2).filter(|_| act.starts_with("delay."));
     dot.map_or((act, None), |(at, _)| (&act[..at], parse_us(&act[at + 1..])))
 }

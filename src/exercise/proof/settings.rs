@@ -33,21 +33,22 @@ pub(super) fn links(lesson: &dyn AnyLesson, exercise: &Exercise, count: u32) -> 
     let original = params.resolve(&exercise.start.params).0;
     let mut links = vec![(exercise.start.clone(), count)];
     for param in params.iter() {
-        let was = original.get(param.name);
-        let is_free = exercise.may.iter().flat_map(Allowed::settings).any(|it| it.0 == param.name);
-        for (link, left) in std::mem::take(&mut links) {
+        let original_value = original.get(param.name);
+        let may_change =
+            exercise.may.iter().flat_map(Allowed::settings).any(|it| it.0 == param.name);
+        for (link, changes_left) in std::mem::take(&mut links) {
             let values = params.resolve(&link.params).0;
             let with = |value| link.clone().with_param(param.name, Some(&param.text(value)));
             // An earlier change may have moved this setting's default. Setting it back to its
             // original value does not count as a change.
-            if values.get(param.name) != was {
-                links.push((with(was), left));
+            if values.get(param.name) != original_value {
+                links.push((with(original_value), changes_left));
             }
-            if is_free && left > 0 {
-                let others = all_values(param, &values).filter(|value| *value != was);
-                links.extend(others.take(RUNS_MAX).map(|value| (with(value), left - 1)));
+            if may_change && changes_left > 0 {
+                let others = all_values(param, &values).filter(|value| *value != original_value);
+                links.extend(others.take(RUNS_MAX).map(|value| (with(value), changes_left - 1)));
             }
-            links.push((link, left));
+            links.push((link, changes_left));
             if links.len() > RUNS_MAX {
                 return None;
             }

@@ -72,7 +72,7 @@ impl Line {
 
 /// Adds the tokens of `code`, and returns the position after it.
 fn scan<'l>(code: &'l str, mut position: Position, tokens: &mut Vec<Token<'l>>) -> Position {
-    let (mut done, mut at) = (0, 0);
+    let (mut emitted, mut at) = (0, 0);
     for piece in code.split_inclusive(' ') {
         let word = piece.trim_end_matches([' ', ':', ';', ',']);
         let is_keyword = match position {
@@ -81,9 +81,9 @@ fn scan<'l>(code: &'l str, mut position: Position, tokens: &mut Vec<Token<'l>>) 
             Position::Rest => false,
         };
         if is_keyword {
-            tokens.extend((done < at).then(|| Token::Code(&code[done..at])));
+            tokens.extend((emitted < at).then(|| Token::Code(&code[emitted..at])));
             tokens.push(Token::Keyword(word));
-            done = at + word.len();
+            emitted = at + word.len();
         }
         position = match position {
             _ if piece.trim_end().ends_with([':', ';']) => Position::Start,
@@ -95,6 +95,6 @@ fn scan<'l>(code: &'l str, mut position: Position, tokens: &mut Vec<Token<'l>>) 
         };
         at += piece.len();
     }
-    tokens.extend((done < at).then(|| Token::Code(&code[done..])));
+    tokens.extend((emitted < at).then(|| Token::Code(&code[emitted..])));
     position
 }

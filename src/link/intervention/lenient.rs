@@ -34,7 +34,7 @@ const SYNONYMS: &[(&str, &[&str])] = &[
 ];
 
 /// Maximum number of bytes that are examined to find a time or a verb at the start of a text.
-const TIME_MAX: usize = 40;
+const PREFIX_MAX: usize = 40;
 
 /// An intervention rewritten in canonical form.
 pub(crate) struct Normalized {
@@ -50,12 +50,12 @@ pub fn split_leading_time(text: &str) -> Option<(String, &str)> {
 }
 
 /// Returns every interpretation of the time at the start of `text`, most likely first, and the text
-/// after it. Only the first `TIME_MAX` bytes are examined, because `text` may be the whole of a
+/// after it. Only the first `PREFIX_MAX` bytes are examined, because `text` may be the whole of a
 /// long link.
 fn time_guesses(text: &str) -> Option<(Vec<String>, &str)> {
-    let before = |c: char| !c.is_alphanumeric() && c != '-' && c != '−';
-    let head: String = beginning(text).chars().map(to_halfwidth).collect();
-    let start = head.trim_start_matches(before);
+    let is_leading_junk = |c: char| !c.is_alphanumeric() && c != '-' && c != '−';
+    let head: String = bounded_prefix(text).chars().map(to_halfwidth).collect();
+    let start = head.trim_start_matches(is_leading_junk);
     let (number, after) = split_number(start);
     if !number.starts_with(|c: char| c.is_ascii_digit()) {
         return None;
@@ -74,14 +74,14 @@ fn time_guesses(text: &str) -> Option<(Vec<String>, &str)> {
     let verb = after.trim_start_matches(['.', ' ', ':', '+']);
     // Map the position in `head` back to `text`. `to_halfwidth` preserves the number of characters but
     // not of bytes, so count characters.
-    let read = head.chars().count() - verb.chars().count();
-    let (at, _) = text.char_indices().nth(read)?;
+    let consumed = head.chars().count() - verb.chars().count();
+    let (at, _) = text.char_indices().nth(consumed)?;
     (verb.len() < after.len()).then_some((guesses, &text[at..]))
 }
 
-/// Returns at most the first `TIME_MAX` bytes of `text`, ending at a character boundary.
-fn beginning(text: &str) -> &str {
-    let end = (0..=text.len().min(TIME_MAX)).rev().find(|end| text.is_char_boundary(*end));
+/// Returns at most the first `PREFIX_MAX` bytes of `text`, ending at a character boundary.
+fn bounded_prefix(text: &str) -> &str {
+    let end = (0..=text.len().min(PREFIX_MAX)).rev().find(|end| text.is_char_boundary(*end));
     &text[..end.unwrap_or(0)]
 }
 
@@ -89,7 +89,7 @@ fn beginning(text: &str) -> &str {
 /// contain any character. Only the built-in verbs and their synonyms are known to have none.
 pub fn may_have_free_text(text: &str) -> bool {
     let Some((_, rest)) = split_leading_time(text) else { return true };
-    let verb = beginning(rest).split(|c: char| !c.is_alphanumeric()).next().map(fold);
+    let verb = bounded_prefix(rest).split(|c: char| !c.is_alphanumeric()).next().map(fold);
     let verb = verb.unwrap_or_default();
     let is_synonym = |(verb, others): &(&str, &[&str])| others.contains(verb);
     !VERBS.contains(&verb.as_str())
@@ -103,8 +103,8 @@ pub(crate) fn normalize(specs: Specs<'_>, cast: &[Actor], text: &str) -> Option<
     if let [time, other, ..] = times.as_slice() {
         normalizer.warnings.push(format!("its time is read as {time}, not as {other}"));
     }
-    let dot = |c: char| to_halfwidth(c) == '.';
-    let (word, args) = match rest.split_once(dot) {
+    let is_dot = |c: char| to_halfwidth(c) == '.';
+    let (word, args) = match rest.split_once(is_dot) {
         Some(pair) => pair,
         None => rest.split_once(|c: char| " :(/+".contains(c)).unwrap_or((rest, "")),
     };
@@ -113,7 +113,7 @@ pub(crate) fn normalize(specs: Specs<'_>, cast: &[Actor], text: &str) -> Option<
     let verb =
         find_equivalent(word, commands).or_else(|| find_equivalent(word, VERBS.iter().copied()));
     let verb = verb.or_else(|| {
-        let folded = Some(word).filter(|word| word.len() <= TIME_MAX).map(fold)?;
+        let folded = Some(word).filter(|word| word.len() <= PREFIX_MAX).map(fold)?;
         let (verb, _) = SYNONYMS.iter().find(|(_, others)| others.contains(&folded.as_str()))?;
         normalizer.warnings.push(format!("“{word}” is read as {verb}"));
         Some(*verb)
@@ -122,8 +122,8 @@ pub(crate) fn normalize(specs: Specs<'_>, cast: &[Actor], text: &str) -> Option<
         Some(spec) if !VERBS.contains(&verb) => normalizer.command(spec, args),
         _ => normalizer.builtin_args(verb, &normalize_text(args)),
     };
-    let end = if args.is_empty() { "" } else { "." };
-    let text = format!("{}.{verb}{end}{args}", times.first()?);
+    let separator = if args.is_empty() { "" } else { "." };
+    let text = format!("{}.{verb}{separator}{args}", times.first()?);
     let warning = (!normalizer.warnings.is_empty()).then(|| normalizer.warnings.join("; "));
     Some(Normalized { text, warning })
 }
@@ -131,7 +131,7 @@ pub(crate) fn normalize(specs: Specs<'_>, cast: &[Actor], text: &str) -> Option<
 /// Normalizes a reference to a node, an event or a message: `B`, `event.12`, `A-B.3`.
 pub fn normalize_selection(cast: &[Actor], text: &str) -> String {
     let text = normalize_text(text);
-    let folded = fold(beginning(&text));
+    let folded = fold(bounded_prefix(&text));
     let number = folded.strip_prefix("event").unwrap_or_default();
     if !number.is_empty() && !text.contains('-') && number.bytes().all(|byte| byte.is_ascii_digit())
     {
@@ -154,14 +154,14 @@ impl Normalizer<'_> {
     fn node(&self, text: &str) -> String {
         let codes = || self.cast.iter().map(|actor| actor.code.as_str());
         let names = || self.cast.iter().map(|actor| actor.name.as_str());
-        let last = |name: &'_ str| name.rsplit(' ').next().unwrap_or_default().to_string();
-        let of = |name: &str| self.cast.iter().find(|actor| actor.name == name);
+        let last_word = |name: &'_ str| name.rsplit(' ').next().unwrap_or_default().to_string();
+        let by_name = |name: &str| self.cast.iter().find(|actor| actor.name == name);
         if let Some(code) = find_equivalent(text, codes()) {
             return code.to_string();
         }
-        let named = find_equivalent(text, names()).and_then(of).or_else(|| {
+        let named = find_equivalent(text, names()).and_then(by_name).or_else(|| {
             let folded = fold(text);
-            let mut all = self.cast.iter().filter(|actor| fold(&last(&actor.name)) == folded);
+            let mut all = self.cast.iter().filter(|actor| fold(&last_word(&actor.name)) == folded);
             all.next().filter(|_| all.next().is_none())
         });
         // Also accept a generic noun before a node's code, as in "node E" or "the clinic E". That
@@ -173,9 +173,9 @@ impl Normalizer<'_> {
         };
         let (before, code) = text.trim().rsplit_once([' ', '+']).unwrap_or_default();
         let has_generic_noun = before.rsplit(' ').next().is_some_and(is_generic_noun);
-        let coded =
+        let by_code =
             Some(code).filter(|_| has_generic_noun).and_then(|code| find_equivalent(code, codes()));
-        let found = named.map(|actor| actor.code.as_str()).or(coded);
+        let found = named.map(|actor| actor.code.as_str()).or(by_code);
         found.unwrap_or(text.trim()).to_string()
     }
 

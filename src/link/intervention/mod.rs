@@ -89,10 +89,10 @@ const WORD_LENGTH_MAX: usize = 40;
 /// Returns `text` in canonical form. Text that is already canonical or cannot be parsed is
 /// unchanged.
 pub fn canonicalize(commands: &[CommandSpec], cast: &[Actor], text: &str) -> String {
-    let Ok(read) = parse_with_fallback(&|| commands.to_vec(), cast, text) else {
+    let Ok(parsed) = parse_with_fallback(&|| commands.to_vec(), cast, text) else {
         return text.to_string();
     };
-    let text = read.canonical.unwrap_or_else(|| text.to_string());
+    let text = parsed.canonical.unwrap_or_else(|| text.to_string());
     let rest = split_time(&text).map_or(text.as_str(), |(_, rest)| rest);
     // The parser accepts spaces in a time, but the canonical form has none.
     let time = text[..text.len() - rest.len()].split_whitespace().collect::<String>();
@@ -114,12 +114,12 @@ pub(crate) fn parse_with_fallback(
     text: &str,
 ) -> Result<Parsed, String> {
     let why = match parse_strict(specs, cast, text) {
-        Ok((time, read)) => return Ok(Parsed { time, raw: read, canonical: None, warning: None }),
+        Ok((time, raw)) => return Ok(Parsed { time, raw, canonical: None, warning: None }),
         Err(why) => why,
     };
     let normalized = lenient::normalize(specs, cast, text).ok_or(why)?;
-    let (time, read) = parse_strict(specs, cast, &normalized.text)?;
-    Ok(Parsed { time, raw: read, canonical: Some(normalized.text), warning: normalized.warning })
+    let (time, raw) = parse_strict(specs, cast, &normalized.text)?;
+    Ok(Parsed { time, raw, canonical: Some(normalized.text), warning: normalized.warning })
 }
 
 /// A parsed intervention that does not use the pattern's types. A command is still a (target node,
@@ -141,7 +141,7 @@ fn parse_strict(
         split_time(text).ok_or("it does not start with a time, as in 12ms.crash.A")?;
     let (verb, rest) = rest.split_once('.').unwrap_or((rest, ""));
     let parser = Parser { cast };
-    let read = match verb {
+    let raw = match verb {
         "crash" => RawIntervention::Fault(parser.crash(rest)?),
         "restart" => RawIntervention::Fault(Fault::Restart(parser.node(rest)?)),
         "pause" => RawIntervention::Fault(Fault::Pause(parser.node(rest)?)),
@@ -164,7 +164,7 @@ fn parse_strict(
             RawIntervention::Command(node, spec.verb, args)
         }
     };
-    Ok((time, read))
+    Ok((time, raw))
 }
 
 /// Splits `12.5ms.crash.E` into its time and the rest. Times beyond one day are rejected.

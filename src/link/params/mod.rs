@@ -10,7 +10,7 @@ mod text;
 mod values;
 
 use super::choice::{Choice, Switch};
-use super::complaint::shortened;
+use super::complaint::truncate_input;
 use crate::lesson::phrase::phrase_by_id;
 use crate::sim::random::below;
 use crate::sim::time::{Span, parse_us};
@@ -197,16 +197,16 @@ impl Param {
         if self.can_be_off && text == "off" {
             return Ok(Value::Off);
         }
-        let (least, most) = self.range_for(values);
+        let (min, max) = self.range_for(values);
         let within = |amount: i64, value: Value| {
-            if (least..=most).contains(&amount) {
+            if (min..=max).contains(&amount) {
                 return Ok(value);
             }
-            let (least, most) = (self.text(self.of(least)), self.text(self.of(most)));
-            Err(if least == most {
-                format!("it must be {least} with these settings")
+            let (min, max) = (self.text(self.of(min)), self.text(self.of(max)));
+            Err(if min == max {
+                format!("it must be {min} with these settings")
             } else {
-                format!("it must be between {least} and {most}")
+                format!("it must be between {min} and {max}")
             })
         };
         match self.kind {
@@ -220,25 +220,28 @@ impl Param {
                 let us = us.ok_or("that is not a length of time, such as 50ms or 1.5s")?;
                 within(us, Value::Span(Span(us.unsigned_abs())))
             }
-            Kind::Choice(words) => match words.iter().find(|(word, _)| *word == text) {
+            Kind::Choice(options) => match options.iter().find(|(word, _)| *word == text) {
                 Some((word, _)) => Ok(Value::Choice(word)),
                 None => {
-                    let words: Vec<&str> = words.iter().map(|(word, _)| *word).collect();
-                    Err(format!("it must be one of {}", words.join(", ")))
+                    let options: Vec<&str> = options.iter().map(|(word, _)| *word).collect();
+                    Err(format!("it must be one of {}", options.join(", ")))
                 }
             },
             Kind::Several(_) if text == EMPTY_SET => Ok(Value::Several(0)),
-            Kind::Several(words) => {
+            Kind::Several(options) => {
                 let bit = |one: &str| {
-                    let at = words.iter().position(|(word, _)| *word == one.trim());
+                    let at = options.iter().position(|(word, _)| *word == one.trim());
                     at.map(|at| 1_u64 << at).ok_or_else(|| {
-                        let known: Vec<&str> =
-                            words.iter().map(|(word, _)| *word).take(OPTIONS_LISTED_MAX).collect();
-                        let more = match words.len() - known.len() {
+                        let known: Vec<&str> = options
+                            .iter()
+                            .map(|(word, _)| *word)
+                            .take(OPTIONS_LISTED_MAX)
+                            .collect();
+                        let more = match options.len() - known.len() {
                             0 => String::new(),
                             more => format!(" and {more} others"),
                         };
-                        format!("{} is not one of {}{more}", shortened(one), known.join(", "))
+                        format!("{} is not one of {}{more}", truncate_input(one), known.join(", "))
                     })
                 };
                 let all: Result<Vec<u64>, String> = text.split('~').map(bit).collect();
@@ -266,8 +269,8 @@ impl Param {
             (Value::Span(span), _) => span.exact().to_string(),
             (Value::Choice(word), _) => word.to_string(),
             (Value::Off, _) => "off".to_string(),
-            (Value::Several(bits), Kind::Several(words)) if bits != 0 => {
-                let chosen = words.iter().enumerate().filter(|(at, _)| bits >> at & 1 == 1);
+            (Value::Several(bits), Kind::Several(options)) if bits != 0 => {
+                let chosen = options.iter().enumerate().filter(|(at, _)| bits >> at & 1 == 1);
                 chosen.map(|(_, (word, _))| *word).collect::<Vec<&str>>().join("~")
             }
             (Value::Several(_), _) => EMPTY_SET.to_string(),
@@ -285,20 +288,20 @@ impl Param {
 
     /// Returns a random value for tests. It is within bounds and biased toward small values.
     pub fn draw(&self, rng: &mut Pcg32, values: &Values) -> Value {
-        if let Kind::Choice(words) = self.kind {
-            return Value::Choice(words[below(rng, words.len() as u64) as usize].0);
+        if let Kind::Choice(options) = self.kind {
+            return Value::Choice(options[below(rng, options.len() as u64) as usize].0);
         }
-        if let Kind::Several(words) = self.kind {
-            let one = 1 << below(rng, words.len() as u64);
+        if let Kind::Several(options) = self.kind {
+            let one = 1 << below(rng, options.len() as u64);
             return Value::Several(if below(rng, 3) == 0 { one } else { 0 });
         }
         if self.can_be_off && below(rng, 3) == 0 {
             return Value::Off;
         }
-        let (least, most) = self.range_for(values);
-        let width = (most - least) as u64;
+        let (min, max) = self.range_for(values);
+        let width = (max - min) as u64;
         let reach = below(rng, width.saturating_add(1));
-        self.of(least + below(rng, reach.saturating_add(1)) as i64)
+        self.of(min + below(rng, reach.saturating_add(1)) as i64)
     }
 }
 
@@ -313,8 +316,8 @@ fn parse_fixed_point(text: &str, decimals: u8) -> Option<i64> {
         None => (1, text),
     };
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
-    let plain = |part: &str| part.bytes().all(|b| b.is_ascii_digit());
-    if whole.is_empty() || !plain(whole) || !plain(fraction) {
+    let is_digits = |part: &str| part.bytes().all(|b| b.is_ascii_digit());
+    if whole.is_empty() || !is_digits(whole) || !is_digits(fraction) {
         return None;
     }
     let fraction = fraction.trim_end_matches('0');
@@ -341,12 +344,12 @@ impl Params {
     /// If two parameters have the same name.
     pub fn new(own: Vec<Param>) -> Params {
         let mut all = own;
-        let number = |id: &str, decimals, unit, most: fn(&Values) -> (i64, i64)| {
+        let number = |id: &str, decimals, unit, max: fn(&Values) -> (i64, i64)| {
             let phrase = phrase_by_id(id, text::SETTINGS);
             Param::number(phrase.id, phrase.title, decimals, unit)
                 .about(phrase.text)
                 .group(Group::Network)
-                .range(most)
+                .range(max)
         };
         for id in ["loss", "dup"] {
             all.push(number(id, 1, "%", |_| (0, 500)).default(|_| Value::Number(0)));

@@ -12,20 +12,20 @@ pub struct ParsedValue {
     /// The value.
     pub value: Value,
     /// A warning such as "read as 100ms, not as 100s", or `None` if the text is unambiguous.
-    pub doubt: Option<String>,
+    pub warning: Option<String>,
 }
 
 impl Param {
     /// Parses `text`. The error mentions neither the parameter's name nor its default.
     pub fn parse(&self, text: &str, values: &Values) -> Result<Value, String> {
-        self.read(text, values).map(|reading| reading.value)
+        self.read(text, values).map(|parsed| parsed.value)
     }
 
     /// Like `parse`, but also returns a warning if `text` is ambiguous. Text in canonical syntax
     /// never gets a warning.
     pub fn read(&self, text: &str, values: &Values) -> Result<ParsedValue, String> {
         let mut why = match self.parse_strict(text, values) {
-            Ok(value) => return Ok(ParsedValue { value, doubt: None }),
+            Ok(value) => return Ok(ParsedValue { value, warning: None }),
             Err(why) => why,
         };
         let guesses = self.guesses(text);
@@ -42,13 +42,14 @@ impl Param {
         let show = |value: Value| self.text(value);
         match valid.as_slice() {
             [] => Err(why + &self.suggestion(text)),
-            [(value, false)] => Ok(ParsedValue { value: *value, doubt: None }),
-            [(value, true)] => {
-                Ok(ParsedValue { value: *value, doubt: Some(format!("read as {}", show(*value))) })
-            }
+            [(value, false)] => Ok(ParsedValue { value: *value, warning: None }),
+            [(value, true)] => Ok(ParsedValue {
+                value: *value,
+                warning: Some(format!("read as {}", show(*value))),
+            }),
             [(value, _), (other, _), ..] => {
                 let warning = format!("read as {}, not as {}", show(*value), show(*other));
-                Ok(ParsedValue { value: *value, doubt: Some(warning) })
+                Ok(ParsedValue { value: *value, warning: Some(warning) })
             }
         }
     }
@@ -60,29 +61,29 @@ impl Param {
         if self.can_be_off && is_one_of(OFF_SYNONYMS) {
             return vec![Guess::sure("off")];
         }
-        let words = match self.kind {
+        let options = match self.kind {
             Kind::Number { unit, .. } => return guess_numbers(text, unit),
             Kind::Span => return guess_durations(text),
-            Kind::Choice(words) => words.iter().map(|(word, _)| *word),
-            Kind::Several(words) => return guess_option_list(text, words),
+            Kind::Choice(options) => options.iter().map(|(word, _)| *word),
+            Kind::Several(options) => return guess_option_list(text, options),
         };
-        if let Some(word) = find_equivalent(text, words.clone()) {
+        if let Some(word) = find_equivalent(text, options.clone()) {
             return vec![Guess::sure(word)];
         }
         for all in [OFF_SYNONYMS, ON_SYNONYMS] {
-            let mut declared = words.clone().filter(|word| all.contains(word));
+            let mut declared = options.clone().filter(|word| all.contains(word));
             if let (true, Some(word), None) = (is_one_of(all), declared.next(), declared.next()) {
                 return vec![Guess::sure(word)];
             }
         }
-        expand_abbreviation(text, words).map(Guess::unsure).into_iter().collect()
+        expand_abbreviation(text, options).map(Guess::unsure).into_iter().collect()
     }
 
     fn suggestion(&self, text: &str) -> String {
         match self.kind {
-            Kind::Choice(words) => did_you_mean(text, words.iter().map(|(word, _)| *word)),
-            Kind::Several(words) => {
-                let names = || words.iter().map(|(word, _)| *word);
+            Kind::Choice(options) => did_you_mean(text, options.iter().map(|(word, _)| *word)),
+            Kind::Several(options) => {
+                let names = || options.iter().map(|(word, _)| *word);
                 let unknown = split_options(text).find(|one| !names().any(|word| word == *one));
                 unknown.map_or_else(String::new, |one| did_you_mean(one, names()))
             }
@@ -98,13 +99,15 @@ fn split_options(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Interprets a list of options. Returns no guess unless every option is recognized.
-fn guess_option_list(text: &str, words: &'static [(&'static str, &'static str)]) -> Vec<Guess> {
-    let names = || words.iter().map(|(word, _)| *word);
+fn guess_option_list(text: &str, options: &'static [(&'static str, &'static str)]) -> Vec<Guess> {
+    let names = || options.iter().map(|(word, _)| *word);
     if OFF_SYNONYMS.contains(&fold(text).as_str()) {
         return vec![Guess::sure("none")];
     }
-    let read = |one| find_equivalent(one, names()).or_else(|| expand_abbreviation(one, names()));
-    let all: Option<Vec<&str>> = split_options(text).take(words.len() + 1).map(read).collect();
+    let match_option =
+        |one| find_equivalent(one, names()).or_else(|| expand_abbreviation(one, names()));
+    let all: Option<Vec<&str>> =
+        split_options(text).take(options.len() + 1).map(match_option).collect();
     let needs_warning = split_options(text).any(|one| find_equivalent(one, names()).is_none());
     all.map(|all| Guess { text: all.join("~"), needs_warning }).into_iter().collect()
 }

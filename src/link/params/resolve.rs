@@ -68,7 +68,7 @@ impl Params {
 
     /// Returns the link's (name, value) pairs `typed` in canonical spelling. Unknown names and
     /// invalid values stay as the user entered them. Tracking parameters are removed.
-    pub fn exactly(&self, typed: &[(String, String)]) -> Vec<(String, String)> {
+    pub fn canonicalize(&self, typed: &[(String, String)]) -> Vec<(String, String)> {
         let mut exact = typed.to_vec();
         self.resolve_with(typed, &mut |at, param, value, values| {
             let (name, text) = &mut exact[at];
@@ -90,13 +90,15 @@ impl Params {
         typed: &[(String, String)],
         on_used: OnUsed<'_>,
     ) -> (Values, Vec<Complaint>) {
-        let named: Vec<Option<(usize, Confidence)>> =
+        let matched: Vec<Option<(usize, Confidence)>> =
             typed.iter().map(|(name, _)| self.match_name(name)).collect();
         let (mut values, mut complaints) = (Values::default(), Vec::new());
         for (number, param) in self.0.iter().enumerate() {
             let mut value = param.default_for(&values);
-            let candidates = (0..).zip(&named).filter_map(|(at, named)| {
-                named.filter(|(of, _)| *of == number).map(|(_, confidence)| (at, confidence))
+            let candidates = (0..).zip(&matched).filter_map(|(at, matched)| {
+                matched
+                    .filter(|(index, _)| *index == number)
+                    .map(|(_, confidence)| (at, confidence))
             });
             // If several pairs name this parameter, use the one whose name matches best. If that is
             // a tie, use the last one.
@@ -118,11 +120,11 @@ impl Params {
                 match read {
                     Ok(read) => {
                         value = read.value;
-                        match read.doubt {
+                        match read.warning {
                             _ if confidence == Confidence::Guessed => {
                                 complain(&format!("read as {}={}", param.name, param.text(value)));
                             }
-                            Some(doubt) => complain(&doubt),
+                            Some(warning) => complain(&warning),
                             None => {}
                         }
                     }
@@ -131,7 +133,7 @@ impl Params {
             }
             values.set(param.name, value);
         }
-        let mut unknown = typed.iter().zip(&named).filter(|(_, named)| named.is_none());
+        let mut unknown = typed.iter().zip(&matched).filter(|(_, matched)| matched.is_none());
         for ((name, text), _) in unknown.by_ref().filter(|((name, _), _)| !is_tracking_param(name))
         {
             complaints.push(self.unknown_complaint(name, text, complaints.len() < SUGGESTIONS_MAX));
@@ -163,8 +165,8 @@ impl Params {
 
     fn unknown_complaint(&self, name: &str, text: &str, suggest: bool) -> Complaint {
         if name == TOO_LONG {
-            let most = LENGTH_MAX / 1_024;
-            let why = format!("the link is longer than {most} KB, so the defaults are used");
+            let max_kb = LENGTH_MAX / 1_024;
+            let why = format!("the link is longer than {max_kb} KB, so the defaults are used");
             return Complaint::new(text, &why);
         }
         let part = if text.is_empty() { name.to_string() } else { format!("{name}={text}") };
@@ -175,6 +177,6 @@ impl Params {
 }
 
 fn is_tracking_param(name: &str) -> bool {
-    let has_prefix = |has_prefix: &&str| name.starts_with(*has_prefix);
+    let has_prefix = |prefix: &&str| name.starts_with(*prefix);
     TRACKING_PARAMS.contains(&name) || TRACKING_PREFIXES.iter().any(has_prefix)
 }

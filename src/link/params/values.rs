@@ -72,11 +72,11 @@ impl Values {
     /// Returns the selected variant of `C`, the enum with which the parameter was declared.
     pub fn choice<C: Choice>(&self, name: &str) -> C {
         let value = self.get(name);
-        let read = match value {
+        let variant = match value {
             Value::Choice(word) => C::read(word),
             _ => None,
         };
-        read.unwrap_or_else(|| panic!("{name} is {value:?}, which is no such choice"))
+        variant.unwrap_or_else(|| panic!("{name} is {value:?}, which is no such choice"))
     }
 
     /// Whether a switch is on.

@@ -66,11 +66,11 @@ pub fn guess_durations(text: &str) -> Vec<Guess> {
         None if rest.eq_ignore_ascii_case("m") => (&["min", "ms"], true),
         None => return Vec::new(),
     };
-    let with = |unit: &&str| {
+    let with_unit = |unit: &&str| {
         let texts = interpretations(number).into_iter().map(|number| format!("{number}{unit}"));
         texts.map(|text| Guess { text, needs_warning }).collect::<Vec<_>>()
     };
-    units.iter().flat_map(with).collect()
+    units.iter().flat_map(with_unit).collect()
 }
 
 /// Returns the canonical form of a time unit.
@@ -87,9 +87,9 @@ pub fn unit(text: &str) -> Option<&'static str> {
 
 /// Splits `text` into a leading number and the rest.
 pub fn split_number(text: &str) -> (&str, &str) {
-    let part = |c: char| c.is_ascii_digit() || matches!(c, '.' | ',' | '\'' | '_' | ' ');
+    let is_number_char = |c: char| c.is_ascii_digit() || matches!(c, '.' | ',' | '\'' | '_' | ' ');
     let sign = usize::from(text.starts_with(['-', '+']));
-    let end = text[sign..].find(|c| !part(c)).map_or(text.len(), |end| sign + end);
+    let end = text[sign..].find(|c| !is_number_char(c)).map_or(text.len(), |end| sign + end);
     let number = text[..end].trim_end_matches(|c: char| !c.is_ascii_digit());
     (number, &text[number.len()..])
 }

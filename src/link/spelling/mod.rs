@@ -133,9 +133,9 @@ pub fn nearest<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> Opti
 /// Returns a suggestion to append to a complaint, such as " (did you mean raft?)", or `""`.
 pub fn did_you_mean<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> String {
     let words: Vec<&str> = words.into_iter().collect();
-    let known = |find: fn(&str, Vec<&'w str>) -> Option<&'w str>| find(text, words.clone());
+    let search = |find: fn(&str, Vec<&'w str>) -> Option<&'w str>| find(text, words.clone());
     let word =
-        known(find_equivalent).or_else(|| known(nearest)).or_else(|| known(expand_abbreviation));
+        search(find_equivalent).or_else(|| search(nearest)).or_else(|| search(expand_abbreviation));
     word.map(|word| format!(" (did you mean {word}?)")).unwrap_or_default()
 }
 

@@ -7,7 +7,7 @@ use crate::lesson::pluralize;
 use crate::logs::FIELDS_MAX;
 use crate::logs::columns::{Meaning, are_known, meanings, rank};
 use crate::logs::notes::Notes;
-use crate::logs::table::{Row, Table, too_many_fields};
+use crate::logs::table::{Row, Table, report_too_many_fields};
 use crate::logs::time_slices::checkpoint;
 use crate::logs::times::{TimeFormat, time_format};
 
@@ -66,10 +66,12 @@ pub(super) async fn read_unnamed(text: &str, notes: &mut Notes) -> Option<Table>
     skip_preamble(&mut records, preamble, notes);
     let names = if has_header {
         let (line, names) = records.next()?;
-        notes.line(line, "this line is taken as the header of a table.");
+        notes.add_line(line, "this line is taken as the header of a table.");
         names
     } else {
-        notes.general("The table seems to have no header, so its first row is read as an event.");
+        notes.add_general(
+            "The table seems to have no header, so its first row is read as an event.",
+        );
         (1..=width).map(|number| format!("column {number}")).collect()
     };
     Some(table(&names, records, notes).await)
@@ -97,7 +99,7 @@ fn skip_preamble(records: &mut Records<'_>, count: usize, notes: &mut Notes) {
     for (line, cells) in records.take(count) {
         // A line such as "sep=;" only tells Excel the delimiter, so it needs no note.
         if !is_empty(&cells) && !cells[0].starts_with("sep=") {
-            notes.line(line, "this line is above the table, so it is left out.");
+            notes.add_line(line, "this line is above the table, so it is left out.");
         }
     }
 }
@@ -114,7 +116,7 @@ async fn table(names: &[String], mut records: Records<'_>, notes: &mut Notes) ->
     for (number, name) in (1..).zip(names) {
         let is_taken = name.trim().is_empty() || table.names.iter().any(|it| it == name.trim());
         let name = if is_taken { format!("{name} ({number})") } else { name.clone() };
-        columns.push(table.column(&name));
+        columns.push(table.column_or_insert(&name));
     }
     let event = meanings(&table.names).iter().position(|it| *it == Meaning::Event);
     let delimiter = char::from(records.delimiter).to_string();
@@ -130,7 +132,7 @@ async fn table(names: &[String], mut records: Records<'_>, notes: &mut Notes) ->
             let order: Vec<Option<usize>> = cells.iter().map(known).collect();
             if (1..order.len().min(FIELDS_MAX)).all(|at| !order[..at].contains(&order[at])) {
                 columns = order;
-                notes.line(line, "this line repeats the header, so it is not an event.");
+                notes.add_line(line, "this line repeats the header, so it is not an event.");
                 continue;
             }
         }
@@ -142,16 +144,16 @@ async fn table(names: &[String], mut records: Records<'_>, notes: &mut Notes) ->
             let at = text.unwrap_or(columns.len() - 1);
             let joined = cells[at..=at + extra].join(&delimiter);
             cells.splice(at..=at + extra, [joined]);
-            notes.remark("extra cells", line, || {
+            notes.add_remark("extra cells", line, || {
                 let extra = pluralize(extra as u64, "cell");
                 format!("this row has {extra} too many, which is read as part of the event's text.")
             });
         } else if text.is_some_and(|at| at >= cells.len()) {
-            notes.line(line, "this line names no event, so it is left out.");
+            notes.add_line(line, "this line names no event, so it is left out.");
             continue;
         }
         if cells.len() > FIELDS_MAX {
-            too_many_fields(line, notes);
+            report_too_many_fields(line, notes);
         }
         let cells = columns.iter().zip(cells).filter(|(_, cell)| !cell.is_empty());
         let cells = cells.filter_map(|(column, cell)| Some(((*column)?, cell)));

@@ -7,7 +7,7 @@ use crate::logs::FIELDS_MAX;
 use crate::logs::columns::{Meaning, leaf, meanings, rank};
 use crate::logs::direction::{is_in, prefix};
 use crate::logs::notes::Notes;
-use crate::logs::table::{Row, Table, too_many_fields};
+use crate::logs::table::{Row, Table, report_too_many_fields};
 use crate::logs::time_slices::checkpoint;
 
 /// Maximum length of a text to expand, in bytes. Longer texts are left unchanged.
@@ -45,11 +45,11 @@ pub(super) async fn expand(table: &mut Table, notes: &mut Notes) {
             continue;
         }
         for (name, value) in fields.into_iter().filter(|(_, value)| !value.is_empty()) {
-            match table.column(&format!("log.{name}")) {
+            match table.column_or_insert(&format!("log.{name}")) {
                 Some(at) if row.cell(at).is_empty() => row.cells.push((at, value)),
                 Some(_) => {}
                 None => {
-                    too_many_fields(row.line, notes);
+                    report_too_many_fields(row.line, notes);
                     break;
                 }
             }

@@ -32,18 +32,18 @@ pub(super) async fn read(text: &str, notes: &mut Notes) -> Option<Table> {
     // first operation.
     let start = &text[..text.floor_char_boundary(2 * 1024 * 1024)];
     let is_text = || start.lines().any(|it| it.contains(":invoke") && operation(it).is_some());
-    let (mut table, mut found) = (Table::default(), Notes::default());
+    let (mut table, mut own_notes) = (Table::default(), Notes::default());
     if is_text() {
         for (at, line) in text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
             checkpoint(at).await;
-            add(&mut table, at as u32 + 1, operation(line), &mut found);
+            add(&mut table, at as u32 + 1, operation(line), &mut own_notes);
         }
     } else if is_edn {
-        read_edn(text, &mut table, &mut found).await;
+        read_edn(text, &mut table, &mut own_notes).await;
     }
     table.rows.first()?;
     adapt(&mut table).await;
-    notes.append(found, 0);
+    notes.append(own_notes, 0);
     Some(table)
 }
 
@@ -51,7 +51,7 @@ fn add(table: &mut Table, line: u32, fields: Option<Fields>, notes: &mut Notes) 
     match fields {
         Some(_) if table.overflows() => {}
         Some(fields) => table.push(line, fields, notes),
-        None => notes.line(line, "this line is not an operation, so it is left out."),
+        None => notes.add_line(line, "this line is not an operation, so it is left out."),
     }
 }
 
@@ -173,7 +173,7 @@ pub(super) async fn adapt(table: &mut Table) {
     if let Some(logged) = find("logged at") {
         table.rename(logged, "timestamp");
     }
-    let Some(event) = table.column("event") else { return };
+    let Some(event) = table.column_or_insert("event") else { return };
     table.host = Some(process);
     for (at, row) in table.rows.iter_mut().enumerate() {
         checkpoint(at).await;

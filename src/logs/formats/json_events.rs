@@ -3,7 +3,7 @@
 //! The objects may follow one another, form an array, or form an array inside another object.
 
 use super::json::{LineCounter, Object, elements, validate, value_length};
-use super::traces::Traces;
+use super::traces::TraceReader;
 use super::{Parsed, jepsen, lab_export, loki, most_lines_match, sample};
 use crate::logs::columns::are_known;
 use crate::logs::entry::excerpt;
@@ -40,13 +40,13 @@ pub(super) async fn read(text: &str, notes: &mut Notes) -> Result<Option<Parsed>
         };
     }
     let objects = split(text, notes).await?;
-    let is_alone = objects.len() == 1;
+    let is_single = objects.len() == 1;
     let mut reader = Reader { lines: LineCounter::new(text), table: Table::default(), notes };
-    let mut traces = Traces::new(text);
+    let mut traces = TraceReader::new(text);
     for (at, source) in objects.into_iter().enumerate() {
         checkpoint(at).await;
         let object = Object::new(source);
-        if is_alone && ["cast", "events", "messages"].iter().all(|it| object.has(it)) {
+        if is_single && ["cast", "events", "messages"].iter().all(|it| object.has(it)) {
             return Ok(Some(Parsed::Document(Box::new(lab_export::read(&object).await?))));
         }
         if traces.read(source, &object, &mut reader.table, reader.notes).await? {
@@ -55,7 +55,7 @@ pub(super) async fn read(text: &str, notes: &mut Notes) -> Result<Option<Parsed>
         if loki::read(&object, &mut reader.lines, &mut reader.table, reader.notes).await {
             continue;
         }
-        if !(is_alone && reader.read_inner_list(&object).await) {
+        if !(is_single && reader.read_inner_list(&object).await) {
             reader.record(source, &object);
         }
     }
@@ -98,7 +98,7 @@ async fn split<'t>(text: &'t str, notes: &mut Notes) -> Result<Vec<&'t str>, Str
             damaged += 1;
             yield_now().await;
         }
-        notes.line(number, "this line is not a JSON object, so it is left out.");
+        notes.add_line(number, "this line is not a JSON object, so it is left out.");
         rest = &rest[line.len()..];
     }
     if objects.is_empty() {
@@ -156,7 +156,7 @@ impl Reader<'_, '_> {
             return false;
         }
         for (_, _, path, other) in lists.iter().filter(|it| it.2 != *chosen).take(20) {
-            self.notes.remark("other list", self.lines.line(other), || {
+            self.notes.add_remark("other list", self.lines.line(other), || {
                 let count = elements(other).count();
                 format!("the list “{path}” ({count}) is left out. Events are read from “{chosen}”.")
             });
@@ -167,7 +167,7 @@ impl Reader<'_, '_> {
                 self.record(source, &Object::new(source));
             } else {
                 let line = self.lines.line(source);
-                self.notes.line(line, "this element is not a JSON object, so it is left out.");
+                self.notes.add_line(line, "this element is not a JSON object, so it is left out.");
             }
         }
         true

@@ -39,13 +39,13 @@ pub(super) async fn read(object: &Object<'_>) -> Result<Execution, String> {
     let all = Value::Object(all);
     let cast = list(&all, "cast").filter(|cast| cast.len() <= HOSTS_MAX).ok_or(DAMAGED)?;
     let codes = (0..).zip(cast).filter_map(|(at, it)| Some((it["code"].as_str()?, NodeId(at))));
-    let execution = Reader { all: &all, nodes: codes.collect() }.execution().await;
+    let execution = Reader { document: &all, nodes: codes.collect() }.execution().await;
     yield_now().await;
     execution.ok_or_else(|| DAMAGED.to_string())
 }
 
 struct Reader<'v> {
-    all: &'v Value,
+    document: &'v Value,
     nodes: SortedMap<&'v str, NodeId>,
 }
 
@@ -71,8 +71,8 @@ impl Reader<'_> {
     }
 
     async fn execution(&self) -> Option<Execution> {
-        let (cast, events) = (list(self.all, "cast")?, list(self.all, "events")?);
-        let messages = list(self.all, "messages")?;
+        let (cast, events) = (list(self.document, "cast")?, list(self.document, "events")?);
+        let messages = list(self.document, "messages")?;
         let count = events.len();
         if count == 0 || cast.is_empty() {
             return None;
@@ -93,7 +93,7 @@ impl Reader<'_> {
         yield_now().await;
         let messages: Option<Vec<Message>> =
             messages.iter().map(|message| self.message(message, count, messages.len())).collect();
-        let stretches = list(self.all, "stretches").unwrap_or_default().iter();
+        let stretches = list(self.document, "stretches").unwrap_or_default().iter();
         let stretches = stretches.filter_map(|stretch| self.stretch(stretch, count)).collect();
         let messages = messages?;
         yield_now().await;
@@ -113,22 +113,29 @@ impl Reader<'_> {
         counted
             .filter(|it| self.nodes.contains_key(it.as_str()))
             .for_each(|it| _ = names.insert(it));
-        let code = |actor: &Actor| names.contains(&actor.code);
-        let ids = (0..).map(NodeId).zip(&cast).filter(|(_, actor)| code(actor));
-        let keepers = ids.map(|(id, _)| id).collect();
+        let has_clock = |actor: &Actor| names.contains(&actor.code);
+        let ids = (0..).map(NodeId).zip(&cast).filter(|(_, actor)| has_clock(actor));
+        let clock_owners = ids.map(|(id, _)| id).collect();
         let details = records.iter().map(|record| EventDetails {
             line: 0,
             when: record.time.exact().to_string(),
             fields: Vec::new(),
         });
-        let (name, details) = match Vec::<EventDetails>::deserialize(&self.all["logged"]) {
+        let (name, details) = match Vec::<EventDetails>::deserialize(&self.document["logged"]) {
             Ok(logged) if logged.len() == count => (String::new(), logged),
-            _ => (text(self.all, "link"), details.collect()),
+            _ => (text(self.document, "link"), details.collect()),
         };
         let is_timed = records.iter().any(|record| record.time > Time(0));
-        let recorded =
-            ImportedRun { cast, records, letters: messages, stretches, merges, keepers, is_timed };
-        Some(Execution::new(name, recorded, details, Vec::new()))
+        let imported = ImportedRun {
+            cast,
+            records,
+            letters: messages,
+            stretches,
+            merges,
+            keepers: clock_owners,
+            is_timed,
+        };
+        Some(Execution::new(name, imported, details, Vec::new()))
     }
 
     fn record(&self, at: u32, event: &Value, message_count: usize) -> Option<Record> {

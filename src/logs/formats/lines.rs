@@ -30,9 +30,9 @@ pub(super) async fn read(text: &str, notes: &mut Notes) -> Option<Table> {
     let fits = |parse: Parser| most_lines_match(text, |line| parse(line).is_some());
     let (parse, host, skip_note) = FORMATS.into_iter().find(|(parse, ..)| fits(*parse))?;
     let mut table = table(text, parse, skip_note, notes).await;
-    table.host = host.and_then(|name| table.column(name));
+    table.host = host.and_then(|name| table.column_or_insert(name));
     if host == Some("container") && !table.names.iter().any(|name| name == "time") {
-        notes.general(
+        notes.add_general(
             "The lines have no times, and Docker does not print containers in order. Use \
              --timestamps to compare events of different containers.",
         );
@@ -61,7 +61,7 @@ async fn table(text: &str, parse: Parser, skip_note: &'static str, notes: &mut N
         }
         match parse(line) {
             Some(fields) => table.push(number, fields, notes),
-            None => notes.line(number, skip_note),
+            None => notes.add_line(number, skip_note),
         }
     }
     table

@@ -37,7 +37,7 @@ pub(super) async fn read(
             labels.map(|(name, value)| (format!("stream.{name}"), prefix(value).into())).collect();
         if labels.len() < all.len() {
             let line = lines.line(stream.raw("stream"));
-            notes.line(line, "this stream's labels are too long, so some are left out.");
+            notes.add_line(line, "this stream's labels are too long, so some are left out.");
         }
         let first = table.rows.len();
         for (at, source) in stream.list("values").enumerate() {
@@ -49,7 +49,7 @@ pub(super) async fn read(
             }
         }
         // By default, Loki returns the newest line first.
-        let (time, rows) = (table.column("time").unwrap_or(0), &mut table.rows[first..]);
+        let (time, rows) = (table.column_or_insert("time").unwrap_or(0), &mut table.rows[first..]);
         if rows.first().map(|it| it.cell(time)) > rows.last().map(|it| it.cell(time)) {
             rows.reverse();
         }

@@ -45,7 +45,7 @@ pub(super) enum Guess {
     ColumnsOrFile,
 }
 
-const UNKNOWN: &str = "The format is not recognized: no line has a vector clock such as \
+const UNKNOWN_FORMAT: &str = "The format is not recognized: no line has a vector clock such as \
     {\"alice\":1}, and the text is not a table, JSON, logfmt, syslog or a Jepsen history. To read \
     it, give an expression with the groups host and event, under “How to read it” or with \
     --expression.";
@@ -69,19 +69,19 @@ pub(super) async fn parse(
     }
     // Collect the notes separately, so that they can be discarded if the text turns out not to be
     // JSON.
-    let mut found = Notes::default();
-    let mut parsed = match json_events::read(text, &mut found).await? {
+    let mut attempt_notes = Notes::default();
+    let mut parsed = match json_events::read(text, &mut attempt_notes).await? {
         Some(parsed) => parsed,
         None => {
-            found = Notes::default();
-            plain_text(text, typed, guess, &mut found).await?
+            attempt_notes = Notes::default();
+            plain_text(text, typed, guess, &mut attempt_notes).await?
         }
     };
     if let Parsed::Table(table) = &mut parsed {
-        embedded::expand(table, &mut found).await;
+        embedded::expand(table, &mut attempt_notes).await;
         check(table, guess)?;
     }
-    notes.append(found, 0);
+    notes.append(attempt_notes, 0);
     Ok(parsed)
 }
 
@@ -161,7 +161,7 @@ fn diagnose(text: &str) -> String {
             excerpt(start.lines().nth(at).unwrap_or_default())
         )
     } else {
-        UNKNOWN.to_string()
+        UNKNOWN_FORMAT.to_string()
     }
 }
 

@@ -19,7 +19,9 @@ use crate::logs::columns::Meaning;
 use crate::logs::direction::{Role, prefix, role_of_text};
 use crate::logs::draft::Draft;
 use crate::logs::entry::{Entry, parse_clock};
-use crate::logs::expression::{BANNER, Expressions, NO_EVENT, Search, is_banner, name_executions};
+use crate::logs::expression::{
+    BANNER, Expressions, Search, UNMATCHED_LINE_NOTE, is_banner, name_executions,
+};
 use crate::logs::notes::Notes;
 use crate::logs::table::ROWS_MAX;
 use crate::logs::time_slices::checkpoint;
@@ -60,7 +62,7 @@ pub(super) async fn read(text: &str, typed: &Expressions, notes: &mut Notes) -> 
     if sample(text).contains("\n/\\ Clock = \"") {
         return search(TLC);
     }
-    if most_lines_match(text, |line| inline(line).is_some()) {
+    if most_lines_match(text, |line| parse_inline(line).is_some()) {
         return Some(Parsed::Drafts(read_inline(text, notes).await));
     }
     let parts = split(text, 1).await;
@@ -108,7 +110,7 @@ struct Part<'t> {
     /// The known host names. They are collected only from trustworthy clock lines: those whose
     /// clock has a count for the line's own host.
     hosts: SortedSet<String>,
-    clocks: usize,
+    clock_count: usize,
 }
 
 fn clock_line(line: &str) -> Option<ClockLine<'_>> {
@@ -140,7 +142,7 @@ async fn split(text: &str, first_line: u32) -> Vec<Part<'_>> {
         if let Some(ClockLine { host, clock: Some(clock), .. }) = &clock
             && clock.iter().any(|(name, _)| name == host)
         {
-            part.clocks += 1;
+            part.clock_count += 1;
             for (name, _) in clock.iter().take(ROWS_MAX.saturating_sub(part.hosts.len())) {
                 if !part.hosts.contains(name) && part.hosts.len() <= crate::logs::HOSTS_MAX {
                     part.hosts.insert(name.clone());
@@ -194,10 +196,10 @@ impl Part<'_> {
         }
         let is_clock_first =
             self.layout_score(Layout::ClockFirst) > self.layout_score(Layout::TextFirst);
-        notes.general(format!(
+        notes.add_general(format!(
             "An event's text could be the line above or below its clock. For all {} events, the \
              line {} is used. If that is wrong, give the expression {}",
-            self.clocks,
+            self.clock_count,
             if is_clock_first { "below" } else { "above" },
             if is_clock_first { TEXT_FIRST } else { CLOCK_FIRST },
         ));
@@ -262,7 +264,7 @@ async fn drafts(parts: Vec<Part<'_>>, given: Option<Layout>, notes: &mut Notes) 
         let unused = part.lines.iter().zip(is_used).filter(|(_, is_used)| !is_used);
         let notes = if draft.entries.is_empty() { &mut *notes } else { &mut draft.notes };
         for (line, _) in unused.filter(|(line, _)| !line.text.trim().is_empty()) {
-            notes.line(line.number, NO_EVENT);
+            notes.add_line(line.number, UNMATCHED_LINE_NOTE);
         }
         drafts.extend((!draft.entries.is_empty()).then_some(draft));
     }
@@ -272,7 +274,7 @@ async fn drafts(parts: Vec<Part<'_>>, given: Option<Layout>, notes: &mut Notes) 
 
 /// Parses a line in the one-line layout into `[time, host, clock, text]`. The host is the last word
 /// before the clock that is also a name in the clock.
-fn inline(line: &str) -> Option<[&str; 4]> {
+fn parse_inline(line: &str) -> Option<[&str; 4]> {
     let start = prefix(line).find("{\"")?;
     let (before, rest) = line.split_at(start);
     let (source, text) = rest.split_at(rest.find('}')? + 1);
@@ -291,7 +293,7 @@ async fn read_inline(text: &str, notes: &mut Notes) -> Vec<Draft> {
         if is_banner(text) {
             let name = text.trim().trim_matches('=').trim().to_string();
             drafts.push(std::mem::replace(&mut draft, Draft { name, ..Draft::default() }));
-        } else if let Some(values) = inline(text) {
+        } else if let Some(values) = parse_inline(text) {
             let mut entry = Entry { line, ..Entry::default() };
             let meanings = [Meaning::Time, Meaning::Host, Meaning::Clock, Meaning::Event];
             for (meaning, value) in meanings.into_iter().zip(values) {
@@ -299,7 +301,7 @@ async fn read_inline(text: &str, notes: &mut Notes) -> Vec<Draft> {
             }
             draft.entries.push(entry);
         } else {
-            notes.line(line, NO_EVENT);
+            notes.add_line(line, UNMATCHED_LINE_NOTE);
         }
     }
     drafts.push(draft);

@@ -102,19 +102,19 @@ pub(crate) async fn draft(mut spans: Vec<Span>) -> Draft {
         let (from, (start, end)) = (&spans[parent], bounds[at]);
         let is_direct =
             from.kind == Kind::Producer || (from.kind == Kind::Client && callees[parent] == 1);
-        let (call, back) = if is_direct {
-            let back = bounds[parent].1.filter(|_| has_returned(span, from));
-            (bounds[parent].0, back)
+        let (call, return_event) = if is_direct {
+            let return_event = bounds[parent].1.filter(|_| has_returned(span, from));
+            (bounds[parent].0, return_event)
         } else {
             inferred += 1;
             builder.inferred_call(from, span, depth(at) - 1)
         };
         calls += 1;
         builder.edges.push((call, start, EdgeKind::Call));
-        match end.zip(back) {
-            Some((end, back)) => builder.edges.push((end, back, EdgeKind::Return)),
+        match end.zip(return_event) {
+            Some((end, return_event)) => builder.edges.push((end, return_event, EdgeKind::Return)),
             None if !expects_return(span, from) => {}
-            None => builder.notes.line(
+            None => builder.notes.add_line(
                 span.line,
                 "the caller fails or, according to the times, ends before this span can answer, \
                  so no return is drawn.",
@@ -132,7 +132,7 @@ pub(crate) async fn draft(mut spans: Vec<Span>) -> Draft {
             if span.kind == Kind::Consumer && spans.get(found).is_some_and(is_producer) {
                 builder.edges.push((bounds[found].0, bounds[at].0, EdgeKind::Message));
             } else {
-                builder.notes.line(
+                builder.notes.add_line(
                     span.line,
                     "this span has a link without an arrow. Only a consumer's link to a producer \
                      in another service is drawn.",
@@ -141,9 +141,9 @@ pub(crate) async fn draft(mut spans: Vec<Span>) -> Draft {
         }
     }
     let (count, calls) = (pluralize(spans.len() as u64, "span"), pluralize(calls, "call"));
-    builder.notes.general(format!("The trace has {count}, with {calls} between services."));
+    builder.notes.add_general(format!("The trace has {count}, with {calls} between services."));
     if inferred > 0 {
-        builder.notes.general(format!(
+        builder.notes.add_general(format!(
             "The caller has no client span for {}, so the times of the call and its return are \
              taken from the span that was called.",
             pluralize(inferred, "call")
@@ -186,11 +186,12 @@ async fn normalize(spans: &mut Vec<Span>, notes: &mut Notes) {
         normalize_id(&mut span.parent);
         if span.service.trim().is_empty() {
             span.service = "unknown".to_string();
-            notes.line(span.line, "this span names no service, so it is on the lane “unknown”.");
+            notes
+                .add_line(span.line, "this span names no service, so it is on the lane “unknown”.");
         }
         span.end = span.end.filter(|end| *end >= span.start);
         if span.end.is_none() {
-            notes.line(span.line, "this span has no end.");
+            notes.add_line(span.line, "this span has no end.");
         }
     }
     yield_now().await;
@@ -199,7 +200,7 @@ async fn normalize(spans: &mut Vec<Span>, notes: &mut Notes) {
         let is_same =
             (a.key(), a.kind, a.start, &a.service) == (b.key(), b.kind, b.start, &b.service);
         if is_same {
-            notes.line(a.line, "this span is a duplicate, so it is left out.");
+            notes.add_line(a.line, "this span is a duplicate, so it is left out.");
         }
         is_same
     });
@@ -234,7 +235,7 @@ async fn parents(spans: &[Span], notes: &mut Notes) -> Vec<Option<usize>> {
         let servers = candidates.clone().filter(|it| spans[*it].kind > Kind::Producer).count();
         let parent = local.or_else(|| candidates.next().filter(|_| servers <= 1));
         if parent.is_none() && !span.parent.is_empty() {
-            notes.line(
+            notes.add_line(
                 span.line,
                 "the parent of this span is missing or ambiguous, so no call leads to it.",
             );
@@ -276,8 +277,12 @@ impl Builder {
         }
         let end = span.end.map(|end| {
             let phase = if end > span.start { 0 } else { 2 };
-            let took = crate::sim::time::Span((end - span.start).unsigned_abs() / 1_000);
-            self.event(span, (end, (phase, -depth)), &format!("ends {} after {took}", span.name))
+            let duration = crate::sim::time::Span((end - span.start).unsigned_abs() / 1_000);
+            self.event(
+                span,
+                (end, (phase, -depth)),
+                &format!("ends {} after {duration}", span.name),
+            )
         });
         let (.., entry) = &mut self.events[end.unwrap_or(start)];
         for (name, value) in &span.fields {
@@ -297,11 +302,11 @@ impl Builder {
             self.event(caller, (time, rank), &format!("calls {}: {}", span.service, span.name));
         let end =
             span.end.filter(|end| (time..=last).contains(end) && expects_return(span, caller));
-        let back = end.map(|end| {
+        let return_event = end.map(|end| {
             let rank = if end > time { (0, -depth) } else { (rank.0 * 2, -depth) };
             self.event(caller, (end, rank), &format!("{} returns: {}", span.service, span.name))
         });
-        (call, back)
+        (call, return_event)
     }
 
     async fn finish(self) -> Draft {

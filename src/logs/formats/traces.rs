@@ -15,7 +15,7 @@ const OTLP_LOGS: &str = "resourceLogs resource_logs";
 type Fields = Vec<(String, String)>;
 
 /// Collects the spans from the JSON objects of one file.
-pub(super) struct Traces<'t> {
+pub(super) struct TraceReader<'t> {
     lines: LineCounter<'t>,
     spans: Vec<Span>,
     /// Number of spans that were skipped because `EVENTS_MAX` had been reached.
@@ -23,9 +23,14 @@ pub(super) struct Traces<'t> {
     is_trace: bool,
 }
 
-impl<'t> Traces<'t> {
-    pub(super) fn new(text: &'t str) -> Traces<'t> {
-        Traces { lines: LineCounter::new(text), spans: Vec::new(), omitted: 0, is_trace: false }
+impl<'t> TraceReader<'t> {
+    pub(super) fn new(text: &'t str) -> TraceReader<'t> {
+        TraceReader {
+            lines: LineCounter::new(text),
+            spans: Vec::new(),
+            omitted: 0,
+            is_trace: false,
+        }
     }
 
     /// Reads `object` if it is tracing data, and returns whether it was. OTLP log records are added
@@ -97,7 +102,7 @@ impl<'t> Traces<'t> {
         match span {
             Some(_) if self.spans.len() >= EVENTS_MAX => self.omitted += 1,
             Some(span) => self.spans.push(Span { line, ..span }),
-            None => notes.line(line, "this span has no start time, so it is left out."),
+            None => notes.add_line(line, "this span has no start time, so it is left out."),
         }
     }
 
@@ -116,11 +121,11 @@ impl<'t> Traces<'t> {
             };
         }
         for row in &table.rows {
-            notes.line(row.line, "this record is not a span, so it is left out.");
+            notes.add_line(row.line, "this record is not a span, so it is left out.");
         }
         if self.omitted > 0 {
             let omitted = pluralize(self.omitted as u64, "span");
-            notes.general(format!("The trace is too long. Left out at its end: {omitted}."));
+            notes.add_general(format!("The trace is too long. Left out at its end: {omitted}."));
         }
         Ok(Some(self.spans))
     }
@@ -141,7 +146,7 @@ impl<'t> Traces<'t> {
 
     async fn otlp_logs(&mut self, object: &Object<'_>, table: &mut Table, notes: &mut Notes) {
         let scopes = "scopeLogs scope_logs instrumentationLibraryLogs";
-        table.host = table.column("service");
+        table.host = table.column_or_insert("service");
         for resource in object.list(OTLP_LOGS).map(Object::new) {
             yield_now().await;
             let service = service(&resource);

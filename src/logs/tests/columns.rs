@@ -117,7 +117,7 @@ fn objects_may_follow_a_banner() {
 #[test]
 fn chosen_columns_override_inferred_ones() {
     let mut columns = columns(REQUESTS);
-    assert_eq!(columns.place(Meaning::Request), Some(3));
+    assert_eq!(columns.index_of(Meaning::Request), Some(3));
     columns.choose(Meaning::Request, None);
     columns.choose(Meaning::Host, Some(4));
     let log = columns.read(REQUESTS).expect("a log");

@@ -127,8 +127,8 @@ fn cycles_through_many_hosts_end() {
     let execution = only_execution(&text);
     assert_consistent(&execution);
     assert_eq!(execution.trace.last(), 900);
-    let wrong = execution.notes.iter().filter(|note| note.is_wrong).count();
-    assert_eq!(wrong, 51, "50 are listed, and the rest are counted");
+    let contradictions = execution.notes.iter().filter(|note| note.is_wrong).count();
+    assert_eq!(contradictions, 51, "50 are listed, and the rest are counted");
 }
 
 #[test]

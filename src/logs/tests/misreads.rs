@@ -38,7 +38,7 @@ fn errors_and_unreceived_messages_are_marked_and_survive_saving() {
 }
 
 #[test]
-fn no_row_or_text_of_an_untidy_table_is_lost_in_silence() {
+fn a_malformed_table_loses_no_row_or_text_silently() {
     let execution = open(
         "time,host,event\n1s,a,x, but y\n4s,a,\"PUT\" fails\n5s,a,\"open\n\
          host,time,event\nb,2s,z\nb,,more\n",

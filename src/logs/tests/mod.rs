@@ -65,6 +65,6 @@ fn assert_consistent(execution: &Execution) {
     assert!(trace.records.is_sorted_by_key(|record| record.time));
     assert!(trace.letters.is_sorted_by_key(|letter| letter.sent_by));
     for at in 0..=trace.last() {
-        assert!(trace.reasons(at).all(|reason| reason < at), "event {at}");
+        assert!(trace.predecessors(at).all(|reason| reason < at), "event {at}");
     }
 }

@@ -35,7 +35,7 @@ fn only_direct_messages_get_arrows() {
 }
 
 #[test]
-fn an_event_may_hear_from_several() {
+fn an_event_may_receive_several_messages() {
     let execution =
         only_execution("a\na {\"a\":1}\nb\nb {\"b\":1}\nc\nc {\"a\":1, \"b\":1, \"c\":1}\n");
     assert_consistent(&execution);
@@ -92,17 +92,17 @@ fn an_expression_that_does_not_fit_is_reported() {
 }
 
 /// An event of a made-up execution: its host, and its clock.
-type Stamped = (usize, [u64; 5]);
+type ClockedEvent = (usize, [u64; 5]);
 
 /// Returns a random execution in which each event receives messages from up to two earlier events.
-fn random_execution(seed: u64) -> Vec<Stamped> {
+fn random_execution(seed: u64) -> Vec<ClockedEvent> {
     let mut rng = Random::stream(seed, Tag::Test, [0; 3]);
-    let (mut events, mut clocks) = (Vec::<Stamped>::new(), [[0; 5]; 5]);
+    let (mut events, mut clocks) = (Vec::<ClockedEvent>::new(), [[0; 5]; 5]);
     for count in 0..30 {
         let host = below(&mut rng, 5) as usize;
         for _ in 0..below(&mut rng, 3).min(count) {
-            let (_, heard) = events[below(&mut rng, count) as usize];
-            clocks[host].iter_mut().zip(heard).for_each(|(own, it)| *own = it.max(*own));
+            let (_, sender_clock) = events[below(&mut rng, count) as usize];
+            clocks[host].iter_mut().zip(sender_clock).for_each(|(own, it)| *own = it.max(*own));
         }
         clocks[host][host] += 1;
         events.push((host, clocks[host]));
@@ -114,16 +114,16 @@ fn random_execution(seed: u64) -> Vec<Stamped> {
 /// exactly when A happened before B and no third event lies causally between them.
 #[test]
 fn arrows_join_events_with_nothing_between_them() {
-    let before = |a: &Stamped, b: &Stamped| a != b && a.1[a.0] <= b.1[a.0];
-    let name = |(host, clock): &Stamped| format!("h{host} {}", clock[*host]);
-    let written = |(host, clock): &Stamped| {
+    let before = |a: &ClockedEvent, b: &ClockedEvent| a != b && a.1[a.0] <= b.1[a.0];
+    let name = |(host, clock): &ClockedEvent| format!("h{host} {}", clock[*host]);
+    let written = |(host, clock): &ClockedEvent| {
         let known = clock.iter().enumerate().filter(|(_, count)| **count > 0);
         let known: Vec<String> = known.map(|(at, count)| format!("\"h{at}\":{count}")).collect();
         format!("works\nh{host} {{{}}}\n", known.join(", "))
     };
     for seed in 0..100 {
         let mut events = random_execution(seed);
-        let is_next = |(a, b): &(&Stamped, &Stamped)| {
+        let is_next = |(a, b): &(&ClockedEvent, &ClockedEvent)| {
             a.0 != b.0 && before(a, b) && !events.iter().any(|it| before(a, it) && before(it, b))
         };
         let pairs = events.iter().flat_map(|a| events.iter().map(move |b| (a, b)));

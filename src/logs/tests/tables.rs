@@ -76,7 +76,7 @@ fn a_clock_that_is_behind_is_reported() {
 }
 
 #[test]
-fn what_cannot_be_used_is_reported() {
+fn unusable_rows_and_times_are_reported() {
     let execution =
         only_execution("time;host;event\n12:00;a;starts\nlater;a;waits\n12:01;;nobody\n12:02;b\n");
     let reported = notes(&execution);
@@ -101,7 +101,7 @@ fn clocks_in_a_cell_have_many_forms() {
 }
 
 #[test]
-fn what_is_written_is_read_again() {
+fn exports_round_trip() {
     let text = ORDERS.replace("receives it", "=1+1");
     let execution = only_execution(&text);
     let table = export::table(&execution).expect("a table");

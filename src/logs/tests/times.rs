@@ -61,7 +61,7 @@ fn common_formats_are_read() {
 }
 
 #[test]
-fn the_column_settles_what_one_value_leaves_open_and_guesses_are_reported() {
+fn the_column_resolves_ambiguous_times_and_guesses_are_reported() {
     for (first, second, apart, note) in [
         ("23:59:59", "00:00:01", 2 * SECOND, "midnight"),
         ("00:00:01", "23:59:59", -2 * SECOND, "midnight"),

@@ -184,9 +184,9 @@ pub(super) async fn read(texts: &[(u32, &str)], notes: &mut Notes) -> Vec<Option
     };
     let levels: Vec<Option<usize>> = values.iter().map(completeness).collect();
     let uses = |it: &usize| levels.iter().filter(|other| **other == Some(*it)).count();
-    let usual = (0..4).max_by_key(uses).filter(|_| !stamps.is_empty());
+    let common_level = (0..4).max_by_key(uses).filter(|_| !stamps.is_empty());
     let convert = |(value, completeness): (&Value, &Option<usize>)| match value {
-        _ if usual.is_some() && *completeness != usual => None,
+        _ if common_level.is_some() && *completeness != common_level => None,
         Value::Number(number) => scale(*number, unit.or_else(|| epoch_unit(*number))?),
         Value::Duration(ns) => Some(*ns),
         Value::Stamp(stamp) => {
@@ -196,14 +196,14 @@ pub(super) async fn read(texts: &[(u32, &str)], notes: &mut Notes) -> Vec<Option
         Value::Unreadable => None,
     };
     let mut all: Vec<Option<i64>> = values.iter().zip(&levels).map(convert).collect();
-    let (period, missing, passing) = match usual {
+    let (period, missing, passing) = match common_level {
         Some(1) if stamps.iter().all(|(_, it)| it.lacks_hour) => (HOUR, "hour", "the full hour"),
         Some(1) => (DAY, "date", "midnight"),
         Some(2) => (366 * DAY, "year", "New Year"),
         _ => return all,
     };
     if let moved @ 1.. = roll_over(&mut all, period) {
-        notes.general(format!(
+        notes.add_general(format!(
             "The times have no {missing} and seem to pass {passing}. Events placed after it: \
              {moved}."
         ));
@@ -224,7 +224,7 @@ fn common_unit(values: &[Value], texts: &[(u32, &str)], notes: &mut Notes) -> Op
     let largest = numbers().map(|(number, _)| number.abs()).max()?;
     let count = numbers().count();
     if let Some((_, (_, text))) = numbers().find(|(_, it)| it.1.contains("E+") && it.1.len() < 13) {
-        notes.general(format!(
+        notes.add_general(format!(
             "Times such as “{text}” seem to be rounded by a spreadsheet. Events with equal times \
              keep the order of the file."
         ));
@@ -245,13 +245,15 @@ fn common_unit(values: &[Value], texts: &[(u32, &str)], notes: &mut Notes) -> Op
         _ => (1_000_000, "milliseconds"),
     };
     if largest > 0 {
-        notes.general(format!("Times without a unit ({count}) are read as {name}."));
+        notes.add_general(format!("Times without a unit ({count}) are read as {name}."));
     }
     let may_be_grouped = |text: &str| {
         text.split_once(',').is_some_and(|(whole, rest)| whole.len() <= 3 && rest.len() == 3)
     };
     if let Some((_, (_, text))) = numbers().find(|(_, (_, text))| may_be_grouped(text)) {
-        notes.general(format!("The comma in times such as “{text}” is read as a decimal point."));
+        notes.add_general(format!(
+            "The comma in times such as “{text}” is read as a decimal point."
+        ));
     }
     Some(unit)
 }
@@ -261,7 +263,7 @@ fn common_unit(values: &[Value], texts: &[(u32, &str)], notes: &mut Notes) -> Op
 fn date_order(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: &mut Notes) -> DateOrder {
     let mut dates: Vec<_> = stamps.iter().filter_map(|(_, stamp)| stamp.date).collect();
     dates.dedup();
-    let rate = |order: DateOrder| {
+    let score = |order: DateOrder| {
         let days: Vec<i64> = dates.iter().filter_map(|date| date.days(order)).collect();
         let span = days.iter().max().zip(days.iter().min()).map_or(0, |(max, min)| max - min);
         (dates.len() - days.len(), span)
@@ -271,14 +273,14 @@ fn date_order(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: &mut Not
         (DateOrder::DayMonthYear, "day"),
         (DateOrder::YearMonthDay, "year"),
     ];
-    let rated = orders.map(|(order, name)| (rate(order), order, name));
-    let (best, order, name) = *rated.iter().min_by_key(|it| it.0).unwrap_or(&rated[0]);
+    let scored = orders.map(|(order, name)| (score(order), order, name));
+    let (best, order, name) = *scored.iter().min_by_key(|it| it.0).unwrap_or(&scored[0]);
     let mut ambiguous =
         stamps.iter().filter(|(_, stamp)| stamp.date.is_some_and(|it| it.is_ambiguous()));
-    if rated.iter().any(|((invalid, span), ..)| *invalid == best.0 && *span != best.1)
+    if scored.iter().any(|((invalid, span), ..)| *invalid == best.0 && *span != best.1)
         && let Some((at, _)) = ambiguous.next()
     {
-        notes.general(format!(
+        notes.add_general(format!(
             "Dates such as “{}” ({}) do not show which number is the day, month or year. They are \
              read with the {name} first, which gives the shortest log.",
             excerpt(texts[*at].1),
@@ -300,7 +302,7 @@ fn report_differences(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: 
     for (at, stamp) in stamps {
         let (line, text) = texts[*at];
         if stamp.rest != first.rest {
-            notes.remark("unparsed time", line, || {
+            notes.add_remark("unparsed time", line, || {
                 let part = excerpt(&stamp.rest);
                 format!(
                     "the times “{}” and “{}” differ in a part that is not understood (“{part}”), \
@@ -310,7 +312,8 @@ fn report_differences(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: 
                 )
             });
         } else if has_zones && stamp.offset.is_none() {
-            notes.line(line, "this time has no time zone, unlike others, so it is read as UTC.");
+            notes
+                .add_line(line, "this time has no time zone, unlike others, so it is read as UTC.");
         }
     }
 }

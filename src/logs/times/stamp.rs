@@ -158,7 +158,7 @@ impl Stamp {
         if let [Number(minute), Punct(':'), Number(second), Punct('.' | ','), Number(digits)] =
             tokens
         {
-            self.time = Some(clock("0", minute, second)? + fraction(digits));
+            self.time = Some(time_of_day("0", minute, second)? + fraction(digits));
             self.lacks_hour = true;
             tokens.fill(USED);
             return None;
@@ -167,9 +167,9 @@ impl Stamp {
         let has_colon = tokens.contains(&Punct(':'));
         let time_at = |at: usize| match tokens[at..] {
             [Number(h), Punct(':'), Number(m), Punct(':'), Number(s), ..] => {
-                Some((clock(h, m, s)?, 5))
+                Some((time_of_day(h, m, s)?, 5))
             }
-            [Number(h), Punct(':'), Number(m), ..] => Some((clock(h, m, "0")?, 3)),
+            [Number(h), Punct(':'), Number(m), ..] => Some((time_of_day(h, m, "0")?, 3)),
             _ if has_colon && !has_date => None,
             [
                 Number(h),
@@ -178,9 +178,9 @@ impl Stamp {
                 Punct('.' | '-' | '_'),
                 Number(s),
                 ..,
-            ] if m.len() == 2 && s.len() == 2 => Some((clock(h, m, s)?, 5)),
+            ] if m.len() == 2 && s.len() == 2 => Some((time_of_day(h, m, s)?, 5)),
             [Number(all), ..] if has_date && matches!(all.len(), 6 | 9) => {
-                Some((clock(&all[..2], &all[2..4], &all[4..6])? + fraction(&all[6..]), 1))
+                Some((time_of_day(&all[..2], &all[2..4], &all[4..6])? + fraction(&all[6..]), 1))
             }
             _ => None,
         };
@@ -234,7 +234,7 @@ impl Stamp {
             [Punct('+' | '-' | '−'), Number(h), ..] => (h, "0", 2),
             _ => return,
         };
-        if let Some(offset) = clock(hours, minutes, "0").filter(|it| *it <= 14 * HOUR) {
+        if let Some(offset) = time_of_day(hours, minutes, "0").filter(|it| *it <= 14 * HOUR) {
             self.offset = Some(if tokens[at] == Punct('+') { offset } else { -offset });
             tokens[at..at + length].fill(USED);
         }
@@ -272,7 +272,7 @@ pub(super) fn fraction(digits: &str) -> i64 {
 }
 
 /// Returns nanoseconds since midnight. Hours may exceed 23, as they do in elapsed times.
-fn clock(hour: &str, minute: &str, second: &str) -> Option<i64> {
+fn time_of_day(hour: &str, minute: &str, second: &str) -> Option<i64> {
     let (h, m, s) = (value(hour), value(minute), value(second));
     (hour.len() <= 2 && m < 60 && s <= 60).then(|| ((h * 60 + m) * 60 + s) * SECOND)
 }

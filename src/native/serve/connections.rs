@@ -96,10 +96,10 @@ impl Server {
     }
 }
 
-/// Counts the descriptors that can still be opened, up to `most`. Unlike `getrlimit`, this works
+/// Counts the descriptors that can still be opened, up to `max`. Unlike `getrlimit`, this works
 /// on every platform and accounts for inherited descriptors.
-fn free_descriptors(most: usize) -> usize {
-    let open: Vec<TcpSocket> = (0..most).map_while(|_| TcpSocket::new_v4().ok()).collect();
+fn free_descriptors(max: usize) -> usize {
+    let open: Vec<TcpSocket> = (0..max).map_while(|_| TcpSocket::new_v4().ok()).collect();
     open.len()
 }
 

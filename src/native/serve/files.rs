@@ -132,8 +132,9 @@ impl Reader {
         if !is_compressed {
             // A file may have been edited since the build compressed it.
             content.brotli = self.brotli_copy(path).await.filter(|it| decodes_to(it, &plain));
-            let packed = tokio::task::spawn_blocking(move || gzip(&plain)).await??;
-            content.gzip = Some(packed).filter(|packed| packed.len() < content.plain.len());
+            let compressed = tokio::task::spawn_blocking(move || gzip(&plain)).await??;
+            content.gzip =
+                Some(compressed).filter(|compressed| compressed.len() < content.plain.len());
         }
         if self.cache.iter().map(|known| known.plain.len()).sum::<usize>() > CACHE_BYTES_MAX {
             self.cache.clear();
@@ -171,11 +172,11 @@ fn encode(content: &Content, request_headers: &HeaderMap, headers: &mut HeaderMa
     let offers = [("br", &content.brotli), ("gzip", &content.gzip)];
     let offers = offers.into_iter().filter_map(|(coding, body)| Some((coding, body.as_ref()?)));
     let accepted = offers.filter(|(coding, _)| accepts(request_headers, coding));
-    let body = match accepted.min_by_key(|(_, packed)| packed.len()) {
-        Some((coding, packed)) => {
+    let body = match accepted.min_by_key(|(_, compressed)| compressed.len()) {
+        Some((coding, compressed)) => {
             headers.insert(CONTENT_ENCODING, HeaderValue::from_static(coding));
             headers.remove(ACCEPT_RANGES);
-            packed
+            compressed
         }
         None => &content.plain,
     };

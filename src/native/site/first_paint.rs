@@ -72,7 +72,7 @@ fn openings(catalog: &Catalog, listed: &CatalogEntry) -> Vec<Opening> {
     let opening = |(number, link): (u32, Link)| {
         let json = render(&Session::open(catalog, link.clone())?)?.to_string();
         let aliases = listed.also.iter().map(|(alias, _)| Link::of(alias));
-        let aliases = aliases.filter(|alias| catalog.called_by_name(alias.clone()) == link);
+        let aliases = aliases.filter(|alias| catalog.resolve_alias(alias.clone()) == link);
         let spellings = |link: Link| [format!("#{link}"), format!("#{}", link.address())];
         let links = aliases.chain([link.clone()]).flat_map(spellings).collect();
         // With the hash in the name, a cached file never shows the picture of another version.

@@ -52,7 +52,7 @@ fn failed_over_count(gateway: &Gateway) -> usize {
 
 /// Returns the number of services that the orchestrator still has to start.
 fn pending_start_count(orchestrator: &Orchestrator) -> usize {
-    orchestrator.wanted.keys().filter(|who| !orchestrator.is_met(**who)).count()
+    orchestrator.wanted.keys().filter(|service| !orchestrator.is_reconciled(**service)).count()
 }
 
 /// Returns a summary of a node's state in a few characters, such as a service's φ.
@@ -76,10 +76,10 @@ pub(super) fn badge(detector: &FailureDetector, world: &Cluster, id: NodeId) -> 
             moved => (words::standby_badge(moved), Tone::Active),
         },
         Node::Orchestrator(orchestrator) => {
-            let (wanted, unmet) =
+            let (wanted, pending) =
                 (usize::from(detector.services), pending_start_count(orchestrator));
-            let tone = if unmet > 0 { Tone::Active } else { Tone::Plain };
-            (format!("{}/{wanted}", wanted.saturating_sub(unmet)), tone)
+            let tone = if pending > 0 { Tone::Active } else { Tone::Plain };
+            (format!("{}/{wanted}", wanted.saturating_sub(pending)), tone)
         }
         Node::Standby | Node::Member(_) => (String::new(), Tone::Plain),
     }
@@ -116,7 +116,7 @@ pub(super) fn lasting(detector: &FailureDetector, world: &Cluster, id: NodeId) -
                 LinkQuality::Slow => Some(words::SLOW),
                 LinkQuality::Jittery => Some(words::JITTERY),
             };
-            let connection = connection.map(|words| Lasting::new(words, Tone::Warn));
+            let connection = connection.map(|label| Lasting::new(label, Tone::Warn));
             process.into_iter().chain(connection).collect()
         }
         Node::Orchestrator(_) | Node::Standby | Node::Member(_) => Vec::new(),
@@ -134,11 +134,11 @@ pub(super) fn glance(detector: &FailureDetector, world: &Cluster, id: NodeId) ->
         },
         Node::Orchestrator(orchestrator) => match pending_start_count(orchestrator) {
             0 => (words::ALL_AS_DESIRED.to_string(), Tone::Plain),
-            unmet => (words::to_start(unmet), Tone::Active),
+            pending => (words::to_start(pending), Tone::Active),
         },
         Node::Standby => match served_by_standby(detector, world).len() {
             0 => (words::STANDS_BY.to_string(), Tone::Plain),
-            some => (words::answers_for(some), Tone::Active),
+            count => (words::answers_for(count), Tone::Active),
         },
         Node::Service(Service { life, process, .. }) => {
             (words::instance(*life, *process), process_tone(*process))
@@ -201,7 +201,7 @@ fn monitor_line(detector: &FailureDetector, monitor: &Monitor) -> (String, Tone)
 fn monitor_rows(detector: &FailureDetector, monitor: &Monitor) -> Vec<Row> {
     let mut rows = Vec::new();
     if let Some(inbox) = &monitor.inbox {
-        rows.push(Row::volatile(words::THREAD, words::inbox(inbox.len())).tone(Tone::Warn));
+        rows.push(Row::volatile(words::GC_PAUSE, words::inbox(inbox.len())).tone(Tone::Warn));
     }
     for service in detector.watched() {
         let Some(watch) = monitor.watches.get(&service) else { continue };
@@ -278,13 +278,13 @@ fn statistics_rows(detector: &FailureDetector, monitor: &Monitor, watch: &Watch)
 
 fn gateway_rows(detector: &FailureDetector, world: &Cluster, gateway: &Gateway) -> Vec<Row> {
     let history = world.history();
-    let mut waited = 0;
+    let mut downtime_us = 0;
     let mut rows: Vec<Row> = Vec::new();
     for service in detector.watched() {
         let site = gateway.site(service);
         let service_history = history.accounts.get(&service);
         let is_down = service_history.is_some_and(|service_history| service_history.down.is_some());
-        waited +=
+        downtime_us +=
             service_history.map_or(0, |service_history| service_history.unserved(history.now).0);
         let tone = match (is_down, site) {
             (true, _) => Tone::Bad,
@@ -293,14 +293,14 @@ fn gateway_rows(detector: &FailureDetector, world: &Cluster, gateway: &Gateway) 
         };
         rows.push(Row::durable(&name(service), words::served(site, is_down)).tone(tone));
     }
-    rows.push(Row::durable(words::WAITED, Span(waited)));
+    rows.push(Row::durable(words::WAITED, Span(downtime_us)));
     rows
 }
 
 fn orchestrator_row(orchestrator: &Orchestrator, service: NodeId) -> Row {
     let wanted = orchestrator.wanted.get(&service).map_or(1, |after| after + 1);
     let known = orchestrator.reported.get(&service).copied().unwrap_or(1);
-    let tone = if orchestrator.is_met(service) { Tone::Plain } else { Tone::Active };
+    let tone = if orchestrator.is_reconciled(service) { Tone::Plain } else { Tone::Active };
     Row::durable(&name(service), words::wanted(wanted, known)).tone(tone)
 }
 

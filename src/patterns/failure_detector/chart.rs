@@ -39,8 +39,8 @@ pub(super) fn charts(detector: &FailureDetector) -> Vec<Chart> {
             (words::SILENCE, "s", threshold * 1.5, vec![timeout])
         }
         Model::Adaptive => {
-            let learnt = level(words::LEARNT, threshold, None, Tone::Bad);
-            (words::SHARE, "", threshold * 1.5, vec![learnt])
+            let adaptive = level(words::LEARNED_TIMEOUT, threshold, None, Tone::Bad);
+            (words::SHARE, "", threshold * 1.5, vec![adaptive])
         }
     };
     let lines = detector.watched().map(line).collect();
@@ -166,7 +166,7 @@ mod tests {
 
     #[test]
     fn probabilities_are_formatted() {
-        for (phi, words) in [
+        for (phi, expected) in [
             (0.0, "100.0%"),
             (0.226_214, "59.4%"),
             (1.999, "1.0%"),
@@ -178,7 +178,7 @@ mod tests {
             (1_234.5, "3.2 × 10⁻¹²³⁵"),
             (f64::INFINITY, "0"),
         ] {
-            assert_eq!(probability(phi), words, "{phi}");
+            assert_eq!(probability(phi), expected, "{phi}");
         }
     }
 }

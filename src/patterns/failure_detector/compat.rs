@@ -1,5 +1,7 @@
 //! Keeps released paths and names working after they have changed. The project does not use them.
 
+mod methods;
+
 /// The first release's name for `guarantees`.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {

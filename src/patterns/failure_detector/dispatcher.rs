@@ -60,7 +60,7 @@ pub struct Orchestrator {
 impl Orchestrator {
     /// Returns whether `service` needs no replacement: either none was requested, or it has
     /// reported an instance that is newer than the suspected one.
-    pub fn is_met(&self, service: NodeId) -> bool {
+    pub fn is_reconciled(&self, service: NodeId) -> bool {
         let reported = self.reported.get(&service).copied().unwrap_or(1);
         self.wanted.get(&service).is_none_or(|after| reported > *after)
     }
@@ -82,9 +82,9 @@ impl FailureDetector {
         life: u32,
         io: &mut Context<'_, Self>,
     ) {
-        let open =
+        let is_being_replaced =
             monitor.cases.get(&service).is_some_and(|incident| incident.back == Recovered::No);
-        if self.action == Action::Alert || open {
+        if self.action == Action::Alert || is_being_replaced {
             return;
         }
         io.line(Line::TwoThresholds);
@@ -162,7 +162,7 @@ impl FailureDetector {
         }
     }
 
-    pub(super) fn repeat_orders(
+    pub(super) fn resend_orders(
         &self,
         monitor: &Monitor,
         service: NodeId,
@@ -193,12 +193,12 @@ impl FailureDetector {
         else {
             return;
         };
-        let known = gateway.routes.get(&service).map_or(0, |route| route.1);
-        if order < known && io.line(Line::LatestOrder) {
+        let applied_order = gateway.routes.get(&service).map_or(0, |route| route.1);
+        if order < applied_order && io.line(Line::LatestOrder) {
             return;
         }
         match message {
-            Message::Route { to, .. } if order == known => {
+            Message::Route { to, .. } if order == applied_order => {
                 io.send(MONITOR, Message::Routed { service, to, order });
             }
             Message::Route { to: Site::Standby, .. } => {
@@ -213,7 +213,7 @@ impl FailureDetector {
                 io.line(Line::MoveBack);
                 reroute(gateway, service, Site::Own, order, io);
             }
-            Message::Ready { .. } if order != known => {
+            Message::Ready { .. } if order != applied_order => {
                 io.line(Line::ReadyFirst);
                 reroute(gateway, service, Site::Standby, order, io);
             }
@@ -250,11 +250,11 @@ impl FailureDetector {
                 io.line(Line::StartInstance);
                 let reported = orchestrator.reported.entry(from).or_insert(0);
                 *reported = life.max(*reported);
-                if orchestrator.is_met(from) {
+                if orchestrator.is_reconciled(from) {
                     io.disarm(Timer::Reconcile(from));
                 }
             }
-            Input::Timer(Timer::Reconcile(service)) if !orchestrator.is_met(service) => {
+            Input::Timer(Timer::Reconcile(service)) if !orchestrator.is_reconciled(service) => {
                 self.reconcile(orchestrator, service, io);
             }
             Input::Boot => {

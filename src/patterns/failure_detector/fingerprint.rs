@@ -42,7 +42,7 @@ fingerprints! {
     enum Site { Own, Standby }
     enum Process { Running, Starting, Collecting, Stopped }
     enum LinkQuality { Calm, Slow, Jittery }
-    struct Gaps { kept, sum, squares }
+    struct Gaps { samples, sum, sum_of_squares }
     enum Level { Trusted, Alerted, Suspected }
     enum Corrected { No, Yes }
     struct Order { number, to, confirmed }

@@ -54,23 +54,23 @@ type Cluster = World<FailureDetector>;
 
 pub(super) fn all() -> Vec<Property<FailureDetector>> {
     vec![
-        guarantee(RISES, Always, rises),
-        guarantee(RESET, Always, resets),
-        guarantee(EXACTLY, Always, exactly),
-        guarantee(AWAKE, Always, awake).of_history(),
+        guarantee(RISES, Always, phi_is_monotonic),
+        guarantee(RESET, Always, heartbeat_resets_phi),
+        guarantee(EXACTLY, Always, suspects_at_threshold),
+        guarantee(AWAKE, Always, ignores_own_pause).of_history(),
         guarantee(LEARNT, Always, |_, world| {
-            no_breach(world, |breach| matches!(breach, Violation::Learnt { .. }))
+            no_violation(world, |violation| matches!(violation, Violation::Learnt { .. }))
         })
         .of_history(),
         guarantee(NEWER, Always, |_, world| {
-            no_breach(world, |breach| matches!(breach, Violation::Stale { .. }))
+            no_violation(world, |violation| matches!(violation, Violation::Stale { .. }))
         })
         .of_history(),
         guarantee(FOUNDED, Always, |_, world| {
-            no_breach(world, |breach| matches!(breach, Violation::Unfounded { .. }))
+            no_violation(world, |violation| matches!(violation, Violation::Unfounded { .. }))
         })
         .of_history(),
-        guarantee(LATEST, Always, latest),
+        guarantee(LATEST, Always, follows_latest_order),
         guarantee(COMPLETE, Finally, complete).within(had_time_to_detect),
         guarantee(SERVED, Finally, served).given(fails_over).within(had_time_to_fail_over),
         guarantee(ACCURATE, Always, accurate)
@@ -117,7 +117,7 @@ fn last_heard(world: &Cluster) -> Option<(NodeId, &Watch)> {
     Some((service, monitor(world)?.watches.get(&service)?))
 }
 
-fn rises(detector: &FailureDetector, world: &Cluster) -> CheckResult {
+fn phi_is_monotonic(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     const SAMPLES: u64 = 12;
     let Some((service, watch)) = last_heard(world) else { return Ok(()) };
     let fit = detector.fit(&watch.gaps);
@@ -134,7 +134,7 @@ fn rises(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     Ok(())
 }
 
-fn resets(detector: &FailureDetector, world: &Cluster) -> CheckResult {
+fn heartbeat_resets_phi(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     let Some((service, watch)) = last_heard(world) else { return Ok(()) };
     let level = detector.level(&watch.gaps, Span(0));
     let fresh = world.history().verdicts.is_empty() && watch.level == Level::Trusted;
@@ -144,7 +144,7 @@ fn resets(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     Ok(())
 }
 
-fn exactly(detector: &FailureDetector, world: &Cluster) -> CheckResult {
+fn suspects_at_threshold(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     let reference = with_true_tail(detector);
     for Evidence { service, silence, gaps } in &world.history().verdicts {
         let needed = reference.crossing(gaps, reference.threshold());
@@ -164,7 +164,7 @@ fn exactly(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     Ok(())
 }
 
-fn awake(detector: &FailureDetector, world: &Cluster) -> CheckResult {
+fn ignores_own_pause(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     for Evidence { service, silence, gaps } in &world.history().verdicts {
         let needed = detector.crossing(gaps, detector.threshold());
         if silence.0 > needed.0 + TIMER_TOLERANCE.0 {
@@ -174,15 +174,15 @@ fn awake(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     Ok(())
 }
 
-fn no_breach(world: &Cluster, which: fn(&Violation) -> bool) -> CheckResult {
-    let breach = world.history().breaches.iter().find(|breach| which(breach));
-    breach.map_or(Ok(()), |breach| Err(broken::breach(breach)))
+fn no_violation(world: &Cluster, is_relevant: fn(&Violation) -> bool) -> CheckResult {
+    let violation = world.history().breaches.iter().find(|violation| is_relevant(violation));
+    violation.map_or(Ok(()), |violation| Err(broken::violation(violation)))
 }
 
 /// Checks the gateway's route for each service. If the service has no open incident, its traffic
 /// must go to the service itself. If the gateway has confirmed the incident's last order, the route
 /// must match that order. All other routes pass.
-fn latest(_: &FailureDetector, world: &Cluster) -> CheckResult {
+fn follows_latest_order(_: &FailureDetector, world: &Cluster) -> CheckResult {
     let (Some(monitor), Node::Gateway(gateway)) = (monitor(world), world.node(GATEWAY)) else {
         return Ok(());
     };
@@ -213,9 +213,9 @@ fn had_time_to_detect(detector: &FailureDetector, world: &Cluster) -> CheckResul
     for (service, watch) in monitor.watches.iter() {
         let silence = watch.silence(now).unwrap_or(Span(0));
         let Some(service_history) = history.accounts.get(service) else { continue };
-        let out = history.is_dead(*service) || !history.serves(*service, service_history);
+        let has_failed = history.is_dead(*service) || !history.serves(*service, service_history);
         let needed = detector.crossing(&watch.gaps, detector.threshold());
-        if out && watch.level != Level::Suspected && silence < needed {
+        if has_failed && watch.level != Level::Suspected && silence < needed {
             return Err(unless::too_early(*service, needed));
         }
     }
@@ -227,10 +227,10 @@ fn had_time_to_detect(detector: &FailureDetector, world: &Cluster) -> CheckResul
 fn had_time_to_fail_over(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     had_time_to_detect(detector, world)?;
     let Some(monitor) = monitor(world) else { return Ok(()) };
-    let waits = |incident: &Incident| {
+    let is_unconfirmed = |incident: &Incident| {
         incident.order.as_ref().is_none_or(|order| order.confirmed == Confirmed::No)
     };
-    match detector.is_enabled(Line::RepeatOrders) && monitor.cases.values().any(waits) {
+    match detector.is_enabled(Line::RepeatOrders) && monitor.cases.values().any(is_unconfirmed) {
         true => Err(unless::NOT_MOVED_YET.to_string()),
         false => Ok(()),
     }
@@ -256,17 +256,18 @@ fn served(detector: &FailureDetector, world: &Cluster) -> CheckResult {
         return Ok(());
     }
     let history = world.history();
-    let lost = |node| history.is_halted(node);
-    if [MONITOR, GATEWAY, ORCHESTRATOR, STANDBY].into_iter().any(lost) {
+    let is_halted = |node| history.is_halted(node);
+    if [MONITOR, GATEWAY, ORCHESTRATOR, STANDBY].into_iter().any(is_halted) {
         return Ok(());
     }
-    let known = |service: NodeId| monitor(world).is_some_and(|m| m.watches.contains_key(&service));
-    let failed = |(service, service_history): &(&NodeId, &ServiceHistory)| {
-        let waits =
+    let is_watched =
+        |service: NodeId| monitor(world).is_some_and(|m| m.watches.contains_key(&service));
+    let is_unserved = |(service, service_history): &(&NodeId, &ServiceHistory)| {
+        let is_in_gc_pause =
             service_history.site == Site::Own && service_history.process == Process::Collecting;
-        known(**service) && !waits && !history.serves(**service, service_history)
+        is_watched(**service) && !is_in_gc_pause && !history.serves(**service, service_history)
     };
-    match history.accounts.iter().find(failed) {
+    match history.accounts.iter().find(is_unserved) {
         None => Ok(()),
         Some((service, _)) => Err(broken::served(*service)),
     }
@@ -287,10 +288,10 @@ fn accurate(_: &FailureDetector, world: &Cluster) -> CheckResult {
 }
 
 fn crash_detected(_: &FailureDetector, world: &Cluster) -> CheckResult {
-    let found = |service_history: &ServiceHistory| {
+    let has_detection = |service_history: &ServiceHistory| {
         service_history.failures.iter().any(|failure| failure.found.is_some())
     };
-    match world.history().accounts.values().any(found) {
+    match world.history().accounts.values().any(has_detection) {
         true => Ok(()),
         false => Err(broken::PROGRESS.to_string()),
     }

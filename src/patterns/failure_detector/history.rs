@@ -124,7 +124,7 @@ pub struct History {
 }
 
 impl History {
-    pub(super) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
+    pub(super) fn record(&mut self, now: Time, node: NodeId, note: &Note) {
         self.advance(now);
         match note {
             Note::Wanted { services } => {
@@ -132,11 +132,13 @@ impl History {
                     self.service_history(NodeId(service));
                 }
             }
-            Note::Started { .. } => self.set_process(who, Process::Running),
-            Note::Starting { .. } => self.set_process(who, Process::Starting),
-            Note::Stopped => self.set_process(who, Process::Stopped),
-            Note::Collecting { .. } if who != MONITOR => self.set_process(who, Process::Collecting),
-            Note::Awake if who != MONITOR => self.set_process(who, Process::Running),
+            Note::Started { .. } => self.set_process(node, Process::Running),
+            Note::Starting { .. } => self.set_process(node, Process::Starting),
+            Note::Stopped => self.set_process(node, Process::Stopped),
+            Note::Collecting { .. } if node != MONITOR => {
+                self.set_process(node, Process::Collecting)
+            }
+            Note::Awake if node != MONITOR => self.set_process(node, Process::Running),
             Note::Heard { service, gap, learning, newest, was } => {
                 self.record_heartbeat(*service, *gap, *learning, *newest, *was);
             }
@@ -153,7 +155,7 @@ impl History {
                 self.ready.insert(*service);
             }
             Note::Moved { service, to } => self.service_history(*service).site = *to,
-            Note::Swim(note) => return self.swim.record(now, who, note),
+            Note::Swim(note) => return self.swim.record(now, node, note),
             _ => {}
         }
         self.update_downtime();
@@ -207,9 +209,9 @@ impl History {
         self.accounts.entry(service).or_default()
     }
 
-    fn set_process(&mut self, who: NodeId, process: Process) {
+    fn set_process(&mut self, node: NodeId, process: Process) {
         let now = self.now;
-        let service_history = self.service_history(who);
+        let service_history = self.service_history(node);
         let was = std::mem::replace(&mut service_history.process, process);
         match process {
             Process::Running => {
@@ -222,7 +224,7 @@ impl History {
                     service_history.failures.last().is_some_and(|last| last.ended.is_none());
                 service_history.needless += u32::from(!failing);
             }
-            Process::Stopped => self.record_failure(who),
+            Process::Stopped => self.record_failure(node),
             Process::Starting | Process::Collecting => {}
         }
     }
@@ -236,18 +238,18 @@ impl History {
         }
         let open =
             service_history.suspicions.last_mut().filter(|suspicion| suspicion.ended.is_none());
-        let found = open.map(|suspicion| {
+        let detected_at = open.map(|suspicion| {
             suspicion.ended = Some(now);
             now
         });
-        service_history.failures.push(Failure { at: now, found, ended: None });
+        service_history.failures.push(Failure { at: now, found: detected_at, ended: None });
     }
 
     fn record_heartbeat(
         &mut self,
         service: NodeId,
         gap: Span,
-        learning: GapHandling,
+        gap_handling: GapHandling,
         newest: (u32, u32),
         was: Level,
     ) {
@@ -257,7 +259,7 @@ impl History {
         let outage = was == Level::Suspected || newest.0 > service_history.newest.0;
         if newest <= service_history.newest {
             self.breaches.push(Violation::Stale { service, number: newest.1 });
-        } else if learning == GapHandling::Learns && outage && service_history.newest.0 > 0 {
+        } else if gap_handling == GapHandling::Learns && outage && service_history.newest.0 > 0 {
             self.breaches.push(Violation::Learnt { service, gap });
         }
         if newest.0 > service_history.newest.0 {
@@ -322,8 +324,8 @@ impl History {
     /// service that is served again.
     fn update_downtime(&mut self) {
         let now = self.now;
-        let mut accounts = std::mem::take(&mut self.accounts);
-        for (service, service_history) in accounts.iter_mut() {
+        let mut histories = std::mem::take(&mut self.accounts);
+        for (service, service_history) in histories.iter_mut() {
             match (self.serves(*service, service_history), service_history.down) {
                 (true, Some(since)) => {
                     service_history.downtime.0 += now.since(since).0;
@@ -333,7 +335,7 @@ impl History {
                 _ => {}
             }
         }
-        self.accounts = accounts;
+        self.accounts = histories;
     }
 }
 

@@ -31,7 +31,7 @@ pub(super) fn metrics(detector: &FailureDetector, run: &Run<'_, FailureDetector>
     let until = |one: Option<Time>| one.unwrap_or(end);
     let alarm_durations: Vec<f64> =
         false_alarms.iter().map(|one| until(one.ended).since(one.at).as_ms()).collect();
-    let missed = failures.iter().map(|failure| {
+    let undetected_times = failures.iter().map(|failure| {
         let first = failure.found.into_iter().chain(failure.ended).min();
         until(first).since(failure.at).as_ms()
     });
@@ -51,7 +51,7 @@ pub(super) fn metrics(detector: &FailureDetector, run: &Run<'_, FailureDetector>
         count(failures.len()),
         count(detection_times.len()),
         mean(&detection_times),
-        Some(missed.fold(0.0, |a, b| a + b)),
+        Some(undetected_times.fold(0.0, |a, b| a + b)),
         Some(sum(|service_history| service_history.alerts)),
         count(false_alarms.len()),
         per(false_alarms.len() as f64 * 3.6e9, service_us),

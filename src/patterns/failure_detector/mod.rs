@@ -269,9 +269,9 @@ choice! {
     }
 }
 
-/// Returns whether `word` names a mistake that applies to the detector selected in `values`.
-fn is_applicable_mistake(values: &Values, word: &str) -> bool {
-    Mistake::read(word).is_some_and(|mistake| mistake.applies_to(values))
+/// Returns whether `name` names a mistake that applies to the detector selected in `values`.
+fn is_applicable_mistake(values: &Values, name: &str) -> bool {
+    Mistake::read(name).is_some_and(|mistake| mistake.applies_to(values))
 }
 
 impl Mistake {
@@ -559,7 +559,7 @@ impl Lesson for FailureDetector {
     fn settle(&self) -> Span {
         match self.detector {
             Detector::Phi => self.settling_time(),
-            Detector::Swim => swim::settle(self),
+            Detector::Swim => swim::settling_time(self),
         }
     }
 
@@ -636,7 +636,7 @@ impl Lesson for FailureDetector {
     fn look(message: &Message) -> MessageRole {
         match message {
             Message::Heartbeat { .. } => MessageRole::Question,
-            Message::Swim(message) => swim::look(message),
+            Message::Swim(message) => swim::message_role(message),
             Message::Route { .. }
             | Message::Serve { .. }
             | Message::Replace { .. }
@@ -659,8 +659,8 @@ impl Lesson for FailureDetector {
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
         match self.detector {
-            Detector::Phi => story::tell(moment),
-            Detector::Swim => swim::tell(moment),
+            Detector::Phi => story::describe_step(moment),
+            Detector::Swim => swim::describe_step(moment),
         }
     }
 

@@ -82,7 +82,7 @@ pub(super) const TIMER_TOLERANCE: Span = Span(20);
 impl Monitor {
     /// Records the wall clock and the monotonic clock.
     fn read_clocks(&mut self, io: &Context<'_, FailureDetector>) {
-        (self.seen, self.ran) = (io.now(), io.stopwatch());
+        (self.seen, self.ran) = (io.now(), io.monotonic_now());
     }
 }
 
@@ -119,7 +119,7 @@ impl FailureDetector {
             Input::Message { from, message } => self.receive(monitor, from, message, io),
             Input::Timer(Timer::Alert(service)) => self.alert(monitor, service, io),
             Input::Timer(Timer::Convict(service)) => self.suspect(monitor, service, io),
-            Input::Timer(Timer::Retell(service)) => self.repeat_orders(monitor, service, io),
+            Input::Timer(Timer::Retell(service)) => self.resend_orders(monitor, service, io),
             Input::Command(Command::Collect(span)) => {
                 monitor.inbox = Some(Vec::new());
                 io.arm(Timer::Awake, span);
@@ -172,12 +172,12 @@ impl FailureDetector {
     ) {
         io.line(Line::OnHeartbeat);
         let (watch, now) = (monitor.watches.entry(service).or_default(), io.now());
-        let Some(heard) = self.process_heartbeat(watch, newest, now, |line| io.line(line)) else {
+        let Some(outcome) = self.process_heartbeat(watch, newest, now, |line| io.line(line)) else {
             return;
         };
         self.set_timers(watch, service, io);
         io.line(Line::TrustAgain);
-        let HeartbeatOutcome { gap, learning, was } = heard;
+        let HeartbeatOutcome { gap, learning, was } = outcome;
         io.note(Note::Heard { service, gap, learning, newest, was });
         self.fail_back_if_replaced(monitor, service, newest.0, io);
     }
@@ -188,12 +188,12 @@ impl FailureDetector {
         let now = io.now();
         // `elapsed` is the silence so far. If the first heartbeat is not due yet, the silence has
         // not begun, and `until_due` is the time until it begins.
-        let (passed, ahead) = match watch.silence(now) {
+        let (elapsed, until_due) = match watch.silence(now) {
             Some(silence) => (silence.0, 0),
             None => (0, last.since(now).0),
         };
         let mut arm = |timer, level: f64| {
-            let wait = self.crossing(&watch.gaps, level).0.saturating_sub(passed) + ahead;
+            let wait = self.crossing(&watch.gaps, level).0.saturating_sub(elapsed) + until_due;
             io.arm(timer, Span(wait));
             let wait = i64::try_from(wait).unwrap_or(i64::MAX);
             LocalTime(io.now().0.saturating_add(wait))
@@ -259,15 +259,15 @@ impl FailureDetector {
     /// thread races with the receiving thread. Here the timers go first, which is the dangerous
     /// order: without this guard, the monitor suspects every service.
     fn correct_for_pause(&self, monitor: &mut Monitor, io: &mut Context<'_, Self>) -> bool {
-        let (now, seen) = (io.now(), monitor.seen);
+        let (now, last_step) = (io.now(), monitor.seen);
         let late = |due: LocalTime| now.since(due) > TIMER_TOLERANCE;
         let overdue = monitor.watches.values().filter_map(|watch| watch.due).any(late);
         // A forward jump must be handled at once, or it would later be mistaken for a pause.
         // Deadlines are recorded on the wall clock, but timers run on the monotonic clock. After
         // the jump, a timer that fires on time would therefore seem overdue.
-        let passed = now.since(seen);
-        let jump = Span(passed.0.saturating_sub(io.stopwatch().since(monitor.ran).0));
-        if !(overdue || now < seen || jump > TIMER_TOLERANCE) {
+        let elapsed = now.since(last_step);
+        let jump = Span(elapsed.0.saturating_sub(io.monotonic_now().since(monitor.ran).0));
+        if !(overdue || now < last_step || jump > TIMER_TOLERANCE) {
             return false;
         }
         if !io.line(Line::OwnPause) {
@@ -276,15 +276,15 @@ impl FailureDetector {
             }
             return false;
         }
-        io.note(match now < seen {
-            true => Note::SetBack { span: seen.since(now) },
+        io.note(match now < last_step {
+            true => Note::SetBack { span: last_step.since(now) },
             false if jump > TIMER_TOLERANCE => Note::SetForward { span: jump },
-            false => Note::Slept { span: passed },
+            false => Note::Slept { span: elapsed },
         });
-        let moved = now.0.saturating_sub(seen.0);
+        let shift = now.0.saturating_sub(last_step.0);
         for (service, watch) in monitor.watches.iter_mut() {
             let Some(last) = &mut watch.last else { continue };
-            last.0 = last.0.saturating_add(moved);
+            last.0 = last.0.saturating_add(shift);
             watch.mended = Corrected::Yes;
             self.set_timers(watch, *service, io);
         }
@@ -294,11 +294,11 @@ impl FailureDetector {
     /// Resumes after a garbage collection: checks the clock first, then handles the queued
     /// messages.
     fn resume(&self, monitor: &mut Monitor, io: &mut Context<'_, Self>) {
-        let waiting = monitor.inbox.take().unwrap_or_default();
+        let queued = monitor.inbox.take().unwrap_or_default();
         io.note(Note::Awake);
         self.correct_for_pause(monitor, io);
         self.check_thresholds(monitor, io);
-        for (from, message) in waiting {
+        for (from, message) in queued {
             self.receive(monitor, from, message, io);
         }
         self.resume_incidents(monitor, io);

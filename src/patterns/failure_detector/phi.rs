@@ -20,7 +20,7 @@
 //! The exception is `one_minus_cdf`, which computes P as 1 − cdf. It exists to demonstrate that
 //! this loses all precision at φ = 16.
 
-use super::params::Model;
+use super::Model;
 use std::f64::consts::{LN_10, SQRT_2};
 
 /// ln √(2π).
@@ -106,9 +106,9 @@ pub fn normal_at(phi: f64) -> f64 {
     // iteration never overshoots.
     let mut y = libm::sqrt(2.0 * LN_10 * phi);
     for _ in 0..200 {
-        let now = normal(y);
-        let hazard = libm::exp(now * LN_10 - 0.5 * y * y - LN_SQRT_TAU);
-        let step = (now - phi) * LN_10 / hazard;
+        let current = normal(y);
+        let hazard = libm::exp(current * LN_10 - 0.5 * y * y - LN_SQRT_TAU);
+        let step = (current - phi) * LN_10 / hazard;
         y -= step;
         if step.abs() <= 1e-15 * y.abs() {
             break;
@@ -136,10 +136,10 @@ pub fn exponential_at(phi: f64) -> f64 {
 pub fn fingerprint() -> u64 {
     let levels = (-100..=370).map(|tenth| f64::from(tenth) / 10.0);
     let forward = levels.flat_map(|y| [normal(y), logistic(y)]);
-    let back = (1..=160).map(|tenth| f64::from(tenth) / 10.0);
-    let back = back.flat_map(|phi| [normal_at(phi), logistic_at(phi), exponential_at(phi)]);
+    let inverse = (1..=160).map(|tenth| f64::from(tenth) / 10.0);
+    let inverse = inverse.flat_map(|phi| [normal_at(phi), logistic_at(phi), exponential_at(phi)]);
     // FNV-1a, applied to 64-bit words instead of bytes.
-    forward.chain(back).fold(0xcbf2_9ce4_8422_2325, |sum: u64, value| {
+    forward.chain(inverse).fold(0xcbf2_9ce4_8422_2325, |sum: u64, value| {
         (sum ^ value.to_bits()).wrapping_mul(0x0100_0000_01b3)
     })
 }
@@ -167,9 +167,9 @@ mod tests {
     #[test]
     fn both_models_match_the_reference() {
         let mut rows = 0;
-        for [y, one, other] in reference() {
-            assert_close(normal(y), one, 1e-13);
-            assert_close(logistic(y), other, 1e-13);
+        for [y, normal_phi, logistic_phi] in reference() {
+            assert_close(normal(y), normal_phi, 1e-13);
+            assert_close(logistic(y), logistic_phi, 1e-13);
             rows += 1;
         }
         assert_eq!(rows, 189, "from −10 to 37 in quarters");
@@ -216,11 +216,11 @@ mod tests {
         for step in -60..=60 {
             let y = f64::from(step) / 10.0;
             let e = libm::exp(-y * (SLOPE + CUBIC * y * y));
-            let theirs = match y > 0.0 {
+            let pekko_phi = match y > 0.0 {
                 true => -libm::log10(e / (1.0 + e)),
                 false => -libm::log10(1.0 - 1.0 / (1.0 + e)),
             };
-            assert!((logistic(y) - theirs).abs() < 1e-12, "{y}: {} ≠ {theirs}", logistic(y));
+            assert!((logistic(y) - pekko_phi).abs() < 1e-12, "{y}: {} ≠ {pekko_phi}", logistic(y));
         }
     }
 

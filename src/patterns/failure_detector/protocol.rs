@@ -116,8 +116,8 @@ impl Protocol for FailureDetector {
         }
     }
 
-    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
-        history.record(now, who, note);
+    fn remember(history: &mut History, now: Time, node: NodeId, note: &Note) {
+        history.record(now, node, note);
     }
 
     fn befalls(history: &mut History, now: Time, fault: &Fault) {
@@ -142,8 +142,8 @@ impl Protocol for FailureDetector {
     /// Returns whether a pending timer or message is background activity, which recurs forever and
     /// so does not keep a run from ending. Only the one-time timers `Started`, `Awake` and `Fail`
     /// are not.
-    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
-        match routine {
+    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+        match activity {
             PendingActivity::Timer(timer) => {
                 !matches!(timer, Timer::Started | Timer::Awake | Timer::Fail)
             }

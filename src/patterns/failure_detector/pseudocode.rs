@@ -180,12 +180,12 @@ on waking from a pause of my own:         # blame-no-other
 
 /// Returns the pseudocode for the detector, model and action that these settings select.
 pub(super) fn algorithm(detector: &FailureDetector) -> Algorithm {
-    let read = |text: &str| Code::parse(text, &RULES, switched_off(detector));
+    let parse = |text: &str| Code::parse(text, &RULES, switched_off(detector));
     let code = match (detector.detector, detector.swim.probe) {
-        (Detector::Phi, _) => with_action(with_model(read(MONITOR), detector), detector),
-        (Detector::Swim, Order::Everybody) => read(ALL_TO_ALL),
+        (Detector::Phi, _) => with_action(with_model(parse(MONITOR), detector), detector),
+        (Detector::Swim, Order::Everybody) => parse(ALL_TO_ALL),
         (Detector::Swim, _) => {
-            let mut code = read(SWIM);
+            let mut code = parse(SWIM);
             if !detector.is_enabled(Line::TimeToRefute) {
                 code.reword(Line::SuspectSilent, "view[target] = dead");
                 code.remove(Line::DeclareDead);

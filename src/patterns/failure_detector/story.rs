@@ -180,8 +180,8 @@ fn suspected(now: &Now) -> Option<String> {
 fn failover(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
         Note::Moved { service, to: Site::Standby } => {
-            let account = service_history(now, *service)?;
-            Some(text::failover(*service, account.downtime, account.down.is_none()))
+            let history_of = service_history(now, *service)?;
+            Some(text::failover(*service, history_of.downtime, history_of.down.is_none()))
         }
         _ => None,
     })
@@ -189,8 +189,8 @@ fn failover(now: &Now) -> Option<String> {
 
 fn start(now: &Now) -> Option<String> {
     let Some((_, _, Message::Start { after })) = now.arrived() else { return None };
-    now.notes().find_map(|(who, note)| match note {
-        Note::Starting { .. } => Some(text::start(who, now.protocol.start, *after > 0)),
+    now.notes().find_map(|(node, note)| match note {
+        Note::Starting { .. } => Some(text::start(node, now.protocol.start, *after > 0)),
         _ => None,
     })
 }
@@ -221,8 +221,9 @@ fn suspect_was_alive(now: &Now) -> Option<String> {
 /// replacement is pending.
 fn restored(now: &Now) -> Option<String> {
     let history = now.world.history();
-    let had_incident =
-        |account: &ServiceHistory| !account.failures.is_empty() || !account.suspicions.is_empty();
+    let had_incident = |history_of: &ServiceHistory| {
+        !history_of.failures.is_empty() || !history_of.suspicions.is_empty()
+    };
     let monitor = now.world.node(MONITOR).monitor()?;
     let is_healthy = |service: NodeId| {
         let trusted = monitor.watches.get(&service).is_none_or(|one| one.level != Level::Suspected);
@@ -235,9 +236,9 @@ fn restored(now: &Now) -> Option<String> {
         && history.accounts.values().any(had_incident)
         && now.protocol.watched().all(is_healthy);
     is_restored.then(|| {
-        let waited = history.accounts.iter().filter(|(_, account)| account.downtime.0 > 0);
+        let waited = history.accounts.iter().filter(|(_, history_of)| history_of.downtime.0 > 0);
         let waited: Vec<(NodeId, Span)> =
-            waited.map(|(service, account)| (*service, account.downtime)).collect();
+            waited.map(|(service, history_of)| (*service, history_of.downtime)).collect();
         text::restored(now.step.time, &waited)
     })
 }
@@ -288,7 +289,7 @@ fn detection_time_answer(now: &Now) -> Option<usize> {
 
 fn are_clients_waiting(now: &Now) -> bool {
     let waits =
-        |service| service_history(now, service).is_some_and(|account| account.down.is_some());
+        |service| service_history(now, service).is_some_and(|history_of| history_of.down.is_some());
     now.notes().any(|(_, note)| match note {
         Note::Suspected { service, .. } => waits(*service),
         _ => false,
@@ -309,7 +310,7 @@ fn recovery_answer(now: &Now) -> Option<usize> {
 
 /// Returns a specific description for steps that the generic one does not fit: a command that has
 /// an effect, an input during the monitor's garbage collection, and an ignored heartbeat.
-pub(super) fn tell(now: &Now) -> Option<String> {
+pub(super) fn describe_step(now: &Now) -> Option<String> {
     if let Some((who, command)) = now.command() {
         let idle = now.notes().any(|(_, note)| matches!(note, Note::Idle));
         let is_done = now.step.applied.outcome == Outcome::Done && !idle;

@@ -148,7 +148,7 @@ mod tests {
     /// The mean gap is 1 s, σ is at its floor of 100 ms, and the threshold is φ = 8. The expected
     /// silences are exact to the microsecond.
     #[test]
-    fn conviction_in_closed_form() {
+    fn suspicion_time_matches_the_closed_form() {
         let gaps = constant(Span::seconds(1));
         for (query, us) in [
             ("model=normal", 1_561_201),

@@ -111,7 +111,7 @@ impl FailureDetector {
     /// The gap since the last heartbeat is recorded, unless it was long enough for the service to
     /// be suspected. Such a gap counts as an outage.
     pub fn heartbeat(&self, watch: &mut Watch, now: LocalTime) -> HeartbeatOutcome {
-        watch.level = self.judge(watch, now).max(watch.level);
+        watch.level = self.classify(watch, now).max(watch.level);
         let newest = (1, watch.newest.1 + 1);
         self.process_heartbeat(watch, newest, now, |line| self.is_enabled(line))
             .expect("the heartbeat is the newest")
@@ -124,7 +124,7 @@ impl FailureDetector {
     }
 
     /// Classifies the service at `now`.
-    pub fn judge(&self, watch: &Watch, now: LocalTime) -> Level {
+    pub fn classify(&self, watch: &Watch, now: LocalTime) -> Level {
         let suspicion = self.suspicion(watch, now);
         match self.alert_threshold() {
             _ if suspicion >= self.threshold() => Level::Suspected,
@@ -147,15 +147,15 @@ impl FailureDetector {
         if newest <= watch.newest && rule(Line::NewerOnly) {
             return None;
         }
-        let heard = watch.silence(now).filter(|_| watch.is_heard());
+        let silence = watch.silence(now).filter(|_| watch.is_heard());
         let outage = watch.level == Level::Suspected || newest.0 > watch.newest.0;
-        let learning = match heard {
+        let learning = match silence {
             None => GapHandling::Invents,
             Some(_) if watch.mended == Corrected::Yes => GapHandling::Asleep,
             Some(_) if outage && rule(Line::SkipOutage) => GapHandling::Outage,
             Some(_) => GapHandling::Learns,
         };
-        let gap = heard.unwrap_or(Span(0));
+        let gap = silence.unwrap_or(Span(0));
         match learning {
             GapHandling::Invents => watch.gaps = Gaps::around(self.heartbeat),
             GapHandling::Learns => {

@@ -5,7 +5,7 @@ use super::guarantees::{
     BOUND, CRASHES, EQUAL, FORWARD, FRESH, MISSING_REPORTED, MOMENT, ONCE, ORDER, PAUSE, TRACED,
     TRIED,
 };
-use super::text::{self, short};
+use super::text::{self, short_duration};
 use super::{Execution, Federation, Hedge, Mistake, Moment};
 use crate::lesson::algorithm::{Pseudocode, rule_options};
 use crate::lesson::{Algorithm, Rule, Switch, lines};
@@ -137,7 +137,10 @@ on Update(newData, time):
 pub(super) fn algorithm(it: &Federation) -> Algorithm {
     let mut code = Pseudocode::parse("", &RULES, switched_off(it));
     if it.centralised == Switch::On {
-        code.append(&format!("## Central database\nevery {}: # +copy-tables", short(COPY_EVERY)));
+        code.append(&format!(
+            "## Central database\nevery {}: # +copy-tables",
+            short_duration(COPY_EVERY)
+        ));
         code.append(ON_QUERY_FROM_COPY);
     } else {
         append_sub_queries(it, &mut code);
@@ -171,7 +174,10 @@ pub(super) fn algorithm(it: &Federation) -> Algorithm {
 fn append_sub_queries(it: &Federation, code: &mut Pseudocode<Line>) {
     code.append(ENGINE);
     if it.cut == Moment::Common {
-        code.append(&format!("  subs.moment = now - {} # +split", short(it.snapshot_lag())));
+        code.append(&format!(
+            "  subs.moment = now - {} # +split",
+            short_duration(it.snapshot_lag())
+        ));
     }
     code.append(match it.execution {
         Execution::Parallel => "  for sub in subs, in parallel: # +send-query",

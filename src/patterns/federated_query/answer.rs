@@ -67,15 +67,15 @@ pub struct Answer {
     /// filled in even if the `say-missing` rule is off.
     pub absent: Vec<u8>,
     /// The snapshot consistency that the result claims for its prices.
-    pub moments: Consistency,
+    pub consistency: Consistency,
 }
 
 impl Read {
     /// Returns the provenance of the rows in a sub-query's reply.
     pub(super) fn of(sub_query: u8, source: u8, reply: &Reply) -> Read {
-        let Reply { from, version, since, as_of, received_at: came, .. } = *reply;
+        let Reply { from, version, since, as_of, received_at, .. } = *reply;
         let rows = reply.rows.rows().len() as u64;
-        Read { sub_query, source, from, version, since, as_of, received_at: came, rows }
+        Read { sub_query, source, from, version, since, as_of, received_at, rows }
     }
 }
 
@@ -101,8 +101,8 @@ impl Answer {
 
     /// Returns the reads that contributed to a row.
     pub fn reads_of(&self, row: usize) -> impl Iterator<Item = &Read> {
-        let parts = self.origins.get(row).copied().unwrap_or(0);
-        self.reads.iter().filter(move |read| parts >> read.sub_query & 1 == 1)
+        let mask = self.origins.get(row).copied().unwrap_or(0);
+        self.reads.iter().filter(move |read| mask >> read.sub_query & 1 == 1)
     }
 
     /// Returns the query's latency at the engine.

@@ -22,10 +22,10 @@ impl Federation {
     pub(super) fn record_reply(&self, node: &mut Engine, source: u8, reply: &Reply, latency: Span) {
         let known = node.versions.entry(source).or_insert(0);
         *known = (*known).max(reply.version);
-        let times = node.latencies.entry(source).or_default();
-        times.push(u32::try_from(latency.0).unwrap_or(u32::MAX));
-        if times.len() > LATENCY_SAMPLES {
-            times.remove(0);
+        let samples = node.latencies.entry(source).or_default();
+        samples.push(u32::try_from(latency.0).unwrap_or(u32::MAX));
+        if samples.len() > LATENCY_SAMPLES {
+            samples.remove(0);
         }
     }
 
@@ -63,7 +63,7 @@ impl Federation {
         let bound = node.running.get(&number).map(|running| running.bound).unwrap_or_default();
         let fresh =
             self.freshness.is_none_or(|max_age| self.age_of(&it.reply, io.now()) <= max_age);
-        let is_within_ttl = io.stopwatch().since(it.inserted_at) <= ttl;
+        let is_within_ttl = io.monotonic_now().since(it.inserted_at) <= ttl;
         (is_within_ttl && fresh && bound.at.is_none()).then(|| it.reply.clone())
     }
 }

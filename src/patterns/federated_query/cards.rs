@@ -6,7 +6,7 @@ use super::cast::Node;
 use super::engine::{Engine, RunningQuery, Stage, SubQueryRun};
 use super::manager::Manager;
 use super::source::Source;
-use super::text::{bytes, cards as words, money, short};
+use super::text::{bytes, cards as words, money, short_duration};
 use super::{Federation, Workload};
 use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Switch, Tone};
 use crate::patterns::kit::words::listed;
@@ -99,7 +99,7 @@ pub(super) fn card(it: &Federation, world: &Cluster, id: NodeId) -> Card {
 }
 
 fn manager_card(it: &Federation, manager: &Manager) -> Card {
-    let mut rows = vec![Row::durable(words::SENT, manager.asked)];
+    let mut rows = vec![Row::durable(words::SENT, manager.queries_sent)];
     if !manager.open.is_empty() {
         let open = words::queries(manager.open.keys().copied());
         rows.push(Row::volatile(words::WAITS_FOR, open));
@@ -107,8 +107,8 @@ fn manager_card(it: &Federation, manager: &Manager) -> Card {
     if let Some(result) = &manager.last {
         let name = if manager.open.is_empty() { words::RESULT } else { words::PREVIOUS };
         rows.extend(result.total.map(|total| Row::volatile(name, money(total))));
-        rows.push(Row::volatile(words::TOOK, short(result.latency())));
-        rows.push(Row::volatile(words::OLDEST, short(result.age())));
+        rows.push(Row::volatile(words::TOOK, short_duration(result.latency())));
+        rows.push(Row::volatile(words::OLDEST, short_duration(result.age())));
         for (name, sources) in
             [(words::MISSING, &result.missing), (words::OVER_BOUND, &result.stale)]
         {
@@ -175,19 +175,19 @@ fn sub_query_cell(it: &Federation, sub: &SubQueryRun) -> Cell {
 }
 
 fn source_card(it: &Federation, world: &Cluster, id: NodeId, source: &Source) -> Card {
-    let (of, is_primary) = (it.source_of(id), it.replica_of(id) == 0);
+    let (source_index, is_primary) = (it.source_of(id), it.replica_of(id) == 0);
     let stale = is_stale(it, world, id);
     let staleness_tone = if stale { Tone::Warn } else { Tone::Plain };
     let tables: Vec<(&str, usize)> =
-        it.data.sources.get(of as usize).map_or_else(Vec::new, |all| {
+        it.data.sources.get(source_index as usize).map_or_else(Vec::new, |all| {
             all.iter().map(|(name, table)| (&**name, table.rows().len())).collect()
         });
     let mut rows = vec![Row::durable(words::TABLES, words::tables(&tables))];
-    let price = price(it, of, source);
+    let price = price(it, source_index, source);
     if let Some((symbol, price)) = &price {
         rows.push(Row::durable(&words::price_of(symbol), price).tone(staleness_tone));
     }
-    if it.is_feed(of) {
+    if it.is_feed(source_index) {
         rows.push(Row::durable(words::UPDATES, source.ticks.len()));
     }
     match (is_primary, source.ticks.last()) {

@@ -1,5 +1,7 @@
 //! Keeps released paths and names working after they have changed. The project does not use them.
 
+mod methods;
+
 /// Re-exports of items that have moved to `federated_query`.
 #[deprecated(note = "now in `federated_query` itself")]
 pub mod params {

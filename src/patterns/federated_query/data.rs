@@ -362,9 +362,9 @@ impl Generator {
         }
         let sector =
             |at: u32| -> Row { [Value::Text(symbol(at)), SECTORS[draw(6) as usize].into()].into() };
-        let known = (0..symbols).filter(|at| at % 11 != 10).map(sector).collect();
+        let sectors = (0..symbols).filter(|at| at % 11 != 10).map(sector).collect();
         self.add_fragment(source, "profiles", profiles, None, Abilities::all());
-        self.add_fragment(source, "sectors", known, None, Abilities::all());
+        self.add_fragment(source, "sectors", sectors, None, Abilities::all());
     }
 }
 

@@ -148,13 +148,8 @@ pub struct FinishedQuery {
 impl SubQueryRun {
     /// Creates a sub-query that has not been sent.
     fn new(part: &Part) -> SubQueryRun {
-        let (attempts, doubled) = (Vec::new(), Vec::new());
-        SubQueryRun {
-            stage: Stage::Waiting,
-            query: part.query.clone(),
-            attempts,
-            extra_replies: doubled,
-        }
+        let (attempts, extra_replies) = (Vec::new(), Vec::new());
+        SubQueryRun { stage: Stage::Waiting, query: part.query.clone(), attempts, extra_replies }
     }
 
     /// Returns the rows, if they have arrived.
@@ -190,26 +185,26 @@ impl Federation {
             Input::Timer(Timer::Hedge(id)) => self.send_hedge(node, id, io),
             Input::Message { from, message } => match message {
                 Message::Ask { number } => {
-                    let known = node.running.contains_key(&number)
+                    let is_duplicate = node.running.contains_key(&number)
                         || node.queue.iter().any(|(queued, _)| *queued == number);
-                    if !known {
+                    if !is_duplicate {
                         node.queue.push((number, io.now()));
                         self.dispatch_queued(node, io);
                     }
                 }
-                Message::Rows { id, version, since, as_of, done, rows } => {
-                    let came = io.now();
-                    let (took, remembered) = (Span(0), false);
+                Message::Rows { id, version, since, as_of, served_at: done, rows } => {
+                    let received_at = io.now();
+                    let (latency, is_cached) = (Span(0), false);
                     let reply = Reply {
                         from,
                         version,
                         since,
                         as_of,
                         served_at: done,
-                        received_at: came,
-                        latency: took,
+                        received_at,
+                        latency,
                         rows,
-                        is_cached: remembered,
+                        is_cached,
                     };
                     self.on_rows(node, id, reply, io);
                 }
@@ -225,8 +220,8 @@ impl Federation {
         let ready = self.centralised == Switch::Off || !node.copies.is_empty();
         let busy = |node: &Engine| node.running.keys().filter(|number| **number > 0).count();
         while ready && busy(node) < self.workers as usize && !node.queue.is_empty() {
-            let (number, asked) = node.queue.remove(0);
-            self.start_query(node, number, asked, io);
+            let (number, arrived_at) = node.queue.remove(0);
+            self.start_query(node, number, arrived_at, io);
         }
     }
 
@@ -234,7 +229,7 @@ impl Federation {
         &self,
         node: &mut Engine,
         number: u32,
-        asked: LocalTime,
+        arrived_at: LocalTime,
         io: &mut Context<'_, Self>,
     ) {
         self.mark_plan_lines(io);
@@ -244,12 +239,10 @@ impl Federation {
             (self.cut == Moment::Common).then(|| LocalTime(now.0.saturating_sub(snapshot_lag)));
         let bound = Bound { age: self.freshness.filter(|_| at.is_none()), at };
         let SplitQuery { queried: sources, pruned, parts, .. } = &*self.split;
-        io.note(Note::Planned { number, asked: sources.clone(), pruned: pruned.clone() });
+        io.note(Note::Planned { number, queried: sources.clone(), pruned: pruned.clone() });
         let sub_queries = parts.iter().map(SubQueryRun::new).collect();
-        node.running.insert(
-            number,
-            RunningQuery { arrived_at: asked, started_at: now, sub_queries, bound },
-        );
+        node.running
+            .insert(number, RunningQuery { arrived_at, started_at: now, sub_queries, bound });
         self.advance(node, number, io);
     }
 
@@ -281,9 +274,9 @@ impl Federation {
     pub(super) fn advance(&self, node: &mut Engine, number: u32, io: &mut Context<'_, Self>) {
         loop {
             let Some(running) = node.running.get(&number) else { return };
-            let asked = |sub: &SubQueryRun| sub.stage == Stage::Sent;
+            let is_sent = |sub: &SubQueryRun| sub.stage == Stage::Sent;
             let sequential = self.execution == Execution::Sequential;
-            let busy = sequential && running.sub_queries.iter().any(asked);
+            let busy = sequential && running.sub_queries.iter().any(is_sent);
             let ready = |at: &usize| {
                 let closed = |it: &u8| running.sub_queries[*it as usize].is_closed();
                 running.sub_queries[*at].stage == Stage::Waiting
@@ -303,15 +296,16 @@ impl Federation {
     /// Serves a sub-query from the cache or the central copy, or sends it to a source.
     fn issue(&self, node: &mut Engine, number: u32, at: u8, io: &mut Context<'_, Self>) {
         let Some(running) = node.running.get_mut(&number) else { return };
-        let needs = self.dependencies(number, at as usize);
-        let inputs: Vec<_> = needs.iter().map(|it| &running.sub_queries[*it as usize]).collect();
+        let dependencies = self.dependencies(number, at as usize);
+        let inputs: Vec<_> =
+            dependencies.iter().map(|it| &running.sub_queries[*it as usize]).collect();
         let rows: Vec<_> = inputs.iter().map(|sub| sub.reply().map(|reply| &reply.rows)).collect();
         let query = match number {
             0 => running.sub_queries[at as usize].query.clone(),
             _ => self.split.bind_request(at, &rows, self),
         };
         running.sub_queries[at as usize].query = query.clone();
-        if !needs.is_empty() {
+        if !dependencies.is_empty() {
             io.line(Line::WaitForKeys);
         }
         let source = query.source;
@@ -343,16 +337,19 @@ impl Federation {
     }
 
     fn on_rows(&self, node: &mut Engine, id: SubId, mut reply: Reply, io: &mut Context<'_, Self>) {
-        let now = io.stopwatch();
+        let now = io.monotonic_now();
         let once = io.line(Line::CountOnce);
         let Some(running) = node.running.get_mut(&id.query) else {
-            let had = node.finished.get(&id.query).is_some_and(|had| had >> id.sub_query & 1 == 1);
-            return io.note(Note::Ignored { id, from: reply.from, had });
+            let had_rows = node
+                .finished
+                .get(&id.query)
+                .is_some_and(|had_rows| had_rows >> id.sub_query & 1 == 1);
+            return io.note(Note::Ignored { id, from: reply.from, had_rows });
         };
         let Some(sub) = running.sub_queries.get_mut(id.sub_query as usize) else { return };
         let Some(attempt) = sub.attempts.get_mut(id.attempt_index()) else { return };
         let is_duplicate = std::mem::replace(&mut attempt.is_closed, true);
-        let took = now.since(attempt.sent);
+        let latency = now.since(attempt.sent);
         if sub.stage != Stage::Sent {
             // With `count-once` off, a reply to another attempt is counted too. A duplicate of the
             // same reply is always ignored.
@@ -360,8 +357,8 @@ impl Federation {
                 io.note(Note::CountedTwice { id, from: reply.from });
                 sub.extra_replies.push(reply);
             } else {
-                let had = sub.reply().is_some();
-                io.note(Note::Ignored { id, from: reply.from, had });
+                let had_rows = sub.reply().is_some();
+                io.note(Note::Ignored { id, from: reply.from, had_rows });
             }
             return;
         }
@@ -376,7 +373,7 @@ impl Federation {
         }
         let age = io.now().since(reply.as_of);
         io.note(Note::RowsReceived { id, source, from: reply.from, age, rows: count });
-        self.record_reply(node, source, &reply, took);
+        self.record_reply(node, source, &reply, latency);
         if id.query > 0 {
             self.cache_rows(node, id, &reply, now);
         }
@@ -428,8 +425,9 @@ impl Federation {
             reads.extend(sub.counted_replies().map(|reply| Read::of(at, source, reply)));
             match sub.reply() {
                 Some(reply) => {
-                    let old = self.freshness.is_some_and(|bound| self.age_of(reply, now) > bound);
-                    if old {
+                    let is_stale =
+                        self.freshness.is_some_and(|bound| self.age_of(reply, now) > bound);
+                    if is_stale {
                         add(&mut stale, source);
                     }
                 }
@@ -444,7 +442,7 @@ impl Federation {
         }
         let prices = reads.iter().filter(|read| self.is_feed(read.source));
         let intervals: Vec<_> = prices.map(|read| (read.since, read.as_of)).collect();
-        let moments = match intervals.len() < 2 || io.line(Line::OneMoment) {
+        let consistency = match intervals.len() < 2 || io.line(Line::OneMoment) {
             true => Consistency::of(&intervals),
             false => Consistency::Consistent,
         };
@@ -461,7 +459,7 @@ impl Federation {
             missing,
             stale,
             absent,
-            moments,
+            consistency,
         }
     }
 
@@ -497,9 +495,8 @@ impl Federation {
         io.line(Line::CopyTables);
         let sub_queries =
             SplitQuery::full_copy(&self.known).parts.iter().map(SubQueryRun::new).collect();
-        let (asked, begun, bound) = (io.now(), io.now(), Bound::default());
-        node.running
-            .insert(0, RunningQuery { arrived_at: asked, started_at: begun, sub_queries, bound });
+        let (arrived_at, started_at, bound) = (io.now(), io.now(), Bound::default());
+        node.running.insert(0, RunningQuery { arrived_at, started_at, sub_queries, bound });
         self.advance(node, 0, io);
     }
 

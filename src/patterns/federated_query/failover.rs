@@ -47,8 +47,8 @@ impl Federation {
         let replica_order = self.replica_order(source, number);
         let is_eligible =
             |to: &NodeId| sub.query.replicas.contains(&u32::from(self.replica_of(*to)));
-        let asked = |to: &NodeId| sub.attempts.iter().any(|attempt| attempt.to == *to);
-        let mut untried = replica_order.into_iter().filter(|to| is_eligible(to) && !asked(to));
+        let was_tried = |to: &NodeId| sub.attempts.iter().any(|attempt| attempt.to == *to);
+        let mut untried = replica_order.into_iter().filter(|to| is_eligible(to) && !was_tried(to));
         let next = untried.next().filter(|_| match why {
             Why::First => io.line(Line::SendQuery),
             Why::Hedged => io.line(Line::AskOneMore),
@@ -67,7 +67,7 @@ impl Federation {
         let attempt = sub.attempts.len() as u8 + 1;
         let id = SubId { query: number, sub_query: at, attempt };
         sub.stage = Stage::Sent;
-        sub.attempts.push(Attempt { to, sent: io.stopwatch(), is_closed: false });
+        sub.attempts.push(Attempt { to, sent: io.monotonic_now(), is_closed: false });
         let query = sub.query.clone();
         io.note(Note::Sent { id, source, to, why });
         io.send(to, Message::Query { id, query, bound });

@@ -17,11 +17,11 @@ use crate::sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node { Manager(manager), Engine(engine), Source(source) }
-    struct Manager { asked, open, last, orders, pending_orders, loss }
+    struct Manager { queries_sent, open, last, orders, pending_orders, loss }
     struct Engine { queue, running, cache, versions, latencies, copies, copied, finished, last }
     struct Source { ticks, as_of, queue, serving, speed, served, sold }
     struct Answer {
-        number, started_at, finished_at, rows, origins, total, reads, names, missing, stale, absent, moments,
+        number, started_at, finished_at, rows, origins, total, reads, names, missing, stale, absent, consistency,
     }
     struct RunningQuery { arrived_at, started_at, sub_queries, bound }
     struct CacheEntry { reply, inserted_at }

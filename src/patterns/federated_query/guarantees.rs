@@ -81,8 +81,8 @@ pub(super) fn all() -> Vec<Property<Federation>> {
 /// Returns the reason for waiving guarantee `id`, if there is one. Guarantees that rely on
 /// timestamps from different nodes are waived once a fault has changed any node's clock.
 pub(super) fn excuse(world: &Cluster, id: &str) -> Option<String> {
-    let compares = matches!(id, BOUND | MOMENT | TRACED | EQUAL | FRESH | FORWARD);
-    (compares && world.history().skewed).then(|| unless::SKEWED.to_string())
+    let compares_clocks = matches!(id, BOUND | MOMENT | TRACED | EQUAL | FRESH | FORWARD);
+    (compares_clocks && world.history().skewed).then(|| unless::SKEWED.to_string())
 }
 
 /// Describes the first applicable guarantee that is currently violated, if any.
@@ -140,8 +140,8 @@ fn check_provenance(it: &Federation, world: &Cluster, result: &Answer) -> CheckR
 
 fn check_staleness(it: &Federation, result: &Answer) -> CheckResult {
     let Some(bound) = it.freshness else { return Ok(()) };
-    let silent = |read: &&Read| !result.stale.contains(&read.source);
-    for read in result.reads.iter().filter(silent) {
+    let is_unreported = |read: &&Read| !result.stale.contains(&read.source);
+    for read in result.reads.iter().filter(is_unreported) {
         let age: Span = result.finished_at.since(read.as_of);
         if age > bound {
             return Err(broken::bound(&it.source_name(read.source), age, bound));
@@ -173,7 +173,7 @@ fn check_missing_reported(it: &Federation, result: &Answer) -> CheckResult {
 pub(super) fn check_snapshot(it: &Federation, world: &Cluster, result: &Answer) -> CheckResult {
     let prices = result.reads.iter().filter(|read| it.is_feed(read.source));
     let versions = prices.map(|read| (read.source, read.version));
-    match result.moments {
+    match result.consistency {
         Consistency::Consistent if !world.history().is_consistent(versions) => {
             Err(broken::moment(result.number))
         }
@@ -222,9 +222,9 @@ fn check_failover(it: &Federation, world: &Cluster) -> CheckResult {
         engine.running.values().chain(last).flat_map(|one: &RunningQuery| &one.sub_queries);
     for sub in sub_queries.filter(|sub: &&SubQueryRun| sub.stage == Stage::Missing) {
         let source = sub.query.source;
-        let asked = |id| sub.attempts.iter().any(|attempt| attempt.to == id);
+        let was_tried = |id| sub.attempts.iter().any(|attempt| attempt.to == id);
         let mut replicas = sub.query.replicas.iter().filter(|at| **at < it.replicas.into());
-        if let Some(untried) = replicas.find(|at| !asked(it.replica(source, **at as u16))) {
+        if let Some(untried) = replicas.find(|at| !was_tried(it.replica(source, **at as u16))) {
             let id = it.replica(source, *untried as u16);
             return Err(broken::tried(&it.source_name(source), &it.node_in_sentence(id)));
         }

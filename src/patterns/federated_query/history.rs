@@ -103,14 +103,14 @@ impl History {
                 self.events.push(Event::Answered(answer.clone()));
             }
             Note::Received { op, .. } => {
-                if let Some(asked) = stats.open.remove(&op.number) {
-                    stats.latencies.push(now.since(asked));
+                if let Some(sent_at) = stats.open.remove(&op.number) {
+                    stats.latencies.push(now.since(sent_at));
                 }
                 stats.last = Some(now);
             }
-            Note::Sold { shares, seen, paid, .. } => {
+            Note::Sold { shares, expected, paid, .. } => {
                 stats.sold += 1;
-                stats.lost += (seen - paid) * shares;
+                stats.lost += (expected - paid) * shares;
             }
             Note::Copied { bytes, .. } => stats.copied = *bytes,
             Note::ServedStale { age, .. } => self.events.push(Event::ServedStale(who, *age)),
@@ -156,6 +156,6 @@ impl Stats {
         self.ages.push(answer.age());
         self.partial += u32::from(!answer.missing.is_empty());
         self.stale += u32::from(!answer.stale.is_empty());
-        self.consistent += u32::from(answer.moments == Consistency::Consistent);
+        self.consistent += u32::from(answer.consistency == Consistency::Consistent);
     }
 }

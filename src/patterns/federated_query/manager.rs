@@ -21,7 +21,7 @@ const MAX_ATTEMPTS: u8 = 4;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Manager {
     /// Number of queries sent so far. Durable.
-    pub asked: u32,
+    pub queries_sent: u32,
     /// Unanswered queries by number, each with its number of attempts and the time of its first
     /// attempt.
     pub open: SortedMap<u32, (u8, LocalTime)>,
@@ -40,8 +40,8 @@ pub struct Manager {
 impl Manager {
     /// Returns the state that survives a crash.
     pub(super) fn after_crash(&self) -> Manager {
-        let Manager { asked, orders, loss: lost, .. } = *self;
-        Manager { asked, orders, loss: lost, ..Manager::default() }
+        let Manager { queries_sent: asked, orders, loss, .. } = *self;
+        Manager { queries_sent: asked, orders, loss, ..Manager::default() }
     }
 }
 
@@ -58,7 +58,7 @@ impl Federation {
         io: &mut Context<'_, Self>,
     ) {
         match input {
-            Input::Boot if self.workload != Workload::Story && node.asked == 0 => {
+            Input::Boot if self.workload != Workload::Story && node.queries_sent == 0 => {
                 io.arm(Timer::Begin, self.tick);
             }
             Input::Timer(Timer::Begin) => {
@@ -72,9 +72,11 @@ impl Federation {
                 self.receive(node, answer, io);
             }
             Input::Message { message: Message::Sold { number, paid }, .. } => {
-                if let Some((symbol, shares, seen, answer)) = node.pending_orders.remove(&number) {
-                    node.loss += (seen - paid) * shares;
-                    io.note(Note::Sold { shares, symbol, seen, paid, answer });
+                if let Some((symbol, shares, expected, answer)) =
+                    node.pending_orders.remove(&number)
+                {
+                    node.loss += (expected - paid) * shares;
+                    io.note(Note::Sold { shares, symbol, expected, paid, answer });
                 }
             }
             _ => {}
@@ -83,11 +85,11 @@ impl Federation {
 
     fn ask(&self, node: &mut Manager, io: &mut Context<'_, Self>) {
         let limit = self.queries_max();
-        if node.asked >= limit {
-            return io.note(Note::QueryLimitReached { most: limit });
+        if node.queries_sent >= limit {
+            return io.note(Note::QueryLimitReached { limit });
         }
-        node.asked += 1;
-        let number = node.asked;
+        node.queries_sent += 1;
+        let number = node.queries_sent;
         node.open.insert(number, (1, io.now()));
         io.note(Note::Asked { op: OpId { at: io.me(), number } });
         io.send(ENGINE, Message::Ask { number });
@@ -120,7 +122,8 @@ impl Federation {
     /// In the `probe` workload, schedules the next query after a pause, in which the sources can
     /// become idle again.
     fn schedule_next_query(&self, node: &Manager, io: &mut Context<'_, Self>) {
-        if self.workload == Workload::Probe && node.asked < self.asks && node.open.is_empty() {
+        if self.workload == Workload::Probe && node.queries_sent < self.asks && node.open.is_empty()
+        {
             io.arm(Timer::Begin, self.work.times(PAUSE));
         }
     }
@@ -131,14 +134,15 @@ impl Federation {
         let source = self.source_of(at);
         let holding =
             |answer: &Rc<Answer>| Some((self.largest_holding(answer, source)?, answer.clone()));
-        let Some(((symbol, shares, seen), answer)) = node.last.as_ref().and_then(holding) else {
+        let Some(((symbol, shares, expected), answer)) = node.last.as_ref().and_then(holding)
+        else {
             return io.note(Note::NothingToSell);
         };
         node.orders += 1;
         let number = node.orders;
-        node.pending_orders.insert(number, (symbol.clone(), shares, seen, answer));
-        io.note(Note::Sells { shares, symbol: symbol.clone(), seen });
-        io.send(self.replica(source, 0), Message::Sell { number, symbol, shares, seen });
+        node.pending_orders.insert(number, (symbol.clone(), shares, expected, answer));
+        io.note(Note::Sells { shares, symbol: symbol.clone(), expected });
+        io.send(self.replica(source, 0), Message::Sell { number, symbol, shares, expected });
     }
 
     /// Finds the most valuable holding in `answer` that feed `source` has a price for. Returns its

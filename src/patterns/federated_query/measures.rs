@@ -10,16 +10,16 @@ use crate::sim::Span;
 
 /// Returns the metrics of a run.
 pub(super) fn metrics(run: &Run<'_, Federation>) -> Vec<Metric> {
-    let it = &run.world.history().stats;
+    let stats = &run.world.history().stats;
     let mean = |all: &[Span]| {
         let sum: f64 = all.iter().map(|span| span.as_ms()).sum();
         (!all.is_empty()).then(|| sum / all.len() as f64)
     };
-    let mut sorted = it.latencies.clone();
+    let mut sorted = stats.latencies.clone();
     sort_by_key(&mut sorted, |span| *span);
     let rank = (sorted.len() * 99).div_ceil(100).checked_sub(1);
-    let tail = rank.map(|rank| sorted[rank].as_ms());
-    let duration_ms = it.first.zip(it.last).map(|(first, last)| last.since(first).as_ms());
+    let p99 = rank.map(|rank| sorted[rank].as_ms());
+    let duration_ms = stats.first.zip(stats.last).map(|(first, last)| last.since(first).as_ms());
     let count = |count: u32| Some(f64::from(count));
     let originals = run.flights.iter().filter(|flight| flight.copy_of.is_none());
     let rows = originals.filter_map(|flight| match &flight.message {
@@ -27,26 +27,26 @@ pub(super) fn metrics(run: &Run<'_, Federation>) -> Vec<Metric> {
         _ => None,
     });
     let (sent, replies) = rows.fold((0, 0), |(bytes, count), more| (bytes + more, count + 1));
-    let finished = it.latencies.len() as f64;
+    let finished = stats.latencies.len() as f64;
     let values = [
-        mean(&it.latencies),
-        tail,
+        mean(&stats.latencies),
+        p99,
         (finished > 0.0).then(|| sent as f64 / finished),
-        mean(&it.ages),
+        mean(&stats.ages),
         duration_ms
             .filter(|duration_ms| *duration_ms > 0.0)
             .map(|duration_ms| finished * 1_000.0 / duration_ms),
         Some(finished),
-        count(it.partial),
-        count(it.stale),
-        count(it.consistent),
-        count(it.sent),
+        count(stats.partial),
+        count(stats.stale),
+        count(stats.consistent),
+        count(stats.sent),
         count(replies),
-        count(it.hedged),
-        count(it.failed_over),
-        count(it.cache_hits),
-        Some(it.copied as f64),
-        Some(it.lost as f64 / 100.0),
+        count(stats.hedged),
+        count(stats.failed_over),
+        count(stats.cache_hits),
+        Some(stats.copied as f64),
+        Some(stats.lost as f64 / 100.0),
     ];
     let labeled = text::METRICS.iter().zip(values);
     labeled.map(|((name, label), value)| Metric::new(name, label, value)).collect()

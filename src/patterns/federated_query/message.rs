@@ -58,7 +58,7 @@ pub enum Message {
         version: u32,
         since: LocalTime,
         as_of: LocalTime,
-        done: LocalTime,
+        served_at: LocalTime,
         rows: Relation,
     },
     /// Source to engine: the sub-query is rejected, because the data is too stale.
@@ -69,7 +69,7 @@ pub enum Message {
     Replicate { ticks: Rc<Vec<Tick>>, as_of: LocalTime },
     /// Manager to a feed's primary, which acts as the stock exchange: a sell order. `expected` is
     /// the price per share that she expects, in cents.
-    Sell { number: u32, symbol: Rc<str>, shares: i64, seen: i64 },
+    Sell { number: u32, symbol: Rc<str>, shares: i64, expected: i64 },
     /// Feed's primary to manager: the sell order was executed at `paid` cents per share.
     Sold { number: u32, paid: i64 },
 }
@@ -128,14 +128,14 @@ pub enum Note {
     Asked { op: OpId },
     /// The engine has planned a query. It will query the sources in `queried` and skip those in
     /// `pruned`.
-    Planned { number: u32, asked: Vec<u8>, pruned: Vec<u8> },
+    Planned { number: u32, queried: Vec<u8>, pruned: Vec<u8> },
     /// The engine sends a sub-query to a replica.
     Sent { id: SubId, source: u8, to: NodeId, why: Why },
     /// The engine has received a sub-query's rows.
     RowsReceived { id: SubId, source: u8, from: NodeId, age: Span, rows: u64 },
     /// The engine ignores a late reply. `had_rows` is true if the sub-query already had its rows,
     /// and false if the engine had given up on it.
-    Ignored { id: SubId, from: NodeId, had: bool },
+    Ignored { id: SubId, from: NodeId, had_rows: bool },
     /// With `count-once` off, the engine also counts a second reply to a sub-query.
     CountedTwice { id: SubId, from: NodeId },
     /// The engine serves a sub-query from its cache or the central copy.
@@ -152,16 +152,16 @@ pub enum Note {
     Ticked { source: u8, version: u32, jump: i32, at: LocalTime },
     /// The manager places a sell order. `expected` is the price per share that she expects, in
     /// cents.
-    Sells { shares: i64, symbol: Rc<str>, seen: i64 },
+    Sells { shares: i64, symbol: Rc<str>, expected: i64 },
     /// The manager's sell order has been executed at `paid` cents per share. `expected` is the
     /// price that she saw in `answer`.
-    Sold { shares: i64, symbol: Rc<str>, seen: i64, paid: i64, answer: Rc<Answer> },
+    Sold { shares: i64, symbol: Rc<str>, expected: i64, paid: i64, answer: Rc<Answer> },
     /// The manager has no result with a holding to sell.
     NothingToSell,
     /// A command to change prices was ignored, because only the primary of a feed sets prices.
     NoFeed,
     /// The lab's limit on the number of queries has been reached.
-    QueryLimitReached { most: u32 },
+    QueryLimitReached { limit: u32 },
     /// The lab's limit on the number of copied rows has been reached.
     CopyLimitReached,
     /// A source now runs at this percentage of its normal speed.

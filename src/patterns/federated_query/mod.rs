@@ -377,7 +377,7 @@ impl Asked {
 impl Mistake {
     /// Returns whether this mistake can have an effect under these settings.
     fn has_effect(self, values: &Values) -> bool {
-        let (asked, sources) = (selected_query(values), values.count("sources"));
+        let (query, sources) = (selected_query(values), values.count("sources"));
         let pushes = values.is_on("pushdown");
         match self {
             Mistake::None | Mistake::Silent => true,
@@ -387,9 +387,9 @@ impl Mistake {
                 let caches = values.span_or_off("cache").is_some();
                 values.span_or_off("freshness").is_some() || caches || values.is_on("centralised")
             }
-            Mistake::LimitOnce => pushes && asked.is_limited_twice(sources),
-            Mistake::Averages => pushes && asked.averages_sources(sources),
-            Mistake::Moments => asked.compares_prices(sources),
+            Mistake::LimitOnce => pushes && query.is_limited_twice(sources),
+            Mistake::Averages => pushes && query.averages_sources(sources),
+            Mistake::Moments => query.compares_prices(sources),
         }
     }
 }

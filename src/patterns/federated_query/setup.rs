@@ -155,7 +155,7 @@ impl Federation {
             for pushdown in [Switch::On, Switch::Off] {
                 let options = Options { join, pushdown, ..self.options() };
                 let link = format!("join={}&pushdown={}", choice.word(), pushdown.word());
-                all.push((text::choice(choice, pushdown), options, link));
+                all.push((text::alternative_label(choice, pushdown), options, link));
             }
         }
         all
@@ -193,7 +193,7 @@ impl Federation {
     }
 
     /// Returns the client whose holdings are queried.
-    fn asked_client(&self) -> Option<i64> {
+    fn queried_client(&self) -> Option<i64> {
         match &self.question {
             Question::Holdings { client } | Question::Portfolio { client } => Some(*client),
             _ => None,
@@ -212,7 +212,7 @@ impl Federation {
     pub(super) fn is_relevant(&self, source: u8) -> bool {
         let tables = self.split.plan.query.tables();
         tables.iter().filter(|table| self.has_table(source, table)).any(|table| {
-            let Some(client) = self.asked_client() else { return true };
+            let Some(client) = self.queried_client() else { return true };
             match &**table {
                 "positions" | "clients" => self.holdings(source, client).next().is_some(),
                 "quotes" if self.is_read_by_keys(source) => {
@@ -255,7 +255,7 @@ impl Federation {
         let quotes = self.data.sources.get(feed as usize)?.table("quotes")?;
         let mut held: SortedMap<&Name, i64> = SortedMap::new();
         let portfolios = self.portfolios();
-        let client = self.asked_client();
+        let client = self.queried_client();
         let all = client.into_iter().flat_map(|client| {
             portfolios.iter().flat_map(move |source| self.holdings(*source, client))
         });

@@ -177,10 +177,10 @@ impl Federation {
         io: &mut Context<'_, Self>,
     ) {
         let once = io.line(Line::SellOnce);
-        let before = node.sold.get(&order).copied();
+        let previous_price = node.sold.get(&order).copied();
         let price = || self.price(self.source_of(io.me()), symbol, &node.ticks);
-        let Some(paid) = before.filter(|_| once).or_else(price) else { return };
-        if before.is_some() && !once {
+        let Some(paid) = previous_price.filter(|_| once).or_else(price) else { return };
+        if previous_price.is_some() && !once {
             io.note(Note::SoldAgain { symbol: symbol.clone(), paid });
         }
         node.sold.insert(order, paid);
@@ -255,9 +255,9 @@ impl Federation {
     fn finish_job(&self, node: &mut Source, io: &mut Context<'_, Self>) {
         if let Some((job, JobResult { rows, version, since, as_of })) = node.serving.take() {
             node.served += 1;
-            let (id, done) = (job.id, io.now());
-            let as_of = if io.line(Line::TimeAtSource) { as_of } else { done };
-            io.send(job.from, Message::Rows { id, version, since, as_of, done, rows });
+            let (id, served_at) = (job.id, io.now());
+            let as_of = if io.line(Line::TimeAtSource) { as_of } else { served_at };
+            io.send(job.from, Message::Rows { id, version, since, as_of, served_at, rows });
         }
         self.start_next_job(node, io);
     }

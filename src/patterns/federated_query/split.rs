@@ -78,19 +78,19 @@ impl SplitQuery {
         };
         let parts = plan.parts.iter().map(part).collect();
         let sources = |ids: Vec<SourceId>| ids.into_iter().map(|id| id.0 as u8).collect();
-        let asked: Vec<u8> = sources(plan.sources());
+        let queried: Vec<u8> = sources(plan.sources());
         let mut pruned = Vec::new();
         for name in plan.query.tables() {
             let Some(table) = catalog.table(&name) else { continue };
             for fragment in &table.fragments {
                 let source = fragment.source.0 as u8;
-                if !asked.contains(&source) && !pruned.contains(&source) {
+                if !queried.contains(&source) && !pruned.contains(&source) {
                     pruned.push(source);
                 }
             }
         }
         let lineage = Lineage::of(&plan.finish).ok().map(Rc::new);
-        SplitQuery { plan: Rc::new(plan), parts, queried: asked, pruned, lineage }
+        SplitQuery { plan: Rc::new(plan), parts, queried, pruned, lineage }
     }
 
     /// Returns the sub-queries that build the central copy: a full scan of every table at every
@@ -126,8 +126,8 @@ impl SplitQuery {
             estimate: super::plan::Estimate::default(),
         };
         let plan = Rc::new(plan);
-        let (parts, asked, pruned) = (Vec::new(), Vec::new(), Vec::new());
-        SplitQuery { plan, parts, queried: asked, pruned, lineage: None }
+        let (parts, queried, pruned) = (Vec::new(), Vec::new(), Vec::new());
+        SplitQuery { plan, parts, queried, pruned, lineage: None }
     }
 
     /// Returns the request for the part at index `at`. For a bind join, it computes the keys from

@@ -53,8 +53,8 @@ pub fn quoted(name: &str) -> String {
         union unique update using values when where";
     let word = |c: char| c.is_ascii_alphanumeric() || c == '_';
     let plain = name.chars().all(word) && name.starts_with(|c: char| c.is_ascii_alphabetic());
-    let taken = KEYWORDS.split(' ').any(|word| word.eq_ignore_ascii_case(name));
-    match plain && !taken {
+    let is_keyword = KEYWORDS.split(' ').any(|word| word.eq_ignore_ascii_case(name));
+    match plain && !is_keyword {
         true => name.to_string(),
         false => format!("\"{}\"", name.replace('"', "\"\"")),
     }
@@ -174,18 +174,18 @@ fn compose_windows(inner: Window, outer: Window) -> Window {
 }
 
 fn join_block(join: &Join, nested: &mut u32) -> Block {
-    let free = |block: &Block| block.groups.is_none() && block.has_no_modifiers();
+    let is_joinable = |block: &Block| block.groups.is_none() && block.has_no_modifiers();
     let (mut left, mut right) = (block(&join.left, nested), block(&join.right, nested));
-    if !free(&left) {
+    if !is_joinable(&left) {
         left = left.into_subquery(nested);
     }
     // A left join must return NULL in all right-hand columns of an unmatched row. An expression
     // that is inlined into the select list would be evaluated after the join and might not be NULL,
     // so a right side with computed columns must become a derived table.
     let computed = right.columns.iter().any(|(_, text)| text.kind != ExprKind::Plain);
-    let filled = join.kind == JoinKind::Left && computed;
+    let pads_computed = join.kind == JoinKind::Left && computed;
     let clash = right.aliases.iter().any(|alias| left.aliases.contains(alias));
-    if !free(&right) || right.aliases.len() > 1 || filled || clash {
+    if !is_joinable(&right) || right.aliases.len() > 1 || pads_computed || clash {
         right = right.into_subquery(nested);
     }
     left.columns.append(&mut right.columns);

@@ -56,13 +56,13 @@ pub(super) fn script(it: &Federation) -> Vec<Cue<Federation>> {
 
 /// Returns the story parts that can occur under these settings.
 pub(super) fn parts(it: &Federation) -> Vec<Beat<Federation>> {
-    let copies = it.centralised == Switch::On;
+    let is_central = it.centralised == Switch::On;
     let mut all = Vec::new();
-    if copies {
+    if is_central {
         all.push(part("copied", copied));
     }
     all.push(part("query", query));
-    if copies {
+    if is_central {
         all.push(part("from-copy", from_copy));
     } else {
         all.push(part("split", split).asking(
@@ -74,7 +74,7 @@ pub(super) fn parts(it: &Federation) -> Vec<Beat<Federation>> {
     if it.workload == Workload::Burst {
         all.push(part("queue", queue));
     }
-    if !copies {
+    if !is_central {
         all.extend(fallback_parts(it));
     }
     all.push(part("result", result));
@@ -112,8 +112,8 @@ fn fallback_parts(it: &Federation) -> Vec<Beat<Federation>> {
     if is_replicated {
         all.push(part("next-replica", next_replica));
         all.push(match it.is_enabled(Line::CountOnce) {
-            true => part("late", late),
-            false => part("doubled", doubled),
+            true => part("late", late_reply),
+            false => part("doubled", counted_twice),
         });
     }
     all.push(part("missing", missing));
@@ -126,23 +126,19 @@ fn market_parts(it: &Federation) -> Vec<Beat<Federation>> {
     let mut all = Vec::new();
     if is_replicated {
         let lost = part("update-lost", update_lost);
-        all.push(lost.asking(text::WHAT_WILL_IT_BE, reads_from_sources, next_result_answer));
+        all.push(lost.asking(text::NEXT_RESULT_QUESTION, reads_from_sources, next_result_answer));
     }
     all.push(part("jump", jump));
     all.push(part("old-prices", old_prices));
     if is_sellable {
-        all.push(part("sells", sells).asking(
-            text::WHAT_WILL_IT_PAY,
-            something_is_sold,
-            sale_answer,
-        ));
+        all.push(part("sells", sells).asking(text::SALE_QUESTION, something_is_sold, sale_answer));
         all.push(part("pays", pays));
     }
     if is_replicated {
         all.push(part("catches-up", catches_up));
     }
     if is_sellable {
-        all.push(part("again", again));
+        all.push(part("again", result_after_sale));
     }
     all
 }
@@ -235,7 +231,7 @@ fn split(now: &Now) -> Option<String> {
     let it = now.protocol;
     Some(text::split(&text::SplitFacts {
         count: it.split.parts.len(),
-        asked: &it.names(&it.split.queried),
+        queried: &it.names(&it.split.queried),
         pruned: &it.names(&it.split.pruned),
         has_pushdown: it.pushdown == Switch::On,
         catalog: match (it.catalog, it.is_enabled(Line::ProveFirst)) {
@@ -275,8 +271,8 @@ fn uses_cache(now: &Now) -> Option<String> {
     let oldest = all.iter().map(|(_, age)| *age).max()?;
     let mut sources: Vec<u8> = all.iter().map(|(source, _)| *source).collect();
     sources.dedup();
-    let by_data = now.protocol.is_enabled(Line::AgeOfData);
-    Some(text::cache(&now.protocol.names(&sources), oldest, by_data))
+    let is_data_age = now.protocol.is_enabled(Line::AgeOfData);
+    Some(text::cache(&now.protocol.names(&sources), oldest, is_data_age))
 }
 
 fn rejects(now: &Now) -> Option<String> {
@@ -311,19 +307,19 @@ fn hedges(now: &Now) -> Option<String> {
     })
 }
 
-fn late(now: &Now) -> Option<String> {
+fn late_reply(now: &Now) -> Option<String> {
     note(now, |_, note| match note {
-        Note::Ignored { from, had, .. } => {
-            Some(text::late(&now.protocol.node_in_sentence(*from), *had))
+        Note::Ignored { from, had_rows, .. } => {
+            Some(text::late_reply(&now.protocol.node_in_sentence(*from), *had_rows))
         }
         _ => None,
     })
 }
 
-fn doubled(now: &Now) -> Option<String> {
+fn counted_twice(now: &Now) -> Option<String> {
     note(now, |_, note| match note {
         Note::CountedTwice { from, .. } => {
-            Some(text::doubled(&now.protocol.node_in_sentence(*from)))
+            Some(text::counted_twice(&now.protocol.node_in_sentence(*from)))
         }
         _ => None,
     })
@@ -352,7 +348,7 @@ fn result_caption(now: &Now, result: &Answer, parallelism: Parallelism) -> Strin
         latency: last_latency(now),
         parallelism,
         age: (!result.reads.is_empty()).then(|| result.age()),
-        prices: match result.moments {
+        prices: match result.consistency {
             _ if prices < 2 => PriceConsistency::AtMostOneFeed,
             Consistency::Skewed(span) => PriceConsistency::Skewed(span),
             Consistency::Consistent if check_snapshot(it, now.world, result).is_ok() => {
@@ -379,11 +375,11 @@ fn wait_times(now: &Now, result: &Answer) -> Option<(Span, Span)> {
     let last: Option<&FinishedQuery> = now.world.node(ENGINE).engine()?.last.as_deref();
     let FinishedQuery { running, .. } = last.filter(|it| it.answer.number == result.number)?;
     // A sub-query that returned no rows counts as lasting until the result was computed.
-    let took = running.sub_queries.iter().filter_map(|sub| match sub.reply() {
+    let latencies = running.sub_queries.iter().filter_map(|sub| match sub.reply() {
         Some(reply) => Some(reply.latency.0),
         None => sub.attempts.first().map(|attempt| result.finished_at.since(attempt.sent).0),
     });
-    Some((Span(took.sum()), result.finished_at.since(running.started_at)))
+    Some((Span(latencies.sum()), result.finished_at.since(running.started_at)))
 }
 
 /// Returns the caption's remark on whether the sub-queries ran in parallel or sequentially. Only a
@@ -410,21 +406,21 @@ fn rule_off(now: &Now) -> Option<String> {
 
 fn all_results(now: &Now) -> Option<String> {
     received_result(now)?;
-    let it = &now.world.history().stats;
-    let (first, last) = it.first.zip(it.last)?;
-    let (duration, count) = (last.since(first), it.latencies.len() as u64);
-    let is_open = !it.open.is_empty() || count < u64::from(now.protocol.asks);
+    let stats = &now.world.history().stats;
+    let (first, last) = stats.first.zip(stats.last)?;
+    let (duration, count) = (last.since(first), stats.latencies.len() as u64);
+    let is_open = !stats.open.is_empty() || count < u64::from(now.protocol.asks);
     if is_open || duration == Span(0) {
         return None;
     }
-    let sum: u64 = it.latencies.iter().map(|took| took.0).sum();
+    let sum: u64 = stats.latencies.iter().map(|latency| latency.0).sum();
     let is_burst = now.protocol.workload == Workload::Burst;
     Some(text::all_results(&text::LatencyStats {
         count,
         duration,
         rate: is_burst.then_some(count * 1_000_000 / duration.0),
         mean: Span(sum / count),
-        longest: it.latencies.iter().max().copied().unwrap_or_default(),
+        longest: stats.latencies.iter().max().copied().unwrap_or_default(),
     }))
 }
 
@@ -485,8 +481,8 @@ fn sells(now: &Now) -> Option<String> {
     let (_, Command::Sell(at)) = now.command()? else { return None };
     let exchange = it.replica(it.source_of(*at), 0);
     note(now, |_, note| match note {
-        Note::Sells { shares, symbol, seen } => {
-            Some(text::sells(*shares, symbol, *seen, &it.node_in_sentence(exchange)))
+        Note::Sells { shares, symbol, expected } => {
+            Some(text::sells(*shares, symbol, *expected, &it.node_in_sentence(exchange)))
         }
         Note::NothingToSell => Some(text::NOTHING_TO_SELL.to_string()),
         _ => None,
@@ -495,8 +491,8 @@ fn sells(now: &Now) -> Option<String> {
 
 fn pays(now: &Now) -> Option<String> {
     note(now, |_, note| match note {
-        Note::Sold { shares, seen, paid, answer, .. } => {
-            Some(text::pays(*shares, *seen, *paid, preventing_bound(now, answer)))
+        Note::Sold { shares, expected, paid, answer, .. } => {
+            Some(text::pays(*shares, *expected, *paid, preventing_bound(now, answer)))
         }
         _ => None,
     })
@@ -522,8 +518,8 @@ fn preventing_bound(now: &Now, result: &Answer) -> Option<Span> {
     let is_enforced = !broken_rules(now.protocol).meets(rules);
     let bounded = now.protocol.cut == Moment::Latest && !history.skewed && is_enforced;
     let tenth = 100_000;
-    let old = Span(result.started_at.since(read.as_of).0 / tenth * tenth);
-    (read_for_it && bounded && next.at <= result.started_at && old > Span(0)).then_some(old)
+    let age = Span(result.started_at.since(read.as_of).0 / tenth * tenth);
+    (read_for_it && bounded && next.at <= result.started_at && age > Span(0)).then_some(age)
 }
 
 /// Narrates a replica receiving the updates that it had missed.
@@ -541,7 +537,7 @@ fn catches_up(now: &Now) -> Option<String> {
     has_all.then(|| text::catches_up(&now.protocol.source_name(feed)))
 }
 
-fn again(now: &Now) -> Option<String> {
+fn result_after_sale(now: &Now) -> Option<String> {
     let result = received_result(now)?;
     let has_sold = now.world.history().stats.sold > 0;
     (has_sold && outdated_feed(now, result).is_none())
@@ -606,8 +602,8 @@ fn sale_answer(now: &Now) -> Option<usize> {
     const LESS: usize = 1;
     const MORE: usize = 2;
     note(now, |_, note| match note {
-        Note::Sold { seen, paid, .. } if seen == paid => Some(AS_EXPECTED),
-        Note::Sold { seen, paid, .. } => Some(if paid < seen { LESS } else { MORE }),
+        Note::Sold { expected, paid, .. } if expected == paid => Some(AS_EXPECTED),
+        Note::Sold { expected, paid, .. } => Some(if paid < expected { LESS } else { MORE }),
         _ => None,
     })
 }

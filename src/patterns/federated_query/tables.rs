@@ -28,7 +28,7 @@ struct PriceCache {
 
 #[derive(Default)]
 struct Feed {
-    moves: Vec<Tick>,
+    ticks: Vec<Tick>,
     /// The prices before the first update and after each update.
     versions: Vec<Relation>,
 }
@@ -72,12 +72,12 @@ impl Federation {
         for name in plan.tables() {
             let Some(table) = base.table(&name) else { continue };
             let quotes = base.table("quotes").filter(|_| self.is_feed(source));
-            let now = match (&*name, quotes) {
+            let current = match (&*name, quotes) {
                 ("quotes", Some(quotes)) => self.quotes(source, quotes, ticks),
                 ("ticks", Some(quotes)) => self.price_history(source, quotes, table, ticks),
                 _ => table.clone(),
             };
-            tables.set(&name, now);
+            tables.set(&name, current);
         }
         tables
     }
@@ -111,27 +111,27 @@ impl Federation {
         inspect: impl FnOnce(&[Relation]) -> T,
     ) -> T {
         // Skip the first tick. It changes no price, and only gives the initial prices a timestamp.
-        let moves = ticks.get(1..).unwrap_or_default();
+        let updates = ticks.get(1..).unwrap_or_default();
         LAST.with_borrow_mut(|last| {
-            let known = last.data.as_ref().is_some_and(|data| Rc::ptr_eq(data, &self.data));
-            if !known {
+            let is_cached = last.data.as_ref().is_some_and(|data| Rc::ptr_eq(data, &self.data));
+            if !is_cached {
                 *last = PriceCache { data: Some(self.data.clone()), feeds: SortedMap::new() };
             }
             let feed = last.feeds.entry(source).or_default();
-            let same = feed.moves.iter().zip(moves).take_while(|(a, b)| a == b).count();
-            if same < moves.len() || feed.versions.is_empty() {
-                feed.moves.truncate(same);
+            let same = feed.ticks.iter().zip(updates).take_while(|(a, b)| a == b).count();
+            if same < updates.len() || feed.versions.is_empty() {
+                feed.ticks.truncate(same);
                 feed.versions.truncate(same + 1);
                 if feed.versions.is_empty() {
                     feed.versions.push(base.clone());
                 }
-                for tick in &moves[same..] {
+                for tick in &updates[same..] {
                     let next = self.next_prices(source, &feed.versions, tick);
-                    feed.moves.push(*tick);
+                    feed.ticks.push(*tick);
                     feed.versions.push(next);
                 }
             }
-            inspect(&feed.versions[..=moves.len()])
+            inspect(&feed.versions[..=updates.len()])
         })
     }
 
@@ -142,8 +142,8 @@ impl Federation {
         let mut rng = Random::stream(self.seed, Tag::Test, [7, u64::from(source), number]);
         let one = |row: &Row| {
             let Some(price) = cents(&row[1]) else { return row.clone() };
-            let reach = price / 100;
-            let step = below(&mut rng, 2 * reach.unsigned_abs() + 1) as i64 - reach;
+            let max_step = price / 100;
+            let step = below(&mut rng, 2 * max_step.unsigned_abs() + 1) as i64 - max_step;
             quote(row, ((price + step) * i64::from(100 + tick.jump) / 100).max(1), tick)
         };
         Relation::new_unchecked(last.schema().clone(), last.rows().iter().map(one).collect())

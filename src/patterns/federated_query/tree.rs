@@ -8,12 +8,12 @@ use super::answer::Answer;
 use super::cast::ENGINE;
 use super::engine::{Engine, Reply, Stage, SubQueryRun};
 use super::plan::{Node, Plan, Rule, Site};
-use super::text::{self, plan as words, short};
+use super::text::{self, plan as words, short_duration};
 use super::{Federation, plan_cache};
 use crate::lesson::Tone;
 use crate::lesson::tree::{Operator, Progress, Reading, Tree};
 use crate::sim::{LocalTime, NodeId, Span, Time, World};
-use memo::Operators;
+use memo::OperatorOutputs;
 use std::rc::Rc;
 
 pub(super) use detail::operator;
@@ -29,7 +29,7 @@ struct View<'w> {
     sub_queries: &'w [SubQueryRun],
     answer: Option<&'w Answer>,
     /// The output of each of the engine's operators.
-    engine: Operators,
+    engine: OperatorOutputs,
 }
 
 /// An operator with its position in the flattened tree.
@@ -130,12 +130,12 @@ impl<'w> View<'w> {
             Site::Part(part) => {
                 let sub = self.sub_query(part);
                 let reply = sub.and_then(SubQueryRun::reply);
-                let top = node.operator == 0;
+                let is_root = node.operator == 0;
                 let all = self.rows(op);
                 let rows = all.as_ref().and_then(|all| all.get(node.operator as usize));
-                let since = reply.map(|reply| reply.as_of);
+                let as_of = reply.map(|reply| reply.as_of);
                 let received_at =
-                    reply.map(|reply| if top { reply.received_at } else { reply.served_at });
+                    reply.map(|reply| if is_root { reply.received_at } else { reply.served_at });
                 let is_stale = protocol.freshness.is_some_and(|bound| {
                     reply.is_some_and(|reply| self.now.since(reply.as_of) > bound)
                 });
@@ -147,11 +147,11 @@ impl<'w> View<'w> {
                     progress: self.progress(op),
                     tone: match sub.map(|sub| &sub.stage) {
                         Some(Stage::Missing) => Tone::Bad,
-                        _ if is_stale && top => Tone::Warn,
+                        _ if is_stale && is_root => Tone::Warn,
                         _ => Tone::Plain,
                     },
                     weight: rows.map_or(0, |rows| rows.bytes),
-                    readings: self.readings(rows, received_at, since),
+                    readings: self.readings(rows, received_at, as_of),
                 }
             }
         }
@@ -185,8 +185,8 @@ impl<'w> View<'w> {
             },
             Site::Engine if self.is_closed(op) => Progress::Done,
             Site::Engine => {
-                let begun = |part: &u32| !matches!(stage(part), None | Some(Stage::Waiting));
-                match op.parts.iter().any(begun) {
+                let has_started = |part: &u32| !matches!(stage(part), None | Some(Stage::Waiting));
+                match op.parts.iter().any(has_started) {
                     true => Progress::Running,
                     false => Progress::Waiting,
                 }
@@ -207,7 +207,7 @@ impl<'w> View<'w> {
 
     /// Returns the output of all operators in the same plan as `op`. That plan is either the
     /// engine's final step or one sub-query. Returns `None` if `op` has no output yet.
-    fn rows(&self, op: &FlatOperator) -> Option<Operators> {
+    fn rows(&self, op: &FlatOperator) -> Option<OperatorOutputs> {
         match op.node.site {
             Site::Engine => self.is_closed(op).then(|| self.engine.clone()),
             Site::Part(part) => {
@@ -229,15 +229,16 @@ impl<'w> View<'w> {
         as_of: Option<LocalTime>,
     ) -> Vec<Reading> {
         let Some(rows) = rows else { return Vec::new() };
-        let begun = self.query.map_or(LocalTime(0), |(_, begun)| begun);
-        let span =
-            |span: Option<Span>| span.map_or(Reading::default(), |it| Reading::new(short(it)));
+        let started_at = self.query.map_or(LocalTime(0), |(_, started_at)| started_at);
+        let span = |span: Option<Span>| {
+            span.map_or(Reading::default(), |it| Reading::new(short_duration(it)))
+        };
         let mut age = span(as_of.map(|as_of| self.now.since(as_of)));
         let bound = self.protocol.freshness;
         if bound.zip(as_of).is_some_and(|(bound, as_of)| self.now.since(as_of) > bound) {
             age.tone = Tone::Warn;
         }
-        let time = span(received_at.map(|received_at| received_at.since(begun)));
+        let time = span(received_at.map(|received_at| received_at.since(started_at)));
         vec![Reading::new(rows.all.len()), Reading::new(rows.bytes), time, age]
     }
 }

@@ -75,10 +75,10 @@ impl History {
 
 pub(super) fn all() -> Vec<Property<Idempotency>> {
     vec![
-        guarantee(ONCE, Always, once).of_history().given(has_lasting_keys),
-        guarantee(PAID, Finally, paid).given(has_retries),
-        guarantee(SHIPPED, Finally, shipped),
-        guarantee(ONE_PARCEL, Always, one_parcel),
+        guarantee(ONCE, Always, check_charged_once).of_history().given(has_lasting_keys),
+        guarantee(PAID, Finally, check_paid).given(has_retries),
+        guarantee(SHIPPED, Finally, check_shipped),
+        guarantee(ONE_PARCEL, Always, check_one_parcel),
     ]
 }
 
@@ -101,7 +101,7 @@ fn purchase_name(purchase: OpId) -> String {
     }
 }
 
-fn once(_: &Idempotency, world: &World<Idempotency>) -> Finding {
+fn check_charged_once(_: &Idempotency, world: &World<Idempotency>) -> Finding {
     let twice = world.history().charged_twice;
     twice.map_or(Ok(()), |purchase| {
         Err(format!("{} has two charges of $40", purchase_name(purchase)))
@@ -113,7 +113,7 @@ fn unconfirmed(world: &World<Idempotency>) -> impl Iterator<Item = &Purchase> {
     all.filter(|purchase| purchase.phase != Phase::Paid)
 }
 
-fn paid(_: &Idempotency, world: &World<Idempotency>) -> Finding {
+fn check_paid(_: &Idempotency, world: &World<Idempotency>) -> Finding {
     let Some(purchase) = unconfirmed(world).next().map(Purchase::id) else { return Ok(()) };
     Err(if world.history().charged.contains(&purchase) {
         format!("{} was charged, but the phone never learned that", purchase_name(purchase))
@@ -133,14 +133,14 @@ fn unshipped(world: &World<Idempotency>) -> impl Iterator<Item = ChargeId> {
 /// The model checker needs this fairness assumption, because it stops once only periodic timers are
 /// left. A simulated run goes on until the order has arrived (see `Protocol::rests`), so it never
 /// relies on the assumption.
-fn shipped(_: &Idempotency, world: &World<Idempotency>) -> Finding {
+fn check_shipped(_: &Idempotency, world: &World<Idempotency>) -> Finding {
     let is_relaying = can_relay(world) && world.slot(SERVICE).timers.contains(&Timer::Relay);
     let will_ship = |charge: &ChargeId| is_relaying && service(world).outbox.contains(charge);
     let missing = unshipped(world).find(|charge| !will_ship(charge));
     missing.map_or(Ok(()), |charge| Err(format!("the warehouse never heard of charge {charge}")))
 }
 
-fn one_parcel(_: &Idempotency, world: &World<Idempotency>) -> Finding {
+fn check_one_parcel(_: &Idempotency, world: &World<Idempotency>) -> Finding {
     let repeated = warehouse(world).parcels.iter().find(|(_, parcels)| **parcels > 1);
     repeated.map_or(Ok(()), |(charge, _)| Err(format!("charge {charge} got a second parcel")))
 }

@@ -205,8 +205,10 @@ impl Display for Note {
         match *self {
             Note::Pays(purchase) => write!(f, "It starts purchase {}.", purchase.number),
             Note::Rush(count) => write!(f, "It starts {} at once.", pluralize(count, "purchase")),
-            Note::Sleeps(Span(0), most) => write!(f, "It waits up to {most} before it retries."),
-            Note::Sleeps(_, most) => write!(f, "It waits {most} before it retries."),
+            Note::Sleeps(Span(0), longest) => {
+                write!(f, "It waits up to {longest} before it retries.")
+            }
+            Note::Sleeps(_, longest) => write!(f, "It waits {longest} before it retries."),
             Note::Retries(request) => write!(f, "It sends attempt {}.", request.attempt),
             Note::GivesUp(_) => write!(f, "It gives up and shows “Result unknown”."),
             Note::Confirmed(_) => write!(f, "It stops retrying and shows “Paid”."),

@@ -8,7 +8,7 @@ use crate::lesson::choice;
 use crate::sim::{Input, OpId, Span};
 
 /// The time at which every scripted purchase starts.
-pub const PAYS_AFTER: Span = Span::ms(100);
+pub const PURCHASE_DELAY: Span = Span::ms(100);
 
 choice! {
     /// The sleep between a timeout and the retry.
@@ -68,7 +68,7 @@ impl Phone {
     pub fn step(&mut self, settings: &Idempotency, input: Input<Idempotency>, io: &mut Io<'_>) {
         match input {
             Input::Boot if io.me() == CROWD && self.purchases.is_empty() => {
-                io.arm(Timer::Rush, PAYS_AFTER);
+                io.arm(Timer::Rush, PURCHASE_DELAY);
             }
             Input::Boot => {
                 // A crash erases the timers, so every open purchase counts as timed out.

@@ -135,7 +135,7 @@ impl Service {
             return;
         };
         if settings.keys {
-            self.replies.insert(request.key, (charge, io.stopwatch()));
+            self.replies.insert(request.key, (charge, io.monotonic_now()));
             io.note(Note::SavesKey(request.key));
             self.arm_expiry(settings, request.key, io);
         }
@@ -146,7 +146,7 @@ impl Service {
 
     fn arm_expiry(&self, settings: &Idempotency, key: Key, io: &mut Io<'_>) {
         if let (Some(ttl), Some((_, saved))) = (settings.key_ttl, self.replies.get(&key)) {
-            let age = io.stopwatch().since(*saved);
+            let age = io.monotonic_now().since(*saved);
             io.arm(Timer::Expire(key), Span(ttl.0.saturating_sub(age.0)));
         }
     }

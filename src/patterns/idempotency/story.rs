@@ -3,7 +3,7 @@
 //! outside a chapter.
 
 use super::message::{Answer, Message, Note, Pay};
-use super::phone::PAYS_AFTER;
+use super::phone::PURCHASE_DELAY;
 use super::protocol::{ANA, SERVICE, service, warehouse};
 use super::service::WORKERS;
 use super::{Idempotency, Line};
@@ -21,7 +21,7 @@ choice! {
 }
 
 pub(super) fn script(settings: &Idempotency) -> Vec<Cue<Idempotency>> {
-    let mut script = vec![command_at(PAYS_AFTER, ANA, Pay)];
+    let mut script = vec![command_at(PURCHASE_DELAY, ANA, Pay)];
     if settings.workload == Workload::Scenario {
         let is_paid = |_, to: NodeId, message: &Message| {
             to == ANA && matches!(message, Message::Reply(_, Answer::Paid(_)))

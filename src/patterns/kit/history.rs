@@ -40,7 +40,7 @@ impl<T> Hash for DisplayOnly<T> {
 pub fn non_linearizable_ops<M: Model>(model: &M, history: &History<M>) -> Vec<usize> {
     match check_linearizable(model, history, MAX_STEPS) {
         Verdict::Linearizable | Verdict::Unknown => Vec::new(),
-        Verdict::Not(set) => set,
+        Verdict::Not(ops) => ops,
     }
 }
 

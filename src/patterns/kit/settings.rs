@@ -117,7 +117,7 @@ pub(crate) use name;
 macro_rules! settings {
     (
         $(#[$about:meta])*
-        $seen:vis struct $name:ident with $phrases:ident {
+        $vis:vis struct $name:ident with $phrases:ident {
             $(
                 $(#[$what:meta])*
                 $field:ident $(as $name_in_links:ident)?: $type:ty
@@ -133,7 +133,7 @@ macro_rules! settings {
     ) => {
         $(#[$about])*
         #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-        $seen struct $name {
+        $vis struct $name {
             $($(#[$what])* pub $field: $type,)+
             $($(#[$more])* pub $other: $kind,)*
             $($($(#[$why])* pub $result: $of,)*)?

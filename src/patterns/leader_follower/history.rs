@@ -47,7 +47,7 @@ pub(super) struct PageLoad {
 }
 
 impl History {
-    pub(super) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
+    pub(super) fn record(&mut self, now: Time, node: NodeId, note: &Note) {
         match note {
             Note::Saving { op, .. } | Note::Reloading { op, .. } => {
                 self.started.insert(*op, (now, self.saves.len() as u32));
@@ -55,7 +55,7 @@ impl History {
             Note::Saved { op, address, position } | Note::Shown { op, address, position, .. } => {
                 let (began, earlier) = self.started.remove(op).expect("one reply per request");
                 let (address, latency) = (address.clone(), now.since(began));
-                let reply = Reply { user: who, address, position: *position, latency };
+                let reply = Reply { user: node, address, position: *position, latency };
                 if matches!(note, Note::Saved { .. }) {
                     self.saves.push(reply);
                 } else {
@@ -67,7 +67,7 @@ impl History {
                 // A delayed Promote message can take effect after the promotion of a later epoch.
                 // Track only the leader of the highest epoch.
                 if self.inherited.keys().all(|other| other < epoch) {
-                    self.promoted = Some(who);
+                    self.promoted = Some(node);
                 }
                 self.inherited.insert(*epoch, *inherited);
             }

@@ -48,8 +48,10 @@ pub(super) fn theory(config: &LeaderFollower) -> Vec<Theory> {
         return Vec::new();
     }
     match (config.workload, config.latency) {
-        (Workload::Reload, Latency::Exponential) => vec![save_latency(config), stale(config)],
-        (Workload::Writes, Latency::Constant) if config.lag <= WRITE_PERIOD => vec![lost(config)],
+        (Workload::Reload, Latency::Exponential) => vec![save_latency(config), stale_share(config)],
+        (Workload::Writes, Latency::Constant) if config.lag <= WRITE_PERIOD => {
+            vec![lost_writes(config)]
+        }
         _ => Vec::new(),
     }
 }
@@ -68,7 +70,7 @@ fn save_latency(config: &LeaderFollower) -> Theory {
 /// a follower that the leader did not wait for, and it reaches that follower before the log does.
 /// An exponential lag is memoryless, so it does not matter how long the log was already in flight
 /// when the leader confirmed the save.
-fn stale(config: &LeaderFollower) -> Theory {
+fn stale_share(config: &LeaderFollower) -> Theory {
     let (acks, followers) = (config.acks_needed(), config.followers());
     let unacknowledged = f64::from(followers - acks) / f64::from(followers);
     let hops = if acks == 0 { 2.0 } else { 3.0 };
@@ -80,7 +82,7 @@ fn stale(config: &LeaderFollower) -> Theory {
     Theory { metric: "stale", mean, source: "the tail of an exponential lag" }
 }
 
-fn lost(config: &LeaderFollower) -> Theory {
+fn lost_writes(config: &LeaderFollower) -> Theory {
     let (mean, source) = match config.replication {
         Replication::Async => (config.lag.as_ms() / WRITE_INTERVAL.as_ms(), "write rate × lag"),
         Replication::Semi | Replication::Sync => (0.0, "every saved change is on two nodes"),

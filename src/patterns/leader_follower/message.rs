@@ -44,7 +44,7 @@ pub enum Attempt {
 }
 
 impl Message {
-    pub(super) fn look(&self) -> MessageRole {
+    pub(super) fn role(&self) -> MessageRole {
         use Message::*;
         match self {
             Write { .. } | Replicate { .. } | Promote { .. } | NewLeader { .. } => {

@@ -227,7 +227,7 @@ impl Lesson for LeaderFollower {
     }
 
     fn look(message: &Message) -> MessageRole {
-        message.look()
+        message.role()
     }
 
     // Checks and measurements

@@ -83,8 +83,8 @@ impl Protocol for LeaderFollower {
         fingerprint(node)
     }
 
-    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
-        history.record(now, who, note);
+    fn remember(history: &mut History, now: Time, node: NodeId, note: &Note) {
+        history.record(now, node, note);
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
@@ -100,9 +100,9 @@ impl Protocol for LeaderFollower {
     }
 
     /// A leader resends to a crashed follower forever, which must not keep the run going.
-    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
+    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
         matches!(
-            routine,
+            activity,
             PendingActivity::Timer(Timer::Resend)
                 | PendingActivity::Message(Message::Replicate { attempt: Attempt::Resend, .. })
         )

@@ -9,7 +9,7 @@ use super::history::LateWrite;
 use super::message::Timer;
 use super::roles::{FIRST_PRICE, Node};
 use super::store::Store;
-use super::text::card::{self as words, Tokens};
+use super::text::card::{self as words, TokenHandling};
 use super::text::{node, price};
 use super::timing::Window;
 use super::trader::Trader;
@@ -41,9 +41,9 @@ pub(super) fn badge(lease: &Lease, world: &Cluster, id: NodeId) -> (String, Tone
             }
         }
         Node::Coordinator(coordinator) => match &coordinator.table {
-            LeaseRecord::Kept(kept) => match kept.token {
+            LeaseRecord::Kept(reservation) => match reservation.token {
                 Some(token) => (words::token(token), Tone::Good),
-                None => (words::promised(kept.holder), Tone::Active),
+                None => (words::promised(reservation.holder), Tone::Active),
             },
             LeaseRecord::Waiting(_) => (words::WAITS.to_string(), Tone::Warn),
             LeaseRecord::Free => (words::FREE.to_string(), Tone::Plain),
@@ -56,7 +56,7 @@ pub(super) fn badge(lease: &Lease, world: &Cluster, id: NodeId) -> (String, Tone
 /// against this reading instead of trusting the node's state, because a paused holder has not yet
 /// noticed that its lease has expired.
 fn monotonic_now(world: &Cluster, clock: &Clock) -> LocalTime {
-    clock.stopwatch(world.history().now())
+    clock.monotonic(world.history().now())
 }
 
 /// Returns the write that set the current price, if it was late and did harm. A late write is one
@@ -105,9 +105,13 @@ pub(super) fn lasting(lease: &Lease, world: &Cluster, id: NodeId) -> Vec<Lasting
             vec![Lasting { sole: Some(words::THE_LEASE), until, ..holds }]
         }
         Node::Coordinator(coordinator) => match &coordinator.table {
-            LeaseRecord::Kept(kept) => {
-                let tone = if kept.token.is_some() { Tone::Good } else { Tone::Plain };
-                vec![bar(words::reserved_for(kept.holder, kept.token), tone, kept.window)]
+            LeaseRecord::Kept(reservation) => {
+                let tone = if reservation.token.is_some() { Tone::Good } else { Tone::Plain };
+                vec![bar(
+                    words::reserved_for(reservation.holder, reservation.token),
+                    tone,
+                    reservation.window,
+                )]
             }
             LeaseRecord::Waiting(window) => {
                 vec![bar(words::WAITING.to_string(), Tone::Warn, *window)]
@@ -177,27 +181,25 @@ fn client_card(lease: &Lease, world: &Cluster, id: NodeId, client: &Client) -> C
         let cells = cells(Some(token), window, clock);
         rows.push(Row::volatile(words::LEASE, value).cells(cells).tone(Tone::Active));
         if client.leaving == Leaving::Yes {
-            rows.push(Row::volatile(words::GIVES_BACK, words::WHEN_FINISHED));
+            rows.push(Row::volatile(words::RELEASES, words::WHEN_FINISHED));
         }
     } else if lease.is_leased() {
         rows.push(Row::volatile(words::LEASE, words::NONE));
     }
-    for (number, asking) in &client.asking {
-        let value = words::asks(asking.renews, wall_time(clock, asking.sent));
+    for (number, request) in &client.asking {
+        let value = words::asks(request.renews, wall_time(clock, request.sent));
         rows.push(Row::volatile(&words::request(*number), value));
     }
-    for (number, writing) in &client.writing {
-        rows.push(
-            Row::volatile(&words::update(*number), words::writes(writing)).tone(Tone::Active),
-        );
+    for (number, write) in &client.writing {
+        rows.push(Row::volatile(&words::update(*number), words::writes(write)).tone(Tone::Active));
     }
     rows.push(Row::durable(words::REQUESTS, client.requests));
     rows.push(Row::durable(words::UPDATES, client.updates));
     let now = monotonic_now(world, clock);
     let (own, holds) =
         (lease.servable_price(client, now), lease.valid_lease(client, now).is_some());
-    let shows = own.unwrap_or_else(|| store_price(lease, world));
-    let is_stale = !is_current(world, shows);
+    let shown_price = own.unwrap_or_else(|| store_price(lease, world));
+    let is_stale = !is_current(world, shown_price);
     let late = harmful_write(lease, world).filter(|late| late.by == id);
     let tone = match holds {
         _ if late.is_some() => Tone::Bad,
@@ -213,19 +215,19 @@ fn client_card(lease: &Lease, world: &Cluster, id: NodeId, client: &Client) -> C
     // Show the price as unknown at a node that has neither a usable copy nor the lease. Such a node
     // fetches the price from the store only when a trader asks for it.
     let is_known = own.is_some() || holds;
-    let price = if is_known { price(shows) } else { words::UNKNOWN.to_string() };
+    let price = if is_known { price(shown_price) } else { words::UNKNOWN.to_string() };
     let time = lease.is_leased().then(|| words::lease_caption(holds).to_string());
     let picture = Some(Picture::Price { price, time });
     Card { line, tone, rows, picture, ..Card::default() }
 }
 
 fn copy_row(lease: &Lease, world: &Cluster, id: NodeId, client: &Client) -> Row {
-    let Some(copied) = client.copied else {
+    let Some(cached) = client.copied else {
         return Row::volatile(words::OWN_COPY, words::ASKS_THE_STORE);
     };
     let current = world.history().price();
-    let tone = if copied.price == current { Tone::Good } else { stale_tone(lease, world, id) };
-    let value = words::copy(copied.price, current);
+    let tone = if cached.price == current { Tone::Good } else { stale_tone(lease, world, id) };
+    let value = words::copy(cached.price, current);
     match lease.coordination {
         Coordination::Lease => Row::volatile(words::OWN_COPY, value).tone(tone),
         Coordination::None => Row::durable(words::OWN_COPY, value).tone(tone),
@@ -243,11 +245,12 @@ fn store_price(lease: &Lease, world: &Cluster) -> i64 {
 fn coordinator_card(coordinator: &Coordinator, clock: &Clock) -> Card {
     let mut rows = Vec::new();
     let (line, tone) = match &coordinator.table {
-        LeaseRecord::Kept(kept) => {
-            let value = words::holder_until(kept.holder, wall_time(clock, kept.window.end()));
-            let cells = cells(kept.token, kept.window, clock);
+        LeaseRecord::Kept(reservation) => {
+            let value =
+                words::holder_until(reservation.holder, wall_time(clock, reservation.window.end()));
+            let cells = cells(reservation.token, reservation.window, clock);
             rows.push(Row::volatile(words::LEASE, value).cells(cells).tone(Tone::Good));
-            (words::has_the_lease(kept.holder), Tone::Good)
+            (words::has_the_lease(reservation.holder), Tone::Good)
         }
         LeaseRecord::Waiting(window) => {
             let cells = cells(None, *window, clock);
@@ -279,9 +282,9 @@ fn store_card(lease: &Lease, store: &Store) -> Card {
     let mut line = words::NOT_ASKED.to_string();
     if lease.is_leased() {
         let tokens = match lease.fencing {
-            true if lease.is_enabled(Line::RejectLower) => Tokens::Compared,
-            true => Tokens::Remembered,
-            false => Tokens::Ignored,
+            true if lease.is_enabled(Line::RejectLower) => TokenHandling::Compared,
+            true => TokenHandling::Remembered,
+            false => TokenHandling::Ignored,
         };
         rows.push(Row::durable(words::HIGHEST, words::highest(store.highest, tokens)));
         if let Some(token) = store.rejected {
@@ -302,15 +305,15 @@ fn trader_card(world: &Cluster, trader: &Trader, id: NodeId) -> Card {
     if let Some((paid, at)) = trader.last {
         rows.push(Row::volatile(words::LAST_TRADE, words::trade(paid, at)));
     }
-    if let Some((count, off)) = stale {
-        rows.push(Row::volatile(words::STALE_TRADES, words::stale(count, off)).tone(Tone::Bad));
+    if let Some((count, error)) = stale {
+        rows.push(Row::volatile(words::STALE_TRADES, words::stale(count, error)).tone(Tone::Bad));
     }
     for (number, at) in &trader.open {
         let row = Row::volatile(&words::question(*number), words::waits_for(*at));
         rows.push(row.tone(Tone::Active));
     }
     let line = match (stale, trader.last) {
-        (Some((_, off)), _) => words::off_by(off),
+        (Some((_, error)), _) => words::off_by(error),
         (None, Some((paid, at))) => words::paid(paid, at),
         (None, None) => words::NO_TRADE.to_string(),
     };

@@ -131,7 +131,7 @@ impl Client {
 
     /// Whether an update under `token` is pending.
     pub(super) fn writes_with(&self, token: u32) -> bool {
-        self.writing.values().any(|writing| writing.token == token)
+        self.writing.values().any(|write| write.token == token)
     }
 
     /// Whether the node holds the lease with `token`.
@@ -142,7 +142,7 @@ impl Client {
 
 impl Lease {
     /// Handles one input at a client.
-    pub(super) fn client(
+    pub(super) fn client_step(
         &self,
         client: &mut Client,
         input: Input<Self>,
@@ -209,11 +209,11 @@ impl Lease {
     /// Requests or renews the lease. If the request is granted, the holder's time is counted from
     /// this moment.
     fn request_lease(&self, client: &mut Client, io: &mut Context<'_, Self>) {
-        let now = io.stopwatch();
+        let now = io.monotonic_now();
         // This call only highlights the pseudocode line. `on_grant` checks whether the rule is on.
         io.line(Line::CountFromRequest);
         let term = self.term();
-        client.asking.retain(|_, asking| now.since(asking.sent) < term);
+        client.asking.retain(|_, pending| now.since(pending.sent) < term);
         client.requests += 1;
         let request = client.requests;
         let renews = self.valid_lease(client, now).map(|holding| holding.token);
@@ -228,7 +228,7 @@ impl Lease {
                 Message::Acquire { request }
             }
         };
-        let asking = PendingRequest {
+        let pending = PendingRequest {
             sent: now,
             renews,
             promised: SortedMap::new(),
@@ -236,7 +236,7 @@ impl Lease {
             granted: SortedSet::new(),
             refused: SortedSet::new(),
         };
-        client.asking.insert(request, asking);
+        client.asking.insert(request, pending);
         for coordinator in self.coordinator_ids() {
             io.send(coordinator, message.clone());
         }
@@ -252,21 +252,21 @@ impl Lease {
         (request, highest): (u32, u32),
         io: &mut Context<'_, Self>,
     ) {
-        let Some(asking) = client.asking.get_mut(&request) else { return };
+        let Some(pending) = client.asking.get_mut(&request) else { return };
         io.line(Line::OnPromise);
-        asking.promised.insert(from, highest);
+        pending.promised.insert(from, highest);
         let confirm = |token| Message::Confirm { request, token };
-        match asking.confirming {
+        match pending.confirming {
             Some(token) => {
                 io.line(Line::SendConfirm);
                 io.send(from, confirm(token));
             }
-            None if asking.promised.len() >= self.majority() => {
-                let highest = asking.promised.values().copied().max().unwrap_or(0);
+            None if pending.promised.len() >= self.majority() => {
+                let highest = pending.promised.values().copied().max().unwrap_or(0);
                 let token = self.token_after(highest, io);
-                asking.confirming = Some(token);
+                pending.confirming = Some(token);
                 io.line(Line::SendConfirm);
-                let all: Vec<NodeId> = asking.promised.keys().copied().collect();
+                let all: Vec<NodeId> = pending.promised.keys().copied().collect();
                 for coordinator in all {
                     io.send(coordinator, confirm(token));
                 }
@@ -291,22 +291,22 @@ impl Lease {
         (request, token, until): (u32, u32, Option<LocalTime>),
         io: &mut Context<'_, Self>,
     ) {
-        let Some(asking) = client.asking.get_mut(&request) else { return };
+        let Some(pending) = client.asking.get_mut(&request) else { return };
         io.line(Line::OnGrant);
-        asking.granted.insert(from);
-        if asking.granted.len() < self.majority() {
+        pending.granted.insert(from);
+        if pending.granted.len() < self.majority() {
             return;
         }
-        let (now, term) = (io.stopwatch(), self.term());
-        let (sent, renews) = (asking.sent, asking.renews);
+        let (now, term) = (io.monotonic_now(), self.term());
+        let (sent, renews) = (pending.sent, pending.renews);
         io.line(Line::OwnClock);
         io.line(Line::Margin);
         let window = match until {
             // A grant carries an expiry time only if the `OwnClock` rule is off. The holder then
             // compares the coordinator's wall clock with its own.
             Some(until) => Window { since: now, span: until.since(io.now()) },
-            None if self.is_enabled(Line::CountFromRequest) => Window::believed(sent, term),
-            None => Window::believed(now, term),
+            None if self.is_enabled(Line::CountFromRequest) => Window::for_holder(sent, term),
+            None => Window::for_holder(now, term),
         };
         client.asking.retain(|number, _| *number > request);
         if !window.is_open(now) {
@@ -330,7 +330,7 @@ impl Lease {
         (sent, tenure): (LocalTime, Tenure),
         io: &mut Context<'_, Self>,
     ) {
-        let (now, token) = (io.stopwatch(), new.token);
+        let (now, token) = (io.monotonic_now(), new.token);
         client.holding = Some(new);
         let left = new.window.left(now);
         io.note(Note::Holds { token, tenure, left });
@@ -343,7 +343,7 @@ impl Lease {
         }
         if tenure == Tenure::New {
             client.copied = None;
-            client.writing.retain(|_, writing| writing.stage != Stage::Unknown);
+            client.writing.retain(|_, write| write.stage != Stage::Unknown);
             if self.workload == Workload::Crash && io.me() == A {
                 io.arm_between(Timer::Fail, self.renew.times(3), self.renew.times(4));
             }
@@ -363,15 +363,15 @@ impl Lease {
         (request, why): (u32, Why),
         io: &mut Context<'_, Self>,
     ) {
-        let all = usize::from(self.coordinators());
-        let Some(asking) = client.asking.get_mut(&request) else { return };
-        asking.refused.insert(from);
-        if all - asking.refused.len() >= self.majority() {
+        let coordinator_count = usize::from(self.coordinators());
+        let Some(entry) = client.asking.get_mut(&request) else { return };
+        entry.refused.insert(from);
+        if coordinator_count - entry.refused.len() >= self.majority() {
             return;
         }
         let (pending, is_latest) = (client.asking.remove(&request), request == client.requests);
-        let has_promises = pending.as_ref().is_some_and(|asking| !asking.promised.is_empty());
-        let renewed = pending.and_then(|asking| asking.renews);
+        let has_promises = pending.as_ref().is_some_and(|entry| !entry.promised.is_empty());
+        let renewed = pending.and_then(|entry| entry.renews);
         let held = client.holding.map(|holding| holding.token);
         // Release the promises that the failed request collected. Skip this if the node holds the
         // lease through an earlier request, because `Release` would give that up as well.
@@ -398,12 +398,12 @@ impl Lease {
     /// Whether the last request ended in a split vote: some coordinators promised, and others
     /// rejected it.
     fn is_split_vote(&self, client: &Client, io: &Context<'_, Self>) -> bool {
-        let split = |asking: &PendingRequest| {
-            let part = !asking.promised.is_empty() && !asking.refused.is_empty();
-            part && asking.confirming.is_none()
+        let split = |pending: &PendingRequest| {
+            let is_mixed = !pending.promised.is_empty() && !pending.refused.is_empty();
+            is_mixed && pending.confirming.is_none()
         };
         let last = client.asking.get(&client.requests);
-        self.valid_lease(client, io.stopwatch()).is_none() && last.is_some_and(split)
+        self.valid_lease(client, io.monotonic_now()).is_none() && last.is_some_and(split)
     }
 
     /// Releases the promises and retries after a random backoff, so that competing nodes do not
@@ -427,11 +427,11 @@ impl Lease {
     /// the node already holds the lease, or its last request is still pending and this coordinator
     /// has not rejected it.
     fn on_free(&self, client: &mut Client, from: NodeId, io: &mut Context<'_, Self>) {
-        if self.valid_lease(client, io.stopwatch()).is_some() {
+        if self.valid_lease(client, io.monotonic_now()).is_some() {
             return;
         }
         let last = client.asking.get(&client.requests);
-        if last.is_some_and(|asking| !asking.refused.contains(&from)) {
+        if last.is_some_and(|pending| !pending.refused.contains(&from)) {
             return;
         }
         match self.keeping {
@@ -448,7 +448,7 @@ impl Lease {
     /// A write can still outlast its lease because of a pause, but not because of a voluntary
     /// release.
     pub(super) fn request_release(&self, client: &mut Client, io: &mut Context<'_, Self>) {
-        if self.valid_lease(client, io.stopwatch()).is_none() {
+        if self.valid_lease(client, io.monotonic_now()).is_none() {
             io.note(Note::NothingToRelease);
             return;
         }

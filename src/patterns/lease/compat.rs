@@ -1,5 +1,7 @@
 //! Keeps released paths and names working after they have changed. The project does not use them.
 
+mod methods;
+
 use super::Lease;
 use super::client::Client;
 use super::coordinator::Coordinator;

@@ -45,8 +45,10 @@ impl LeaseRecord {
     pub fn grants(&self, asker: NodeId, now: LocalTime) -> Result<(), Why> {
         match self {
             LeaseRecord::Waiting(window) if window.is_open(now) => Err(Why::Waiting),
-            LeaseRecord::Kept(kept) if kept.window.is_open(now) && kept.holder != asker => {
-                Err(Why::Held(kept.holder))
+            LeaseRecord::Kept(reservation)
+                if reservation.window.is_open(now) && reservation.holder != asker =>
+            {
+                Err(Why::Held(reservation.holder))
             }
             LeaseRecord::Waiting(_) | LeaseRecord::Kept(_) | LeaseRecord::Free => Ok(()),
         }
@@ -61,10 +63,12 @@ impl LeaseRecord {
     pub fn renews(&self, holder: NodeId, token: u32, now: LocalTime) -> Result<(), Why> {
         self.grants(holder, now)?;
         match self {
-            LeaseRecord::Kept(kept) if kept.window.is_open(now) => match kept.token {
-                Some(kept) if kept != token => Err(Why::Over),
-                _ => Ok(()),
-            },
+            LeaseRecord::Kept(reservation) if reservation.window.is_open(now) => {
+                match reservation.token {
+                    Some(reservation) if reservation != token => Err(Why::Over),
+                    _ => Ok(()),
+                }
+            }
             LeaseRecord::Waiting(_) | LeaseRecord::Kept(_) | LeaseRecord::Free => Err(Why::Over),
         }
     }
@@ -167,7 +171,7 @@ impl Lease {
     /// leases on disk instead grants nothing for one full lease duration.
     fn recover(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
         io.line(Line::TokenSurvives);
-        let window = self.window(io);
+        let window = self.full_lease_window(io);
         match (self.keeping, coordinator.disk) {
             (Keeping::Durable, Some((holder, token))) => {
                 io.line(Line::KeepAfterCrash);
@@ -193,8 +197,8 @@ impl Lease {
     }
 
     /// Returns a window of one full lease, starting now.
-    fn window(&self, io: &Context<'_, Self>) -> Window {
-        Window::kept(io.stopwatch(), self.lease)
+    fn full_lease_window(&self, io: &Context<'_, Self>) -> Window {
+        Window::for_coordinator(io.monotonic_now(), self.lease)
     }
 
     fn acquire(
@@ -204,11 +208,11 @@ impl Lease {
         request: u32,
         io: &mut Context<'_, Self>,
     ) {
-        if !coordinator.is_new(from, request) {
+        if !coordinator.record_if_new(from, request) {
             return;
         }
         io.line(Line::OnAcquire);
-        match coordinator.table.grants(from, io.stopwatch()) {
+        match coordinator.table.grants(from, io.monotonic_now()) {
             Err(Why::Held(_)) if !io.line(Line::OneAtATime) => {
                 self.grant(coordinator, from, request, io);
             }
@@ -224,13 +228,13 @@ impl Lease {
         request: u32,
         io: &mut Context<'_, Self>,
     ) {
-        let window = self.window(io);
+        let window = self.full_lease_window(io);
         coordinator.waiters.remove(&to);
         io.arm(Timer::Expiry, self.lease);
-        let mut kept = Reservation { holder: to, request, token: None, window };
+        let mut reservation = Reservation { holder: to, request, token: None, window };
         if self.keeping == Keeping::Replicated {
             io.line(Line::Grant);
-            coordinator.table = LeaseRecord::Kept(kept);
+            coordinator.table = LeaseRecord::Kept(reservation);
             io.note(Note::Promised { to });
             io.send(to, Message::Promise { request, highest: coordinator.highest });
             return;
@@ -238,8 +242,8 @@ impl Lease {
         let token = self.token_after(coordinator.highest, io);
         io.line(Line::Grant);
         coordinator.highest = token;
-        kept.token = Some(token);
-        coordinator.table = LeaseRecord::Kept(kept);
+        reservation.token = Some(token);
+        coordinator.table = LeaseRecord::Kept(reservation);
         match self.keeping {
             Keeping::Durable if !coordinator.forcing.contains_key(&token) => {
                 coordinator.forcing.insert(token, (to, request));
@@ -255,11 +259,11 @@ impl Lease {
         let Some(token) = written else { return };
         let Some((to, request)) = coordinator.forcing.remove(&token) else { return };
         coordinator.disk = Some((to, token));
-        let window = self.window(io);
-        if let LeaseRecord::Kept(kept) = &mut coordinator.table
-            && kept.token == Some(token)
+        let window = self.full_lease_window(io);
+        if let LeaseRecord::Kept(reservation) = &mut coordinator.table
+            && reservation.token == Some(token)
         {
-            kept.window = window;
+            reservation.window = window;
             io.line(Line::Grant);
             io.arm(Timer::Expiry, self.lease);
             self.announce_grant(to, (request, token), io);
@@ -298,7 +302,7 @@ impl Lease {
         (request, token): RequestAndToken,
         io: &mut Context<'_, Self>,
     ) {
-        if !coordinator.is_new(from, request) {
+        if !coordinator.record_if_new(from, request) {
             return;
         }
         io.line(Line::OnRenew);
@@ -308,7 +312,7 @@ impl Lease {
         let adopts = self.keeping == Keeping::Replicated
             && coordinator.table == LeaseRecord::Free
             && coordinator.known == LeaseSeen::Nothing;
-        let renews = match coordinator.table.renews(from, token, io.stopwatch()) {
+        let renews = match coordinator.table.renews(from, token, io.monotonic_now()) {
             Err(why) if !adopts => Err(why),
             _ if token < coordinator.highest => Err(Why::Over),
             _ => Ok(()),
@@ -336,7 +340,7 @@ impl Lease {
         io.line(Line::OnConfirm);
         let promised = matches!(
             &coordinator.table,
-            LeaseRecord::Kept(kept) if kept.holder == from && kept.request == request
+            LeaseRecord::Kept(reservation) if reservation.holder == from && reservation.request == request
         );
         if !promised {
             self.refuse(coordinator, from, (request, Why::Over), io);
@@ -353,7 +357,7 @@ impl Lease {
         (request, token): RequestAndToken,
         io: &mut Context<'_, Self>,
     ) {
-        let window = self.window(io);
+        let window = self.full_lease_window(io);
         coordinator.highest = coordinator.highest.max(token);
         coordinator.known = LeaseSeen::Lease;
         coordinator.table =
@@ -393,10 +397,10 @@ impl Lease {
     ) {
         // Record the number of the released request. If that request was delayed and arrives after
         // this `Release`, it is then ignored.
-        coordinator.is_new(from, request);
-        if let LeaseRecord::Kept(kept) = &coordinator.table
-            && kept.holder == from
-            && kept.request <= request
+        coordinator.record_if_new(from, request);
+        if let LeaseRecord::Kept(reservation) = &coordinator.table
+            && reservation.holder == from
+            && reservation.request <= request
         {
             io.line(Line::Expire);
             coordinator.table = LeaseRecord::Free;
@@ -410,11 +414,11 @@ impl Lease {
     /// message is handled, because after a pause the expiry timer may be queued behind the message.
     fn expire_overdue(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
         match &coordinator.table {
-            LeaseRecord::Kept(kept) if !kept.window.is_open(io.stopwatch()) => {
+            LeaseRecord::Kept(reservation) if !reservation.window.is_open(io.monotonic_now()) => {
                 io.disarm(Timer::Expiry);
                 self.expire(coordinator, io);
             }
-            LeaseRecord::Waiting(window) if !window.is_open(io.stopwatch()) => {
+            LeaseRecord::Waiting(window) if !window.is_open(io.monotonic_now()) => {
                 io.disarm(Timer::Waited);
                 coordinator.table = LeaseRecord::Free;
                 self.notify_waiters(coordinator, io);
@@ -424,9 +428,9 @@ impl Lease {
     }
 
     fn expire(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
-        let LeaseRecord::Kept(kept) = &coordinator.table else { return };
+        let LeaseRecord::Kept(reservation) = &coordinator.table else { return };
         io.line(Line::Expire);
-        io.note(Note::RanOut { of: kept.holder });
+        io.note(Note::RanOut { of: reservation.holder });
         coordinator.table = LeaseRecord::Free;
         self.notify_waiters(coordinator, io);
     }
@@ -442,7 +446,7 @@ impl Lease {
 impl Coordinator {
     /// Records `request`, and returns whether it is newer than every earlier request from this
     /// node.
-    fn is_new(&mut self, from: NodeId, request: u32) -> bool {
+    fn record_if_new(&mut self, from: NodeId, request: u32) -> bool {
         let seen = self.seen.entry(from).or_insert(0);
         let new = *seen < request;
         *seen = request.max(*seen);

@@ -83,7 +83,7 @@ pub fn holders(lease: &Lease, world: &World<Lease>) -> Vec<(NodeId, Holding)> {
         let slot = world.slot(id);
         let client = slot.node.client().filter(|_| slot.status != Status::Down)?;
         let holding = client.holding?;
-        lease.uses(&holding, slot.clock.stopwatch(now)).then_some((id, holding))
+        lease.uses(&holding, slot.clock.monotonic(now)).then_some((id, holding))
     };
     lease.clients().filter_map(holds).collect()
 }
@@ -100,7 +100,7 @@ fn one(lease: &Lease, world: &World<Lease>) -> Result<(), String> {
 /// because it grants nothing.
 fn reserves(world: &World<Lease>, id: NodeId, holder: NodeId, token: u32) -> bool {
     let slot = world.slot(id);
-    let now = slot.clock.stopwatch(world.history().now());
+    let now = slot.clock.monotonic(world.history().now());
     let Some(Coordinator { table, .. }) = slot.node.coordinator() else { return false };
     match table {
         _ if slot.status == Status::Down => true,
@@ -116,8 +116,8 @@ fn reserves(world: &World<Lease>, id: NodeId, holder: NodeId, token: u32) -> boo
 fn covered(lease: &Lease, world: &World<Lease>) -> Result<(), String> {
     for (holder, Holding { token, .. }) in holders(lease, world) {
         let all = lease.coordinator_ids();
-        let keeping = all.filter(|id| reserves(world, *id, holder, token)).count();
-        if keeping < lease.majority() {
+        let reserving = all.filter(|id| reserves(world, *id, holder, token)).count();
+        if reserving < lease.majority() {
             return Err(broken::covered(holder, lease.keeping));
         }
     }

@@ -100,7 +100,7 @@ pub struct Writes {
     /// Number of rejected writes.
     pub rejected: u32,
     /// The token of the last accepted write.
-    last: u32,
+    last_token: u32,
     /// The highest token that the store has seen.
     highest: u32,
     /// The first accepted write whose token was lower than that of the previous accepted write.
@@ -132,14 +132,14 @@ pub struct Holders {
     highest: DisplayOnly<Option<(NodeId, u32)>>,
     /// The latest node to acquire the lease, its token, and the reason why it lost the lease, if it
     /// reported one.
-    last: Option<(NodeId, u32, Option<Loss>)>,
+    last_holder: Option<(NodeId, u32, Option<Loss>)>,
     /// The moment at which the holder crashed. It is reset to `None` once a node holds the lease
     /// again.
     vacant_since: Option<Time>,
     /// For each crash of a holder, how long it took until a node held the lease again.
     pub gaps: Vec<Span>,
     /// The moment of each holder's last renewal request.
-    renewed: SortedMap<NodeId, Time>,
+    last_renewal: SortedMap<NodeId, Time>,
     /// The sum and the count of the intervals between renewals.
     pub renewals: (Span, u32),
     /// The first case of a token that did not increase: the new holder and the previous holder,
@@ -163,7 +163,7 @@ impl History {
                 self.writes.unleased.get_or_insert((who, *price));
             }
             Note::Accepted { op, price, token } => {
-                let is_out_of_order = *token < self.writes.last;
+                let is_out_of_order = *token < self.writes.last_token;
                 let is_late = is_out_of_order || !self.holders.was_last(op.at);
                 let late =
                     LateWrite { by: op.at, token: *token, replaced: self.price(), is_out_of_order };
@@ -190,7 +190,7 @@ impl History {
     }
 
     fn record_rate(&mut self, now: Time, who: NodeId, rate: u32) {
-        let only = |at_first| Rates { slowest: rate, fastest: rate, at_first };
+        let only = |initial| Rates { slowest: rate, fastest: rate, at_first: initial };
         if now == Time(0) {
             self.rates.insert(who, only(InitialRate::Replaced));
             return;
@@ -201,11 +201,12 @@ impl History {
     }
 
     fn trade(&mut self, op: OpId, at: NodeId, paid: i64) {
-        let asked =
+        let start_index =
             self.pending_reads.remove(&op).map_or(self.prices.len(), |before| before as usize);
         self.trades.made += 1;
-        let price_at_start = asked.checked_sub(1).map_or(FIRST_PRICE, |last| self.prices[last]);
-        if price_at_start == paid || self.prices[asked..].contains(&paid) {
+        let price_at_start =
+            start_index.checked_sub(1).map_or(FIRST_PRICE, |last| self.prices[last]);
+        if price_at_start == paid || self.prices[start_index..].contains(&paid) {
             return;
         }
         let current = self.price();
@@ -233,15 +234,15 @@ impl History {
     }
 
     /// Returns the slowest and the fastest rate at which the clock of `who` ran, in parts per
-    /// million. `first` is its initial rate.
-    pub fn rates(&self, who: NodeId, first: u32) -> (u32, u32) {
+    /// million. `initial` is its initial rate.
+    pub fn rates(&self, who: NodeId, initial: u32) -> (u32, u32) {
         match self.rates.get(&who) {
-            None => (first, first),
+            None => (initial, initial),
             Some(Rates { slowest, fastest, at_first: InitialRate::Replaced }) => {
                 (*slowest, *fastest)
             }
             Some(Rates { slowest, fastest, at_first: InitialRate::Ran }) => {
-                (first.min(*slowest), first.max(*fastest))
+                (initial.min(*slowest), initial.max(*fastest))
             }
         }
     }
@@ -259,13 +260,13 @@ impl Writes {
     fn accept(&mut self, price: i64, token: u32) {
         self.accepted += 1;
         let lower = |higher| StaleWrite { price, token, higher };
-        if token < self.last {
-            self.disorder.get_or_insert(lower(self.last));
+        if token < self.last_token {
+            self.disorder.get_or_insert(lower(self.last_token));
         }
         if token < self.highest {
             self.outdated.get_or_insert(lower(self.highest));
         }
-        self.last = token;
+        self.last_token = token;
         self.highest = self.highest.max(token);
     }
 }
@@ -273,7 +274,7 @@ impl Writes {
 impl Holders {
     /// Whether `who` was the latest node to acquire the lease.
     pub(super) fn was_last(&self, who: NodeId) -> bool {
-        self.last.is_some_and(|(last, ..)| last == who)
+        self.last_holder.is_some_and(|(last, ..)| last == who)
     }
 
     /// Returns the holder with the highest token so far, if that token is higher than `token`.
@@ -282,7 +283,7 @@ impl Holders {
     }
 
     fn begin(&mut self, now: Time, who: NodeId, token: u32) {
-        if let Some((other, last, why)) = self.last {
+        if let Some((other, last, why)) = self.last_holder {
             if token <= last {
                 self.lower.get_or_insert([(who, token), (other, last)]);
             }
@@ -296,9 +297,9 @@ impl Holders {
         if self.highest.0.is_none_or(|(_, highest)| highest < token) {
             self.highest = DisplayOnly(Some((who, token)));
         }
-        self.last = Some((who, token, None));
+        self.last_holder = Some((who, token, None));
         self.since.insert(who, now);
-        self.renewed.remove(&who);
+        self.last_renewal.remove(&who);
     }
 
     /// Records a granted renewal. If the grant arrived after the node had stepped down, the node
@@ -315,8 +316,8 @@ impl Holders {
 
     fn end(&mut self, who: NodeId, why: Option<Loss>) {
         self.since.remove(&who);
-        self.renewed.remove(&who);
-        if let Some((last, _, end)) = &mut self.last
+        self.last_renewal.remove(&who);
+        if let Some((last, _, end)) = &mut self.last_holder
             && *last == who
         {
             *end = why;
@@ -333,7 +334,7 @@ impl Holders {
     }
 
     fn renew(&mut self, now: Time, who: NodeId) {
-        if let Some(before) = self.renewed.insert(who, now) {
+        if let Some(before) = self.last_renewal.insert(who, now) {
             let (total, count) = self.renewals;
             self.renewals = (Span(total.0 + now.since(before).0), count + 1);
         }

@@ -19,7 +19,7 @@ pub(super) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
         Node::Store(store) => Some(store.price),
         _ => None,
     });
-    let margin = margin_us(lease.lease, lease.term(), TRUE_RATE_PPM, lease.skewed());
+    let margin = margin_us(lease.lease, lease.term(), TRUE_RATE_PPM, lease.skewed_rate_ppm());
     let count = |count: u32| Some(f64::from(count));
     let values = [
         gaps.reduce(f64::max),
@@ -33,8 +33,8 @@ pub(super) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
         Some(history.trades.off as f64),
         price.map(|price| price as f64),
     ];
-    let figures = text::METRICS.iter().zip(values);
-    figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
+    let labeled = text::METRICS.iter().zip(values);
+    labeled.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
 /// Returns the expected time without a holder, and the expected renewal rate, when the holder

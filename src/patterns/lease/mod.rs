@@ -48,7 +48,7 @@ pub(super) mod guide;
 pub mod history;
 mod measures;
 pub mod message;
-mod names;
+mod message_names;
 mod price;
 mod pseudocode;
 pub mod roles;
@@ -427,10 +427,10 @@ impl Lesson for Lease {
     /// to expire, or for a restarted coordinator to finish waiting. It also leaves time for a
     /// takeover afterward.
     fn settle(&self) -> Span {
-        let answers = self.delay.0 * 10;
+        let reply_time = self.delay.0 * 10;
         match self.coordination {
-            Coordination::Lease => Span(self.lease.0 + self.renew.0 + answers),
-            Coordination::None => Span(answers),
+            Coordination::Lease => Span(self.lease.0 + self.renew.0 + reply_time),
+            Coordination::None => Span(reply_time),
         }
     }
 
@@ -465,7 +465,7 @@ impl Lesson for Lease {
         let mut all =
             vec![spec("update", text::SET, "node", PRICE), spec("read", text::BUY, "trader", AT)];
         if self.is_leased() {
-            all.insert(1, spec("release", text::GIVE_BACK, "node", &[]));
+            all.insert(1, spec("release", text::RELEASE, "node", &[]));
         }
         all
     }
@@ -525,11 +525,11 @@ impl Lesson for Lease {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::tell(moment)
+        story::caption(moment)
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
-        Some(names::title(message))
+        Some(message_names::title(message))
     }
 
     /// An update completes when its node learns that the price is set. A read completes with the

@@ -45,7 +45,7 @@ impl Lease {
         io.line(Line::OnUpdate);
         let token = match io.line(Line::CheckFirst) {
             true => {
-                let Some(holding) = self.valid_lease(client, io.stopwatch()) else {
+                let Some(holding) = self.valid_lease(client, io.monotonic_now()) else {
                     // The node may not have noticed the expiry yet: after a pause, this command can
                     // be handled before the deadline timer. Step down now if that is so.
                     self.step_down(client, Loss::Expired, io);
@@ -76,25 +76,25 @@ impl Lease {
         io: &mut Context<'_, Self>,
     ) {
         let (Timer::Work(number) | Timer::Patience(number)) = timer else { return };
-        let Some(writing) = client.writing.get_mut(&number) else { return };
-        let PendingWrite { price, token, stage } = *writing;
+        let Some(write) = client.writing.get_mut(&number) else { return };
+        let PendingWrite { price, token, stage } = *write;
         let op = OpId { at: io.me(), number };
         let has_same_lease = client.holding.is_some_and(|held| held.token == token);
         if stage == Stage::Sent && !has_same_lease {
-            writing.stage = Stage::Unknown;
+            write.stage = Stage::Unknown;
             io.note(Note::Unknown { op, price });
             return;
         }
         // Do not check the lease again before sending. That would not help, because the node could
         // be paused right after any check. If the node had noticed the expiry while it worked,
         // `step_down` would already have dropped this update.
-        writing.stage = Stage::Sent;
+        write.stage = Stage::Sent;
         io.line(Line::SendWrite);
         if stage == Stage::Working {
             io.note(Note::Writing { op, price, token });
         }
         io.send(self.store(), Message::Write { number, token, price });
-        io.arm(Timer::Patience(number), self.patience());
+        io.arm(Timer::Patience(number), self.reply_timeout());
     }
 
     /// Handles replies from the store and requests from traders.
@@ -110,31 +110,31 @@ impl Lease {
                 client.cache(CachedPrice { price, update: 0 });
             }
             Message::Wrote { number } => {
-                let Some(writing) = client.writing.remove(&number) else { return };
+                let Some(write) = client.writing.remove(&number) else { return };
                 io.disarm(Timer::Patience(number));
                 // Forget earlier writes whose outcome is unknown. They can no longer take effect:
                 // once the store has applied a node's write, it never applies an earlier one from
                 // that node.
                 client.writing.retain(|one, old| *one > number || old.stage != Stage::Unknown);
-                if client.holds_with(writing.token) {
-                    client.cache(CachedPrice { price: writing.price, update: number });
+                if client.holds_with(write.token) {
+                    client.cache(CachedPrice { price: write.price, update: number });
                 }
-                io.note(Note::Updated { op: OpId { at: io.me(), number }, price: writing.price });
+                io.note(Note::Updated { op: OpId { at: io.me(), number }, price: write.price });
                 self.release_if_idle(client, io);
             }
             Message::Reject { number, token, .. } => {
-                let Some(writing) = client.writing.remove(&number) else { return };
+                let Some(write) = client.writing.remove(&number) else { return };
                 io.disarm(Timer::Patience(number));
-                io.note(Note::Failed { op: OpId { at: io.me(), number }, price: writing.price });
+                io.note(Note::Failed { op: OpId { at: io.me(), number }, price: write.price });
                 if client.holds_with(token) {
                     self.step_down(client, Loss::Fenced, io);
                 }
                 self.release_if_idle(client, io);
             }
-            Message::Ask { number } => match self.servable_price(client, io.stopwatch()) {
+            Message::Ask { number } => match self.servable_price(client, io.monotonic_now()) {
                 Some(price) => {
-                    let is_alone = self.coordination == Coordination::None;
-                    io.line(if is_alone { Line::ShowOwnCopy } else { Line::ShowCopy });
+                    let is_uncoordinated = self.coordination == Coordination::None;
+                    io.line(if is_uncoordinated { Line::ShowOwnCopy } else { Line::ShowCopy });
                     io.note(Note::Shown { price });
                     io.send(from, Message::Price { number, price });
                 }
@@ -171,20 +171,20 @@ impl Lease {
     /// Does not check whether the lease has expired. With `coordination=none`, always returns the
     /// cached price.
     fn cached_price(&self, client: &Client) -> Option<i64> {
-        let copied = client.copied?;
+        let cached = client.copied?;
         let is_usable = match (self.coordination, client.holding) {
             (Coordination::None, _) => true,
             (Coordination::Lease, Some(held)) => !client.writes_with(held.token),
             (Coordination::Lease, None) => false,
         };
-        is_usable.then_some(copied.price)
+        is_usable.then_some(cached.price)
     }
 }
 
 impl Client {
     /// Caches `new`, unless the cache already includes a later update from this node.
     fn cache(&mut self, new: CachedPrice) {
-        if self.copied.is_none_or(|copied| copied.update < new.update) {
+        if self.copied.is_none_or(|cached| cached.update < new.update) {
             self.copied = Some(new);
         }
     }

@@ -121,7 +121,7 @@ impl Protocol for Lease {
                 Node::Trader(Trader { asked: trader.asked, ..Trader::default() })
             }
             None if me.0 < self.nodes => {
-                Node::Client(Client { copied: self.first_copy(), ..Client::default() })
+                Node::Client(Client { copied: self.initial_cache(), ..Client::default() })
             }
             None if me.0 < self.store().0 => {
                 Node::Coordinator(Coordinator { highest: FIRST_TOKEN, ..Coordinator::default() })
@@ -146,10 +146,10 @@ impl Protocol for Lease {
 
     fn step(&self, node: &mut Node, input: Input<Self>, io: &mut Context<'_, Self>) {
         match node {
-            Node::Client(client) => self.client(client, input, io),
+            Node::Client(client) => self.client_step(client, input, io),
             Node::Coordinator(coordinator) => self.coordinator_step(coordinator, input, io),
             Node::Store(store) => self.store_step(store, input, io),
-            Node::Trader(trader) => self.trader(trader, input, io),
+            Node::Trader(trader) => self.trader_step(trader, input, io),
         }
     }
 
@@ -163,7 +163,7 @@ impl Protocol for Lease {
 
     fn dial(&self, node: NodeId) -> Clock {
         match (node, self.coordination) {
-            (A, Coordination::Lease) => Clock::new(self.offset_us, self.skewed()),
+            (A, Coordination::Lease) => Clock::new(self.offset_us, self.skewed_rate_ppm()),
             _ => Clock::default(),
         }
     }
@@ -178,8 +178,8 @@ impl Protocol for Lease {
 
     /// Nodes never stop requesting and renewing the lease. Those timers and messages therefore
     /// count as background activity, which does not keep a run from ending.
-    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
-        match routine {
+    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+        match activity {
             PendingActivity::Timer(timer) => {
                 use Timer::{Ask, Deadline, Expiry, Waited};
                 matches!(timer, Ask | Deadline | Expiry | Waited)
@@ -252,13 +252,13 @@ impl Lease {
     }
 
     /// Returns the initial rate of Node A's clock, in parts per million.
-    pub fn skewed(&self) -> u32 {
+    pub fn skewed_rate_ppm(&self) -> u32 {
         TRUE_RATE_PPM.saturating_add_signed(self.skew_ppm)
     }
 
     /// Returns the copy of the price with which a node starts. With leases it has none. With
     /// `coordination=none` it has a durable copy, which it always trusts.
-    fn first_copy(&self) -> Option<CachedPrice> {
+    fn initial_cache(&self) -> Option<CachedPrice> {
         match self.coordination {
             Coordination::None => Some(CachedPrice { price: FIRST_PRICE, update: 0 }),
             Coordination::Lease => None,
@@ -266,7 +266,7 @@ impl Lease {
     }
 
     /// Returns the timeout for a client's write and for a trader's read.
-    pub fn patience(&self) -> Span {
+    pub fn reply_timeout(&self) -> Span {
         self.delay.times(50).max(Span::ms(200))
     }
 }

@@ -56,7 +56,7 @@ impl Lease {
             }
             Message::Write { number, price, .. } => {
                 io.line(Line::TakePrice);
-                if store.is_new(from, number) {
+                if store.record_if_new(from, number) {
                     store.price = price;
                     io.note(Note::Stored { op: OpId { at: from, number }, price });
                 }
@@ -87,7 +87,7 @@ impl Lease {
         }
         store.highest = highest.max(token);
         io.line(Line::SetPrice);
-        if store.is_new(from, number) {
+        if store.record_if_new(from, number) {
             store.price = price;
             io.note(Note::Accepted { op, price, token });
         }
@@ -99,7 +99,7 @@ impl Store {
     /// Records update `number` if it is newer than every update that the store has applied from
     /// this node, and returns whether it was. This ensures that no update is applied twice, or
     /// after a later update from the same node.
-    fn is_new(&mut self, from: NodeId, number: u32) -> bool {
+    fn record_if_new(&mut self, from: NodeId, number: u32) -> bool {
         let is_new = self.seen.get(&from).is_none_or(|seen| *seen < number);
         if is_new {
             self.seen.insert(from, number);

@@ -28,7 +28,9 @@ pub(super) fn script(lease: &Lease) -> Vec<Cue<Lease>> {
         let fails = |now: &Now| now.notes().any(|note| *note.1 == Note::Fails);
         return vec![Cue::once(fails, Span(0), Intervention::Fault(Fault::Crash(A)))];
     }
-    let at = |twentieths: u64, act| Cue::at(Time(lease.lease.0 * twentieths / 20), act);
+    let at = |twentieths: u64, intervention| {
+        Cue::at(Time(lease.lease.0 * twentieths / 20), intervention)
+    };
     let later = Span(lease.lease.0 / 10);
     let update = |node, price| Intervention::Command(node, Command::Update(price));
     let read = |trader, node| Intervention::Command(lease.trader_id(trader), Command::Read(node));
@@ -68,7 +70,7 @@ pub(super) fn parts() -> Vec<Beat<Lease>> {
         part("renewal", renewal),
         part("crash", crash).asking(text::TAKEOVER_QUESTION, |_| true, takeover_answer),
         part("pause", pause),
-        part("give-back", give_back),
+        part("give-back", release),
         part("step-down", step_down),
         part("expiry", expiry),
         part("restart", restart),
@@ -114,10 +116,10 @@ fn new_holder(now: &Now) -> Option<(NodeId, u32)> {
 
 /// Whether this node's lease is valid by its own clock. This also works for a node that has just
 /// crashed, whose state is still the one from before the crash.
-fn held(now: &Now, who: NodeId) -> bool {
+fn has_valid_lease(now: &Now, who: NodeId) -> bool {
     let slot = now.world.slot(who);
     let holding = slot.node.client().and_then(|client| client.holding);
-    holding.is_some_and(|holding| now.protocol.uses(&holding, slot.clock.stopwatch(now.step.time)))
+    holding.is_some_and(|holding| now.protocol.uses(&holding, slot.clock.monotonic(now.step.time)))
 }
 
 /// Returns the rule by which a holder computes its deadline.
@@ -186,18 +188,18 @@ fn renewal(now: &Now) -> Option<String> {
 }
 
 fn crash(now: &Now) -> Option<String> {
-    crashed(now).filter(|who| held(now, *who)).map(text::crash)
+    crashed(now).filter(|who| has_valid_lease(now, *who)).map(text::crash)
 }
 
 fn pause(now: &Now) -> Option<String> {
     let Some(Fault::Pause(who)) = fault(now) else { return None };
-    let client = now.world.node(*who).client().filter(|_| held(now, *who))?;
+    let client = now.world.node(*who).client().filter(|_| has_valid_lease(now, *who))?;
     Some(text::pause(*who, client.is_writing()))
 }
 
-fn give_back(now: &Now) -> Option<String> {
+fn release(now: &Now) -> Option<String> {
     let (who, _) = now.notes().find(|(_, note)| matches!(note, Note::Finishes))?;
-    Some(text::give_back(who))
+    Some(text::release(who))
 }
 
 fn step_down(now: &Now) -> Option<String> {
@@ -237,11 +239,12 @@ fn takeover(now: &Now) -> Option<String> {
     // This is a takeover if another node held the lease before. Every new holder sends `Load` to
     // the store, so a `Load` from another node proves that there was an earlier holder. But a
     // holder may have crashed before it sent its `Load`, so also check the history's `taken_over`.
-    let held =
+    let is_other_load =
         |it: &Envelope<Lease>| matches!(it.message, Message::Load { .. }) && it.name.from != who;
-    let failed = now.world.history().holders.taken_over == Some(who);
+    let is_taken_over = now.world.history().holders.taken_over == Some(who);
     let sends_token = now.protocol.fencing && now.protocol.is_enabled(Line::ShowNewToken);
-    (failed || now.flights.iter().any(held)).then(|| text::takeover(who, token, sends_token))
+    (is_taken_over || now.flights.iter().any(is_other_load))
+        .then(|| text::takeover(who, token, sends_token))
 }
 
 fn two_holders(now: &Now) -> Option<String> {
@@ -252,7 +255,7 @@ fn two_holders(now: &Now) -> Option<String> {
 }
 
 /// Returns the sender, token and price if the message is a write with a token.
-fn write(envelope: &Envelope<Lease>) -> Option<(NodeId, u32, i64)> {
+fn as_write(envelope: &Envelope<Lease>) -> Option<(NodeId, u32, i64)> {
     match envelope.message {
         Message::Write { token, price, .. } if token > 0 => {
             Some((envelope.name.from, token, price))
@@ -263,7 +266,7 @@ fn write(envelope: &Envelope<Lease>) -> Option<(NodeId, u32, i64)> {
 
 fn old_token(now: &Now) -> Option<String> {
     let after = |token| now.world.history().holders.newer_than(token);
-    let sent = now.step.sent.iter().filter_map(|id| write(&now.flights[*id as usize]));
+    let sent = now.step.sent.iter().filter_map(|id| as_write(&now.flights[*id as usize]));
     let old = |write: (NodeId, u32, i64)| Some((write, after(write.1)?));
     if let Some((write, later)) = sent.filter_map(old).next() {
         return Some(text::sends_old_token(write, later));
@@ -275,7 +278,7 @@ fn old_token(now: &Now) -> Option<String> {
             DeliveryStatus::Due(_) | DeliveryStatus::Held | DeliveryStatus::Waiting
         )
     };
-    let mut in_flight = now.flights.iter().filter(is_in_flight).filter_map(write);
+    let mut in_flight = now.flights.iter().filter(is_in_flight).filter_map(as_write);
     let write = in_flight.find(|(_, token, _)| *token < later)?;
     Some(text::old_token_in_flight(write, (holder, later)))
 }
@@ -300,8 +303,8 @@ fn late_write(now: &Now) -> Option<String> {
             let later = after(*token)?;
             // Blame the missing fencing check only if a higher token had reached the store.
             // Otherwise fencing would not have stopped the write either.
-            let ignores = has_received_above(now, *token).then(|| token_policy(now.protocol));
-            Some(text::late_write_accepted((op.at, *token, *price), later, ignores))
+            let policy = has_received_above(now, *token).then(|| token_policy(now.protocol));
+            Some(text::late_write_accepted((op.at, *token, *price), later, policy))
         }
         _ => None,
     });
@@ -390,13 +393,13 @@ fn old_token_answer(now: &Now) -> Option<usize> {
 
 /// Returns a custom description for two kinds of step: a user command, and a trader's receipt of a
 /// price that its node fetched from the store.
-pub(super) fn tell(now: &Now) -> Option<String> {
-    let Some((who, command)) = now.command() else { return fetched(now) };
+pub(super) fn caption(now: &Now) -> Option<String> {
+    let Some((who, command)) = now.command() else { return fetched_caption(now) };
     let trader = who.0.saturating_sub(now.protocol.store().0);
-    (now.step.applied.outcome == Outcome::Done).then(|| text::asked(who, trader, command))
+    (now.step.applied.outcome == Outcome::Done).then(|| text::command_caption(who, trader, command))
 }
 
-fn fetched(now: &Now) -> Option<String> {
+fn fetched_caption(now: &Now) -> Option<String> {
     let Some((at, to, Message::Price { number, price })) = now.arrived() else { return None };
     let fetch = Message::Fetch { trader: to, number: *number };
     let has_asked = now.flights.iter().any(|it| it.name.from == at && it.message == fetch);

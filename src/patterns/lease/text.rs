@@ -6,7 +6,7 @@
 
 use super::history::StaleTrade;
 use super::message::{Command, Loss, Message, Note, SHARES, Tenure, Timer, Why};
-use super::names::comparison;
+use super::message_names::comparison;
 use super::roles::{FIRST_PRICE, FIRST_TOKEN};
 use super::{Coordination, Keeping, Lease, Line};
 use crate::lesson::phrase::phrase_by_id;
@@ -392,12 +392,12 @@ fn grantor(keeping: Keeping) -> &'static str {
 }
 
 pub(super) fn holds(lease: &Lease, who: NodeId, token: u32, deadline_rule: DeadlineRule) -> String {
-    let (kept, used, keeper) = (lease.lease, lease.term(), grantor(lease.keeping));
-    let waits = format!("{keeper} waits for {kept} after the grant");
+    let (reserved, used, grantor_name) = (lease.lease, lease.term(), grantor(lease.keeping));
+    let waits = format!("{grantor_name} waits for {reserved} after the grant");
     let holds = format!("{} holds the lease, with token {token}.", node(who));
     if !lease.is_enabled(Line::OneAtATime) {
         return format!(
-            "{holds} But nothing keeps {keeper} from granting it to another node, too."
+            "{holds} But nothing keeps {grantor_name} from granting it to another node, too."
         );
     }
     if !lease.steps_down() {
@@ -405,7 +405,7 @@ pub(super) fn holds(lease: &Lease, who: NodeId, token: u32, deadline_rule: Deadl
     }
     let stops = format!("{holds} Unless the lease is renewed, the node stops using it");
     match deadline_rule {
-        DeadlineRule::Request if used < kept => format!(
+        DeadlineRule::Request if used < reserved => format!(
             "{stops} {used} after its request, but {waits}. The difference is a safety margin, \
              because the two clocks may run at different speeds."
         ),
@@ -414,7 +414,7 @@ pub(super) fn holds(lease: &Lease, who: NodeId, token: u32, deadline_rule: Deadl
              run at different speeds."
         ),
         DeadlineRule::Grant => format!(
-            "{stops} {used} after the grant has arrived. But {keeper} counts {kept} from the \
+            "{stops} {used} after the grant has arrived. But {grantor_name} counts {reserved} from the \
              moment of the grant, and a message can be slow."
         ),
         DeadlineRule::CoordinatorClock => format!(
@@ -511,8 +511,8 @@ pub(super) fn crash(who: NodeId) -> String {
     )
 }
 
-pub(super) fn pause(who: NodeId, writes: bool) -> String {
-    let busy = if writes { " in the middle of an update" } else { "" };
+pub(super) fn pause(who: NodeId, is_writing: bool) -> String {
+    let busy = if is_writing { " in the middle of an update" } else { "" };
     format!(
         "{} is paused{busy}. Its clock runs on, but until it resumes, it does not notice whether \
          its lease has expired.",
@@ -520,7 +520,7 @@ pub(super) fn pause(who: NodeId, writes: bool) -> String {
     )
 }
 
-pub(super) fn give_back(who: NodeId) -> String {
+pub(super) fn release(who: NodeId) -> String {
     format!(
         "{} is asked to release the lease while it sets the price. A write that arrives later \
          could overwrite a newer price. So it finishes first, and it no longer renews the lease.",
@@ -679,13 +679,13 @@ pub(super) fn late_write_again((who, token, to): Write) -> String {
     )
 }
 
-pub(super) fn stale_trade(StaleTrade { paid, at, is }: StaleTrade, off: i64) -> String {
+pub(super) fn stale_trade(StaleTrade { paid, at, is }: StaleTrade, error: i64) -> String {
     format!(
         "The current price is {}, but {} showed {}, so a trade of {SHARES} shares is off by {}.",
         price(is),
         node(at),
         price(paid),
-        price(off)
+        price(error)
     )
 }
 
@@ -718,7 +718,7 @@ pub(super) const OLD_TOKEN_QUESTION: Question = (
 // User commands.
 
 pub(super) const SET: &str = "Set the price";
-pub(super) const GIVE_BACK: &str = "Release the lease";
+pub(super) const RELEASE: &str = "Release the lease";
 pub(super) const BUY: &str = "Buy at the price of a node";
 pub(super) const PRICE: &str = "price";
 pub(super) const AT: &str = "node";
@@ -728,7 +728,7 @@ pub(super) fn no_command(verb: &str) -> String {
 }
 
 /// Describes a user command. `trader` is the trader's number if the command goes to a trader.
-pub(super) fn asked(who: NodeId, trader: u16, command: &Command) -> String {
+pub(super) fn command_caption(who: NodeId, trader: u16, command: &Command) -> String {
     match command {
         Command::Read(at) => format!(
             "{} wants to buy {SHARES} shares at the price shown by {}.",
@@ -1232,7 +1232,7 @@ pub(super) mod card {
     pub const UNKNOWN: &str = "?";
     pub const LEASE: &str = "lease";
     pub const NONE: &str = "none";
-    pub const GIVES_BACK: &str = "releases it";
+    pub const RELEASES: &str = "releases it";
     pub const WHEN_FINISHED: &str = "when its updates are finished";
     pub const REQUESTS: &str = "requests sent";
     pub const UPDATES: &str = "updates asked for";
@@ -1329,13 +1329,13 @@ pub(super) mod card {
         format!("update {number}")
     }
 
-    pub fn writes(writing: &PendingWrite) -> String {
-        let how = match writing.stage {
+    pub fn writes(write: &PendingWrite) -> String {
+        let how = match write.stage {
             Stage::Working => "not sent yet",
             Stage::Sent => "sent",
             Stage::Unknown => "outcome unknown",
         };
-        format!("{} with token {}, {how}", price(writing.price), writing.token)
+        format!("{} with token {}, {how}", price(write.price), write.token)
     }
 
     // A coordinator.
@@ -1364,7 +1364,7 @@ pub(super) mod card {
 
     /// The store's treatment of tokens.
     #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-    pub enum Tokens {
+    pub enum TokenHandling {
         /// Rejects a write whose token is lower than the highest one seen.
         Compared,
         /// Tracks the highest token, but the rule that rejects lower ones is switched off.
@@ -1373,13 +1373,13 @@ pub(super) mod card {
         Ignored,
     }
 
-    pub fn highest(token: u32, tokens: Tokens) -> String {
+    pub fn highest(token: u32, tokens: TokenHandling) -> String {
         match (token, tokens) {
-            (0, Tokens::Ignored) => "none: it does not look at tokens".to_string(),
+            (0, TokenHandling::Ignored) => "none: it does not look at tokens".to_string(),
             (0, _) => "none yet".to_string(),
-            (_, Tokens::Compared) => format!("{token}, rejects lower ones"),
-            (_, Tokens::Remembered) => format!("{token}, takes lower ones, too"),
-            (_, Tokens::Ignored) => format!("{token}, does not look at them"),
+            (_, TokenHandling::Compared) => format!("{token}, rejects lower ones"),
+            (_, TokenHandling::Remembered) => format!("{token}, takes lower ones, too"),
+            (_, TokenHandling::Ignored) => format!("{token}, does not look at them"),
         }
     }
 
@@ -1401,12 +1401,12 @@ pub(super) mod card {
         format!("{SHARES} shares at {}, shown by {}", price(paid), node(at))
     }
 
-    pub fn stale(count: u32, off: i64) -> String {
-        format!("{count}, off by {}", price(off))
+    pub fn stale(count: u32, error: i64) -> String {
+        format!("{count}, off by {}", price(error))
     }
 
-    pub fn off_by(off: i64) -> String {
-        format!("stale: off by {}", price(off))
+    pub fn off_by(error: i64) -> String {
+        format!("stale: off by {}", price(error))
     }
 
     pub fn paid(paid: i64, at: NodeId) -> String {

@@ -90,8 +90,8 @@ pub fn true_span(span: Span, rate_ppm: u32) -> Span {
 /// coordinator's, assuming no network delay. A negative value is an overlap, during which two nodes
 /// may hold the lease.
 pub fn margin_us(lease: Span, deadline: Span, coordinator_ppm: u32, holder_ppm: u32) -> i128 {
-    let (kept, believed) = (true_span(lease, coordinator_ppm), true_span(deadline, holder_ppm));
-    i128::from(kept.0) - i128::from(believed.0)
+    let (reserved, used) = (true_span(lease, coordinator_ppm), true_span(deadline, holder_ppm));
+    i128::from(reserved.0) - i128::from(used.0)
 }
 
 /// A half-open interval on a node's monotonic clock.
@@ -106,13 +106,13 @@ pub struct Window {
 impl Window {
     /// Returns a holder's window, which lasts for `deadline` from its request at monotonic time
     /// `asked`.
-    pub fn believed(asked: LocalTime, deadline: Span) -> Window {
+    pub fn for_holder(asked: LocalTime, deadline: Span) -> Window {
         Window { since: asked, span: deadline }
     }
 
     /// Returns a coordinator's window, which lasts for `lease` from its grant at monotonic time
     /// `granted`.
-    pub fn kept(granted: LocalTime, lease: Span) -> Window {
+    pub fn for_coordinator(granted: LocalTime, lease: Span) -> Window {
         Window { since: granted, span: lease }
     }
 
@@ -203,10 +203,10 @@ mod tests {
         assert_eq!(effective_term(ms(1), ms(1), ms(1), ms(0)), Span(0), "too short to be of use");
         // A holder that counts from its request has less time left when the grant arrives: the
         // effective term, minus the request's delay.
-        let (lease, way) = (ms(5_000), ms(20));
+        let (lease, delay) = (ms(5_000), ms(20));
         let window = Window { since: LocalTime(0), span: lease };
-        let left = window.left(LocalTime(2 * way.0 as i64));
-        assert_eq!(left, Span(effective_term(lease, way, ms(0), ms(0)).0 - way.0));
+        let left = window.left(LocalTime(2 * delay.0 as i64));
+        assert_eq!(left, Span(effective_term(lease, delay, ms(0), ms(0)).0 - delay.0));
     }
 
     #[test]

@@ -18,7 +18,7 @@ pub struct Trader {
 
 impl Lease {
     /// Handles one input at a trader.
-    pub(super) fn trader(
+    pub(super) fn trader_step(
         &self,
         trader: &mut Trader,
         input: Input<Self>,
@@ -32,7 +32,7 @@ impl Lease {
                 trader.open.insert(number, at);
                 io.note(Note::Asked { op: OpId { at: me, number }, at });
                 io.send(at, Message::Ask { number });
-                io.arm(Timer::Patience(number), self.patience());
+                io.arm(Timer::Patience(number), self.reply_timeout());
             }
             Input::Message { message: Message::Price { number, price }, .. } => {
                 let Some(at) = trader.open.remove(&number) else { return };

@@ -143,7 +143,7 @@ fn hinted_handoff(quorum: &Quorum) -> String {
     format!(
         "after {} without an Ack from c:        # +keep-hint\n{keep}\n  \
            // HintDelivery to c until HintAck   # ~keep-hint",
-        quorum.patience().exact()
+        quorum.hint_interval().exact()
     )
 }
 

@@ -25,7 +25,7 @@ pub(super) fn badge(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> (St
     if !quorum.is_replica(node) {
         return match clinic.hints.len() {
             0 => (String::new(), Tone::Plain),
-            hints => (words::kept(hints), Tone::Warn),
+            hints => (words::hint_count(hints), Tone::Warn),
         };
     }
     let tone = if is_stale(quorum, world, node) { Tone::Warn } else { Tone::Good };
@@ -38,8 +38,8 @@ pub(super) fn badge(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> (St
 
 fn wait_status(quorum: &Quorum, op: &Op) -> Option<String> {
     match op.phase {
-        Phase::Query => Some(words::waits(op.ask, op.counted, 'R', quorum.r)),
-        Phase::Update => Some(words::waits(op.ask, op.counted, 'W', quorum.w)),
+        Phase::Query => Some(words::progress(op.ask, op.counted, 'R', quorum.r)),
+        Phase::Update => Some(words::progress(op.ask, op.counted, 'W', quorum.w)),
         Phase::Over => None,
     }
 }
@@ -57,7 +57,7 @@ pub(super) fn card(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> Card
         _ if stale => Tone::Warn,
         _ => Tone::Plain,
     };
-    let line = if replica { words::line(&clinic.copy) } else { words::STAND_IN.to_string() };
+    let line = if replica { words::line(&clinic.copy) } else { words::FALLBACK.to_string() };
     let mut rows = Vec::new();
     if replica {
         let tone = if stale { Tone::Warn } else { Tone::Plain };
@@ -69,11 +69,11 @@ pub(super) fn card(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> Card
         if !quorum.is_enabled(Line::SaveFirst) {
             rows.iter_mut().for_each(|row| row.keep = Durability::Volatile);
         }
-        rows.push(Row::durable(words::LAST_GIVEN, clinic.issued));
+        rows.push(Row::durable(words::LAST_ISSUED, clinic.issued));
     }
     for (number, op) in &clinic.ops {
-        let Some(waits) = wait_status(quorum, op) else { continue };
-        rows.push(Row::volatile(&words::request(*number), waits).tone(Tone::Active));
+        let Some(status) = wait_status(quorum, op) else { continue };
+        rows.push(Row::volatile(&words::request(*number), status).tone(Tone::Active));
         let from: Vec<String> = match op.phase {
             Phase::Query => {
                 op.heard.iter().map(|(sender, copy)| reply_label(*sender, copy)).collect()

@@ -68,13 +68,13 @@ impl Quorum {
     fn next_op_id(clinic: &mut Clinic, me: NodeId) -> OpId {
         clinic.numbered += 1;
         // Evict the oldest completed operations: no client is waiting for them.
-        let over: Vec<u32> = clinic
+        let completed: Vec<u32> = clinic
             .ops
             .iter()
             .filter(|(_, op)| op.phase == Phase::Over)
             .map(|(number, _)| *number)
             .collect();
-        for number in over.iter().take(over.len().saturating_sub(MAX_COMPLETED_OPS)) {
+        for number in completed.iter().take(completed.len().saturating_sub(MAX_COMPLETED_OPS)) {
             clinic.ops.remove(number);
         }
         OpId { at: me, number: clinic.numbered }
@@ -162,10 +162,10 @@ impl Quorum {
         if self.is_enabled(Line::WaitForW) { self.w } else { 0 }
     }
 
-    fn new_op(&self, ask: OpKind, value: String, io: &mut Context<'_, Self>) -> Op {
+    fn new_op(&self, kind: OpKind, value: String, io: &mut Context<'_, Self>) -> Op {
         let near = (self.latency == Latency::Wan).then(|| NodeId(io.roll(self.n.into()) as u16));
         Op {
-            ask,
+            ask: kind,
             phase: Phase::Query,
             value,
             asked: SortedSet::new(),
@@ -198,11 +198,11 @@ impl Quorum {
         &self,
         clinic: &mut Clinic,
         id: OpId,
-        ask: OpKind,
+        kind: OpKind,
         value: String,
         io: &mut Context<'_, Self>,
     ) {
-        let mut op = self.new_op(ask, value, io);
+        let mut op = self.new_op(kind, value, io);
         op.asked = self.choose_replicas(self.r, io);
         for to in &op.asked {
             io.send(*to, Message::Read { op: id, near: op.near == Some(*to) });
@@ -239,7 +239,7 @@ impl Quorum {
         }
         op.copy = Some(copy);
         if self.handoff != Handoff::Off {
-            io.arm(Timer::Handoff(id.number), self.patience());
+            io.arm(Timer::Handoff(id.number), self.hint_interval());
         }
     }
 
@@ -255,8 +255,8 @@ impl Quorum {
         let Some(mut op) = clinic.ops.remove(&id.number) else { return };
         let is_duplicate = op.heard.insert(from, copy).is_some();
         op.first.get_or_insert(from);
-        let once = io.line(Line::CountOnce);
-        if op.phase == Phase::Query && (!is_duplicate || !once) {
+        let counts_once = io.line(Line::CountOnce);
+        if op.phase == Phase::Query && (!is_duplicate || !counts_once) {
             op.counted += 1;
             io.line(if op.ask == OpKind::Read { Line::WaitForR } else { Line::AskFirst });
             if op.counted >= self.replies_needed() {
@@ -349,9 +349,9 @@ impl Quorum {
         io: &mut Context<'_, Self>,
     ) {
         let Some(mut op) = clinic.ops.remove(&id.number) else { return };
-        let new = op.acks.insert(owner);
-        let once = io.line(Line::CountOnce);
-        if op.phase == Phase::Update && (new || !once) {
+        let is_new = op.acks.insert(owner);
+        let counts_once = io.line(Line::CountOnce);
+        if op.phase == Phase::Update && (is_new || !counts_once) {
             op.counted += 1;
             io.line(if op.ask == OpKind::Write { Line::WaitForW } else { Line::WriteBack });
             if op.counted >= self.w {
@@ -415,12 +415,12 @@ impl Quorum {
         if !missing.is_empty() && !io.line(Line::KeepHint) {
             return;
         }
-        for (turn, owner) in (0_u16..).zip(missing) {
+        for (index, owner) in (0_u16..).zip(missing) {
             match self.handoff {
                 Handoff::Off => {}
                 Handoff::Hints => self.keep_hint(clinic, owner, &copy, io),
                 Handoff::Sloppy => {
-                    let fallback = NodeId(self.n + turn % FALLBACK_NODES);
+                    let fallback = NodeId(self.n + index % FALLBACK_NODES);
                     io.send(fallback, Message::Hint { op: id, copy: copy.clone(), owner });
                 }
             }

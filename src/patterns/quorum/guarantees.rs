@@ -32,7 +32,7 @@ pub(super) fn all() -> Vec<Property<Quorum>> {
         guarantee(LINEARIZABLE, Always, linearizable)
             .of_history()
             .given(has_write_back)
-            .within(|_, world| world.history().judged()),
+            .within(|_, world| world.history().within_limits()),
         guarantee(CONVERGED, Finally, converged).given(has_anti_entropy),
         guarantee(ANSWERED, Finally, answered),
         guarantee(PROGRESS, Sometimes, progress).of_history(),
@@ -41,7 +41,7 @@ pub(super) fn all() -> Vec<Property<Quorum>> {
 
 fn has_overlapping_quorums(quorum: &Quorum) -> Result<(), String> {
     match quorum.handoff {
-        _ if !quorum.quorums_meet() => Err(unless::quorums_meet(quorum)),
+        _ if !quorum.quorums_overlap() => Err(unless::quorums_can_miss(quorum)),
         Handoff::Sloppy => Err(unless::SLOPPY_READS.to_string()),
         Handoff::Off | Handoff::Hints => Ok(()),
     }
@@ -64,7 +64,7 @@ fn has_write_back(quorum: &Quorum) -> Result<(), String> {
 }
 
 fn has_anti_entropy(quorum: &Quorum) -> Result<(), String> {
-    quorum.anti_entropy.map(|_| ()).ok_or_else(|| unless::NOT_COMPARED.to_string())
+    quorum.anti_entropy.map(|_| ()).ok_or_else(|| unless::NO_ANTI_ENTROPY.to_string())
 }
 
 /// If some write got its timestamp from a skewed clock, returns that as the reason why freshness is
@@ -74,7 +74,7 @@ fn has_anti_entropy(quorum: &Quorum) -> Result<(), String> {
 /// skewed clock can make the later write lose.
 pub(super) fn excuse(world: &World<Quorum>, guarantee: &str) -> Option<String> {
     let clinic = world.history().skewed().filter(|_| guarantee == FRESH)?;
-    Some(unless::clocks_are_right(clinic))
+    Some(unless::clock_skew(clinic))
 }
 
 fn fresh(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
@@ -127,9 +127,9 @@ fn converged(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     for a in &live {
         for b in &live {
             let are_connected = world.reaches(*a, *b) && world.reaches(*b, *a);
-            let (mine, theirs): (&Copy, &Copy) = (&world.node(*a).copy, &world.node(*b).copy);
-            if are_connected && mine != theirs {
-                return Err(broken::converged(*a, mine, *b, theirs));
+            let (copy_a, copy_b): (&Copy, &Copy) = (&world.node(*a).copy, &world.node(*b).copy);
+            if are_connected && copy_a != copy_b {
+                return Err(broken::converged(*a, copy_a, *b, copy_b));
             }
         }
     }

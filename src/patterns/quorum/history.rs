@@ -100,14 +100,14 @@ impl History {
 
     /// Records an invocation. If the operation is already recorded, its start is kept: with
     /// `write_back`, a write is announced twice, first for its query and then with its version.
-    fn begin(&mut self, op: OpId, now: Time, ask: OpKind, value: &str) {
+    fn begin(&mut self, op: OpId, now: Time, kind: OpKind, value: &str) {
         self.clock += 1;
         self.just_ended = None;
         self.last_replies = DisplayOnly::default();
         let clock = self.clock;
         self.entries.entry(op).or_insert_with(|| {
             Rc::new(Entry {
-                ask,
+                ask: kind,
                 value: value.to_string(),
                 version: None,
                 began: clock,
@@ -117,12 +117,12 @@ impl History {
         });
     }
 
-    fn end(&mut self, op: OpId, now: Time, ended: Outcome) {
+    fn end(&mut self, op: OpId, now: Time, outcome: Outcome) {
         self.clock += 1;
         self.just_ended = Some(op);
         let entry = self.entries.get_mut(&op).expect("what ends has begun");
-        let saved = entry.version.filter(|_| ended == Outcome::Saved);
-        Rc::make_mut(entry).ended.get_or_insert((self.clock, now, ended));
+        let saved = entry.version.filter(|_| outcome == Outcome::Saved);
+        Rc::make_mut(entry).ended.get_or_insert((self.clock, now, outcome));
         if let Some(version) = saved {
             self.saved.push((version, self.clock));
             self.confirmed_writes.push(Rc::clone(entry));
@@ -233,7 +233,7 @@ impl History {
 
     /// Checks that the history is linearizable. The error describes the smallest set of operations
     /// that has no valid order. If the history is too large to check, this returns `Ok`, and
-    /// [`judged`](History::judged) reports the limit.
+    /// [`judged`](History::within_limits) reports the limit.
     pub fn linearizable(&self) -> Result<(), String> {
         // Skip the check unless an operation just completed, because an invocation cannot break
         // linearizability. Also skip a history that is too long: its prefix was checked earlier.
@@ -247,7 +247,7 @@ impl History {
     }
 
     /// Whether the whole history could be checked. The error names the limit that was reached.
-    pub fn judged(&self) -> Result<(), String> {
+    pub fn within_limits(&self) -> Result<(), String> {
         match self.entries.len() {
             count if count <= SHORT => Ok(()),
             count if count > MAX_CHECKED_OPS => Err(too_long(MAX_CHECKED_OPS)),
@@ -269,15 +269,15 @@ impl History {
         });
         // Values may repeat, so identify a read's result by its set of versions. Intern the sets as
         // integers, which compare quickly.
-        let mut names = vec![vec![INITIAL_VERSION.id()]];
-        let mut name = |versions: Vec<(u32, u16)>| {
-            let known = names.iter().position(|name| *name == versions);
+        let mut interned = vec![vec![INITIAL_VERSION.id()]];
+        let mut intern = |versions: Vec<(u32, u16)>| {
+            let known = interned.iter().position(|intern| *intern == versions);
             known.unwrap_or_else(|| {
-                names.push(versions);
-                names.len() - 1
+                interned.push(versions);
+                interned.len() - 1
             }) as u32
         };
-        let ops = entries.iter().map(|entry| entry.operation(&mut name)).collect();
+        let ops = entries.iter().map(|entry| entry.operation(&mut intern)).collect();
         (entries, ops)
     }
 }
@@ -294,9 +294,9 @@ impl Entry {
         }
     }
 
-    fn operation(&self, name: &mut impl FnMut(Vec<(u32, u16)>) -> u32) -> RegisterOp {
+    fn operation(&self, intern: &mut impl FnMut(Vec<(u32, u16)>) -> u32) -> RegisterOp {
         let call = match (self.ask, self.version) {
-            (OpKind::Write, Some(version)) => RegisterCall::Write(name(vec![version.id()])),
+            (OpKind::Write, Some(version)) => RegisterCall::Write(intern(vec![version.id()])),
             // A write that has not been sent has no version, so no read can have seen it. Give it a
             // value that no read returns.
             (OpKind::Write, None) => RegisterCall::Write(u32::MAX),
@@ -306,7 +306,7 @@ impl Entry {
             Some((position, _, Outcome::Saved)) => Some((*position, None)),
             Some((position, _, Outcome::Answered { copy, .. })) => {
                 let versions = copy.items().iter().map(|item| item.version.id());
-                Some((*position, Some(name(versions.collect()))))
+                Some((*position, Some(intern(versions.collect()))))
             }
             Some((_, _, Outcome::Refused)) | None => None,
         };
@@ -314,12 +314,12 @@ impl Entry {
     }
 
     fn describe(&self) -> String {
-        let (saw, to) = match &self.ended {
+        let (returned, ended_at) = match &self.ended {
             Some((_, at, Outcome::Saved)) => (None, Some(*at)),
             Some((_, at, Outcome::Answered { copy, .. })) => (Some(copy), Some(*at)),
             Some((_, _, Outcome::Refused)) | None => (None, None),
         };
-        text::broken::operation(saw, self.version, self.began_at, to)
+        text::broken::operation(returned, self.version, self.began_at, ended_at)
     }
 
     /// Returns the latency, if the operation succeeded.

@@ -33,21 +33,21 @@ pub use super::compat::renamed::measures::*;
 /// Returns the metrics of a run. Latencies are those of the first successful write and read.
 pub(super) fn metrics(quorum: &Quorum, run: &Run<'_, Quorum>) -> Vec<Metric> {
     let history = run.world.history();
-    let latency = |ask| {
+    let latency = |kind| {
         let mut ended: Vec<_> = history
             .entries()
-            .filter(|(_, entry)| entry.ask == ask)
+            .filter(|(_, entry)| entry.ask == kind)
             .filter_map(|(_, entry)| Some((entry.began, entry.latency()?)))
             .collect();
         sort_by_key(&mut ended, |(began, _)| *began);
         ended.first().map(|(_, latency)| latency.as_ms())
     };
     let reads = history.reads();
-    let behind: Vec<usize> = reads
+    let missed_counts: Vec<usize> = reads
         .iter()
         .map(|(_, entry, copy, _)| history.missed(copy, entry.began, quorum.conflict).len())
         .collect();
-    let stale = behind.iter().filter(|missed| **missed > 0).count();
+    let stale = missed_counts.iter().filter(|missed| **missed > 0).count();
     let failed = history
         .entries()
         .filter(|(_, entry)| matches!(entry.ended, Some((_, _, Outcome::Refused))));
@@ -55,8 +55,8 @@ pub(super) fn metrics(quorum: &Quorum, run: &Run<'_, Quorum>) -> Vec<Metric> {
     let values = [
         latency(OpKind::Write),
         latency(OpKind::Read),
-        behind.first().map(|missed| if *missed == 0 { 1.0 } else { 0.0 }),
-        behind.first().map(|missed| *missed as f64),
+        missed_counts.first().map(|missed| if *missed == 0 { 1.0 } else { 0.0 }),
+        missed_counts.first().map(|missed| *missed as f64),
         count(reads.len()),
         count(stale),
         count(history.saved().len()),
@@ -148,16 +148,16 @@ pub fn wars_means(quorum: &Quorum, after: Span, runs: u32) -> Means {
 /// Returns the fraction of fresh reads. Calls `each` with the read and write latency of every
 /// sample, in microseconds.
 fn simulate_wars(quorum: &Quorum, after: Span, runs: u32, mut each: impl FnMut(u64, u64)) -> f64 {
-    let (network, near) = (quorum.network(), quorum.latency == Latency::Wan);
+    let (network, has_near) = (quorum.network(), quorum.latency == Latency::Wan);
     let mut rng = Random::stream(0, Tag::Test, [0; 3]);
     let mut spans = vec![[Span(0); 2]; quorum.n.into()];
-    let mut ask = |first: usize, trips: &mut [RoundTrip]| {
-        let close = below(&mut rng, quorum.n.into()) as usize;
+    let mut sample_trips = |first: usize, trips: &mut [RoundTrip]| {
+        let near_index = below(&mut rng, quorum.n.into()) as usize;
         if let [every] = &*network.legs {
             every.fill(spans.as_flattened_mut(), &mut rng);
         } else {
             for (at, spans) in spans.iter_mut().enumerate() {
-                let leg = if near && at == close { first + 4 } else { first };
+                let leg = if has_near && at == near_index { first + 4 } else { first };
                 *spans = [leg, leg + 1].map(|leg| network.leg(leg).draw(&mut rng));
             }
         }
@@ -169,8 +169,8 @@ fn simulate_wars(quorum: &Quorum, after: Span, runs: u32, mut each: impl FnMut(u
     let mut write = vec![RoundTrip::default(); quorum.n.into()];
     let mut read = write.clone();
     for _ in 0..runs {
-        ask(0, &mut write);
-        ask(2, &mut read);
+        sample_trips(0, &mut write);
+        sample_trips(2, &mut read);
         let saved = quorum_time(&write, quorum.w);
         let mut is_fresh = false;
         for (at, trip) in read.iter().enumerate() {

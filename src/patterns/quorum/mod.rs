@@ -388,7 +388,7 @@ impl Lesson for Quorum {
         let rounds = self.anti_entropy.map_or(Span(0), |period| period.times(30));
         rounds.max(match self.handoff {
             Handoff::Off => Span(0),
-            _ => self.patience().times(8),
+            _ => self.hint_interval().times(8),
         })
     }
 

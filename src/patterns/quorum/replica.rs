@@ -129,8 +129,8 @@ impl Protocol for Quorum {
         leg + if near { 4 } else { 0 }
     }
 
-    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
-        match routine {
+    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+        match activity {
             PendingActivity::Timer(timer) => matches!(timer, Timer::AntiEntropy | Timer::Replay),
             PendingActivity::Message(message) => {
                 use Message::{Replay, Replayed, Sync};
@@ -178,12 +178,12 @@ impl Quorum {
     }
 
     /// Whether every read quorum intersects every write quorum.
-    pub fn quorums_meet(&self) -> bool {
+    pub fn quorums_overlap(&self) -> bool {
         self.r + self.w > self.n
     }
 
     /// The delay before hints are created, and the interval between attempts to deliver them.
-    pub fn patience(&self) -> Span {
+    pub fn hint_interval(&self) -> Span {
         Span(self.timeout.0 / 4)
     }
 
@@ -283,7 +283,7 @@ impl Quorum {
         io: &mut Context<'_, Self>,
     ) {
         if clinic.hints.is_empty() {
-            io.arm(Timer::Replay, self.patience());
+            io.arm(Timer::Replay, self.hint_interval());
         }
         let hint = clinic.hints.entry(owner).or_insert_with(|| copy.clone());
         hint.merge(copy, self.conflict);
@@ -296,7 +296,7 @@ impl Quorum {
             io.send(*owner, Message::Replay { copy: copy.clone() });
         }
         if !clinic.hints.is_empty() {
-            io.arm(Timer::Replay, self.patience());
+            io.arm(Timer::Replay, self.hint_interval());
         }
     }
 

@@ -73,8 +73,8 @@ fn scenario(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     }
     cues.push(Cue::at(Time(6_000), write(A, "penicillin")));
     if n >= 3 {
-        let back = Intervention::Fault(Fault::Restart(last));
-        cues.push(Cue::once(ended(OpKind::Write, 1), Span::ms(2), back));
+        let restart = Intervention::Fault(Fault::Restart(last));
+        cues.push(Cue::once(ended(OpKind::Write, 1), Span::ms(2), restart));
     }
     let first = match (quorum.clients, slow) {
         (1, _) => A,
@@ -127,17 +127,17 @@ fn busy(quorum: &Quorum) -> Vec<Cue<Quorum>> {
 }
 
 /// Returns a trigger that fires once `count` operations of this kind have succeeded or failed.
-fn ended(ask: OpKind, count: usize) -> impl Fn(&Now) -> bool {
+fn ended(kind: OpKind, count: usize) -> impl Fn(&Now) -> bool {
     move |now| {
         let has_ended = now.notes().any(|(_, note)| match note {
-            Note::Saved { .. } => ask == OpKind::Write,
-            Note::Answered { .. } => ask == OpKind::Read,
-            Note::Refused { ask: failed, .. } => ask == *failed,
+            Note::Saved { .. } => kind == OpKind::Write,
+            Note::Answered { .. } => kind == OpKind::Read,
+            Note::Refused { ask: failed, .. } => kind == *failed,
             _ => false,
         });
         let ended = || {
             let entries = now.world.history().entries();
-            entries.filter(|(_, entry)| entry.ask == ask && entry.ended.is_some()).count()
+            entries.filter(|(_, entry)| entry.ask == kind && entry.ended.is_some()).count()
         };
         has_ended && ended() >= count
     }
@@ -148,10 +148,10 @@ pub(super) fn parts(quorum: &Quorum) -> Vec<Beat<Quorum>> {
     // The "at-once" and "clocks" parts assume that the newest version wins. That is true only if
     // all of these rules are on. If one is off, those parts are left out, and the report of the
     // violated guarantee explains the outcome instead.
-    let sound =
+    let required_rules =
         [Line::NewestCopy, Line::KeepNewest, Line::SaveFirst, Line::BreakTies, Line::NumberOnce];
     let newest_wins = quorum.conflict == Conflict::LastWriterWins
-        && sound.into_iter().all(|line| quorum.is_enabled(line));
+        && required_rules.into_iter().all(|line| quorum.is_enabled(line));
     let mut all = vec![
         part("record", record),
         part("crash", crash),
@@ -232,7 +232,8 @@ fn answer(now: &Now) -> Option<String> {
 /// its replies was `newest`.
 fn miss_reason(now: &Now, version: Version, copy: &Copy, newest: &Copy) -> MissReason {
     let covers = |copy: &Copy| copy.covers(version, now.protocol.conflict);
-    let lacking = now.world.history().last_replies().iter().filter(|(_, had)| !covers(had)).count();
+    let lacking =
+        now.world.history().last_replies().iter().filter(|(_, reply)| !covers(reply)).count();
     let is_hinted = now.flights.iter().any(|flight| {
         !now.protocol.is_replica(flight.name.from)
             && matches!(flight.journey, DeliveryStatus::Arrived(_))

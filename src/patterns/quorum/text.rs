@@ -322,7 +322,7 @@ pub(super) fn record(quorum: &Quorum) -> String {
         true => format!("for R = {}", pluralize(r, "answer")),
         false => "for the first answer only".to_string(),
     };
-    let risk = match quorum.quorums_meet() {
+    let risk = match quorum.quorums_overlap() {
         true => String::new(),
         false => format!(
             " R + W = {} is not more than N = {n}, so a read can miss the latest confirmed write.",
@@ -403,24 +403,24 @@ pub(super) fn confirmed(
 
 /// Returns a clause such as "Only 1 of 3 answers came in time" or "No answer came in time".
 /// `prefix` goes before the number needed: "W = " gives "Only 1 of W = 3 …".
-fn timeout_clause(had: u16, of: &str, needs: u16, noun: &str) -> String {
-    match had {
+fn timeout_clause(received: u16, prefix: &str, needs: u16, noun: &str) -> String {
+    match received {
         0 => format!("No {noun} came in time"),
-        _ => format!("Only {had} of {of}{} came in time", pluralize(needs, noun)),
+        _ => format!("Only {received} of {prefix}{} came in time", pluralize(needs, noun)),
     }
 }
 
-pub(super) fn write_fails(had: u16, needs: u16, sent: bool) -> String {
+pub(super) fn write_fails(received: u16, needs: u16, sent: bool) -> String {
     match sent {
         true => format!(
             "{}, so the doctor gets an error. The outcome is unknown: a clinic may have the write, \
              and a later read may find it.",
-            timeout_clause(had, "W = ", needs, "acknowledgement")
+            timeout_clause(received, "W = ", needs, "acknowledgement")
         ),
         false => format!(
             "{} when the clinic asked for the highest version. The write was never sent, so it \
              changes nothing.",
-            timeout_clause(had, "", needs, "answer")
+            timeout_clause(received, "", needs, "answer")
         ),
     }
 }
@@ -485,10 +485,10 @@ pub(super) fn answer(
 ) -> String {
     let sees = format!("The doctor sees {}.", read_result(copy));
     match miss {
-        None => format!("{sees} {}", up_to_date(quorum, a_clock_was_wrong)),
+        None => format!("{sees} {}", explain_fresh_read(quorum, a_clock_was_wrong)),
         Some(miss) => format!(
             "{sees} A write that was confirmed before is missing. {}",
-            missed(quorum, miss, a_clock_was_wrong)
+            explain_stale_read(quorum, miss, a_clock_was_wrong)
         ),
     }
 }
@@ -504,7 +504,7 @@ fn no_overlap(quorum: &Quorum) -> String {
 
 /// Explains a stale read. It blames a disabled rule only if `miss` points to one, because a rule
 /// can be off without being the cause.
-fn missed(quorum: &Quorum, miss: MissReason, a_clock_was_wrong: bool) -> String {
+fn explain_stale_read(quorum: &Quorum, miss: MissReason, a_clock_was_wrong: bool) -> String {
     let without =
         |clinics: usize| format!("{} answered without it.", pluralize(clinics as u64, "clinic"));
     match miss {
@@ -518,7 +518,7 @@ fn missed(quorum: &Quorum, miss: MissReason, a_clock_was_wrong: bool) -> String 
             "An answer had it, but the read returned the first answer.".to_string()
         }
         MissReason::NotInReplies(clinics) | MissReason::Hinted(clinics)
-            if !quorum.quorums_meet() =>
+            if !quorum.quorums_overlap() =>
         {
             format!("{} {}", without(clinics), no_overlap(quorum))
         }
@@ -536,9 +536,9 @@ fn missed(quorum: &Quorum, miss: MissReason, a_clock_was_wrong: bool) -> String 
     }
 }
 
-fn up_to_date(quorum: &Quorum, a_clock_was_wrong: bool) -> String {
+fn explain_fresh_read(quorum: &Quorum, a_clock_was_wrong: bool) -> String {
     let Quorum { n, r, w, .. } = *quorum;
-    if !quorum.quorums_meet() {
+    if !quorum.quorums_overlap() {
         return format!(
             "That is up to date, but not guaranteed. {} To see it fail, open the experiment \
              “{}”.",
@@ -614,11 +614,11 @@ pub(super) fn lost_to_clock_skew(last: VersionedValue<'_>, earlier: VersionedVal
 
 /// Narrates a read repair: the coordinator `reader` found that `owner` has the copy `stale`, and
 /// sends it `newest`.
-pub(super) fn repair(reader: NodeId, owner: NodeId, had: &Copy, newest: &Copy) -> String {
-    let (had, newest) = (contents(had), contents(newest));
+pub(super) fn repair(reader: NodeId, owner: NodeId, stale: &Copy, newest: &Copy) -> String {
+    let (stale, newest) = (contents(stale), contents(newest));
     let aside = if reader == owner { ", where the doctor reads," } else { "" };
     format!(
-        "The read has found an old copy: {}{aside} answered with {had}. So {newest} is sent to \
+        "The read has found an old copy: {}{aside} answered with {stale}. So {newest} is sent to \
          that copy. This is called read repair.",
         clinic(owner)
     )
@@ -682,8 +682,8 @@ pub(super) fn shortfall_flag(received: u16, needs: u16) -> String {
 // Events.
 
 /// Returns the label for a step of the story's script: delaying the write message to `to`.
-pub(super) fn slow_write(to: NodeId, took: impl fmt::Display) -> String {
-    format!("the write to {} is slow: it takes {took}", clinic(to))
+pub(super) fn slow_write(to: NodeId, delay: impl fmt::Display) -> String {
+    format!("the write to {} is slow: it takes {delay}", clinic(to))
 }
 
 pub(super) fn command_caption(node: NodeId, command: &Command) -> String {
@@ -979,7 +979,7 @@ pub(super) const EXPORTED: &[(&str, &str)] = &[
 pub(super) mod unless {
     use super::{NodeId, Quorum, clinic};
 
-    pub fn quorums_meet(quorum: &Quorum) -> String {
+    pub fn quorums_can_miss(quorum: &Quorum) -> String {
         let Quorum { n, r, w, .. } = quorum;
         format!(
             "R + W = {} is not more than N = {n}, so a read can miss every clinic that has the \
@@ -993,10 +993,10 @@ pub(super) mod unless {
     pub const SIBLINGS: &str = "siblings are several versions, not a single copy";
     pub const NO_WRITE_BACK: &str =
         "without write-back, one read may see a write that the next read misses";
-    pub const NOT_COMPARED: &str =
+    pub const NO_ANTI_ENTROPY: &str =
         "without anti-entropy, a copy that has missed a write may never be repaired";
 
-    pub fn clocks_are_right(node: NodeId) -> String {
+    pub fn clock_skew(node: NodeId) -> String {
         format!("{} wrote by a wrong time, and the latest time wins", clinic(node))
     }
 }
@@ -1034,13 +1034,13 @@ pub(super) mod broken {
         }
     }
 
-    pub fn converged(a: NodeId, mine: &Copy, b: NodeId, theirs: &Copy) -> String {
-        let (mine, theirs) = (origins(mine), origins(theirs));
-        format!("{} has {mine}, but {} has {theirs}", clinic(a), clinic(b))
+    pub fn converged(a: NodeId, copy_a: &Copy, b: NodeId, copy_b: &Copy) -> String {
+        let (copy_a, copy_b) = (origins(copy_a), origins(copy_b));
+        format!("{} has {copy_a}, but {} has {copy_b}", clinic(a), clinic(b))
     }
 
-    pub fn answered((at, asked): Read) -> String {
-        format!("{} has not answered what it was asked at {asked}", clinic(at))
+    pub fn answered((at, began): Read) -> String {
+        format!("{} has not answered what it was asked at {began}", clinic(at))
     }
 
     pub const PROGRESS: &str = "no write has been confirmed";
@@ -1048,19 +1048,19 @@ pub(super) mod broken {
     /// Describes one operation of a non-linearizable history. A read has a `returned` copy, and a
     /// write has a `written` version. `ended_at` is `None` if the operation never completed.
     pub fn operation(
-        saw: Option<&Copy>,
-        wrote: Option<Version>,
-        from: Time,
-        to: Option<Time>,
+        returned: Option<&Copy>,
+        written: Option<Version>,
+        began_at: Time,
+        ended_at: Option<Time>,
     ) -> String {
-        let description = match (saw, wrote) {
+        let description = match (returned, written) {
             (Some(copy), _) => format!("a read that saw {}", origins(copy)),
             (_, Some(version)) => format!("the write of {}", origin(version)),
             (None, None) => "an operation".to_string(),
         };
-        match to {
-            Some(to) => format!("{description} (from {from} to {to})"),
-            None => format!("{description} (from {from} on, never confirmed)"),
+        match ended_at {
+            Some(ended_at) => format!("{description} (from {began_at} to {ended_at})"),
+            None => format!("{description} (from {began_at} on, never confirmed)"),
         }
     }
 }
@@ -1170,8 +1170,8 @@ pub(super) mod card {
     pub const VERSION: &str = "version";
     pub const ALLERGIES: &str = "allergies";
     pub const WRITTEN_AT: &str = "written at";
-    pub const LAST_GIVEN: &str = "last version given";
-    pub const STAND_IN: &str = "Stand-in: no copy";
+    pub const LAST_ISSUED: &str = "last version given";
+    pub const FALLBACK: &str = "Stand-in: no copy";
     pub const NO_ANSWER: &str = "none yet";
 
     pub fn line(copy: &Copy) -> String {
@@ -1196,7 +1196,7 @@ pub(super) mod card {
         format!("{count} answered the read")
     }
 
-    pub fn kept(hints: usize) -> String {
+    pub fn hint_count(hints: usize) -> String {
         format!("{hints} kept")
     }
 
@@ -1213,12 +1213,12 @@ pub(super) mod card {
     }
 
     /// Returns a progress label such as "write: 2 of W = 3".
-    pub fn waits(ask: OpKind, had: u16, quorum: char, needs: u16) -> String {
-        let verb = match ask {
+    pub fn progress(kind: OpKind, received: u16, quorum: char, needs: u16) -> String {
+        let verb = match kind {
             OpKind::Read => "read",
             OpKind::Write => "write",
         };
-        format!("{verb}: {had} of {quorum} = {needs}")
+        format!("{verb}: {received} of {quorum} = {needs}")
     }
 }
 

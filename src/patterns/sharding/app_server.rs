@@ -13,7 +13,7 @@ const TIMEOUT: Span = Span::seconds(2);
 const TRAFFIC_SECONDS: u32 = 2;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct App {
+pub struct AppServer {
     pub(super) map: Map,
     /// The id of the latest request. It is on disk, so that a late reply never matches a new one.
     pub(super) last_request_id: u32,
@@ -23,13 +23,13 @@ pub struct App {
     pub(super) open: SortedMap<u32, Request>,
 }
 
-impl App {
-    pub(super) fn new(map: Map) -> App {
-        App { map, last_request_id: 0, traffic_generated: 0, open: SortedMap::new() }
+impl AppServer {
+    pub(super) fn new(map: Map) -> AppServer {
+        AppServer { map, last_request_id: 0, traffic_generated: 0, open: SortedMap::new() }
     }
 
-    pub(super) fn restarted(&self) -> App {
-        App { open: SortedMap::new(), ..*self }
+    pub(super) fn restarted(&self) -> AppServer {
+        AppServer { open: SortedMap::new(), ..*self }
     }
 
     pub(super) fn step(&mut self, store: &Sharding, input: Input<Sharding>, io: &mut Io<'_>) {
@@ -121,7 +121,7 @@ impl Sharding {
     pub(super) fn traffic_key(&self, index: u32) -> Key {
         let hot_among = |views: u32| views * self.settings.hot / 100;
         if hot_among(index + 1) > hot_among(index) {
-            return self.hashing.hot;
+            return self.hashing.hot_cart;
         }
         let carts = &self.hashing.carts;
         carts[(index - hot_among(index)) as usize % carts.len()]

@@ -4,7 +4,7 @@
 //! Shared links contain a digest. It would no longer match if the field lists below changed. So do
 //! not list a new struct field here, and put a new enum variant at the end of its list.
 
-use super::app_server::App;
+use super::app_server::AppServer;
 use super::coordinator::Coordinator;
 use super::message::{Change, Message, Request};
 use super::placement::{Map, NodeSet};
@@ -14,7 +14,7 @@ use crate::sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node { App(app), Coordinator(coordinator), Shard(shard) }
-    struct App { map, last_request_id, traffic_generated, open }
+    struct AppServer { map, last_request_id, traffic_generated, open }
     struct Coordinator { map, pending, changes }
     struct Shard { map, carts, outgoing, expected, waiting, queue }
     struct Map { version, nodes, previous }

@@ -11,7 +11,7 @@ pub struct History {
     pub(super) confirmed: SortedSet<(Key, String)>,
     /// For each unanswered request, its start time and the items that its cart was confirmed to
     /// hold by then. Only items added during the run are listed.
-    open: SortedMap<u32, (Time, Vec<String>)>,
+    pending: SortedMap<u32, (Time, Vec<String>)>,
     /// The view request that was just answered, if any. It is cleared in the next step in which a
     /// node reports a note.
     pub(super) last_view: Option<AnsweredView>,
@@ -37,15 +37,15 @@ pub(super) struct AnsweredView {
 }
 
 impl History {
-    pub(super) fn remember(&mut self, now: Time, who: NodeId, note: &Note) {
+    pub(super) fn record(&mut self, now: Time, node: NodeId, note: &Note) {
         match note {
             Note::Asked { request, .. } => {
                 let expected = self.confirmed.iter().filter(|(key, _)| *key == request.key);
-                self.open
+                self.pending
                     .insert(request.id, (now, expected.map(|(_, item)| item.clone()).collect()));
             }
             Note::Answered { request, by, items } => {
-                let Some((began, expected)) = self.open.remove(&request.id) else { return };
+                let Some((began, expected)) = self.pending.remove(&request.id) else { return };
                 self.slowest = self.slowest.max(Some(now.since(began)));
                 if let Some(item) = &request.item {
                     self.confirmed.insert((request.key, item.clone()));
@@ -59,14 +59,14 @@ impl History {
                 }
             }
             Note::GaveUp(request) => {
-                self.open.remove(&request.id);
+                self.pending.remove(&request.id);
                 self.unanswered += 1;
             }
             Note::Published(map) => self.first_change = self.first_change.or(Some(*map)),
             Note::HandedOff { map, to, keys } => {
                 *self.moved.entry(map.version).or_default() += keys.len() as u32;
-                if map.nodes.contains(who) && map.previous.contains(*to) {
-                    self.needless_move = self.needless_move.or(Some((keys[0], who, *to)));
+                if map.nodes.contains(node) && map.previous.contains(*to) {
+                    self.needless_move = self.needless_move.or(Some((keys[0], node, *to)));
                 }
             }
             _ => {}

@@ -46,14 +46,14 @@ fn variance(store: &Sharding) -> f64 {
 /// Returns the percentage of the traffic that went to the owner of the hot cart. It counts only the
 /// requests that were routed with the initial map.
 fn hot_node_percent(store: &Sharding, run: &Run<'_, Sharding>) -> Option<f64> {
-    let owner = store.hashing.owner(store.first_map().nodes, store.hashing.hot);
+    let owner = store.hashing.owner(store.first_map().nodes, store.hashing.hot_cart);
     let (mut all, mut to_owner) = (0_u32, 0_u32);
-    for flight in run.flights.iter().filter(|flight| flight.copy_of.is_none()) {
-        if let Message::Ask { request, version: 1 } = &flight.message
+    for envelope in run.flights.iter().filter(|envelope| envelope.copy_of.is_none()) {
+        if let Message::Ask { request, version: 1 } = &envelope.message
             && request.origin == Origin::Traffic
         {
             all += 1;
-            to_owner += u32::from(flight.name.to == owner);
+            to_owner += u32::from(envelope.name.to == owner);
         }
     }
     (all > 0).then(|| 100.0 * f64::from(to_owner) / f64::from(all))
@@ -80,7 +80,7 @@ pub(super) fn theory(store: &Sharding) -> Vec<Theory> {
     ];
     let views = store.traffic_total();
     if views > 0 {
-        let is_hot = |index: &u32| store.traffic_key(*index) == store.hashing.hot;
+        let is_hot = |index: &u32| store.traffic_key(*index) == store.hashing.hot_cart;
         let hot_share = (0..views).filter(is_hot).count() as f64 / f64::from(views);
         all.push(Theory {
             metric: "hot_node_percent",

@@ -115,7 +115,7 @@ pub(super) struct Hashing {
     /// The cart that the story follows.
     pub(super) ana_cart: Key,
     /// The cart that gets the hot share of the traffic.
-    pub(super) hot: Key,
+    pub(super) hot_cart: Key,
 }
 
 impl Hashing {
@@ -142,7 +142,7 @@ impl Hashing {
         }
         sort_numbers(&mut packed);
         let points = packed.iter().map(|it| (it >> 8, NodeId((it & 0xff) as u16))).collect();
-        Hashing { placement, seed, carts, keys, points, ana_cart: ana, hot }
+        Hashing { placement, seed, carts, keys, points, ana_cart: ana, hot_cart: hot }
     }
 
     pub(super) fn hash(&self, key: Key) -> u64 {

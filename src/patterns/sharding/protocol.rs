@@ -2,7 +2,7 @@
 //! storage node), and dispatches each input to the handler for its role.
 
 use super::algorithm::Line;
-use super::app_server::App;
+use super::app_server::AppServer;
 use super::coordinator::Coordinator;
 use super::history::History;
 use super::message::{Command, Message, Note, Timer};
@@ -22,12 +22,12 @@ const RESEND_AFTER: Span = Span::ms(500);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
-    App(App),
+    App(AppServer),
     Coordinator(Coordinator),
     Shard(Shard),
 }
 
-pub(super) fn app(world: &World<Sharding>) -> &App {
+pub(super) fn app(world: &World<Sharding>) -> &AppServer {
     let Node::App(app) = world.node(APP) else { unreachable!("the cast is fixed") };
     app
 }
@@ -93,7 +93,7 @@ impl Protocol for Sharding {
             (Some(Node::App(app)), _) => Node::App(app.restarted()),
             (Some(Node::Coordinator(it)), _) => Node::Coordinator(it.restarted()),
             (Some(Node::Shard(shard)), _) => Node::Shard(shard.restarted()),
-            (None, APP) => Node::App(App::new(self.first_map())),
+            (None, APP) => Node::App(AppServer::new(self.first_map())),
             (None, COORDINATOR) => Node::Coordinator(Coordinator::new(self.first_map())),
             (None, _) => Node::Shard(Shard::new(self, me, self.first_map())),
         }
@@ -111,8 +111,8 @@ impl Protocol for Sharding {
         history.last_view = None;
     }
 
-    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
-        history.remember(now, who, note);
+    fn remember(history: &mut History, now: Time, node: NodeId, note: &Note) {
+        history.record(now, node, note);
     }
 
     fn switched_off(&self) -> Lines {
@@ -147,7 +147,7 @@ impl Protocol for Sharding {
         }
     }
 
-    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
-        routine == PendingActivity::Timer(&Timer::Resend)
+    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+        activity == PendingActivity::Timer(&Timer::Resend)
     }
 }

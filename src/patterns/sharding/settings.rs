@@ -64,9 +64,9 @@ impl Settings {
     /// Reads the settings and adjusts two of them. Without a ring, `vnodes` is 0. If the store is
     /// too large for the story's fixed hashes, it gets random ones.
     pub(super) fn new(values: &Values) -> Settings {
-        let typed = Settings::set(values);
-        let vnodes = if has_ring(values) { typed.vnodes } else { 0 };
-        Settings { vnodes, hashes: effective_hashes(values, typed.hashes), ..typed }
+        let parsed = Settings::set(values);
+        let vnodes = if has_ring(values) { parsed.vnodes } else { 0 };
+        Settings { vnodes, hashes: effective_hashes(values, parsed.hashes), ..parsed }
     }
 }
 

@@ -96,32 +96,32 @@ fn new_map(now: &Now<'_>) -> Option<String> {
 }
 
 fn handoff(now: &Now<'_>) -> Option<String> {
-    find_note(now, |who, note| {
+    find_note(now, |node, note| {
         let Note::HandedOff { to, keys, .. } = note else { return None };
-        let (from, carts, to) = (name(who), describe_carts(keys), name(*to));
+        let (from, carts, to) = (name(node), describe_carts(keys), name(*to));
         Some(format!("{from} learns the new map, so it sends {carts} to the new owner, {to}."))
     })
 }
 
 fn redirect(now: &Now<'_>) -> Option<String> {
-    find_note(now, |who, note| {
+    find_note(now, |node, note| {
         let Note::Redirected { key, owner } = note else { return None };
         Some(format!(
             "{} is asked for cart {key}, but its newer map names {}. It replies Moved with that \
              map, so that the app server can ask again.",
-            name(who),
+            name(node),
             name(*owner)
         ))
     })
 }
 
 fn held(now: &Now<'_>) -> Option<String> {
-    find_note(now, |who, note| {
+    find_note(now, |node, note| {
         let Note::Held { key, from } = note else { return None };
         Some(format!(
             "{} is the new owner of cart {key}, but the handoff from {} has not arrived. It holds \
              the request until then.",
-            name(who),
+            name(node),
             name(*from)
         ))
     })

@@ -65,7 +65,7 @@ lines! {
 const LEASE_LINES: [Line; 5] =
     [Line::WaitAfterRestart, Line::HoldLease, Line::LeaseStart, Line::LeaseMargin, Line::LeaseRead];
 
-pub(super) fn all(lines: impl IntoIterator<Item = Line>) -> Lines {
+pub(super) fn line_set(lines: impl IntoIterator<Item = Line>) -> Lines {
     lines.into_iter().fold(Lines::NONE, |all, line| all.with(line.into()))
 }
 
@@ -84,7 +84,7 @@ pub(super) fn switched_off(raft: &Raft) -> Lines {
 /// Returns the lines disabled by the settings `off` and `mistake`. Unlike `switched_off`, it
 /// ignores the settings `prevote` and `check_quorum`, which select optional features.
 fn disabled_rules(raft: &Raft) -> Lines {
-    let off = if raft.uses_leases() { raft.off } else { raft.off.without(all(LEASE_LINES)) };
+    let off = if raft.uses_leases() { raft.off } else { raft.off.without(line_set(LEASE_LINES)) };
     off.with(match raft.mistake {
         Mistake::None => Lines::NONE,
         Mistake::ForgetVote => Line::VoteOnDisk.into(),

@@ -52,17 +52,17 @@ impl Model for SingleMachine {
         View::default()
     }
 
-    fn step(&self, state: &View, ask: &Action) -> (View, View) {
-        let after = state.after(*ask);
+    fn step(&self, state: &View, action: &Action) -> (View, View) {
+        let after = state.after(*action);
         (after, after)
     }
 
-    /// Whether the effect of `ask` could be visible in `reply`. A sensor reading is visible only if
+    /// Whether the effect of `action` could be visible in `reply`. A sensor reading is visible only if
     /// the reply contains its value. Once a later reading overwrites that value, no trace of it
     /// remains.
-    fn explains(&self, ask: &Action, reply: &View) -> bool {
-        match ask {
-            Action::Reading(sensed, value) => reply.reading(*sensed) == *value,
+    fn explains(&self, action: &Action, reply: &View) -> bool {
+        match action {
+            Action::Reading(quantity, value) => reply.reading(*quantity) == *value,
             Action::Alert | Action::Reset => reply.alerts > 0,
             Action::Read => false,
         }
@@ -112,8 +112,8 @@ impl Calls {
 
     /// Returns the latency of each completed request.
     pub fn latencies(&self) -> impl Iterator<Item = Span> {
-        let took = |call: &Call| call.ended.map(|(_, at, _)| at.since(call.began_at));
-        self.calls.iter().filter_map(took)
+        let latency = |call: &Call| call.ended.map(|(_, at, _)| at.since(call.began_at));
+        self.calls.iter().filter_map(latency)
     }
 
     /// Checks that some sequential order of the requests explains every reply. The error describes

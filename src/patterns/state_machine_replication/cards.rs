@@ -24,12 +24,12 @@ pub(super) fn badge(raft: &Raft, world: &World<Raft>, id: NodeId) -> (String, To
             match words::membership_badge(raft.membership_status(world, id))
                 .filter(|_| server.lead().is_none())
             {
-                Some(outside) => (outside.to_string(), Tone::Warn),
+                Some(label) => (label.to_string(), Tone::Warn),
                 None => (words::term(server.term), tone(server)),
             }
         }
         Node::Sensor(client) => (words::number(client.sequence), Tone::Plain),
-        Node::Desk(desk) => (words::event(desk.subscriber.next - 1), Tone::Plain),
+        Node::Desk(operators) => (words::event(operators.subscriber.next - 1), Tone::Plain),
         Node::Database(subscriber) => (words::event(subscriber.next - 1), Tone::Plain),
         Node::Stream(stream) => (words::event(stream.items.len() as u32), Tone::Plain),
     }
@@ -39,16 +39,18 @@ pub(super) fn badge(raft: &Raft, world: &World<Raft>, id: NodeId) -> (String, To
 pub(super) fn summary_card(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card {
     match world.node(id) {
         Node::Server(server) => Card {
-            line: line(raft, world, (id, server)),
+            line: status_line(raft, world, (id, server)),
             tone: tone(server),
             cells: cells(server, Labels::ConfigOnly),
             marks: marks(raft, server),
             picture: picture(server).filter(|_| world.is_up(id)),
             ..Card::default()
         },
-        Node::Sensor(client) => {
-            Card { line: words::waits(client), tone: client_tone(client), ..Card::default() }
-        }
+        Node::Sensor(client) => Card {
+            line: words::request_status(client),
+            tone: client_tone(client),
+            ..Card::default()
+        },
         Node::Stream(stream) => {
             let last = stream.items.last();
             let line = last.map_or(words::NO_EVENTS.to_string(), Item::to_string);
@@ -57,13 +59,14 @@ pub(super) fn summary_card(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card
         Node::Database(subscriber) => {
             Card { line: words::last_event(subscriber), ..Card::default() }
         }
-        Node::Desk(desk) => {
-            let has_only_reply = desk.client.told.is_some() && desk.subscriber.last.is_none();
-            let line = match desk.client.open.is_some() || has_only_reply {
-                true => words::waits(&desk.client),
-                false => words::last_event(&desk.subscriber),
+        Node::Desk(operators) => {
+            let has_only_reply =
+                operators.client.told.is_some() && operators.subscriber.last.is_none();
+            let line = match operators.client.open.is_some() || has_only_reply {
+                true => words::request_status(&operators.client),
+                false => words::last_event(&operators.subscriber),
             };
-            Card { line, tone: client_tone(&desk.client), ..Card::default() }
+            Card { line, tone: client_tone(&operators.client), ..Card::default() }
         }
     }
 }
@@ -85,7 +88,9 @@ pub(super) fn card(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card {
     }
     if let Some(client) = world.node(id).client() {
         rows.push(Row::durable(words::LAST_REQUEST, words::number(client.sequence)));
-        rows.push(Row::volatile(words::REQUEST, words::waits(client)).tone(client_tone(client)));
+        rows.push(
+            Row::volatile(words::REQUEST, words::request_status(client)).tone(client_tone(client)),
+        );
         if raft.replication == Replication::Raft {
             rows.push(Row::volatile(words::ASKS, node(client.leader)));
         }
@@ -113,14 +118,15 @@ pub(super) fn lasting(raft: &Raft, world: &World<Raft>, id: NodeId) -> Vec<Lasti
         Role::Halted => Some(Lasting::new(words::WAITS_FOR_REPAIR, Tone::Bad)),
         Role::PreCandidate(_) | Role::Follower(_) => None,
     };
-    let outside = words::membership(raft.membership_status(world, id)).filter(|_| role.is_none());
-    let role = role.or(outside.map(|words| Lasting::new(words, Tone::Plain)));
+    let membership =
+        words::membership(raft.membership_status(world, id)).filter(|_| role.is_none());
+    let role = role.or(membership.map(|words| Lasting::new(words, Tone::Plain)));
     let stopped = server.machine.view.status == Status::ShutDown;
     // Draw a bar for a shutdown only in runs without replication, where nodes can differ. With
     // replication, all nodes shut the machine down.
     let stopped = stopped && raft.replication == Replication::None;
     let stopped = stopped.then(|| Lasting::new(words::SHUT_DOWN, Tone::Good));
-    let lease = lease(server).map(|until| Lasting {
+    let lease = lease_expiry(server).map(|until| Lasting {
         until: Some(world.slot(id).clock.when(until)),
         sole: Some(words::THE_LEASE),
         ..Lasting::new(words::ANSWERS_ALONE, Tone::Good)
@@ -129,7 +135,7 @@ pub(super) fn lasting(raft: &Raft, world: &World<Raft>, id: NodeId) -> Vec<Lasti
 }
 
 /// Returns the expiry of a leader's lease on its monotonic clock, if it has held one.
-fn lease(server: &Server) -> Option<LocalTime> {
+fn lease_expiry(server: &Server) -> Option<LocalTime> {
     server.lead()?.lease.0.until
 }
 
@@ -163,14 +169,14 @@ fn client_tone(client: &Client) -> Tone {
     if client.open.is_some() { Tone::Active } else { Tone::Plain }
 }
 
-fn line(raft: &Raft, world: &World<Raft>, (id, server): (NodeId, &Server)) -> String {
+fn status_line(raft: &Raft, world: &World<Raft>, (id, server): (NodeId, &Server)) -> String {
     let machine = server.machine.view.status;
     if raft.replication == Replication::None {
         return words::machine(machine);
     }
     match &server.role {
         Role::Follower(leader) => match words::membership(raft.membership_status(world, id)) {
-            Some(outside) if leader.is_none() => words::non_voter(machine, outside),
+            Some(membership) if leader.is_none() => words::non_voter(machine, membership),
             _ => words::follows(machine, *leader),
         },
         Role::PreCandidate(votes) => words::pre_candidate(&vote_count(raft.voters(server), votes)),
@@ -183,7 +189,7 @@ fn line(raft: &Raft, world: &World<Raft>, (id, server): (NodeId, &Server)) -> St
 /// Formats the number of granted votes together with the size of a majority.
 fn vote_count(voters: Voters, votes: &Votes) -> String {
     let yes = voters.iter().filter(|id| votes.get(id) == Some(&Answer::Yes)).count();
-    words::counted(yes, voters.majority())
+    words::vote_count(yes, voters.majority())
 }
 
 // Rows.
@@ -212,7 +218,7 @@ fn server_rows(raft: &Raft, server: &Server, clock: &Clock) -> Vec<Row> {
         rows.push(with_durability(Row::durable(words::VOTE, vote(server.vote)), voted));
         rows.extend(votes_row(raft, server));
         rows.extend(voters_row(raft, server));
-        let until = lease(server).map(|until| words::until(wall_time(clock, until)));
+        let until = lease_expiry(server).map(|until| words::until(wall_time(clock, until)));
         rows.extend(until.map(|until| Row::volatile(words::LEASE, until)));
     }
     rows.push(log_row(raft, server));
@@ -258,7 +264,7 @@ fn voters_row(raft: &Raft, server: &Server) -> Option<Row> {
         let value = if voters.has(id) { words::YES } else { words::NO };
         Cell { tone, ..Cell::new(letter(id), value) }
     };
-    let row = Row::volatile(words::VOTERS, words::counted(voters.count(), raft.nodes.into()));
+    let row = Row::volatile(words::VOTERS, words::vote_count(voters.count(), raft.nodes.into()));
     let are_all_voters = voters.count() == usize::from(raft.nodes);
     (!are_all_voters).then(|| row.cells(raft.servers().map(cell).collect()))
 }
@@ -287,11 +293,11 @@ fn machine_rows(raft: &Raft, machine: &Machine) -> Vec<Row> {
         Status::Slowed => Tone::Warn,
         Status::ShutDown => Tone::Bad,
     };
-    let reading = |sensed: Quantity| {
-        let is_high = view.reading(sensed) > sensed.limit();
+    let reading = |quantity: Quantity| {
+        let is_high = view.reading(quantity) > quantity.limit();
         let tone = if is_high { Tone::Warn } else { Tone::Plain };
-        let about = words::slowed_above(sensed);
-        Cell { tone, about, ..Cell::new(sensed.word(), words::reading(sensed, view)) }
+        let about = words::slowed_above(quantity);
+        Cell { tone, about, ..Cell::new(quantity.word(), words::reading(quantity, view)) }
     };
     let cast = raft.cast();
     let session = |(client, session): (&NodeId, &Session)| Cell {

@@ -135,7 +135,7 @@ pub(super) const DISRUPTIVE_SERVER: Check = breaks(
     14,
 );
 
-const ALERT: &[&str] = &["alert.S1"];
+const ONE_ALERT: &[&str] = &["alert.S1"];
 
 /// The base settings of a check.
 macro_rules! small {
@@ -178,8 +178,8 @@ pub(super) const EMPTY_VOTER: Check = breaks(
 pub(super) const CHECKS: &[Check] = &[
     holds(check("one-vote"), small!("nodes=3"), &[], crash(1), ONE_VOTE, 20_035),
     holds(check("durable"), small!("nodes=3"), &[], crash(1), DURABLE, 20_035),
-    holds(check("same"), small!("nodes=3&force=off"), ALERT, timers(1), SAME, 59_666),
-    holds(check("once"), small!("nodes=2&force=off"), ALERT, duplicate(1), ONCE, 3_748),
+    holds(check("same"), small!("nodes=3&force=off"), ONE_ALERT, timers(1), SAME, 59_666),
+    holds(check("once"), small!("nodes=2&force=off"), ONE_ALERT, duplicate(1), ONCE, 3_748),
     breaks(
         check("vote-on-disk"),
         small!("nodes=3&force=off&mistake=forget-vote"),
@@ -215,7 +215,7 @@ pub(super) const CHECKS: &[Check] = &[
     breaks(
         check("cut-on-conflict"),
         small!("nodes=3&force=off&batch=1&mistake=truncate"),
-        ALERT,
+        ONE_ALERT,
         duplicate(1),
         DURABLE,
         11,
@@ -231,7 +231,7 @@ pub(super) const CHECKS: &[Check] = &[
     breaks(
         check("apply-once"),
         small!("nodes=3&force=off&mistake=no-sessions"),
-        ALERT,
+        ONE_ALERT,
         duplicate(1),
         ONCE,
         11,

@@ -48,10 +48,10 @@ impl Raft {
             }
             Input::Message { message: Message::Reply { sequence, view }, .. } => {
                 let op = OpId { at: io.me(), number: sequence };
-                let Some(open) = c.open.filter(|open| open.sequence == sequence) else {
+                let Some(pending) = c.open.filter(|pending| pending.sequence == sequence) else {
                     return self.handle_extra_reply(c, op, view, io);
                 };
-                io.note(Note::Answered { op, ask: open.ask, view });
+                io.note(Note::Answered { op, ask: pending.ask, view });
                 io.disarm(Timer::Retry);
                 io.disarm(Timer::Persist);
                 (c.open, c.told) = (None, Some(view));
@@ -59,7 +59,7 @@ impl Raft {
                 self.send_steady_reading(c, io);
             }
             Input::Message { message: Message::Redirect { sequence, leader }, .. }
-                if c.open.is_some_and(|open| open.sequence == sequence) =>
+                if c.open.is_some_and(|pending| pending.sequence == sequence) =>
             {
                 self.handle_redirect(c, leader, io);
             }
@@ -115,16 +115,16 @@ impl Raft {
     }
 
     fn retry_request(&self, c: &mut Client, node: NodeId, io: &mut Context<'_, Self>) {
-        let Some(open) = &mut c.open else { return };
-        open.tries = (open.tries + 1).min(FOREGROUND_RETRIES);
+        let Some(pending) = &mut c.open else { return };
+        pending.tries = (pending.tries + 1).min(FOREGROUND_RETRIES);
         c.leader = node;
-        io.note(Note::AsksAgain { op: OpId { at: io.me(), number: open.sequence }, node });
+        io.note(Note::AsksAgain { op: OpId { at: io.me(), number: pending.sequence }, node });
         self.send_pending(c, io);
     }
 
     fn handle_redirect(&self, c: &mut Client, leader: Option<NodeId>, io: &mut Context<'_, Self>) {
-        let Some(open) = c.open else { return };
-        let op = OpId { at: io.me(), number: open.sequence };
+        let Some(pending) = c.open else { return };
+        let op = OpId { at: io.me(), number: pending.sequence };
         io.note(Note::Redirected { op, leader });
         match leader {
             Some(leader) => {
@@ -132,7 +132,7 @@ impl Raft {
                 self.send_pending(c, io);
             }
             // An election may be in progress, so try another node soon.
-            None => io.arm(retry_timer(open.tries), self.heartbeat),
+            None => io.arm(retry_timer(pending.tries), self.heartbeat),
         }
     }
 }

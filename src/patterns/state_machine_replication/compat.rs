@@ -1,5 +1,7 @@
 //! Keeps released paths and names working after they have changed. The project does not use them.
 
+mod methods;
+
 pub use super::timings as figures;
 
 /// Re-exports of items that moved to `message`.

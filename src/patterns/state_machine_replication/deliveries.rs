@@ -13,7 +13,7 @@ pub struct Deliveries {
     /// Every event, oldest first.
     items: Vec<Item>,
     /// Log index of the last published transition.
-    last: u32,
+    last_index: u32,
     /// Number of the last event that each subscriber consumed.
     consumed: SortedMap<NodeId, u32>,
 }
@@ -25,7 +25,7 @@ impl Deliveries {
     }
 
     /// Returns the number of the last event that `who` consumed.
-    pub fn taken(&self, who: NodeId) -> u32 {
+    pub fn last_consumed(&self, who: NodeId) -> u32 {
         self.consumed.get(&who).copied().unwrap_or(0)
     }
 
@@ -37,7 +37,7 @@ impl Deliveries {
             return Some(broken::published_after(number, self.items.len() - 1));
         }
         let Item::Transition(transition) = item else { return None };
-        let before = std::mem::replace(&mut self.last, transition.index);
+        let before = std::mem::replace(&mut self.last_index, transition.index);
         if transition.index <= before {
             return Some(broken::published_late(transition, before));
         }

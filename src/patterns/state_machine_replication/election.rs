@@ -84,7 +84,7 @@ impl Raft {
         io: &Context<'_, Self>,
     ) -> LeaderContact {
         let is_sticky = round == Round::Pre || self.is_enabled(Line::QuorumCheck);
-        let recent = |at| io.stopwatch().since(at) < self.election;
+        let recent = |at| io.monotonic_now().since(at) < self.election;
         match s.restarted.0 {
             _ if !is_sticky => LeaderContact::Nobody,
             _ if s.lead().is_some() || s.heard.is_some_and(recent) => LeaderContact::Leader,
@@ -103,14 +103,14 @@ impl Raft {
         io: &mut Context<'_, Self>,
     ) {
         io.line(Line::OnVote);
-        let hears = self.leader_contact(s, round, io);
+        let contact = self.leader_contact(s, round, io);
         let own_last = match self.is_enabled(Line::CompareLogs) {
-            true => s.vouches(),
+            true => s.last_for_voting(),
             false => Position::default(),
         };
-        let voter = Voter { term: s.term, vote: s.vote, last: own_last, hears };
+        let voter = Voter { term: s.term, vote: s.vote, last: own_last, hears: contact };
         let verdict = rules::vote(&voter, &Candidacy { from, term, last, round })
-            .and_then(|()| self.protect_lease(s, hears));
+            .and_then(|()| self.protect_lease(s, contact));
         match verdict {
             Err(Refusal::HearsLeader) => io.line(Line::HearsLeader),
             Err(Refusal::Restarted) => io.line(Line::WaitAfterRestart),
@@ -201,7 +201,7 @@ impl Raft {
             io.note(Note::Follows { term: s.term, leader });
             s.role = Role::Follower(Some(leader));
         }
-        s.heard = Some(io.stopwatch());
+        s.heard = Some(io.monotonic_now());
         self.reset_election_timer(s, io);
     }
 
@@ -210,11 +210,11 @@ impl Raft {
     pub(super) fn check_quorum(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let (voters, me) = (self.voters(s), io.me());
         let Role::Leader(lead) = &mut s.role else { return };
-        let hears = |id: &NodeId| match lead.peers.get(id) {
+        let has_responded = |id: &NodeId| match lead.peers.get(id) {
             Some(peer) => peer.heard == Answer::Yes,
             None => *id == me,
         };
-        let heard = voters.iter().filter(hears).count();
+        let heard = voters.iter().filter(has_responded).count();
         for peer in lead.peers.values_mut() {
             peer.heard = Answer::No;
         }

@@ -24,8 +24,8 @@ impl Raft {
             return self.reject_stale(s, from, prev.index, io);
         }
         self.follow_leader(s, from, io);
-        let fit = rules::append_entries(&s.log, s.commit, prev, entries, leader_commit);
-        let (replace_from, matched, commit) = match fit {
+        let check = rules::append_entries(&s.log, s.commit, prev, entries, leader_commit);
+        let (replace_from, matched, commit) = match check {
             AppendCheck::Matches { replace_from, matched, commit } => {
                 (replace_from, matched, commit)
             }
@@ -47,10 +47,10 @@ impl Raft {
             }
         };
         if let Some(from) = replace_from {
-            self.replace(s, from, &entries[(from - prev.index) as usize - 1..], io);
+            self.replace_entries(s, from, &entries[(from - prev.index) as usize - 1..], io);
         }
         if s.log.last().index > matched && !self.is_enabled(Line::CutOnConflict) {
-            self.replace(s, matched + 1, &[], io);
+            self.replace_entries(s, matched + 1, &[], io);
         }
         self.commit_to(s, commit, io);
         self.send_when_durable(s, from, Message::Accepted { term, matched, round }, io);
@@ -68,7 +68,13 @@ impl Raft {
     }
 
     /// Truncates the log from index `from` on and appends `entries`.
-    fn replace(&self, s: &mut Server, from: u32, entries: &[Entry], io: &mut Context<'_, Self>) {
+    fn replace_entries(
+        &self,
+        s: &mut Server,
+        from: u32,
+        entries: &[Entry],
+        io: &mut Context<'_, Self>,
+    ) {
         let (last, voters) = (s.log.last().index, self.voters(s));
         if from <= last {
             io.line(Line::CutOnConflict);

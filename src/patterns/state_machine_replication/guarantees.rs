@@ -64,7 +64,7 @@ type Outcome = Result<(), String>;
 
 /// Returns the guarantees for these settings. `COPIED` applies only with standby nodes, and `ALONE`
 /// only with lease reads.
-pub(super) fn of(raft: &Raft) -> Vec<Property<Raft>> {
+pub(super) fn for_settings(raft: &Raft) -> Vec<Property<Raft>> {
     let mut all = all();
     if raft.standby > 0 {
         all.push(guarantee(COPIED, Always, copied).of_history().given(replicated));
@@ -282,11 +282,11 @@ fn not_deposed(raft: &Raft, world: &World<Raft>) -> Outcome {
     let followers = servers(raft, world).filter(follows).filter(|(id, ..)| voters.has(*id)).count();
     let needed = voters.majority();
     let is_followed = followers + usize::from(voters.has(leader)) >= needed;
-    let support = world.history().prevote_count(deposed.term);
+    let prevotes = world.history().prevote_count(deposed.term);
     let enough = if world.history().has_changed_voters() { needed.min(2) } else { needed };
-    match !is_followed || support >= enough {
+    match !is_followed || prevotes >= enough {
         true => Ok(()),
-        false => Err(broken::not_deposed(leader, term, support)),
+        false => Err(broken::not_deposed(leader, term, prevotes)),
     }
 }
 
@@ -310,11 +310,11 @@ fn reachable_voters(voters: Voters, world: &World<Raft>, id: NodeId) -> usize {
 }
 
 fn heard(raft: &Raft, world: &World<Raft>) -> Outcome {
-    let is_isolated = |(id, server): &(NodeId, &Server)| {
+    let is_cut_off = |(id, server): &(NodeId, &Server)| {
         let voters = raft.voters(server);
         world.is_up(*id) && reachable_voters(voters, world, *id) < voters.majority()
     };
-    match leaders(raft, world).find(is_isolated) {
+    match leaders(raft, world).find(is_cut_off) {
         None => Ok(()),
         Some((id, server)) => {
             let voters = raft.voters(server);
@@ -413,11 +413,11 @@ fn copied(raft: &Raft, world: &World<Raft>) -> Outcome {
 pub(super) fn voters_before(raft: &Raft, server: &Server, index: u32) -> Voters {
     let log = &server.log;
     let mut earlier = (log.first()..index).rev().filter_map(|index| log.get(index));
-    let set = earlier.find_map(|entry| match entry.what {
+    let configured = earlier.find_map(|entry| match entry.what {
         Payload::Voters(voters) => Some(voters),
         Payload::Noop | Payload::Apply(_) => None,
     });
-    set.or(server.snapshot.machine.voters.0).unwrap_or(raft.initial_voters())
+    configured.or(server.snapshot.machine.voters.0).unwrap_or(raft.initial_voters())
 }
 
 fn led(_: &Raft, world: &World<Raft>) -> Outcome {

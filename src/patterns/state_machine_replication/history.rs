@@ -58,10 +58,10 @@ pub struct History {
     /// Election and commit timings.
     pub figures: Timings,
     /// The nodes that granted a PreVote, by term and candidate.
-    supporters: DisplayOnly<SortedMap<(u32, NodeId), SortedSet<NodeId>>>,
+    prevotes: DisplayOnly<SortedMap<(u32, NodeId), SortedSet<NodeId>>>,
     /// The (term, candidate, supporter) of each PreVote granted after a voter has been removed.
-    /// Unlike `supporters`, it takes part in equality and hashing: see `deposed_after_removal`.
-    supporters_after_removal: SortedSet<(u32, NodeId, NodeId)>,
+    /// Unlike `prevotes`, it takes part in equality and hashing: see `deposed_after_removal`.
+    prevotes_after_removal: SortedSet<(u32, NodeId, NodeId)>,
     /// The leader that a higher term has just deposed, and the term that it led.
     deposed: DisplayOnly<Option<(NodeId, u32)>>,
     /// A copy of `deposed` that takes part in equality and hashing, unlike fields wrapped in
@@ -137,9 +137,9 @@ impl History {
                 self.record_step_down(now, who);
             }
             Note::WouldVote { term, candidate } => {
-                self.supporters.0.entry((*term, *candidate)).or_default().insert(who);
+                self.prevotes.0.entry((*term, *candidate)).or_default().insert(who);
                 if self.has_removed_voter() {
-                    self.supporters_after_removal.insert((*term, *candidate, who));
+                    self.prevotes_after_removal.insert((*term, *candidate, who));
                 }
             }
             Note::Votes { term, candidate } => {
@@ -223,7 +223,7 @@ impl History {
 
     /// Returns the most PreVotes that any candidate for `term` received, including its own.
     pub(super) fn prevote_count(&self, term: u32) -> usize {
-        let of_term = self.supporters.0.iter().filter(|((of, _), _)| *of == term);
+        let of_term = self.prevotes.0.iter().filter(|((of, _), _)| *of == term);
         1 + of_term.map(|(_, who)| who.len()).max().unwrap_or(0)
     }
 
@@ -256,8 +256,8 @@ impl History {
 
     /// Returns the slowest and fastest rate that these nodes' clocks ever had, in parts per
     /// million.
-    pub(super) fn rates(&self, of: impl Iterator<Item = NodeId>) -> (u32, u32) {
-        let rates = of.filter_map(|id| self.rates.get(&id));
+    pub(super) fn rates(&self, nodes: impl Iterator<Item = NodeId>) -> (u32, u32) {
+        let rates = nodes.filter_map(|id| self.rates.get(&id));
         rates.fold((TRUE_RATE_PPM, TRUE_RATE_PPM), |(least, most), (slowest, fastest)| {
             (least.min(*slowest), most.max(*fastest))
         })
@@ -335,7 +335,9 @@ impl History {
     fn record_truncation(&mut self, who: NodeId, from: u32) {
         self.touched = Some((who, from));
         if let Some(term) = self.leading.get(&who).copied() {
-            self.record_violation(Violation::LeaderCut, || broken::leader_cuts(who, term, from));
+            self.record_violation(Violation::LeaderCut, || {
+                broken::leader_truncates(who, term, from)
+            });
         }
     }
 
@@ -371,17 +373,17 @@ impl History {
         }
     }
 
-    fn record_apply(&mut self, who: NodeId, index: u32, request: Request, turn: Occurrence) {
+    fn record_apply(&mut self, who: NodeId, index: u32, request: Request, occurrence: Occurrence) {
         let at = index as usize - 1;
         if self.applied.len() <= at {
             self.applied.resize(at + 1, None);
         }
         let first = *self.applied[at].get_or_insert(request);
         if first != request {
-            let asks = [first.ask, request.ask];
-            self.record_violation(Violation::Applied, || broken::two_requests(who, index, asks));
+            let actions = [first.ask, request.ask];
+            self.record_violation(Violation::Applied, || broken::two_requests(who, index, actions));
         }
-        if turn == Occurrence::Again {
+        if occurrence == Occurrence::Again {
             return;
         }
         let effects = self.effects.entry(request.client).or_default();

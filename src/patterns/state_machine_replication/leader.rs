@@ -90,7 +90,7 @@ impl Raft {
         lead.round += 1;
         let round = lead.round;
         if self.uses_leases() {
-            lead.lease.0.rounds.push((round, io.stopwatch()));
+            lead.lease.0.rounds.push((round, io.monotonic_now()));
         }
         self.broadcast_append(s, SendReason::Heartbeat, io);
         round

@@ -135,7 +135,7 @@ impl Raft {
         if !self.uses_leases() {
             return;
         }
-        let (voters, me, now) = (self.voters(s), io.me(), io.stopwatch());
+        let (voters, me, now) = (self.voters(s), io.me(), io.monotonic_now());
         let Role::Leader(lead) = &mut s.role else { return };
         let answered = |id: NodeId| match id == me {
             true => Some(lead.round),
@@ -166,7 +166,7 @@ impl Raft {
         (client, sequence): (NodeId, u32),
         io: &mut Context<'_, Self>,
     ) -> bool {
-        let left = s.lead().and_then(|lead| lead.lease.0.left(io.stopwatch()));
+        let left = s.lead().and_then(|lead| lead.lease.0.left(io.monotonic_now()));
         let index = s.read_index().filter(|index| s.applied >= *index);
         let (Some(left), Some(index)) = (left, index) else { return false };
         io.line(Line::LeaseRead);
@@ -180,9 +180,9 @@ impl Raft {
     /// `rules::vote` protects a leader only from candidates whose term is later than the voter's.
     /// That is not enough. Suppose a follower has just acknowledged a heartbeat. A delayed response
     /// with a higher term can then move that follower into the candidate's term.
-    pub(super) fn protect_lease(&self, s: &Server, hears: LeaderContact) -> Result<(), Refusal> {
+    pub(super) fn protect_lease(&self, s: &Server, contact: LeaderContact) -> Result<(), Refusal> {
         let is_undecided = s.vote.is_none() && matches!(s.role, Role::Follower(None));
-        match hears {
+        match contact {
             _ if !self.uses_leases() || !is_undecided => Ok(()),
             LeaderContact::Leader => Err(Refusal::HearsLeader),
             LeaderContact::Forgotten => Err(Refusal::Restarted),
@@ -193,7 +193,7 @@ impl Raft {
     /// Records the restart time, because the node no longer knows when it last heard from a leader.
     pub(super) fn record_restart(&self, s: &mut Server, io: &Context<'_, Self>) {
         if self.uses_leases() {
-            s.restarted.0 = Some(io.stopwatch());
+            s.restarted.0 = Some(io.monotonic_now());
         }
     }
 }

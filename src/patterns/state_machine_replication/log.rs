@@ -74,29 +74,29 @@ pub struct Log {
     pub(super) base: Position,
     pub(super) entries: Vec<Entry>,
     /// Cached index of the last configuration entry, or 0 if there is none.
-    last_voters: DisplayOnly<u32>,
+    last_config: DisplayOnly<u32>,
 }
 
 impl Log {
     /// Creates a log that is compacted up to `base` and continues with `entries`.
     pub fn new(base: Position, entries: Vec<Entry>) -> Log {
-        let mut log = Log { base, entries, last_voters: DisplayOnly(0) };
-        log.find_voters();
+        let mut log = Log { base, entries, last_config: DisplayOnly(0) };
+        log.update_last_config();
         log
     }
 
-    /// Recomputes `last_voters`.
-    fn find_voters(&mut self) {
+    /// Recomputes `last_config`.
+    fn update_last_config(&mut self) {
         let is_config = |entry: &Entry| matches!(entry.what, Payload::Voters(_));
         let at = self.entries.iter().rposition(is_config);
-        self.last_voters = DisplayOnly(at.map_or(0, |at| self.first() + at as u32));
+        self.last_config = DisplayOnly(at.map_or(0, |at| self.first() + at as u32));
     }
 
     /// Returns the index and the voters of the last configuration entry, or `None` if there is none
     /// after the snapshot.
     pub fn voters(&self) -> Option<(u32, Voters)> {
-        match self.get(self.last_voters.0)?.what {
-            Payload::Voters(voters) => Some((self.last_voters.0, voters)),
+        match self.get(self.last_config.0)?.what {
+            Payload::Voters(voters) => Some((self.last_config.0, voters)),
             Payload::Noop | Payload::Apply(_) => None,
         }
     }
@@ -156,7 +156,7 @@ impl Log {
         self.entries.push(entry);
         let index = self.last().index;
         if matches!(entry.what, Payload::Voters(_)) {
-            self.last_voters = DisplayOnly(index);
+            self.last_config = DisplayOnly(index);
         }
         index
     }
@@ -167,7 +167,7 @@ impl Log {
         let compacted = (self.base.index + 1).saturating_sub(from);
         self.entries.truncate((from.max(self.first()) - self.first()) as usize);
         self.entries.extend_from_slice(entries.get(compacted as usize..).unwrap_or_default());
-        self.find_voters();
+        self.update_last_config();
     }
 
     /// Discards the entries that a snapshot up to `base` covers. Later entries are kept if the log
@@ -181,6 +181,6 @@ impl Log {
             false => self.entries.clear(),
         }
         self.base = base;
-        self.find_voters();
+        self.update_last_config();
     }
 }

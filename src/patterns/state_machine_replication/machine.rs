@@ -111,26 +111,26 @@ impl Default for View {
 }
 
 impl View {
-    /// Returns the last reading of `sensed`.
-    pub fn reading(&self, sensed: Quantity) -> i32 {
-        self.readings[sensed as usize]
+    /// Returns the last reading of `quantity`.
+    pub fn reading(&self, quantity: Quantity) -> i32 {
+        self.readings[quantity as usize]
     }
 
     /// Describes the first part of this view that differs from `other`, trying the status, then the
     /// readings, then the number of alerts.
-    pub fn unlike(&self, other: &View) -> String {
-        let differs = |sensed: &Quantity| self.reading(*sensed) != other.reading(*sensed);
+    pub fn describe_difference(&self, other: &View) -> String {
+        let differs = |quantity: &Quantity| self.reading(*quantity) != other.reading(*quantity);
         match QUANTITIES.into_iter().find(differs) {
             _ if self.status != other.status => self.status.to_string(),
-            Some(sensed) => Action::Reading(sensed, self.reading(sensed)).to_string(),
+            Some(quantity) => Action::Reading(quantity, self.reading(quantity)).to_string(),
             None => text::alerts(self.alerts),
         }
     }
 
-    /// Returns the state after applying `ask`.
-    pub fn after(mut self, ask: Action) -> View {
-        match ask {
-            Action::Reading(sensed, value) => self.readings[sensed as usize] = value,
+    /// Returns the state after applying `action`.
+    pub fn after(mut self, action: Action) -> View {
+        match action {
+            Action::Reading(quantity, value) => self.readings[quantity as usize] = value,
             Action::Alert => {
                 self.alerts += 1;
                 self.status = Status::ShutDown;
@@ -139,7 +139,7 @@ impl View {
             Action::Read => {}
         }
         if self.status != Status::ShutDown {
-            let high = QUANTITIES.iter().any(|sensed| self.reading(*sensed) > sensed.limit());
+            let high = QUANTITIES.iter().any(|quantity| self.reading(*quantity) > quantity.limit());
             self.status = if high { Status::Slowed } else { Status::Running };
         }
         self

@@ -25,26 +25,26 @@ fn mean(total: Span, count: u32) -> Option<f64> {
 /// periods. The period at the start of the run is left out, unless there is no other.
 pub(super) fn metrics(run: &Run<'_, Raft>) -> Vec<Metric> {
     let history = run.world.history();
-    let figures = &history.figures;
-    let all = &figures.vacancies;
+    let timings = &history.figures;
+    let all = &timings.vacancies;
     let later = if all.len() > 1 { &all[1..] } else { &all[..] };
-    let vacant: u64 = later.iter().map(|(span, _)| span.0).sum();
+    let leaderless_us: u64 = later.iter().map(|(span, _)| span.0).sum();
     let end = run.times.last().copied().unwrap_or_default();
-    let open = figures.vacant().map_or(Span(0), |since| end.since(since));
+    let open = timings.leaderless_since().map_or(Span(0), |since| end.since(since));
     let down = Span(all.iter().map(|(span, _)| span.0).sum::<u64>() + open.0);
     let sent = run.flights.iter().filter(|flight| flight.copy_of.is_none()).count();
     let latencies: Vec<Span> = history.calls.latencies().collect();
     let waited = Span(latencies.iter().map(|span| span.0).sum());
-    let (commits, committed) = figures.commits;
+    let (commits, committed) = timings.commits;
     let terms = run.world.nodes().filter_map(|(_, node)| Some(node.server()?.term));
-    let split = figures.first_election(terms.max().unwrap_or_default());
+    let split = timings.first_election(terms.max().unwrap_or_default());
     let count = |count: usize| Some(count as f64);
     let values = [
         mean(commits, committed),
         mean(waited, latencies.len() as u32),
-        mean(Span(vacant), later.len() as u32),
+        mean(Span(leaderless_us), later.len() as u32),
         split.map(|first| f64::from(u8::from(first == ElectionOutcome::Split))),
-        count(figures.split_votes as usize),
+        count(timings.split_votes as usize),
         count(history.leaders.len()),
         Some(down.as_ms()),
         count(history.committed().len()),
@@ -53,8 +53,8 @@ pub(super) fn metrics(run: &Run<'_, Raft>) -> Vec<Metric> {
         Some(run.costs.forced_writes as f64),
         count(history.deliveries.items().len()),
     ];
-    let figures = text::METRICS.iter().zip(values);
-    figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
+    let timings = text::METRICS.iter().zip(values);
+    timings.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
 /// Returns the binomial coefficient C(n, k).
@@ -169,11 +169,11 @@ fn elections(raft: &Raft) -> Vec<Theory> {
     let alive = nodes - 1;
     let range = raft.election_most.as_ms() - raft.election.as_ms();
     let force = raft.force.unwrap_or_default().as_ms();
-    let heard = force + raft.delay.as_ms();
+    let request_latency = force + raft.delay.as_ms();
     if alive <= nodes / 2 || range <= 0.0 {
         return Vec::new();
     }
-    let split = split_vote(nodes, alive, heard / range);
+    let split = split_vote(nodes, alive, request_latency / range);
     // `round` is the mean time until the first of the `alive` nodes times out. `win_time` is how
     // long a candidate then needs to win: two delays and two fsyncs.
     //
@@ -181,9 +181,9 @@ fn elections(raft: &Raft) -> Vec<Theory> {
     // when the candidates campaigned. That approximation is too coarse when split votes are
     // frequent, so no election time is predicted then.
     let round = raft.election.as_ms() + range / f64::from(alive + 1);
-    let win_time = 2.0 * heard;
+    let win_time = 2.0 * request_latency;
     let before = raft.delay.as_ms() - raft.heartbeat.as_ms() / 2.0;
-    let split_time = split / (1.0 - split) * (round + heard / 2.0);
+    let split_time = split / (1.0 - split) * (round + request_latency / 2.0);
     let theory = |metric, mean, source| Theory { metric, mean, source };
     let shares = theory("split_share", split, text::SPLIT_SHARE);
     let time = theory("election_ms", before + round + win_time + split_time, text::ELECTION_TIME);

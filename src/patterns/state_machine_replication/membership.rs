@@ -168,7 +168,7 @@ impl Raft {
     /// within one election timeout. If a round took longer than that, this function starts the next
     /// round.
     fn has_caught_up(&self, s: &mut Server, node: NodeId, io: &mut Context<'_, Self>) -> bool {
-        let (now, last) = (io.stopwatch(), s.log.last().index);
+        let (now, last) = (io.monotonic_now(), s.log.last().index);
         let Role::Leader(lead) = &mut s.role else { return false };
         let Some(learner) = &mut lead.changes.0.learner else {
             let change = Change::Add(node);
@@ -198,7 +198,7 @@ impl Raft {
 
     /// Aborts the catch-up of a learner that has made no progress for an election timeout.
     pub(super) fn check_learner_progress(&self, s: &mut Server, io: &mut Context<'_, Self>) {
-        let now = io.stopwatch();
+        let now = io.monotonic_now();
         let Role::Leader(lead) = &mut s.role else { return };
         let Some(learner) = &mut lead.changes.0.learner else { return };
         let matched = lead.peers.get(&learner.node).and_then(|peer| peer.matched);

@@ -631,9 +631,9 @@ impl Lesson for Raft {
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
         match (verb, args) {
             ("reading", [Arg::Word(what), Arg::Number(value)]) => {
-                let sensed = QUANTITIES.into_iter().find(|sensed| sensed.word() == what);
+                let quantity = QUANTITIES.into_iter().find(|quantity| quantity.word() == what);
                 Ok(Command::Ask(Action::Reading(
-                    sensed.ok_or(text::UNKNOWN_QUANTITY)?,
+                    quantity.ok_or(text::UNKNOWN_QUANTITY)?,
                     *value as i32,
                 )))
             }

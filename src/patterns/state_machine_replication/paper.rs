@@ -273,8 +273,8 @@ fn figure_8_b(now: &Now<'_>) -> bool {
 
 fn figure_8_c(now: &Now<'_>) -> Option<String> {
     let have = reaches_majority(now, 2, 2).filter(|_| led_last(now, A, 4))?;
-    let here = disks_have_terms(now, &[A], &[1, 2, 4]) && disks_have_terms(now, &[E], &[1, 3]);
-    here.then(|| text::figure_8_c(have))
+    let is_match = disks_have_terms(now, &[A], &[1, 2, 4]) && disks_have_terms(now, &[E], &[1, 3]);
+    is_match.then(|| text::figure_8_c(have))
 }
 
 fn figure_8_d(now: &Now<'_>) -> Option<String> {
@@ -309,9 +309,9 @@ fn left_behind(now: &Now<'_>, who: NodeId, term: u32) -> Option<String> {
     let log = &server(now, who)?.disk.log;
     let own = (log.first()..=log.last().index).filter(|index| log.term(*index) == Some(term));
     let copies: Vec<usize> = own.map(|index| copies(now, index, term)).collect();
-    let (wrote, alone) = (copies.len(), copies.iter().filter(|copies| **copies == 1).count());
+    let (appended, alone) = (copies.len(), copies.iter().filter(|copies| **copies == 1).count());
     let committed = now.world.history().committed().iter().filter(|it| it.term == term).count();
-    (wrote > 0).then(|| text::figure_7_crash(who, term, wrote, committed, alone))
+    (appended > 0).then(|| text::figure_7_crash(who, term, appended, committed, alone))
 }
 
 fn figure_7(now: &Now<'_>) -> bool {
@@ -326,7 +326,7 @@ fn repaired(now: &Now<'_>, at: usize) -> Option<String> {
     if !led_last(now, G, 8) || log.term(11) != Some(8) {
         return None;
     }
-    let (prev, fresh) = now.notes().find_map(|(who, note)| match note {
+    let (prev, appended) = now.notes().find_map(|(who, note)| match note {
         Note::Logged { prev, entries } if who == id => Some((prev.index, entries.len() as u32)),
         _ => None,
     })?;
@@ -343,8 +343,8 @@ fn repaired(now: &Now<'_>, at: usize) -> Option<String> {
     let rejected = now.flights.iter().filter(|it| it.name.from == id && rejects(&it.message));
     let mut of_terms: Vec<u32> = cut.iter().map(|entry| entry.term).collect();
     of_terms.dedup();
-    let taken = [prev + 1, prev + fresh];
-    Some(text::figure_7_repair(id, rejected.count(), (cut.len(), &of_terms), taken))
+    let appended_range = [prev + 1, prev + appended];
+    Some(text::figure_7_repair(id, rejected.count(), (cut.len(), &of_terms), appended_range))
 }
 
 fn all_equal(now: &Now<'_>) -> bool {

@@ -82,9 +82,9 @@ impl Protocol for Raft {
         match before {
             Some(Node::Server(server)) => Node::Server(Box::new(self.reboot(server))),
             Some(Node::Sensor(client)) => Node::Sensor(client.reboot()),
-            Some(Node::Desk(desk)) => Node::Desk(Operators {
-                client: desk.client.reboot(),
-                subscriber: desk.subscriber.clone(),
+            Some(Node::Desk(operators)) => Node::Desk(Operators {
+                client: operators.client.reboot(),
+                subscriber: operators.subscriber.clone(),
             }),
             Some(node @ (Node::Stream(_) | Node::Database(_))) => node.clone(),
             None => self.first_boot(me),
@@ -101,7 +101,7 @@ impl Protocol for Raft {
             Node::Sensor(client) => self.step_client(client, input, io),
             Node::Stream(stream) => self.step_stream(stream, input, io),
             Node::Database(subscriber) => self.step_subscriber(subscriber, input, io),
-            Node::Desk(desk) => self.step_operators(desk, input, io),
+            Node::Desk(operators) => self.step_operators(operators, input, io),
         }
     }
 
@@ -122,7 +122,7 @@ impl Protocol for Raft {
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
-        guarantees::of(self)
+        guarantees::for_settings(self)
     }
 
     fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
@@ -136,8 +136,8 @@ impl Protocol for Raft {
     /// Traffic among servers, the event stream and subscribers never stops. It therefore counts as
     /// background activity, which does not keep a run going. A client's retries also count as
     /// background activity once it has waited a long time (`Timer::Persist`).
-    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
-        match routine {
+    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+        match activity {
             PendingActivity::Timer(timer) => !matches!(timer, Timer::Fail | Timer::Retry),
             PendingActivity::Message(
                 Message::Request { .. } | Message::Reply { .. } | Message::Reconfigure { .. },

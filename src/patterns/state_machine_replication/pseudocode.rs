@@ -1,7 +1,7 @@
 //! The Raft pseudocode that is shown beside a run. It is adapted to the run's settings, such as
 //! lease reads and snapshots.
 
-use super::algorithm::{ALL_RULES, Line, all, switched_off};
+use super::algorithm::{ALL_RULES, Line, line_set, switched_off};
 use super::{Raft, Replication};
 use crate::lesson::Algorithm;
 use crate::lesson::algorithm::Pseudocode;
@@ -167,5 +167,5 @@ pub(super) fn algorithm(raft: &Raft) -> Algorithm {
     }
     let asides =
         [Line::OnAppend, Line::DiskFirst, Line::HoldLease, Line::LeaseStart, Line::LeaseMargin];
-    code.finish(all(asides))
+    code.finish(line_set(asides))
 }

@@ -260,8 +260,8 @@ pub fn append_entries(
         ));
     }
     let indexed = (prev.index + 1..).zip(entries);
-    let mut fresh = indexed.skip_while(|(index, entry)| known(Position::new(entry.term, *index)));
-    let replace_from = fresh.next().map(|(index, _)| index);
+    let mut missing = indexed.skip_while(|(index, entry)| known(Position::new(entry.term, *index)));
+    let replace_from = missing.next().map(|(index, _)| index);
     let matched = prev.index + entries.len() as u32;
     AppendCheck::Matches { replace_from, matched, commit: commit.max(leader_commit.min(matched)) }
 }

@@ -143,7 +143,7 @@ impl Raft {
         if !self.may_campaign(s, io.me()) {
             return io.disarm(Timer::Election);
         }
-        s.waits_since = io.stopwatch();
+        s.waits_since = io.monotonic_now();
         let max_timeout =
             if self.is_enabled(Line::RandomTimeout) { self.election_most } else { self.election };
         io.arm_between(Timer::Election, self.election, max_timeout);
@@ -188,8 +188,8 @@ impl Raft {
             Some(Payload::Noop) | None => return,
         };
         io.line(Line::CommittedOnly);
-        let known = s.machine.has_applied(request.client, request.sequence);
-        let occurrence = match known && io.line(Line::ApplyOnce) {
+        let is_duplicate = s.machine.has_applied(request.client, request.sequence);
+        let occurrence = match is_duplicate && io.line(Line::ApplyOnce) {
             true => Occurrence::Again,
             false => Occurrence::First,
         };

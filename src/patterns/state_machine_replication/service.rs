@@ -33,7 +33,7 @@ impl Raft {
             return io.send(client, Message::Redirect { sequence, leader });
         };
         let is_in_log = lead.taken.get(&client).is_some_and(|last| last.sequence >= sequence);
-        let is_done = s.machine.has_applied(client, sequence);
+        let is_applied = s.machine.has_applied(client, sequence);
         match ask {
             Action::Read if self.try_lease_read(s, (client, sequence), io) => {}
             Action::Read if io.line(Line::AskBeforeRead) => {
@@ -44,7 +44,7 @@ impl Raft {
                 io.note(Note::ReadReplies { client, index: s.applied });
                 io.send(client, Message::Reply { sequence, view });
             }
-            _ if is_done && io.line(Line::ApplyOnce) => {
+            _ if is_applied && io.line(Line::ApplyOnce) => {
                 self.reply(s, request, Source::Session, io);
             }
             _ if is_in_log && io.line(Line::ApplyOnce) => io.note(Note::Duplicate { request }),

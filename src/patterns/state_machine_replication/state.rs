@@ -294,7 +294,7 @@ impl Node {
     pub fn client(&self) -> Option<&Client> {
         match self {
             Node::Sensor(client) => Some(client),
-            Node::Desk(desk) => Some(&desk.client),
+            Node::Desk(operators) => Some(&operators.client),
             _ => None,
         }
     }
@@ -303,7 +303,7 @@ impl Node {
     pub fn subscriber(&self) -> Option<&Subscriber> {
         match self {
             Node::Database(subscriber) => Some(subscriber),
-            Node::Desk(desk) => Some(&desk.subscriber),
+            Node::Desk(operators) => Some(&operators.subscriber),
             _ => None,
         }
     }
@@ -330,7 +330,7 @@ impl Server {
     /// Returns the position that a candidate's log is compared against. Normally that is the end of
     /// this server's log. If the server has lost a log, it is the end of the lost log, until the
     /// new log has caught up.
-    pub fn vouches(&self) -> Position {
+    pub fn last_for_voting(&self) -> Position {
         self.log.last().max(self.disk.lost.unwrap_or_default())
     }
 }

@@ -48,10 +48,10 @@ pub(super) fn script(raft: &Raft) -> Vec<Cue<Raft>> {
             let mut cues = main_cues(raft, last);
             if raft.sensors > 1 {
                 let crashed = move |now: &Now<'_>| is_fault(now, &Fault::Crash(last));
-                let report = ask(raft, 2, Action::Reading(Quantity::Vibration, 5));
+                let reading_cue = send_request(raft, 2, Action::Reading(Quantity::Vibration, 5));
                 // Sensor 2 does not know the leader yet and is redirected first. It starts 15 ms
                 // before the alert, so that both requests reach the leader at about the same time.
-                cues.push(Cue::once(crashed, Span::ms(45), report));
+                cues.push(Cue::once(crashed, Span::ms(45), reading_cue));
             }
             // With fewer than three voters, no node could take over.
             if raft.replication == Replication::Raft && initial_voters > 2 {
@@ -67,26 +67,30 @@ pub(super) fn script(raft: &Raft) -> Vec<Cue<Raft>> {
 }
 
 /// Returns an intervention that makes a sensor send `ask`.
-fn ask(raft: &Raft, sensor: u16, ask: Action) -> Intervention<Raft> {
+fn send_request(raft: &Raft, sensor: u16, ask: Action) -> Intervention<Raft> {
     Intervention::Command(raft.sensor(sensor), Command::Ask(ask))
 }
 
 /// Returns the cues for the first sensor, the last node and the operators.
 fn main_cues(raft: &Raft, last: NodeId) -> Vec<Cue<Raft>> {
     vec![
-        Cue::once(ready, Span::ms(100), ask(raft, 1, Action::Reading(Quantity::Temperature, 71))),
         Cue::once(
-            |now| answered(now, |ask| matches!(ask, Action::Reading(..))),
+            is_ready,
+            Span::ms(100),
+            send_request(raft, 1, Action::Reading(Quantity::Temperature, 71)),
+        ),
+        Cue::once(
+            |now| is_answered(now, |ask| matches!(ask, Action::Reading(..))),
             Span::ms(60),
             Intervention::Fault(Fault::Crash(last)),
         ),
         Cue::once(
             move |now| is_fault(now, &Fault::Crash(last)),
             Span::ms(60),
-            ask(raft, 1, Action::Alert),
+            send_request(raft, 1, Action::Alert),
         ),
         Cue::once(
-            |now| answered(now, |ask| *ask == Action::Alert),
+            |now| is_answered(now, |ask| *ask == Action::Alert),
             Span::ms(100),
             Intervention::Fault(Fault::Restart(last)),
         ),
@@ -101,12 +105,12 @@ fn main_cues(raft: &Raft, last: NodeId) -> Vec<Cue<Raft>> {
 /// Returns the cues that crash the leader once the cluster is idle, and then send another reading.
 fn failover_cues(raft: &Raft) -> Vec<Cue<Raft>> {
     let crash = |id: NodeId| {
-        let has_answered = move |now: &Now<'_>| has_answered_operators(now) == Some(id);
+        let has_answered = move |now: &Now<'_>| first_read_responder(now) == Some(id);
         Cue::once(has_answered, raft.election_most, Intervention::Fault(Fault::Crash(id)))
     };
     let mut cues: Vec<Cue<Raft>> = raft.servers().map(crash).collect();
-    let report = ask(raft, 1, Action::Reading(Quantity::Temperature, 64));
-    cues.push(Cue::once(has_leader_crashed, Span::ms(20), report));
+    let reading_cue = send_request(raft, 1, Action::Reading(Quantity::Temperature, 64));
+    cues.push(Cue::once(has_leader_crashed, Span::ms(20), reading_cue));
     cues
 }
 
@@ -117,7 +121,7 @@ fn replacement_cues(raft: &Raft, new: NodeId) -> Vec<Cue<Raft>> {
     let change = |at, change| Intervention::Command(at, Command::Reconfigure(change));
     let add = |at| change(at, Change::Add(new));
     if new.0 < 3 {
-        let is_read = |now: &Now<'_>| answered(now, |ask| *ask == Action::Read);
+        let is_read = |now: &Now<'_>| is_answered(now, |ask| *ask == Action::Read);
         return vec![Cue::once(is_read, Span::ms(100), add(NodeId(0)))];
     }
     let both = |id: NodeId| {
@@ -131,7 +135,7 @@ fn replacement_cues(raft: &Raft, new: NodeId) -> Vec<Cue<Raft>> {
         };
         [
             Cue::once(
-                move |now| is_down(now) && answered(now, is_failover_reading),
+                move |now| is_down(now) && is_answered(now, is_failover_reading),
                 Span::ms(100),
                 add(other),
             ),
@@ -153,8 +157,8 @@ fn answered_count(now: &Now<'_>, ask: Action) -> usize {
 
 /// Returns the node that has just answered the run's first read. Returns `None` unless an alert was
 /// answered before and all nodes are up, as in the default story.
-fn has_answered_operators(now: &Now<'_>) -> Option<NodeId> {
-    let (from, ..) = now.arrived().filter(|_| answered(now, |ask| *ask == Action::Read))?;
+fn first_read_responder(now: &Now<'_>) -> Option<NodeId> {
+    let (from, ..) = now.arrived().filter(|_| is_answered(now, |ask| *ask == Action::Read))?;
     let is_story = answered_count(now, Action::Read) == 1 && answered_count(now, Action::Alert) > 0;
     let all_up = now.protocol.servers().all(|id| now.world.is_up(id));
     (is_story && all_up).then_some(from)
@@ -168,14 +172,14 @@ fn has_leader_crashed(now: &Now<'_>) -> bool {
 
 /// Whether the script can start: a leader was just elected or, without replication, the run has
 /// just begun.
-fn ready(now: &Now<'_>) -> bool {
+fn is_ready(now: &Now<'_>) -> bool {
     match now.protocol.replication {
         Replication::Raft => now.notes().any(|(_, note)| matches!(note, Note::Leads { .. })),
         Replication::None => now.step.index == 0,
     }
 }
 
-fn answered(now: &Now<'_>, which: fn(&Action) -> bool) -> bool {
+fn is_answered(now: &Now<'_>, which: fn(&Action) -> bool) -> bool {
     now.notes().any(|(_, note)| matches!(note, Note::Answered { ask, .. } if which(ask)))
 }
 
@@ -219,7 +223,7 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
     }
     all.extend([part("stops", stops), part("all-stopped", all_stopped)]);
     if !is_replicated {
-        all.push(part("apart", apart));
+        all.push(part("apart", diverged));
     }
     if is_replicated && several {
         all.extend(elections::failure_parts(raft));
@@ -234,7 +238,7 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
     if is_replicated {
         all.push(part("published", published));
     }
-    all.extend([part("taken", taken), part("read", read)]);
+    all.extend([part("taken", consumed), part("read", read)]);
     if !is_replicated && several {
         all.push(part("two-answers", two_answers));
     }
@@ -272,7 +276,7 @@ fn cluster(now: &Now<'_>, voters: Voters) -> Cluster {
 }
 
 /// Returns the number of running nodes, and how many of them have shut the machine down.
-fn stopped(now: &Now<'_>) -> (usize, usize) {
+fn shutdown_counts(now: &Now<'_>) -> (usize, usize) {
     let up = now.protocol.servers().filter(|id| now.world.is_up(*id));
     let servers = up.filter_map(|id| now.world.node(id).server());
     let statuses: Vec<Status> = servers.map(|server| server.machine.view.status).collect();
@@ -388,14 +392,14 @@ fn all_stopped(now: &Now<'_>) -> Option<String> {
     Some(text::all_stopped(cluster(now, voters), how))
 }
 
-fn apart(now: &Now<'_>) -> Option<String> {
+fn diverged(now: &Now<'_>) -> Option<String> {
     let sensor = now.notes().find_map(|(who, note)| match note {
         Note::Answered { ask: Action::Alert, .. } => Some(who),
         _ => None,
     })?;
-    let (up, down) = stopped(now);
+    let (up, down) = shutdown_counts(now);
     let heard = now.protocol.listeners(sensor).filter(|id| now.world.is_up(*id)).count();
-    (0 < down && down < up).then(|| text::apart(down, up, up - heard))
+    (0 < down && down < up).then(|| text::diverged(down, up, up - heard))
 }
 
 fn published(now: &Now<'_>) -> Option<String> {
@@ -414,9 +418,9 @@ fn published(now: &Now<'_>) -> Option<String> {
     })
 }
 
-fn taken(now: &Now<'_>) -> Option<String> {
+fn consumed(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
-        Note::Took { number, item } => Some(text::taken(&name(now, who), *number, *item)),
+        Note::Took { number, item } => Some(text::consumed(&name(now, who), *number, *item)),
         _ => None,
     })
 }
@@ -446,7 +450,7 @@ fn lease(now: &Now<'_>) -> Option<String> {
     let (from, who, _) = now.arrived()?;
     let server = now.world.node(who).server().filter(|_| now.world.is_up(who))?;
     let (lease, clock) = (&server.lead()?.lease.0, &now.world.slot(who).clock);
-    lease.left(clock.stopwatch(now.step.time))?;
+    lease.left(clock.monotonic(now.step.time))?;
     server.read_index()?;
     let is_new = now.step.applied.lines.meets(Line::HoldLease.into());
     let until = wall_time(clock, lease.until?);
@@ -469,7 +473,8 @@ fn late_lease(now: &Now<'_>) -> Option<String> {
 fn two_answers(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Contradicted { first, view, .. } => {
-            let (earlier, later) = (first.unlike(view), view.unlike(first));
+            let (earlier, later) =
+                (first.describe_difference(view), view.describe_difference(first));
             Some(text::two_answers(&name(now, who), &earlier, now.arrived()?.0, &later))
         }
         _ => None,

@@ -98,7 +98,7 @@ impl Timings {
     /// split. Returning `None` would drop such runs from the statistics and undercount split votes.
     pub fn first_election(&self, term: u32) -> Option<ElectionOutcome> {
         let open = match self.first_campaign_term {
-            Some(stood) if self.leaderless_since.is_some() && term > stood => {
+            Some(first_term) if self.leaderless_since.is_some() && term > first_term => {
                 Some(ElectionOutcome::Split)
             }
             _ => None,
@@ -110,7 +110,7 @@ impl Timings {
     }
 
     /// Returns the start of the current leaderless period, if any.
-    pub fn vacant(&self) -> Option<Time> {
+    pub fn leaderless_since(&self) -> Option<Time> {
         self.leaderless_since
     }
 }

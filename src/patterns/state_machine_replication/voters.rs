@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn a_default_rare_value_does_not_affect_the_hash() {
+    fn a_default_value_does_not_affect_the_hash() {
         assert_eq!(hash(&(7, HashIfSet(None::<u8>), 8)), hash(&(7, 8)));
         assert_ne!(hash(&(7, HashIfSet(Some(0_u8)), 8)), hash(&(7, 8)));
     }

@@ -52,6 +52,6 @@ impl Listing {
     }
 
     fn text(&self, line: &Line) -> String {
-        line.words(&self.params, &self.values)
+        line.text(&self.params, &self.values)
     }
 }

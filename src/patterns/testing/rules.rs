@@ -2,7 +2,7 @@
 //! by some run. Every rule (a line that the learner can switch off) must be needed: switching it
 //! off must violate a guarantee.
 
-use super::{link, run, standing, values};
+use super::{link, property_status, run, values};
 use crate::lesson::algorithm::Named;
 use crate::lesson::{AnyLesson, CheckResult, Entry, Expected, Lesson, Rule};
 use crate::run::trace::{PropertyStatus, Trace};
@@ -35,7 +35,7 @@ pub(crate) fn every_rule_is_needed<L: Lesson>(rules: &[Rule]) {
     let mut problems = Vec::new();
     for Rule { line, breaks, run: link, .. } in rules {
         let (with, without) = (run::<L>(link), run::<L>(&format!("{link}&off={line}")));
-        let broken = |trace| matches!(standing(trace, breaks), PropertyStatus::Broken(..));
+        let broken = |trace| matches!(property_status(trace, breaks), PropertyStatus::Broken(..));
         if broken(&with) {
             problems.push(format!("{line}: {breaks} breaks all the same"));
         }
@@ -87,7 +87,7 @@ pub(crate) fn check_legacy_links<L: Lesson>(rules: &[Rule], more: &[&str]) {
 pub(crate) fn highlighted_lines(trace: &Trace, event: u32) -> (Vec<&str>, &str) {
     let (algorithm, lines) = (&trace.algorithm, trace.record(event).lines);
     let ran = algorithm.lines().filter(|line| lines.without(algorithm.off).meets(line.line));
-    (ran.map(|line| line.id).collect(), algorithm.present(lines).map_or("", |line| line.id))
+    (ran.map(|line| line.id).collect(), algorithm.current_line(lines).map_or("", |line| line.id))
 }
 
 /// Returns the pseudocode as text, under the settings in `query`.
@@ -107,7 +107,7 @@ pub(crate) fn assert_lines<L: Lesson>(query: &str, ids: &str) {
     let listed: Vec<&str> = algorithm.lines().map(|line| line.id).collect();
     assert_eq!(listed, ids.split_whitespace().collect::<Vec<_>>(), "{query}");
     for line in algorithm.all_lines() {
-        let text = line.words(&L::params(), &values);
+        let text = line.text(&L::params(), &values);
         assert!(2 * usize::from(line.depth) + text.chars().count() <= COLUMNS, "{text}");
     }
 }

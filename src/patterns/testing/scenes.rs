@@ -8,7 +8,7 @@ use crate::view::stage;
 
 /// Returns the id and the wide scene of every part, in the order of the chapters.
 #[track_caller]
-pub(crate) fn of_parts<L: Lesson>() -> Vec<(&'static str, Scene)> {
+pub(crate) fn part_scenes<L: Lesson>() -> Vec<(&'static str, Scene)> {
     let mut all = Vec::new();
     for chapter in L::storyboard().expect("a storyboard").chapters {
         let trace = run::<L>(chapter.query);

@@ -93,8 +93,8 @@ pub(super) fn switched_off(lesson: &TwoPhaseCommit) -> Lines {
 /// executed that line if it were enabled.
 pub(super) fn first_skipped_line(lesson: &TwoPhaseCommit, reached: Lines) -> Option<Line> {
     let off = switched_off(lesson);
-    let is_it = |line: &Line| off.meets((*line).into()) && reached.meets((*line).into());
-    Line::ALL.iter().map(|(line, _)| *line).find(is_it)
+    let is_skipped = |line: &Line| off.meets((*line).into()) && reached.meets((*line).into());
+    Line::ALL.iter().map(|(line, _)| *line).find(is_skipped)
 }
 
 /// The values that the `off` parameter accepts in links.

@@ -74,8 +74,9 @@ pub(super) fn lasting(
     let Node::Bank(_) = world.node(id) else { return Vec::new() };
     let bank = bank_state(lesson, world, id);
     let names = Names::Words(lesson, world.history());
-    let prepared = bank.held.iter().filter(|(_, hold)| hold.stage != Stage::Preparing);
-    let prepared = prepared.map(|(tx, hold)| match hold.is_in_doubt() {
+    let prepared =
+        bank.held.iter().filter(|(_, prepared_tx)| prepared_tx.stage != Stage::Preparing);
+    let prepared = prepared.map(|(tx, prepared_tx)| match prepared_tx.is_in_doubt() {
         true => Lasting::new(names.state(*tx, words::IN_DOUBT), Tone::Warn),
         false => Lasting::new(names.state(*tx, words::READY), Tone::Active),
     });
@@ -93,7 +94,7 @@ pub(super) fn card(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, id: N
     let is_down = slot.status == Status::Down;
     let card = match &slot.node {
         Node::Desk(coordinator) if is_down => {
-            let log = coordinator.log.survivor();
+            let log = coordinator.log.after_crash();
             let open = lesson.open_transactions(&log).len();
             coordinator_card(
                 lesson,
@@ -103,7 +104,7 @@ pub(super) fn card(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, id: N
         }
         Node::Desk(coordinator) => coordinator_card(lesson, coordinator, coordinator.deals.len()),
         Node::Backup(backup) if is_down => {
-            backup_card(&Backup { log: backup.log.survivor(), ..Backup::default() })
+            backup_card(&Backup { log: backup.log.after_crash(), ..Backup::default() })
         }
         Node::Backup(backup) => backup_card(backup),
         Node::Bank(_) => {
@@ -122,7 +123,7 @@ pub(super) fn card(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, id: N
 /// prepared transaction. If no transaction is prepared, the latest outcome is shown instead of a
 /// change. With locking disabled, a node may have promised several changes, and their sum is shown.
 fn account(bank: &Bank) -> Picture {
-    let changes = bank.held.values().map(|hold| hold.change);
+    let changes = bank.held.values().map(|prepared_tx| prepared_tx.change);
     let last = bank.log.records().filter(|record| record.decision().is_some()).last();
     let change = match bank.held.is_empty() {
         false => Some(words::promised(changes.sum())),
@@ -157,8 +158,8 @@ fn row(name: &str, value: String, is_volatile: bool) -> Row {
 
 /// Returns a participant's card. `pending` holds the credits that it cannot spend yet.
 fn bank_card(bank: &Bank, id: NodeId, pending: &SortedMap<Tx, i64>) -> Card {
-    let doubt = bank.held.values().any(PreparedTx::is_in_doubt);
-    let tone = match (doubt, bank.held.is_empty()) {
+    let is_in_doubt = bank.held.values().any(PreparedTx::is_in_doubt);
+    let tone = match (is_in_doubt, bank.held.is_empty()) {
         (true, _) => Tone::Warn,
         (false, false) => Tone::Active,
         _ => Tone::Plain,
@@ -166,40 +167,42 @@ fn bank_card(bank: &Bank, id: NodeId, pending: &SortedMap<Tx, i64>) -> Card {
     let locked_tone = if bank.lock.is_some() { tone } else { Tone::Plain };
     // Balances and locks are derived from the log, so they are only as durable as the record that
     // last changed them.
-    let tail =
+    let is_volatile =
         bank.log.lines().any(|(_, line, durable)| !durable && line.record.decision().is_some());
     let preparing = bank.held.keys().any(|tx| !bank.prepared_durably(*tx));
     let mut rows = vec![
-        row(&words::account(id), money(bank.balance), tail),
+        row(&words::account(id), money(bank.balance), is_volatile),
         row(
             words::AVAILABLE,
             money(bank.available() - pending.values().sum::<i64>()),
-            tail || preparing,
+            is_volatile || preparing,
         ),
-        row(words::LOCKED, words::locked(bank.lock, bank.reserved()), tail || preparing)
+        row(words::LOCKED, words::locked(bank.lock, bank.reserved()), is_volatile || preparing)
             .tone(locked_tone),
         log_row(&bank.log),
     ];
     if !pending.is_empty() {
-        rows.push(row(words::PENDING, words::pending(pending), tail).tone(Tone::Active));
+        rows.push(row(words::PENDING, words::pending(pending), is_volatile).tone(Tone::Active));
     }
-    for (tx, hold) in &bank.held {
-        let (text, tone) = match (hold.stage, hold.is_in_doubt()) {
+    for (tx, prepared_tx) in &bank.held {
+        let (text, tone) = match (prepared_tx.stage, prepared_tx.is_in_doubt()) {
             (Stage::Preparing, _) => (words::PREPARING, Tone::Active),
             // After a restart, say "prepared" instead of "voted", because the log does not show
             // whether the vote was sent before the crash.
-            (Stage::Prepared, _) if hold.since == Since::Recovery => (words::PREPARED, Tone::Warn),
+            (Stage::Prepared, _) if prepared_tx.since == Since::Recovery => {
+                (words::PREPARED, Tone::Warn)
+            }
             (Stage::Prepared, _) => (words::VOTED, Tone::Warn),
             (Stage::Precommitted, false) => (words::READY, Tone::Active),
             (Stage::Precommitted, true) => (words::WAS_READY, Tone::Warn),
         };
-        let durable = match hold.stage {
-            Stage::Precommitted => bank.ready_durably(*tx),
+        let durable = match prepared_tx.stage {
+            Stage::Precommitted => bank.precommitted_durably(*tx),
             _ => bank.prepared_durably(*tx),
         };
         rows.push(row(&tx.to_string(), text.to_string(), !durable).tone(tone));
-        if !hold.uncertain.is_empty() {
-            let who = words::nodes(hold.uncertain.iter().copied());
+        if !prepared_tx.uncertain.is_empty() {
+            let who = words::nodes(prepared_tx.uncertain.iter().copied());
             rows.push(Row::volatile(&words::in_doubt_too(*tx), who).tone(Tone::Warn));
         }
     }
@@ -234,8 +237,8 @@ fn coordinator_card(lesson: &TwoPhaseCommit, coordinator: &Coordinator, open: us
 /// Returns the card of a backup coordinator.
 fn backup_card(backup: &Backup) -> Card {
     let mut rows = vec![log_row(&backup.log)];
-    let leads = backup.leads.iter().filter(|(_, lead)| lead.ballot > 0);
-    rows.extend(leads.map(|(tx, _)| {
+    let proposers = backup.leads.iter().filter(|(_, proposer)| proposer.ballot > 0);
+    rows.extend(proposers.map(|(tx, _)| {
         Row::volatile(&tx.to_string(), words::TAKES_OVER.to_string()).tone(Tone::Active)
     }));
     let tone = if rows.len() > 1 { Tone::Active } else { Tone::Plain };

@@ -1,5 +1,7 @@
 //! Keeps released paths and names working after they have changed. The project does not use them.
 
+mod methods;
+
 pub use super::abort_reasons as grounds;
 
 /// The former location of the setting types, which are now in `two_phase_commit` itself.

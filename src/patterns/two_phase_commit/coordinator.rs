@@ -319,8 +319,8 @@ impl TwoPhaseCommit {
     fn on_vote_timeout(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(transaction) = coordinator.deals.get(&tx) else { return };
         if transaction.phase == Phase::Voting && io.line(Line::VoteTimeout) {
-            let (had, of) = (transaction.yes.len() as u16, transaction.changes.len() as u16);
-            let why = Why::TimedOut { had, of, waited: self.vote_timeout };
+            let (received, of) = (transaction.yes.len() as u16, transaction.changes.len() as u16);
+            let why = Why::TimedOut { had: received, of, waited: self.vote_timeout };
             self.decide(coordinator, tx, Decision::Abort, why, io);
         }
     }
@@ -474,12 +474,12 @@ impl TwoPhaseCommit {
         &self,
         coordinator: &mut Coordinator,
         tx: Tx,
-        done: Decision,
+        acked: Decision,
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
         let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
-        if transaction.phase == Phase::Telling(done) {
+        if transaction.phase == Phase::Telling(acked) {
             self.highlight(Line::SendAgain, io);
             io.line(SECOND_OCCURRENCE);
             transaction.answered.insert(from);

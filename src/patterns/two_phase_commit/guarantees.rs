@@ -115,7 +115,7 @@ fn never_blocked(lesson: &TwoPhaseCommit) -> CheckResult {
 }
 
 fn agree(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    for (tx, tx_history) in world.history().deeds() {
+    for (tx, tx_history) in world.history().transactions() {
         let first = |wanted| tx_history.decisions.iter().find(|(_, decision)| **decision == wanted);
         if let (Some((one, _)), Some((other, _))) =
             (first(Decision::Commit), first(Decision::Abort))
@@ -127,12 +127,12 @@ fn agree(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult 
 }
 
 fn unanimous(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    for (tx, tx_history) in world.history().deeds() {
+    for (tx, tx_history) in world.history().transactions() {
         let commits =
             tx_history.decisions.iter().find(|(_, decision)| **decision == Decision::Commit);
         let Some((who, _)) = commits else { continue };
-        let lacks = |id: &&NodeId| tx_history.votes.get(*id) != Some(&Vote::Yes);
-        if let Some(missing) = tx_history.changes.keys().find(lacks) {
+        let lacks_yes = |id: &&NodeId| tx_history.votes.get(*id) != Some(&Vote::Yes);
+        if let Some(missing) = tx_history.changes.keys().find(lacks_yes) {
             return Err(broken::unanimity(&tx_name(lesson, world, tx), *who, *missing));
         }
     }
@@ -140,13 +140,13 @@ fn unanimous(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckRes
 }
 
 fn aborts_are_justified(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    let Some(abort) = world.history().groundless_abort() else { return Ok(()) };
+    let Some(abort) = world.history().unjustified_abort() else { return Ok(()) };
     Err(broken::unjustified_abort(abort, &tx_name(lesson, world, abort.tx)))
 }
 
 fn stable(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    let Some(changed) = world.history().changed() else { return Ok(()) };
-    Err(broken::stability(changed, &tx_name(lesson, world, changed.tx)))
+    let Some(reversal) = world.history().reversal() else { return Ok(()) };
+    Err(broken::stability(reversal, &tx_name(lesson, world, reversal.tx)))
 }
 
 /// Returns a participant's current state or, if it is down, the state that it would recover from
@@ -159,7 +159,7 @@ pub(super) fn bank_state<'w>(
     let slot = world.slot(id);
     let bank = slot.node.bank().expect("a participant");
     match slot.status {
-        Status::Down => Cow::Owned(lesson.replay_log(bank.log.survivor())),
+        Status::Down => Cow::Owned(lesson.replay_log(bank.log.after_crash())),
         Status::Up | Status::Paused => Cow::Borrowed(bank),
     }
 }
@@ -186,11 +186,11 @@ pub fn total_money(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i6
         .map(|(tx, _)| *tx)
         .collect();
     let slot = world.slot(COORDINATOR);
-    let coordinator = slot.node.desk().filter(|_| slot.status != Status::Down);
+    let coordinator = slot.node.coordinator().filter(|_| slot.status != Status::Down);
     for tx in committed {
         for (id, bank) in banks.iter().filter(|(_, bank)| !bank.done.contains_key(&tx)) {
             sum += match bank.held.get(&tx) {
-                Some(hold) => hold.change,
+                Some(prepared_tx) => prepared_tx.change,
                 // With `protocol=none`, only the coordinator's memory records the outstanding
                 // changes.
                 None if lesson.variant == Variant::None => coordinator
@@ -223,7 +223,7 @@ pub(super) fn money_in_transit(
 pub(super) fn open_sagas(world: &World<TwoPhaseCommit>) -> Vec<(Tx, &Changes)> {
     let slot = world.slot(COORDINATOR);
     let records = || {
-        let lines = slot.node.journal().lines();
+        let lines = slot.node.log().lines();
         let kept = lines.filter(|(.., is_durable)| *is_durable || slot.status != Status::Down);
         kept.map(|(_, line, _)| &line.record)
     };
@@ -252,8 +252,8 @@ pub(super) fn initial_total(lesson: &TwoPhaseCommit) -> i64 {
 }
 
 fn conserved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    let (sum, opening) = (total_money(lesson, world), initial_total(lesson));
-    if sum == opening { Ok(()) } else { Err(broken::wrong_total(sum, opening)) }
+    let (sum, initial) = (total_money(lesson, world), initial_total(lesson));
+    if sum == initial { Ok(()) } else { Err(broken::wrong_total(sum, initial)) }
 }
 
 /// If a saga is half done, returns a node that has done its step and one that has not.
@@ -270,7 +270,7 @@ fn half_done_nodes(
 }
 
 fn transfers(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (Tx, &TxHistory)> {
-    world.history().deeds().filter(|(_, tx_history)| tx_history.task == Task::Transfer)
+    world.history().transactions().filter(|(_, tx_history)| tx_history.task == Task::Transfer)
 }
 
 /// Checks that a finished saga has either all of its steps in effect, or none.
@@ -320,15 +320,15 @@ fn resolved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResu
 }
 
 fn isolated(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    let opening = initial_total(lesson);
-    if let Some(sum) = world.history().audits().iter().find(|sum| **sum != opening) {
-        return Err(broken::audit(*sum, opening));
+    let initial = initial_total(lesson);
+    if let Some(sum) = world.history().audits().iter().find(|sum| **sum != initial) {
+        return Err(broken::audit(*sum, initial));
     }
-    let Some(seen) = world.history().seen() else { return Ok(()) };
+    let Some(dirty_read) = world.history().dirty_read() else { return Ok(()) };
     Err(broken::isolated(
-        seen.at,
-        &tx_name(lesson, world, seen.tx),
-        &tx_name(lesson, world, seen.by),
+        dirty_read.at,
+        &tx_name(lesson, world, dirty_read.tx),
+        &tx_name(lesson, world, dirty_read.by),
     ))
 }
 
@@ -343,9 +343,9 @@ fn never_overdrawn(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Ch
 }
 
 fn logged_first(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    for (tx, tx_history) in world.history().deeds() {
+    for (tx, tx_history) in world.history().transactions() {
         for (who, _) in tx_history.votes.iter().filter(|(_, vote)| **vote == Vote::Yes) {
-            let mut durable = world.node(*who).journal().durable();
+            let mut durable = world.node(*who).log().durable();
             let prepared =
                 |record: &Record| matches!(record, Record::Prepared { .. }) && record.tx() == tx;
             if !durable.any(prepared) {
@@ -375,7 +375,7 @@ fn locked_while_undecided(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>
 fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     for id in lesson.banks().filter(|id| world.is_up(*id)) {
         let bank = world.node(id).bank().expect("a participant");
-        let mut held = bank.held.iter().filter(|(_, hold)| hold.since == Since::Vote);
+        let mut held = bank.held.iter().filter(|(_, prepared_tx)| prepared_tx.since == Since::Vote);
         if let Some((tx, _)) = held.next() {
             return Err(broken::termination(id, &tx_name(lesson, world, *tx)));
         }
@@ -387,7 +387,7 @@ fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckRe
 /// coordinator's disk suffices, even if a crash kept the coordinator from announcing it. With
 /// several coordinators, it suffices that a majority has accepted COMMIT on disk.
 pub(super) fn is_committed(world: &World<TwoPhaseCommit>, tx: Tx, tx_history: &TxHistory) -> bool {
-    let coordinator = world.node(COORDINATOR).desk();
+    let coordinator = world.node(COORDINATOR).coordinator();
     let logged =
         || coordinator.and_then(|coordinator| coordinator.decision(tx)) == Some(Decision::Commit);
     tx_history.is_committed() || logged() || is_chosen(world, tx)

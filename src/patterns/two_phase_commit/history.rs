@@ -106,7 +106,7 @@ impl History {
     /// Renames the participants, for symmetry reduction.
     pub(super) fn rename(&mut self, names: &Renaming) {
         self.transactions.values_mut().for_each(|tx_history| tx_history.rename(names));
-        self.reversal.iter_mut().for_each(|changed| names.node(&mut changed.who));
+        self.reversal.iter_mut().for_each(|reversal| names.node(&mut reversal.who));
         self.unjustified_abort.iter_mut().for_each(|abort| abort.rename(names));
     }
 
@@ -182,32 +182,32 @@ impl History {
     }
 
     /// Returns the history of every transaction.
-    pub fn deeds(&self) -> impl Iterator<Item = (Tx, &TxHistory)> {
+    pub fn transactions(&self) -> impl Iterator<Item = (Tx, &TxHistory)> {
         self.transactions.iter().map(|(tx, tx_history)| (*tx, tx_history))
     }
 
     /// Returns the history of `tx`.
-    pub fn deed(&self, tx: Tx) -> Option<&TxHistory> {
+    pub fn transaction(&self, tx: Tx) -> Option<&TxHistory> {
         self.transactions.get(&tx)
     }
 
     /// The first vote or decision that was changed, if there is one.
-    pub fn changed(&self) -> Option<&Reversal> {
+    pub fn reversal(&self) -> Option<&Reversal> {
         self.reversal.as_ref()
     }
 
     /// The first abort without a valid reason, if there is one.
-    pub fn groundless_abort(&self) -> Option<&UnjustifiedAbort> {
+    pub fn unjustified_abort(&self) -> Option<&UnjustifiedAbort> {
         self.unjustified_abort.as_ref()
     }
 
     /// The lowest balance that any node reported.
-    pub fn lowest(&self) -> Option<i64> {
+    pub fn lowest_balance(&self) -> Option<i64> {
         self.lowest_balance
     }
 
     /// Saga: the first account that was used between a step and its compensation.
-    pub fn seen(&self) -> Option<&DirtyRead> {
+    pub fn dirty_read(&self) -> Option<&DirtyRead> {
         self.dirty_read.as_ref()
     }
 
@@ -259,8 +259,8 @@ impl TxHistory {
     }
 
     fn leave_queue(&mut self, now: Time, who: NodeId) {
-        if let Some(stay) = self.queued.get_mut(&who) {
-            stay.end(now);
+        if let Some(time_in_state) = self.queued.get_mut(&who) {
+            time_in_state.end(now);
         }
     }
 
@@ -286,9 +286,9 @@ impl TxHistory {
 
     fn record_applied(&mut self, now: Time, who: NodeId) {
         self.applied = Some(now);
-        for stays in [&mut self.doubt, &mut self.queued] {
-            if let Some(stay) = stays.get_mut(&who) {
-                stay.end(now);
+        for times in [&mut self.doubt, &mut self.queued] {
+            if let Some(time_in_state) = times.get_mut(&who) {
+                time_in_state.end(now);
             }
         }
     }

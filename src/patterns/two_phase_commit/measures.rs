@@ -21,8 +21,10 @@ use crate::sim::{NodeId, Span, Time};
 pub(super) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) -> Vec<Metric> {
     let history = run.world.history();
     let end = run.times.last().copied().unwrap_or(Time(0));
-    let histories: Vec<&TxHistory> = history.deeds().map(|(_, tx_history)| tx_history).collect();
-    let transfers = || history.deeds().filter(|(_, tx_history)| tx_history.task == Task::Transfer);
+    let histories: Vec<&TxHistory> =
+        history.transactions().map(|(_, tx_history)| tx_history).collect();
+    let transfers =
+        || history.transactions().filter(|(_, tx_history)| tx_history.task == Task::Transfer);
     let committed =
         || transfers().filter(|(tx, tx_history)| is_committed(run.world, *tx, tx_history));
     let aborted = transfers()
@@ -52,7 +54,7 @@ pub(super) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) ->
     let longest = |spans: &[Span]| Some(spans.iter().max().map_or(0.0, |span| span.as_ms()));
     let prepared = |id| {
         let bank = bank_state(lesson, run.world, id);
-        bank.held.values().filter(|hold| hold.stage != Stage::Preparing).count()
+        bank.held.values().filter(|prepared_tx| prepared_tx.stage != Stage::Preparing).count()
     };
     let open: usize = lesson.banks().map(prepared).sum();
     let balances: i64 = lesson.banks().map(|id| bank_state(lesson, run.world, id).balance).sum();
@@ -71,7 +73,7 @@ pub(super) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) ->
         Some(open as f64),
         Some(dollars(transit::total(lesson, run.world, run.flights))),
         history.audits().last().map(|sum| dollars(*sum)),
-        history.lowest().map(dollars),
+        history.lowest_balance().map(dollars),
         Some(dollars(initial_total(lesson) - balances)),
     ];
     let figures = text::METRICS.iter().zip(values);
@@ -85,12 +87,12 @@ fn mean(values: &[f64]) -> Option<f64> {
 fn durations(
     histories: &[&TxHistory],
     end: Time,
-    of: fn(&TxHistory) -> &SortedMap<NodeId, TimeInState>,
+    times: fn(&TxHistory) -> &SortedMap<NodeId, TimeInState>,
 ) -> Vec<Span> {
     histories
         .iter()
-        .flat_map(|tx_history| of(tx_history).values())
-        .map(|stay| stay.until(end))
+        .flat_map(|tx_history| times(tx_history).values())
+        .map(|time_in_state| time_in_state.until(end))
         .collect()
 }
 
@@ -127,12 +129,12 @@ pub(super) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
     };
     let (delay, force) = (lesson.delay.as_ms(), lesson.force.as_ms());
     let timeout_ms = lesson.vote_timeout.min(lesson.retry).as_ms();
-    let plain = lesson.mistake == Mistake::None
+    let is_failure_free = lesson.mistake == Mistake::None
         && lesson.off.is_empty()
         && lesson.concurrent == 1
         && lesson.amount <= lesson.balance
         && 3.0 * delay + force < timeout_ms;
-    if !plain {
+    if !is_failure_free {
         return Vec::new();
     }
     let n = f64::from(n);

@@ -532,7 +532,7 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::tell(moment)
+        story::describe_step(moment)
     }
 
     fn message_title(&self, world: &World<Self>, message: &Message) -> Option<String> {

@@ -116,9 +116,9 @@ impl TwoPhaseCommit {
     ) {
         let [reject, change_once, _] = self.move_lines();
         let durable = bank.log.durable().any(|record| record.tx() == tx);
-        if let Some(done) = bank.done.get(&tx) {
+        if let Some(outcome) = bank.done.get(&tx) {
             if durable {
-                self.reply_to_move(bank, tx, *done, io);
+                self.reply_to_move(bank, tx, *outcome, io);
             }
         } else if change < 0 && self.spendable_balance(bank) + change < 0 {
             io.line(reject);
@@ -140,11 +140,11 @@ impl TwoPhaseCommit {
         &self,
         bank: &Bank,
         tx: Tx,
-        done: Decision,
+        outcome: Decision,
         io: &mut Context<'_, Self>,
     ) {
         let [reject, _, done_line] = self.move_lines();
-        let (line, answer) = match done {
+        let (line, answer) = match outcome {
             Decision::Commit => {
                 let balance = self.balance_read(bank, tx).unwrap_or(bank.balance);
                 (done_line, Message::Moved { tx, balance })

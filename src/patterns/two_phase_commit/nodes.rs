@@ -47,7 +47,7 @@ pub enum Node {
 
 impl Node {
     /// Returns the node's log.
-    pub fn journal(&self) -> &Log {
+    pub fn log(&self) -> &Log {
         match self {
             Node::Desk(coordinator) => &coordinator.log,
             Node::Bank(bank) => &bank.log,
@@ -64,7 +64,7 @@ impl Node {
     }
 
     /// Returns the coordinator's state, if this node is the coordinator.
-    pub fn desk(&self) -> Option<&Coordinator> {
+    pub fn coordinator(&self) -> Option<&Coordinator> {
         match self {
             Node::Desk(coordinator) => Some(coordinator),
             Node::Bank(_) | Node::Backup(_) => None,
@@ -99,7 +99,7 @@ impl Protocol for TwoPhaseCommit {
             (_, Some(Node::Desk(coordinator))) => Node::Desk(Coordinator {
                 boot: Boot::Again,
                 log: match self.reads_log() {
-                    true => coordinator.log.survivor(),
+                    true => coordinator.log.after_crash(),
                     false => Log::default(),
                 },
                 numbered: coordinator.numbered,
@@ -108,10 +108,10 @@ impl Protocol for TwoPhaseCommit {
             }),
             (_, Some(Node::Backup(backup))) => Node::Backup(Backup {
                 boot: Boot::Again,
-                log: backup.log.survivor(),
+                log: backup.log.after_crash(),
                 leads: SortedMap::new(),
             }),
-            (_, Some(Node::Bank(bank))) => Node::Bank(self.restarted(bank.log.survivor())),
+            (_, Some(Node::Bank(bank))) => Node::Bank(self.restarted(bank.log.after_crash())),
         }
     }
 
@@ -151,7 +151,7 @@ impl Protocol for TwoPhaseCommit {
     }
 
     fn symmetry(&self, commands: &[(NodeId, Command)]) -> Option<Symmetry<Self>> {
-        symmetry::of(self, commands)
+        symmetry::largest_symmetry(self, commands)
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
@@ -160,8 +160,8 @@ impl Protocol for TwoPhaseCommit {
 
     /// Treats the messages and timers of retries as background traffic, which does not keep a run
     /// going. A node retries forever if its peer stays down.
-    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
-        match routine {
+    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+        match activity {
             PendingActivity::Timer(timer) => matches!(timer, Timer::Ask(_) | Timer::Resend(_)),
             PendingActivity::Message(message) => {
                 use Message::{Abort, Ack, Ask, Commit, Move, Moved, Uncertain};
@@ -234,7 +234,7 @@ impl TwoPhaseCommit {
 
     /// Three-phase: how long a participant waits for a silent coordinator before it takes over.
     /// Longer than the vote timeout, or a slow vote would be mistaken for a crash.
-    pub fn patience(&self) -> Span {
+    pub fn takeover_timeout(&self) -> Span {
         Span(self.vote_timeout.0.saturating_add(self.retry.0))
     }
 

@@ -127,7 +127,7 @@ impl Bank {
     }
 
     /// Whether the log has a durable PRECOMMIT record for `tx`.
-    pub fn ready_durably(&self, tx: Tx) -> bool {
+    pub fn precommitted_durably(&self, tx: Tx) -> bool {
         self.log.durable().any(|record| *record == Record::Precommit { tx })
     }
 
@@ -138,7 +138,7 @@ impl Bank {
 
     /// Returns the total that prepared transactions will debit if they commit.
     pub fn reserved(&self) -> i64 {
-        self.held.values().map(|hold| (-hold.change).max(0)).sum()
+        self.held.values().map(|prepared_tx| (-prepared_tx.change).max(0)).sum()
     }
 }
 
@@ -177,19 +177,19 @@ impl TwoPhaseCommit {
             let tx = record.tx();
             match record {
                 Record::Prepared { change, peers, .. } => {
-                    let hold = PreparedTx::new(*change, peers.clone(), Since::Recovery);
-                    bank.held.insert(tx, PreparedTx { stage: Stage::Prepared, ..hold });
+                    let prepared_tx = PreparedTx::new(*change, peers.clone(), Since::Recovery);
+                    bank.held.insert(tx, PreparedTx { stage: Stage::Prepared, ..prepared_tx });
                 }
                 Record::Precommit { .. } => {
-                    if let Some(hold) = bank.held.get_mut(&tx) {
-                        hold.stage = Stage::Precommitted;
+                    if let Some(prepared_tx) = bank.held.get_mut(&tx) {
+                        prepared_tx.stage = Stage::Precommitted;
                     }
                 }
                 Record::Commit { .. } => {
                     // A second COMMIT record finds the transaction no longer in `held`. It applies
                     // the change again only if the `only-once` rule is disabled.
                     let again = || log.prepared(tx).filter(|_| !self.is_enabled(Line::OnlyOnce));
-                    let held = bank.held.remove(&tx).map(|hold| hold.change);
+                    let held = bank.held.remove(&tx).map(|prepared_tx| prepared_tx.change);
                     bank.balance += held.or_else(again).unwrap_or(0);
                 }
                 Record::Abort { .. } => {
@@ -316,8 +316,8 @@ impl TwoPhaseCommit {
             if bank.log.durable().any(|record| *record == refused) {
                 self.vote_no(bank, tx, io);
             }
-        } else if let Some(hold) = bank.held.get(&tx) {
-            if hold.stage != Stage::Preparing {
+        } else if let Some(prepared_tx) = bank.held.get(&tx) {
+            if prepared_tx.stage != Stage::Preparing {
                 // Send the vote again. The node may have crashed after PREPARED reached the disk
                 // but before it sent the first vote.
                 io.line(Line::SendYes);
@@ -375,11 +375,11 @@ impl TwoPhaseCommit {
 
     /// Votes yes. From here on the participant must not decide on its own.
     fn vote_yes(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(hold) = bank.held.get_mut(&tx) else { return };
-        if hold.stage != Stage::Preparing {
+        let Some(prepared_tx) = bank.held.get_mut(&tx) else { return };
+        if prepared_tx.stage != Stage::Preparing {
             return;
         }
-        hold.stage = Stage::Prepared;
+        prepared_tx.stage = Stage::Prepared;
         io.line(Line::SendYes);
         io.note(Note::Voted { tx, vote: Vote::Yes });
         io.send(COORDINATOR, Message::Yes { tx, balance: bank.balance });
@@ -445,7 +445,7 @@ impl TwoPhaseCommit {
     /// Applies a commit. Idempotent: only the first message has an effect, and every duplicate is
     /// acknowledged.
     pub(super) fn commit(&self, bank: &mut Bank, tx: Tx, why: Why, io: &mut Context<'_, Self>) {
-        let Some(change) = bank.held.get(&tx).map(|hold| hold.change) else {
+        let Some(change) = bank.held.get(&tx).map(|prepared_tx| prepared_tx.change) else {
             return self.commit_again(bank, tx, why, io);
         };
         io.line(Line::CarryOut);

@@ -42,7 +42,7 @@ fn cooperate(code: &mut Pseudocode<Line>, lesson: &TwoPhaseCommit) {
 }
 
 fn add_third_phase(code: &mut Pseudocode<Line>, lesson: &TwoPhaseCommit) {
-    let silence = format!("after {} of silence:", lesson.patience().exact());
+    let silence = format!("after {} of silence:", lesson.takeover_timeout().exact());
     let state = "  else if it has PRECOMMIT: send Ready\n  else: send InDoubt";
     code.replace_handler(Line::AllVotes, PRECOMMIT);
     code.replace_handler(Line::ReadLog, RECOVER_THREE_PHASE);

@@ -193,10 +193,10 @@ pub struct Log {
 }
 
 impl Log {
-    fn append(&mut self, record: Record, writing: WriteMode) -> u32 {
+    fn append(&mut self, record: Record, mode: WriteMode) -> u32 {
         let last = self.lines.last().map_or(0, |(number, _)| *number);
         let number = last.max(self.durable) + 1;
-        self.lines.push((number, Line { record, writing }));
+        self.lines.push((number, Line { record, writing: mode }));
         number
     }
 
@@ -226,11 +226,11 @@ impl Log {
     /// Removes all records of each finished transaction. A transaction is finished if `ends`
     /// returns true for one of its durable records.
     pub fn forget(&mut self, ends: impl Fn(&Record) -> bool) {
-        let over: SortedSet<Tx> =
+        let finished: SortedSet<Tx> =
             self.durable().filter(|record| ends(record)).map(Record::tx).collect();
         let (removed, kept) = std::mem::take(&mut self.lines)
             .into_iter()
-            .partition(|(_, line)| over.contains(&line.record.tx()));
+            .partition(|(_, line)| finished.contains(&line.record.tx()));
         self.lines = kept;
         self.removed.extend::<Vec<(u32, Line)>>(removed);
     }
@@ -244,7 +244,7 @@ impl Log {
     /// Returns the records that the forced write `token` made durable, or `None` if that write has
     /// not completed. The result is the forced record and the lazily written records directly
     /// before it. It includes any that `forget` has just removed.
-    pub fn brought(&self, token: u64) -> Option<Vec<Record>> {
+    pub fn made_durable_by(&self, token: u64) -> Option<Vec<Record>> {
         let mut all: Vec<&(u32, Line)> = self.lines.iter().chain(&self.removed).collect();
         sort_by_key(&mut all, |(number, _)| *number);
         all.retain(|(number, _)| u64::from(*number) <= token && *number <= self.durable);
@@ -273,7 +273,7 @@ impl Log {
     }
 
     /// Returns the part of the log that survives a crash.
-    pub fn survivor(&self) -> Log {
+    pub fn after_crash(&self) -> Log {
         let durable = self.lines.iter().filter(|(number, _)| *number <= self.durable);
         Log { lines: durable.cloned().collect(), durable: self.durable, removed: Vec::new() }
     }

@@ -33,8 +33,8 @@ pub(super) fn reason(now: &Now, who: NodeId, tx: Tx) -> Option<Refusal> {
         // The REFUSED record has just become durable. If the step that started this write was the
         // arrival of a decision request, that request is the reason.
         Some(Event::Forced { node, .. }) if node == who => {
-            let answers_question = asked_at(&|step| Some(step) == now.step.cause);
-            if answers_question {
+            let caused_by_request = asked_at(&|step| Some(step) == now.step.cause);
+            if caused_by_request {
                 return Some(Refusal::Asked);
             }
         }
@@ -44,8 +44,8 @@ pub(super) fn reason(now: &Now, who: NodeId, tx: Tx) -> Option<Refusal> {
         _ if asked_at(&|_| true) => return None,
         _ => {}
     }
-    let change = *now.world.history().deed(tx)?.changes.get(&who)?;
-    shortfall(now.protocol, now.world.node(who).journal(), tx, change)
+    let change = *now.world.history().transaction(tx)?.changes.get(&who)?;
+    shortfall(now.protocol, now.world.node(who).log(), tx, change)
 }
 
 /// Returns why the account could not cover `change` when the node wrote REFUSED for `tx`.

@@ -162,7 +162,7 @@ fn forced(now: &Now) -> Option<(NodeId, Vec<Record>)> {
     if now.step.applied.outcome != Outcome::Done {
         return None;
     }
-    Some((*node, now.world.node(*node).journal().brought(*token)?))
+    Some((*node, now.world.node(*node).log().made_durable_by(*token)?))
 }
 
 /// Returns the name of `tx` inside a sentence.
@@ -171,15 +171,15 @@ pub(super) fn name(now: &Now, tx: Tx) -> String {
 }
 
 fn tx_history<'m>(now: &Now<'m>, tx: Tx) -> Option<&'m TxHistory> {
-    now.world.history().deed(tx)
+    now.world.history().transaction(tx)
 }
 
 /// Returns the participants that have voted yes and do not know the decision.
 fn in_doubt(now: &Now) -> Vec<NodeId> {
-    let is_it = |id: &NodeId| {
+    let is_waiting = |id: &NodeId| {
         bank_state(now.protocol, now.world, *id).held.values().any(PreparedTx::is_in_doubt)
     };
-    now.protocol.banks().filter(is_it).collect()
+    now.protocol.banks().filter(is_waiting).collect()
 }
 
 // Story parts for the normal course of a transfer.
@@ -191,13 +191,15 @@ fn accounts(now: &Now) -> Option<String> {
 
 fn order(now: &Now) -> Option<String> {
     let (_, command) = now.command()?;
-    let concerned = find_note(now, |_, note| match note {
+    let participants = find_note(now, |_, note| match note {
         Note::Begun { task: Task::Transfer, changes, .. } => Some(changes.len()),
         _ => None,
     })?;
     let sent = now.step.sent.iter().filter(|id| now.flights[**id as usize].copy_of.is_none());
     let first_action = match now.protocol.variant {
-        _ if now.step.applied.crashed.is_some() && sent.count() < concerned => FirstAction::Crashes,
+        _ if now.step.applied.crashed.is_some() && sent.count() < participants => {
+            FirstAction::Crashes
+        }
         Variant::None => FirstAction::Debits,
         Variant::Saga if now.protocol.is_enabled(Line::LogThenStep) => FirstAction::Plans,
         Variant::Saga => FirstAction::SkipsFsync,
@@ -226,7 +228,7 @@ fn first_record_answer(now: &Now) -> Option<usize> {
 
 fn debit(now: &Now) -> Option<String> {
     let coordinator = now.world.slot(COORDINATOR);
-    let state = coordinator.node.desk().filter(|_| coordinator.status != Status::Down);
+    let state = coordinator.node.coordinator().filter(|_| coordinator.status != Status::Down);
     find_note(now, |who, note| match note {
         Note::Moved { tx, change, .. } if *change < 0 => {
             let is_known = state.is_some_and(|state| state.deals.contains_key(tx));
@@ -305,7 +307,7 @@ fn vote_outcome_answer(now: &Now) -> Option<usize> {
 fn last_yes(now: &Now) -> Option<Tx> {
     let (_, to, message) = now.arrived()?;
     let Message::Yes { tx, .. } = message else { return None };
-    now.world.node(to).desk()?.deals.get(tx)?.all_yes().then_some(*tx)
+    now.world.node(to).coordinator()?.deals.get(tx)?.all_yes().then_some(*tx)
 }
 
 fn votes_are_in(now: &Now) -> Option<String> {
@@ -333,7 +335,7 @@ fn commit_moment_answer(now: &Now) -> Option<usize> {
 fn commit_point(now: &Now) -> Option<String> {
     let narrated = find_note(now, |who, note| match note {
         Note::Verdict { tx, decision: Decision::Commit, .. } => {
-            let coordinator = now.world.node(COORDINATOR).desk()?;
+            let coordinator = now.world.node(COORDINATOR).coordinator()?;
             let point = match now.protocol.variant {
                 _ if coordinator.decision(*tx).is_none() => Finality::TooEarly,
                 Variant::ThreePhase => Finality::PerhapsSplit,
@@ -344,11 +346,11 @@ fn commit_point(now: &Now) -> Option<String> {
         }
         // Three-phase: a participant commits, and the coordinator has not.
         Note::Applied { tx, decision: Decision::Commit, .. } => {
-            let has_not = |verdict: Option<(Time, Decision)>| {
+            let is_uncommitted = |verdict: Option<(Time, Decision)>| {
                 verdict.is_none_or(|(_, decision)| decision == Decision::Abort)
             };
             let tx_history =
-                tx_history(now, *tx).filter(|tx_history| has_not(tx_history.verdict))?;
+                tx_history(now, *tx).filter(|tx_history| is_uncommitted(tx_history.verdict))?;
             let votes = |id| tx_history.votes.get(id) == Some(&Vote::Yes);
             Some(text::commits_alone(who, &name(now, *tx), tx_history.changes.keys().all(votes)))
         }
@@ -362,13 +364,13 @@ fn commit_point(now: &Now) -> Option<String> {
 /// transaction that is thereby committed.
 fn committed_during_crash(now: &Now) -> Option<Tx> {
     crashed(now).filter(|who| *who == COORDINATOR)?;
-    let mut all = now.world.history().deeds();
-    let is_it = |(tx, tx_history): &(Tx, &TxHistory)| {
+    let mut all = now.world.history().transactions();
+    let is_unannounced = |(tx, tx_history): &(Tx, &TxHistory)| {
         tx_history.verdict.is_none()
             && !tx_history.is_committed()
             && is_committed(now.world, *tx, tx_history)
     };
-    all.find(is_it).map(|(tx, _)| tx)
+    all.find(is_unannounced).map(|(tx, _)| tx)
 }
 
 /// Returns the place, if any, where `tx` is already committed. The narration of an abort uses it to
@@ -392,7 +394,7 @@ fn abort(now: &Now) -> Option<String> {
         // A restarted coordinator emits no `Verdict` note for a presumed abort, so narrate the
         // abort when a participant applies it.
         Note::Applied { tx, decision: Decision::Abort, why, .. } if *why != Why::OwnWill => {
-            let silent = now.world.node(COORDINATOR).desk()?.decision(*tx).is_none();
+            let silent = now.world.node(COORDINATOR).coordinator()?.decision(*tx).is_none();
             let presumed = *why == Why::Told(COORDINATOR) && silent;
             Some(text::aborts(who, &name(now, *tx), *why, presumed, committed_at(now, *tx)))
         }
@@ -417,9 +419,9 @@ fn decision_applied(now: &Now) -> Option<String> {
         Note::Applied { tx, decision, why, balance } if *why != Why::OwnWill => {
             // The node held the lock if it had prepared the transaction, unless a locking rule is
             // disabled.
-            let keeps =
+            let has_locking =
                 [Line::Lock, Line::LockAgain].into_iter().all(|it| now.protocol.is_enabled(it));
-            let unlocks = keeps && now.world.node(who).journal().prepared(*tx).is_some();
+            let unlocks = has_locking && now.world.node(who).log().prepared(*tx).is_some();
             let still_locked = match decision {
                 Decision::Commit => locked_until_applied(now, *tx),
                 Decision::Abort => Vec::new(),
@@ -505,11 +507,11 @@ fn crash(now: &Now) -> Option<String> {
 
 /// Whether the coordinator's crash leaves nodes in doubt, with no decision in flight to them.
 fn leaves_doubt(now: &Now) -> bool {
-    let is_told = now.flights.iter().any(|flight| {
+    let decision_in_flight = now.flights.iter().any(|flight| {
         flight.journey.is_in_flight()
             && matches!(flight.message, Message::Commit { .. } | Message::Abort { .. })
     });
-    crashed(now) == Some(COORDINATOR) && !is_told && !in_doubt(now).is_empty()
+    crashed(now) == Some(COORDINATOR) && !decision_in_flight && !in_doubt(now).is_empty()
 }
 
 fn in_doubt_answer(now: &Now) -> Option<usize> {
@@ -628,7 +630,7 @@ fn restart(now: &Now) -> Option<String> {
             Some(text::RESTARTS_UNREAD.to_string())
         }
         Note::Recovered { .. } => {
-            let log = now.world.node(who).journal();
+            let log = now.world.node(who).log();
             let names = text::Names::Words(now.protocol, now.world.history());
             let records: Vec<String> = log.durable().map(|record| names.record(record)).collect();
             Some(text::restart(who, &records))
@@ -640,7 +642,7 @@ fn restart(now: &Now) -> Option<String> {
 /// Returns a custom caption for three kinds of step: a customer's request, a timer, and a completed
 /// fsync. The generic caption would show only the number of the write, whereas this one names its
 /// records. Returns `None` for other steps.
-pub(super) fn tell(now: &Now) -> Option<String> {
+pub(super) fn describe_step(now: &Now) -> Option<String> {
     if let Some((_, command)) = now.command() {
         return (now.step.applied.outcome == Outcome::Done)
             .then(|| text::describe_command(command));

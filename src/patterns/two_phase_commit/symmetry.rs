@@ -15,7 +15,7 @@ use super::{TwoPhaseCommit, Variant};
 use crate::sim::{NodeId, Renaming, Symmetry};
 
 /// Returns the symmetry among the largest set of participants that `commands` treat alike.
-pub(super) fn of(
+pub(super) fn largest_symmetry(
     lesson: &TwoPhaseCommit,
     commands: &[(NodeId, Command)],
 ) -> Option<Symmetry<TwoPhaseCommit>> {
@@ -52,7 +52,7 @@ fn rename_node(node: &mut Node, names: &Renaming) {
             }
         }
         Node::Bank(bank) => {
-            bank.held.values_mut().for_each(|hold| names.set(&mut hold.uncertain));
+            bank.held.values_mut().for_each(|prepared_tx| names.set(&mut prepared_tx.uncertain));
             let asked = bank.asked.iter();
             bank.asked = asked.filter_map(|(tx, id)| Some((*tx, names.member(*id)?))).collect();
         }

@@ -54,9 +54,9 @@ impl TwoPhaseCommit {
         if bank.held.contains_key(&tx) && !io.line(Line::NeverGuess) {
             return self.abort(bank, tx, Why::Impatience, io);
         }
-        let Some(hold) = bank.held.get_mut(&tx) else { return };
+        let Some(prepared_tx) = bank.held.get_mut(&tx) else { return };
         let peers = match self.variant {
-            Variant::Cooperative => hold.asked,
+            Variant::Cooperative => prepared_tx.asked,
             Variant::ThreePhase => true,
             Variant::None | Variant::Basic | Variant::PresumedAbort | Variant::Saga => false,
         };
@@ -64,12 +64,12 @@ impl TwoPhaseCommit {
         io.send(COORDINATOR, Message::Ask { tx });
         if peers {
             io.line(Line::AskPeers);
-            hold.uncertain.clear();
-            for peer in hold.others(me) {
+            prepared_tx.uncertain.clear();
+            for peer in prepared_tx.others(me) {
                 io.send(peer, Message::Ask { tx });
             }
         }
-        let asks_backups = self.is_replicated() && hold.asked;
+        let asks_backups = self.is_replicated() && prepared_tx.asked;
         if asks_backups {
             io.note(Note::AsksBackups { tx });
             for backup in self.backups() {
@@ -86,7 +86,7 @@ impl TwoPhaseCommit {
             _ if self.is_replicated() && !asks_backups => self.vote_timeout.max(self.retry),
             _ => self.retry,
         };
-        hold.asked = self.variant == Variant::Cooperative || self.is_replicated();
+        prepared_tx.asked = self.variant == Variant::Cooperative || self.is_replicated();
         io.arm(Timer::Ask(tx), wait);
     }
 
@@ -101,9 +101,9 @@ impl TwoPhaseCommit {
     ) {
         io.line(Line::AnswerPeers);
         let is_three_phase = self.variant == Variant::ThreePhase;
-        let ready = bank.ready_durably(tx);
-        if let Some(hold) = bank.held.get_mut(&tx) {
-            match hold.stage {
+        let ready = bank.precommitted_durably(tx);
+        if let Some(prepared_tx) = bank.held.get_mut(&tx) {
+            match prepared_tx.stage {
                 Stage::Precommitted if ready => io.send(from, Message::Ready { tx }),
                 // The PRECOMMIT record is not on disk yet, so do not report it. The peer will
                 // retry.
@@ -113,8 +113,8 @@ impl TwoPhaseCommit {
                 Stage::Preparing => return,
             }
             if is_three_phase && from != COORDINATOR {
-                hold.backup = Some(from);
-                if hold.since == Since::Vote && hold.tally.is_none() {
+                prepared_tx.backup = Some(from);
+                if prepared_tx.since == Since::Vote && prepared_tx.tally.is_none() {
                     self.arm_silence_timer(bank, tx, io);
                 }
             }
@@ -145,8 +145,8 @@ impl TwoPhaseCommit {
         io: &mut Context<'_, Self>,
     ) {
         let me = io.me();
-        let Some(hold) = bank.held.get_mut(&tx) else { return };
-        if let Some(tally) = &mut hold.tally {
+        let Some(prepared_tx) = bank.held.get_mut(&tx) else { return };
+        if let Some(tally) = &mut prepared_tx.tally {
             io.line(Line::TakeOver);
             match &mut tally.readying {
                 Some(waiting) => {
@@ -160,7 +160,7 @@ impl TwoPhaseCommit {
                 }
                 None => {
                     tally.heard.insert(from, stage);
-                    if hold.others(me).iter().all(|peer| hold.heard_from(*peer)) {
+                    if prepared_tx.others(me).iter().all(|peer| prepared_tx.heard_from(*peer)) {
                         self.apply_termination_rule(bank, tx, io);
                     }
                 }
@@ -168,9 +168,10 @@ impl TwoPhaseCommit {
             return;
         }
         io.line(Line::AskPeers);
-        if stage == Stage::Prepared && hold.uncertain.insert(from) {
-            let all = hold.others(me).iter().all(|peer| hold.uncertain.contains(peer));
-            if all {
+        if stage == Stage::Prepared && prepared_tx.uncertain.insert(from) {
+            let all_uncertain =
+                prepared_tx.others(me).iter().all(|peer| prepared_tx.uncertain.contains(peer));
+            if all_uncertain {
                 io.note(Note::Blocked { tx });
             }
         }
@@ -186,18 +187,18 @@ impl TwoPhaseCommit {
         io: &mut Context<'_, Self>,
     ) {
         io.line(Line::OnPrecommit);
-        let ready = bank.ready_durably(tx);
-        let Some(hold) = bank.held.get_mut(&tx) else { return };
-        if from == COORDINATOR && hold.backup.is_some() {
+        let ready = bank.precommitted_durably(tx);
+        let Some(prepared_tx) = bank.held.get_mut(&tx) else { return };
+        if from == COORDINATOR && prepared_tx.backup.is_some() {
             return;
         }
-        match hold.stage {
+        match prepared_tx.stage {
             Stage::Preparing => {}
             Stage::Prepared => {
                 if from != COORDINATOR {
-                    hold.backup = Some(from);
+                    prepared_tx.backup = Some(from);
                 }
-                hold.stage = Stage::Precommitted;
+                prepared_tx.stage = Stage::Precommitted;
                 bank.log.force(Record::Precommit { tx }, io);
                 io.note(Note::Precommitted { tx });
             }
@@ -209,13 +210,13 @@ impl TwoPhaseCommit {
 
     pub(super) fn send_ready(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
         io.line(Line::OnPrecommit);
-        let Some(hold) = bank.held.get(&tx) else { return };
-        match (&hold.tally, hold.backup) {
+        let Some(prepared_tx) = bank.held.get(&tx) else { return };
+        match (&prepared_tx.tally, prepared_tx.backup) {
             (Some(_), _) => {}
             (None, Some(backup)) => io.send(backup, Message::Ready { tx }),
             (None, None) => io.send(COORDINATOR, Message::Ready { tx }),
         }
-        if hold.tally.is_none() && hold.since == Since::Vote {
+        if prepared_tx.tally.is_none() && prepared_tx.since == Since::Vote {
             self.arm_silence_timer(bank, tx, io);
         }
     }
@@ -224,20 +225,20 @@ impl TwoPhaseCommit {
     /// coordinator. Each participant waits longer than the one before it in `PreparedTx::peers`, so they
     /// take over one at a time.
     pub(super) fn arm_silence_timer(&self, bank: &Bank, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(hold) = bank.held.get(&tx) else { return };
-        let rank = hold.peers.iter().position(|peer| *peer == io.me()).unwrap_or(0) as u64;
-        io.arm(Timer::Silence(tx), Span(self.patience().0 + self.retry.0 * 2 * rank));
+        let Some(prepared_tx) = bank.held.get(&tx) else { return };
+        let rank = prepared_tx.peers.iter().position(|peer| *peer == io.me()).unwrap_or(0) as u64;
+        io.arm(Timer::Silence(tx), Span(self.takeover_timeout().0 + self.retry.0 * 2 * rank));
     }
 
     /// Three-phase: presumes that the coordinator has failed, and asks the peers for their stages.
     pub(super) fn take_over(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
         let me = io.me();
-        let Some(hold) = bank.held.get_mut(&tx) else { return };
+        let Some(prepared_tx) = bank.held.get_mut(&tx) else { return };
         io.line(Line::TakeOver);
-        hold.tally = Some(Tally::default());
-        hold.backup = Some(me);
+        prepared_tx.tally = Some(Tally::default());
+        prepared_tx.backup = Some(me);
         io.note(Note::TakesOver { tx });
-        let others = hold.others(me);
+        let others = prepared_tx.others(me);
         for peer in &others {
             io.send(*peer, Message::Ask { tx });
         }
@@ -256,13 +257,13 @@ impl TwoPhaseCommit {
         tx: Tx,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(hold) = bank.held.get_mut(&tx) else { return };
-        let Some(tally) = &mut hold.tally else { return };
+        let Some(prepared_tx) = bank.held.get_mut(&tx) else { return };
+        let Some(tally) = &mut prepared_tx.tally else { return };
         if tally.readying.is_some() {
             io.line(Line::OnePrecommitted);
             return self.decide_and_broadcast(bank, tx, Decision::Commit, io);
         }
-        let is_precommitted = hold.stage == Stage::Precommitted;
+        let is_precommitted = prepared_tx.stage == Stage::Precommitted;
         let any_precommitted =
             is_precommitted || tally.heard.values().any(|stage| *stage == Stage::Precommitted);
         if !any_precommitted || !io.line(Line::OnePrecommitted) {
@@ -281,7 +282,7 @@ impl TwoPhaseCommit {
         }
         tally.readying = Some(behind);
         if !is_precommitted {
-            hold.stage = Stage::Precommitted;
+            prepared_tx.stage = Stage::Precommitted;
             bank.log.force(Record::Precommit { tx }, io);
             io.note(Note::Precommitted { tx });
         }
@@ -296,8 +297,8 @@ impl TwoPhaseCommit {
         decision: Decision,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(hold) = bank.held.get(&tx) else { return };
-        let mut others = hold.others(io.me());
+        let Some(prepared_tx) = bank.held.get(&tx) else { return };
+        let mut others = prepared_tx.others(io.me());
         others.push(COORDINATOR);
         for who in others {
             io.send(who, Message::of(decision, tx));

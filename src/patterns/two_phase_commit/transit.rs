@@ -53,8 +53,10 @@ fn is_tracked(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, tx: Tx) ->
     match lesson.variant {
         Variant::Saga => open_sagas(world).iter().any(|(open, _)| *open == tx),
         Variant::None => {
-            let knows =
-                slot.node.desk().is_some_and(|coordinator| coordinator.deals.contains_key(&tx));
+            let knows = slot
+                .node
+                .coordinator()
+                .is_some_and(|coordinator| coordinator.deals.contains_key(&tx));
             knows && slot.status != Status::Down
         }
         _ => false,

@@ -83,7 +83,7 @@ fn likes_detail(likes: &Likes, version: &PostClock, disk: DiskRow) -> Option<Row
                 // vector. The row would only repeat that vector.
                 0 if counter.up().slots().eq(version.counts().entries()) => return None,
                 0 => slots(counter.up()),
-                _ => words::taken_back(&slots(counter.up()), &slots(counter.down())),
+                _ => words::with_unlikes(&slots(counter.up()), &slots(counter.down())),
             };
             Some(disk(words::BY_ENTRY, text))
         }
@@ -130,9 +130,9 @@ pub(super) fn card(lesson: &VectorClocks, world: &World<VectorClocks>, node: Nod
     let counted = row(lesson.ids().map(|id| events.get(id)));
     rows.push(Row::durable(words::CLOCK, counted).cells(clock.clone()));
     if lesson.gossip_period().is_some() {
-        let now = node_slot.node.revision();
+        let revision = node_slot.node.revision();
         let up_to_date =
-            lesson.neighbours(node).into_iter().filter(|id| known.get(id) == Some(&now));
+            lesson.neighbours(node).into_iter().filter(|id| known.get(id) == Some(&revision));
         rows.push(Row::volatile(words::KNOWN, list(up_to_date.map(code))));
     }
     if node_slot.status == Status::Down {

@@ -38,8 +38,8 @@ impl VectorClocks {
         let thread = &server.feed.thread;
         let after = OrderedClock(thread.clock());
         let dot = Dot { who: server.slot, count: after.0.get(server.slot) + 1 };
-        let answered = thread.newest();
-        let (to, answers) = (answered.map(named), answered.map(|comment| comment.dot));
+        let parent = thread.newest();
+        let (to, answers) = (parent.map(named), parent.map(|comment| comment.dot));
         let comment = Comment { dot, author, text, answers, after };
         server.feed.thread.show(comment.clone());
         server.changes += 1;

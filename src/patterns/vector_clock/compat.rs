@@ -1,5 +1,7 @@
 //! Keeps released paths and names working after they have changed. The project does not use them.
 
+mod methods;
+
 /// The former name of `guarantees`, kept for compatibility with the first release.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {

@@ -238,14 +238,15 @@ impl<T: Ord + Clone, K: Ord + Copy> OrSet<T, K> {
     /// never seen it. A set that has seen a dot but lacks it must have removed it.
     pub fn merge(&mut self, other: &Self) {
         let unseen = |seen: &VectorClock<K>, dot: &Dot<K>| seen.get(dot.who) < dot.count;
-        for (element, mine) in &mut self.dots {
-            let theirs = other.dots.get(element);
-            mine.retain(|dot| {
-                theirs.is_some_and(|theirs| theirs.contains(dot)) || unseen(&other.seen.0, dot)
+        for (element, own_dots) in &mut self.dots {
+            let other_dots = other.dots.get(element);
+            own_dots.retain(|dot| {
+                other_dots.is_some_and(|other_dots| other_dots.contains(dot))
+                    || unseen(&other.seen.0, dot)
             });
         }
-        for (element, theirs) in &other.dots {
-            for dot in theirs.iter().filter(|dot| unseen(&self.seen.0, dot)) {
+        for (element, other_dots) in &other.dots {
+            for dot in other_dots.iter().filter(|dot| unseen(&self.seen.0, dot)) {
                 self.dots.entry(element.clone()).or_default().insert(*dot);
             }
         }

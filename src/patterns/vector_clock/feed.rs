@@ -69,7 +69,7 @@ impl Post {
 
     /// Merges `other` if its version is newer or concurrent, and returns the result of the
     /// comparison.
-    pub fn absorb(&mut self, other: &Post, off: Lines) -> VersionOrder {
+    pub fn merge(&mut self, other: &Post, off: Lines) -> VersionOrder {
         let order = self.compare(other, off);
         match order {
             VersionOrder::Same | VersionOrder::Older => {}

@@ -105,7 +105,7 @@ fn like_count(world: &World<VectorClocks>, id: NodeId) -> i128 {
 }
 
 fn never_decreases(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
-    match world.history().fallen() {
+    match world.history().first_regression() {
         None => Ok(()),
         Some((node, before, after)) => Err(broken::grows(*node, before, after)),
     }

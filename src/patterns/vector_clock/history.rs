@@ -21,7 +21,7 @@ pub struct History {
     likes: u64,
     unlikes: u64,
     live_likes: SortedMap<String, SortedSet<Dot<Slot>>>,
-    given: VectorClock<Slot>,
+    acknowledged: VectorClock<Slot>,
     versions: SortedMap<NodeId, PostClock>,
     first_regression: Option<(NodeId, PostClock, PostClock)>,
     first_concurrent: Option<[(NodeId, PostClock); 2]>,
@@ -94,7 +94,7 @@ impl History {
 
     fn record_click(&mut self, now: Time, node: NodeId, slot: Slot, clock: &PostClock) {
         let count = clock.counts().get(slot);
-        self.given.set(slot, self.given.get(slot).max(count));
+        self.acknowledged.set(slot, self.acknowledged.get(slot).max(count));
         self.liked_at = Some(now);
         self.record_version(now, node, clock);
         if self.first_concurrent.is_none() {
@@ -130,7 +130,7 @@ impl History {
 
     /// Returns the number of acknowledged likes and unlikes in each slot.
     pub fn given(&self) -> &VectorClock<Slot> {
-        &self.given
+        &self.acknowledged
     }
 
     /// Returns the likes minus the unlikes, which is the correct value for a counter.
@@ -146,7 +146,7 @@ impl History {
 
     /// Returns the first version vector that went backward: the server, and its old and new
     /// versions.
-    pub fn fallen(&self) -> Option<&(NodeId, PostClock, PostClock)> {
+    pub fn first_regression(&self) -> Option<&(NodeId, PostClock, PostClock)> {
         self.first_regression.as_ref()
     }
 
@@ -158,7 +158,7 @@ impl History {
 
     /// Returns the first pair of servers whose version vectors became concurrent through a like or
     /// an unlike. Each server comes with its version vector at that time.
-    pub fn apart(&self) -> Option<&[(NodeId, PostClock); 2]> {
+    pub fn first_concurrent(&self) -> Option<&[(NodeId, PostClock); 2]> {
         self.first_concurrent.as_ref()
     }
 

@@ -19,7 +19,7 @@ pub(super) fn check_merge_laws(
     }
     let merged = |a: &Post, b: &Post| {
         let mut both = a.clone();
-        both.absorb(b, lesson.switched_off());
+        both.merge(b, lesson.switched_off());
         both
     };
     for (at, a) in posts.iter().enumerate() {

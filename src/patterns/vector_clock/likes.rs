@@ -77,7 +77,7 @@ impl Likes {
     }
 
     /// Formats the count, and for a set also its users: "1 like (user B)".
-    pub fn told(&self) -> String {
+    pub fn describe(&self) -> String {
         let shown = likes(self.count());
         match self {
             Likes::Users(users) if !users.is_empty() => {
@@ -157,11 +157,11 @@ impl Likes {
     /// Panics if the two values use different merge rules.
     pub fn merge(&mut self, other: &Likes) {
         match (self, other) {
-            (Likes::PerSlot(mine), Likes::PerSlot(theirs)) => mine.merge(theirs),
-            (Likes::Users(mine), Likes::Users(theirs)) => mine.merge(theirs),
-            (Likes::Register(mine), Likes::Register(theirs)) => *mine = (*mine).max(*theirs),
-            (Likes::Sum(mine), Likes::Sum(theirs)) => *mine += theirs,
-            (mine, theirs) => panic!("{mine:?} and {theirs:?} are kept under different rules"),
+            (Likes::PerSlot(local), Likes::PerSlot(remote)) => local.merge(remote),
+            (Likes::Users(local), Likes::Users(remote)) => local.merge(remote),
+            (Likes::Register(local), Likes::Register(remote)) => *local = (*local).max(*remote),
+            (Likes::Sum(local), Likes::Sum(remote)) => *local += remote,
+            (local, remote) => panic!("{local:?} and {remote:?} are kept under different rules"),
         }
     }
 

@@ -110,8 +110,8 @@ settings! {
 /// in tenths of a percent). This allows for 50% loss in each direction, and for a slow server that
 /// gossips ten times less often.
 fn rounds(values: &Values) -> u32 {
-    const ENOUGH: u32 = 40;
-    ENOUGH + 8 * values.count("loss").div_ceil(10)
+    const BASE_ROUNDS: u32 = 40;
+    BASE_ROUNDS + 8 * values.count("loss").div_ceil(10)
 }
 
 choice! {

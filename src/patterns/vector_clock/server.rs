@@ -157,8 +157,8 @@ impl Protocol for VectorClocks {
         guarantees::all()
     }
 
-    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
-        matches!(routine, PendingActivity::Timer(Timer::Gossip))
+    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+        matches!(activity, PendingActivity::Timer(Timer::Gossip))
     }
 }
 
@@ -208,8 +208,8 @@ impl VectorClocks {
 
     /// Returns the neighbors that are not known to have this server's current state.
     fn stale_neighbors(&self, server: &Server, me: NodeId) -> Vec<NodeId> {
-        let now = server.revision();
-        let behind = |id: &NodeId| server.known.get(id) != Some(&now);
+        let current = server.revision();
+        let behind = |id: &NodeId| server.known.get(id) != Some(&current);
         self.neighbours(me).into_iter().filter(behind).collect()
     }
 
@@ -286,19 +286,20 @@ impl VectorClocks {
     ) {
         io.line(Line::OnState);
         io.line(Line::ByEntry);
-        let (mine, had) = (server.feed.post.clock.clone(), server.feed.post.likes.count());
-        let found = server.feed.post.absorb(&feed.post, self.switched_off());
-        if matches!(found, VersionOrder::Newer | VersionOrder::Concurrent) {
+        let (local, count_before) =
+            (server.feed.post.clock.clone(), server.feed.post.likes.count());
+        let order = server.feed.post.merge(&feed.post, self.switched_off());
+        if matches!(order, VersionOrder::Newer | VersionOrder::Concurrent) {
             io.line(Line::IfNews);
             io.line(Line::KeepLarger);
             io.line(Line::ShowLikes);
         }
         let comments = server.merge_thread(&feed.thread);
-        if matches!(found, VersionOrder::Newer | VersionOrder::Concurrent) || comments > 0 {
+        if matches!(order, VersionOrder::Newer | VersionOrder::Concurrent) || comments > 0 {
             server.changes += 1;
         }
         let post = &server.feed.post;
-        let (theirs, clock) = (feed.post.clock.clone(), post.clock.clone());
+        let (received, clock) = (feed.post.clock.clone(), post.clock.clone());
         let count = post.likes.count();
         let merges = match self.is_enabled(Line::KeepLarger) {
             true => MergeAction::By(self.merge),
@@ -306,12 +307,12 @@ impl VectorClocks {
         };
         io.note(Note::Compared(Comparison {
             from,
-            found,
+            found: order,
             merges,
-            mine,
-            theirs,
+            mine: local,
+            theirs: received,
             clock,
-            had,
+            had: count_before,
             count,
             comments,
             stamp,
@@ -340,9 +341,9 @@ impl VectorClocks {
         revision: Revision,
         io: &mut Context<'_, Self>,
     ) {
-        let now = server.revision();
-        if !io.line(Line::AckThisState) || revision == now {
-            server.known.insert(from, now);
+        let current = server.revision();
+        if !io.line(Line::AckThisState) || revision == current {
+            server.known.insert(from, current);
         }
     }
 

@@ -128,9 +128,9 @@ fn like(now: &Now) -> Option<String> {
 
 fn concurrent_likes(now: &Now) -> Option<String> {
     let like = liked(now)?;
-    let [(a, _), (b, _)] = now.world.history().apart()?;
-    let has = |id: &NodeId| (*id, version(now, *id), count(now, *id));
-    Some(text::concurrent_likes(like, has(a), has(b)))
+    let [(a, _), (b, _)] = now.world.history().first_concurrent()?;
+    let state_of = |id: &NodeId| (*id, version(now, *id), count(now, *id));
+    Some(text::concurrent_likes(like, state_of(a), state_of(b)))
 }
 
 fn which_is_newer(now: &Now) -> Option<usize> {
@@ -173,7 +173,7 @@ fn expected_likes_at(version: &PostClock, now: &Now) -> Option<i128> {
 /// concurrently.
 fn both_have_counted(now: &Now) -> bool {
     let has_likes = first_sent(now).is_some_and(|(_, sent)| !sent.counts().is_empty());
-    has_likes && now.world.history().apart().is_some()
+    has_likes && now.world.history().first_concurrent().is_some()
 }
 
 /// Returns the sender and version of the first copy that was sent.
@@ -228,7 +228,7 @@ fn newer(now: &Now) -> Option<String> {
     // Choose how the text explains "newer". If any of these three rules is off, the vector entries
     // no longer show which likes a server has seen, so the text must not claim that the newer
     // version includes the older one.
-    let newer = match [Line::ByEntry, Line::OwnEntry, Line::NewEntry]
+    let reason = match [Line::ByEntry, Line::OwnEntry, Line::NewEntry]
         .map(|it| now.protocol.is_enabled(it))
     {
         [false, ..] => NewerReason::BySum,
@@ -236,7 +236,7 @@ fn newer(now: &Now) -> Option<String> {
         _ => NewerReason::ByEntries,
     };
     let adds = now.protocol.merge == Merge::Add && now.protocol.is_enabled(Line::KeepLarger);
-    Some(text::newer(node, comparison, newer, adds))
+    Some(text::newer(node, comparison, reason, adds))
 }
 
 fn all_converged(now: &Now) -> Option<String> {

@@ -283,7 +283,7 @@ pub(super) const PARTS: &[Phrase] = &[
 ];
 
 /// Returns "Both servers" or, for example, "All 3 servers".
-fn all(servers: u16) -> String {
+fn all_servers(servers: u16) -> String {
     match servers {
         2 => "Both servers".to_string(),
         many => format!("All {many} servers"),
@@ -313,15 +313,15 @@ pub(super) type ServerState<'h> = (NodeId, &'h PostClock, i128);
 /// like.
 pub(super) fn concurrent_likes(
     (who, CountedClick { user, .. }): (NodeId, &CountedClick),
-    (a, mine, one): ServerState<'_>,
-    (b, theirs, other): ServerState<'_>,
+    (a, version_a, count_a): ServerState<'_>,
+    (b, version_b, count_b): ServerState<'_>,
 ) -> String {
-    let shown = match one == other {
-        true => format!("Each shows {}", likes(one)),
-        false => format!("They show {} and {}", likes(one), likes(other)),
+    let shown = match count_a == count_b {
+        true => format!("Each shows {}", likes(count_a)),
+        false => format!("They show {} and {}", likes(count_a), likes(count_b)),
     };
     format!(
-        "User {user} likes the post on {}. Now {} is at version {mine}, and {} is at {theirs}. \
+        "User {user} likes the post on {}. Now {} is at version {version_a}, and {} is at {version_b}. \
          {shown}, and neither knows what the other has counted.",
         server(who),
         server(a),
@@ -352,7 +352,7 @@ pub(super) fn sends(
 pub(super) fn clock(
     sent: &[u64],
     to: NodeId,
-    now: &[u64],
+    after: &[u64],
     comparison: Option<&Comparison>,
 ) -> String {
     let newer =
@@ -369,7 +369,7 @@ pub(super) fn clock(
          likes. {} keeps the larger of each entry and adds one to its own: {}.",
         row(sent.iter()),
         server(to),
-        row(now.iter())
+        row(after.iter())
     )
 }
 
@@ -438,7 +438,7 @@ pub(super) fn all_converged(
     expected: i128,
     merge: Merge,
 ) -> String {
-    let everybody = all(shown.len() as u16);
+    let everybody = all_servers(shown.len() as u16);
     if shown.iter().all(|one| *one == expected) {
         let why = match merge {
             Merge::SetOfUsers => "Each user who likes the post counts once",
@@ -546,13 +546,13 @@ pub(super) fn overtakes(who: NodeId, Comment { author, text, .. }: &Comment) -> 
     )
 }
 
-pub(super) fn waits(who: NodeId, comment: &Comment, lacks: &[Dot<Slot>]) -> String {
+pub(super) fn waits(who: NodeId, comment: &Comment, missing: &[Dot<Slot>]) -> String {
     format!(
         "{} arrives at {} before {}. Its vector counts a comment that the server does not show \
          yet, so the server holds it back.",
         capitalize(&named(comment)),
         server(who),
-        lacking(lacks)
+        missing_comments(missing)
     )
 }
 
@@ -699,7 +699,7 @@ pub fn dotted(dot: Dot<Slot>) -> String {
 }
 
 /// Lists missing comments, such as "comment 1 from Server 1".
-fn lacking(dots: &[Dot<Slot>]) -> String {
+fn missing_comments(dots: &[Dot<Slot>]) -> String {
     let one = |dot: &Dot<Slot>| format!("comment {} from {}", dot.count, server(dot.who.server));
     let all: Vec<String> = dots.iter().map(one).collect();
     listed(&all)
@@ -847,7 +847,7 @@ impl fmt::Display for Note {
                 named(comment)
             ),
             Note::HeldBack { comment, lacks } => {
-                let (comment, lacks) = (named(comment), lacking(lacks));
+                let (comment, lacks) = (named(comment), missing_comments(lacks));
                 write!(f, "It holds back {comment} and waits for {lacks}.")
             }
             Note::Booted { slot, clock, disk: Disk::Kept } => {
@@ -985,7 +985,7 @@ pub(super) mod broken {
 
     pub fn same((a, one): (NodeId, &Post), (b, other): (NodeId, &Post)) -> String {
         let (a, b, version) = (server(a), server(b), &one.clock);
-        let (one, other) = (one.likes.told(), other.likes.told());
+        let (one, other) = (one.likes.describe(), other.likes.describe());
         format!("{a} and {b} are both at {version}, but show {one} and {other}")
     }
 
@@ -1020,12 +1020,18 @@ pub(super) mod broken {
 
     pub const MET: &str = "the servers have not shown the same likes yet";
 
-    pub fn converged((a, mine): (NodeId, &Feed), (b, theirs): (NodeId, &Feed)) -> String {
+    pub fn converged((a, feed_a): (NodeId, &Feed), (b, feed_b): (NodeId, &Feed)) -> String {
         let describe = |feed: &Feed| {
             let Post { clock, likes } = &feed.post;
-            format!("{clock}, {}", with_comments(likes.told(), feed.thread.len() as u32))
+            format!("{clock}, {}", with_comments(likes.describe(), feed.thread.len() as u32))
         };
-        format!("{} has {}, but {} has {}", server(a), describe(mine), server(b), describe(theirs))
+        format!(
+            "{} has {}, but {} has {}",
+            server(a),
+            describe(feed_a),
+            server(b),
+            describe(feed_b)
+        )
     }
 
     pub fn exact(who: NodeId, shown: i128, expected: i128) -> String {
@@ -1035,7 +1041,7 @@ pub(super) mod broken {
 
     /// Describes a violation of commutativity.
     pub fn not_commutative(a: &Post, b: &Post, ab: &Post, ba: &Post) -> String {
-        let describe = |post: &Post| format!("{} with {}", post.clock, post.likes.told());
+        let describe = |post: &Post| format!("{} with {}", post.clock, post.likes.describe());
         format!(
             "merging {} into {} gives {}, but the other way round it gives {}",
             b.clock,
@@ -1188,7 +1194,7 @@ pub(super) mod card {
         }
     }
 
-    pub fn taken_back(up: &str, down: &str) -> String {
+    pub fn with_unlikes(up: &str, down: &str) -> String {
         format!("{up}; taken back {down}")
     }
 

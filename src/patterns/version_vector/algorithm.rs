@@ -48,7 +48,7 @@ lines! {
 }
 
 /// Collects the given lines into a set.
-const fn all<const N: usize>(lines: [Line; N]) -> Lines {
+const fn line_set<const N: usize>(lines: [Line; N]) -> Lines {
     let (mut all, mut at) = (Lines::NONE, 0);
     while at < N {
         all = all.with(Lines::at(lines[at] as u8));
@@ -61,28 +61,28 @@ const fn all<const N: usize>(lines: [Line; N]) -> Lines {
 /// minor line only if the step ran no other kind.
 pub(super) const MINOR_LINES: Lines = {
     use Line::{BookOnce, SameForAll, SendAck, SendMerged};
-    all([SendMerged, SendAck, SameForAll, BookOnce]).with(RESOLUTIONS)
+    line_set([SendMerged, SendAck, SameForAll, BookOnce]).with(RESOLUTIONS)
 };
 /// Lines that the plain and the dotted version vector scheme share.
 const VECTOR_LINES: Lines = {
     use Line::{CountWrite, KeepEntries, ReplaceWhatWasRead, SameForAll};
-    all([CountWrite, KeepEntries, ReplaceWhatWasRead, SameForAll]).with(RESOLUTIONS)
+    line_set([CountWrite, KeepEntries, ReplaceWhatWasRead, SameForAll]).with(RESOLUTIONS)
 };
 /// Lines of the plain scheme, where each version has its own vector. `NumberOnce` saves the
 /// warehouse's write counter to disk. The dotted scheme does not need that line, because a dotted
 /// record already holds every warehouse's write count.
-const PLAIN_VECTOR_LINES: Lines = all([Line::NumberOnce, Line::ByEntry, Line::KeepNewer]);
+const PLAIN_VECTOR_LINES: Lines = line_set([Line::NumberOnce, Line::ByEntry, Line::KeepNewer]);
 /// Lines of the dotted scheme, where all versions share one vector.
-const DOTTED_LINES: Lines = all([Line::LargerEntries, Line::DropReplaced]);
+const DOTTED_LINES: Lines = line_set([Line::LargerEntries, Line::DropReplaced]);
 /// Lines of the last-writer-wins scheme.
-const LWW_LINES: Lines = all([Line::StampWrite, Line::LaterTime, Line::BreakTies]);
+const LWW_LINES: Lines = line_set([Line::StampWrite, Line::LaterTime, Line::BreakTies]);
 /// The conflict resolution lines, of which only one is in use at a time.
 const RESOLUTIONS: Lines = {
     use Line::{FirstWarehouse, HighestStock, MovementsOnce, ShowAll};
-    all([MovementsOnce, FirstWarehouse, HighestStock, ShowAll])
+    line_set([MovementsOnce, FirstWarehouse, HighestStock, ShowAll])
 };
 /// Lines for clerks and for handling their requests.
-const CLERK_LINES: Lines = all([Line::OnLook, Line::OnBook, Line::BookOnce]);
+const CLERK_LINES: Lines = line_set([Line::OnLook, Line::OnBook, Line::BookOnce]);
 
 /// Returns the line that resolves conflicting versions, given that the lines in `off` are disabled.
 /// If `MovementsOnce` is off, its replacement code sums the versions' stocks regardless of the

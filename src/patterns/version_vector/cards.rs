@@ -23,10 +23,10 @@ use crate::sim::{Dot, NodeId, SortedMap, Status, World};
 /// - `Good` if the stock is right. Once a user has discarded siblings, any stock counts as right.
 /// - `Bad` otherwise.
 fn tone(lesson: &VersionVectors, world: &World<VersionVectors>, node: NodeId) -> Tone {
-    let Some(it) = world.node(node).as_warehouse() else { return Tone::Plain };
-    let expected = world.history().due(lesson.opening);
+    let Some(warehouse) = world.node(node).as_warehouse() else { return Tone::Plain };
+    let expected = world.history().true_stock(lesson.opening);
     let has_discarded = world.history().picks() > 0;
-    match (has_seen_all(world, node), lesson.shows(it, node)) {
+    match (has_seen_all(world, node), lesson.shown_stock(warehouse, node)) {
         (false, _) | (_, ShownStock::Open(_)) => Tone::Warn,
         (true, ShownStock::One(..0)) => Tone::Bad,
         (true, ShownStock::One(stock)) if stock == expected || has_discarded => Tone::Good,
@@ -52,7 +52,7 @@ pub(super) fn badge(
 ) -> (String, Tone) {
     match world.node(node) {
         Node::Warehouse(it) => {
-            let text = match lesson.shows(it, node) {
+            let text = match lesson.shown_stock(it, node) {
                 ShownStock::One(_) => short_label(&it.record),
                 ShownStock::Open(stocks) => words::stocks(&stocks),
             };
@@ -91,15 +91,15 @@ pub(super) fn card(lesson: &VersionVectors, world: &World<VersionVectors>, node:
 fn warehouse_card(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,
-    it: &Warehouse,
+    warehouse: &Warehouse,
     me: NodeId,
 ) -> Card {
-    let (record, stock_tone) = (&it.record, tone(lesson, world, me));
-    let shows = lesson.shows(it, me);
+    let (record, stock_tone) = (&warehouse.record, tone(lesson, world, me));
+    let shown = lesson.shown_stock(warehouse, me);
     let all = record.versions();
     let mut rows =
-        vec![Row::durable(words::STOCK, words::stock(&shows, all.len())).tone(stock_tone)];
-    let lost = uncounted(lesson, world, it, me);
+        vec![Row::durable(words::STOCK, words::stock(&shown, all.len())).tone(stock_tone)];
+    let lost = uncounted(lesson, world, warehouse, me);
     if !lost.is_empty() {
         rows.push(Row::durable(words::UNCOUNTED, words::movements(&lost)).tone(Tone::Bad));
     }
@@ -112,21 +112,21 @@ fn warehouse_card(
     rows.extend(all.iter().map(|version| version_row(record, version, all.len())));
     let known = merge_movements(lesson.opening, &all).movements;
     rows.push(Row::durable(words::MOVEMENTS, words::movements(&known)));
-    rows.push(Row::durable(words::WRITES, it.counted));
+    rows.push(Row::durable(words::WRITES, warehouse.counted));
     if lesson.sync_period().is_some() {
-        let now = it.revision();
-        let up_to_date = lesson.others(me).filter(|id| it.known.get(id) == Some(&now));
+        let revision = warehouse.revision();
+        let up_to_date = lesson.others(me).filter(|id| warehouse.known.get(id) == Some(&revision));
         let up_to_date: Vec<String> = up_to_date.map(|id| letter(id).to_string()).collect();
         let up_to_date =
             if up_to_date.is_empty() { words::NONE.to_string() } else { listed(&up_to_date) };
         rows.push(Row::volatile(words::KNOWN, up_to_date));
     }
     let missing: Vec<Dot> = lost.keys().copied().collect();
-    let line = words::line(&shows, &missing, all.len());
+    let line = words::line(&shown, &missing, all.len());
     let tone = if stock_tone == Tone::Good { Tone::Plain } else { stock_tone };
     // The picture shows one pile of crates for the stock, or one per sibling while they are
     // unresolved.
-    let piles = match shows {
+    let piles = match shown {
         ShownStock::One(stock) => vec![stock],
         ShownStock::Open(stocks) => stocks,
     };
@@ -157,17 +157,19 @@ fn version_row(record: &Record, version: &Version, total: usize) -> Row {
 fn uncounted(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,
-    it: &Warehouse,
+    warehouse: &Warehouse,
     me: NodeId,
 ) -> SortedMap<Dot, i64> {
-    let Some(value) = lesson.value(me, &it.record.versions()) else { return SortedMap::new() };
+    let Some(value) = lesson.value(me, &warehouse.record.versions()) else {
+        return SortedMap::new();
+    };
     let expected = world.history().expected_stock_at(lesson.opening, me);
     if expected.count.is_some() && expected.stock == value.stock {
         // A physical stock count has made the stock right again, so dropped movements no longer
         // matter.
         return SortedMap::new();
     }
-    let (seen, all) = (world.history().heard(me), world.history().movements());
+    let (seen, all) = (world.history().seen_by(me), world.history().movements());
     let lost = |dot: &Dot| seen.contains(dot) && !value.movements.contains_key(dot);
     all.iter().filter(|(dot, _)| lost(dot)).map(|(dot, delta)| (*dot, *delta)).collect()
 }
@@ -215,7 +217,7 @@ pub(super) fn lasting(
         return Vec::new();
     }
     let strands = all.iter().map(|one| words::strand(one, it.record.tag(one.dot).as_ref()));
-    let tone = match lesson.shows(it, node) {
+    let tone = match lesson.shown_stock(it, node) {
         ShownStock::One(_) => Tone::Active,
         ShownStock::Open(_) => Tone::Warn,
     };

@@ -41,36 +41,37 @@ impl VersionVectors {
     /// Handles one input at a clerk.
     pub(super) fn step_clerk(
         &self,
-        it: &mut Clerk,
+        clerk: &mut Clerk,
         input: Input<Self>,
         io: &mut Context<'_, Self>,
     ) {
         match input {
             Input::Command(Command::Look(at)) => {
                 io.line(Line::OnLook);
-                let op = it.next_op_id(io.me());
+                let op = clerk.next_op_id(io.me());
                 io.send(at, Message::Look { op });
             }
-            Input::Command(Command::Book(at, delta)) => self.send_write(it, at, delta, io),
+            Input::Command(Command::Book(at, delta)) => self.send_write(clerk, at, delta, io),
             Input::Command(Command::Forget) => {
-                it.read = None;
+                clerk.read = None;
                 io.note(Note::Forgot);
             }
             Input::Message { from, message } => match message {
                 Message::Stock { op, versions, value, context } => {
-                    if it.read.as_ref().is_some_and(|read| read.op >= op) {
+                    if clerk.read.as_ref().is_some_and(|read| read.op >= op) {
                         return;
                     }
                     io.line(Line::OnLook);
-                    let shows = match &value {
+                    let shown = match &value {
                         Some(value) => ShownStock::One(value.stock),
                         None => {
                             ShownStock::Open(versions.iter().map(|one| one.value.stock).collect())
                         }
                     };
                     let dots: Vec<Dot> = versions.iter().map(|one| one.dot).collect();
-                    let held = RecordSummary { dots: dots.clone(), vector: context.clone(), shows };
-                    it.read = Some(Reading { at: from, op, versions: dots, value, context });
+                    let held =
+                        RecordSummary { dots: dots.clone(), vector: context.clone(), shows: shown };
+                    clerk.read = Some(Reading { at: from, op, versions: dots, value, context });
                     io.note(Note::HasRead { at: from, held });
                 }
                 Message::Booked { op, dot } => {
@@ -85,13 +86,13 @@ impl VersionVectors {
 
     /// Sends a write request for a movement of `delta` items to the warehouse `at`. A shipment of
     /// more items than the clerk knows of is rejected instead.
-    fn send_write(&self, it: &mut Clerk, at: NodeId, delta: i64, io: &mut Context<'_, Self>) {
-        let read = it.read.as_ref().filter(|_| self.is_enabled(Line::SayWhatYouRead));
+    fn send_write(&self, clerk: &mut Clerk, at: NodeId, delta: i64, io: &mut Context<'_, Self>) {
+        let read = clerk.read.as_ref().filter(|_| self.is_enabled(Line::SayWhatYouRead));
         // If the read returned conflicting versions that await manual resolution, the clerk has no
         // single stock to build on. It then writes blind, so that its write does not replace them.
-        let decided = read.and_then(|read| Some((read, read.value.clone()?)));
+        let resolved = read.and_then(|read| Some((read, read.value.clone()?)));
         let blind = || Value::opening(self.opening);
-        let (context, versions, base) = match decided {
+        let (context, versions, base) = match resolved {
             Some((read, value)) => (Some(read.context.clone()), read.versions.clone(), value),
             None => (None, Vec::new(), blind()),
         };
@@ -100,7 +101,7 @@ impl VersionVectors {
             return;
         }
         io.line(Line::OnBook);
-        let op = it.next_op_id(io.me());
+        let op = clerk.next_op_id(io.me());
         io.note(Note::Sends { op, at, delta, read: versions, context: context.clone() });
         io.send(at, Message::Book { op, delta, base, context });
     }

@@ -66,7 +66,7 @@ pub(super) fn all() -> Vec<Property<VersionVectors>> {
 /// `COUNTED` does not apply if any stock count missed a write. For `STOCK`, only the run's last
 /// stock count matters, because a count that has seen every write repairs the stock.
 pub(super) fn excuse(world: &World<VersionVectors>, guarantee: &str) -> Option<String> {
-    let counts = world.history().counts();
+    let counts = world.history().stock_counts();
     let missed = |count: &StockCount| !count.missed.is_empty();
     let is_excused = match guarantee {
         COUNTED => counts.iter().any(missed),
@@ -149,13 +149,13 @@ pub(super) fn have_same_versions(lesson: &VersionVectors, world: &World<VersionV
 
 /// Whether `node` has seen every acknowledged write.
 pub(super) fn has_seen_all(world: &World<VersionVectors>, node: NodeId) -> bool {
-    let (history, seen) = (world.history(), world.history().heard(node));
+    let (history, seen) = (world.history(), world.history().seen_by(node));
     let mut all = history.acknowledged();
     all.all(|dot| seen.contains(&dot))
 }
 
 fn no_lost_update(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
-    match world.history().forgotten() {
+    match world.history().first_lost_update() {
         None => Ok(()),
         Some((node, dot)) => Err(broken::lost_update(node, dot)),
     }
@@ -169,7 +169,7 @@ fn no_false_conflict(_: &VersionVectors, world: &World<VersionVectors>) -> Resul
 }
 
 fn never_decreases(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
-    match world.history().fallen() {
+    match world.history().first_regression() {
         None => Ok(()),
         Some((node, before, after)) => Err(broken::grows(*node, before, after)),
     }
@@ -185,10 +185,10 @@ fn equal_versions_agree(
             if one.record.versions() != other.record.versions() {
                 continue;
             }
-            let (mine, theirs) = (lesson.shows(one, *a), lesson.shows(other, *b));
-            if mine != theirs {
+            let (shown_a, shown_b) = (lesson.shown_stock(one, *a), lesson.shown_stock(other, *b));
+            if shown_a != shown_b {
                 let held = one.record.dots();
-                return Err(broken::same(&held, (*a, &mine), (*b, &theirs)));
+                return Err(broken::same(&held, (*a, &shown_a), (*b, &shown_b)));
             }
         }
     }
@@ -203,10 +203,11 @@ fn stock_matches_movements(
         return Ok(());
     }
     let expected = world.history().expected_stock(lesson.opening);
-    for (id, one) in all_warehouses(lesson, world).filter(|(id, _)| has_seen_all(world, *id)) {
-        let shows = lesson.shows(one, id);
-        if shows.agreed() != Some(expected.stock) {
-            return Err(broken::counted(id, &shows, &expected));
+    for (id, warehouse) in all_warehouses(lesson, world).filter(|(id, _)| has_seen_all(world, *id))
+    {
+        let shown = lesson.shown_stock(warehouse, id);
+        if shown.agreed() != Some(expected.stock) {
+            return Err(broken::counted(id, &shown, &expected));
         }
     }
     Ok(())
@@ -220,8 +221,8 @@ fn nothing_discarded(_: &VersionVectors, world: &World<VersionVectors>) -> Resul
 }
 
 fn not_oversold(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
-    for (id, one) in all_warehouses(lesson, world) {
-        if let ShownStock::One(stock @ ..0) = lesson.shows(one, id) {
+    for (id, warehouse) in all_warehouses(lesson, world) {
+        if let ShownStock::One(stock @ ..0) = lesson.shown_stock(warehouse, id) {
             return Err(broken::not_oversold(
                 id,
                 stock,
@@ -233,7 +234,7 @@ fn not_oversold(lesson: &VersionVectors, world: &World<VersionVectors>) -> Resul
 }
 
 fn agreement_reached(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
-    match world.history().booked_at().is_some() && have_same_versions(lesson, world) {
+    match world.history().last_write_at().is_some() && have_same_versions(lesson, world) {
         true => Ok(()),
         false => Err(broken::MET.to_string()),
     }
@@ -265,10 +266,10 @@ fn final_stock_is_correct(
         return Ok(());
     }
     let expected = world.history().expected_stock(lesson.opening);
-    for (id, one) in all_warehouses(lesson, world) {
-        let shows = lesson.shows(one, id);
-        if shows.agreed() != Some(expected.stock) {
-            return Err(broken::stock(id, &shows, &expected));
+    for (id, warehouse) in all_warehouses(lesson, world) {
+        let shown = lesson.shown_stock(warehouse, id);
+        if shown.agreed() != Some(expected.stock) {
+            return Err(broken::stock(id, &shown, &expected));
         }
     }
     Ok(())

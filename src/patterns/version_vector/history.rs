@@ -27,7 +27,7 @@ pub struct History {
     /// only once, even if a duplicate of it was stored again.
     requests: SortedSet<OpId>,
     reads: SortedMap<OpId, Vec<Dot>>,
-    counts: Vec<StockCount>,
+    stock_counts: Vec<StockCount>,
     seen: SortedMap<NodeId, Dots>,
     vectors: SortedMap<NodeId, Vector>,
     first_lost_update: Option<(NodeId, Dot)>,
@@ -52,15 +52,15 @@ impl History {
             Note::Sends { op, read, .. } => {
                 self.reads.insert(*op, read.clone());
             }
-            Note::Booked(booking) => self.record_write(now, who, booking),
+            Note::Booked(write) => self.record_write(now, who, write),
             Note::Compared(comparison) => self.record_comparison(now, who, comparison),
             Note::Pruned { vector, .. } => self.record_vector(who, vector),
             _ => {}
         }
     }
 
-    fn record_write(&mut self, now: Time, who: NodeId, booking: &StoredWrite) {
-        let StoredWrite { op, what, dot, read, held, .. } = booking;
+    fn record_write(&mut self, now: Time, who: NodeId, write: &StoredWrite) {
+        let StoredWrite { op, what, dot, read, held, .. } = write;
         let read = match read {
             Read::Nothing => Vec::new(),
             Read::Here(dots) => dots.clone(),
@@ -82,7 +82,7 @@ impl History {
             WriteKind::Picked(_) => self.picks += 1,
             WriteKind::Merged => {}
         }
-        if let Some(stock) = items_counted(booking) {
+        if let Some(stock) = items_counted(write) {
             self.record_stock_count(*dot, stock);
         }
         self.last_write_at = Some(now);
@@ -95,7 +95,7 @@ impl History {
         let missed = earlier.filter(|(old, delta)| *delta != 0 && !self.is_past(*old, dot));
         let in_flight = self.reads.keys().filter(|op| !self.requests.contains(op));
         let (missed, in_flight) = (missed.collect(), in_flight.copied().collect());
-        self.counts.push(StockCount {
+        self.stock_counts.push(StockCount {
             dot,
             stock,
             included: self.deltas.clone(),
@@ -107,7 +107,7 @@ impl History {
     /// Adds a clerk's movement to every stock count that was made while the clerk's request was in
     /// flight. The counted stock already reflected the movement, but the warehouse had not seen it.
     fn add_to_counts(&mut self, op: OpId, dot: Dot, delta: i64) {
-        for count in self.counts.iter_mut().filter(|count| count.in_flight.contains(&op)) {
+        for count in self.stock_counts.iter_mut().filter(|count| count.in_flight.contains(&op)) {
             *count.included.entry(dot).or_insert(0) += delta;
             count.missed.push((dot, delta));
         }
@@ -168,14 +168,14 @@ impl History {
     }
 
     /// Returns the writes that `who` has seen.
-    pub fn heard(&self, who: NodeId) -> Dots {
+    pub fn seen_by(&self, who: NodeId) -> Dots {
         self.seen.get(&who).cloned().unwrap_or_default()
     }
 
     /// Returns the versions that `who` must hold. These are the versions that it has seen, except
     /// those in the past of another seen version.
-    pub fn standing(&self, who: NodeId) -> Vec<Dot> {
-        let seen = self.heard(who);
+    pub fn expected_versions(&self, who: NodeId) -> Vec<Dot> {
+        let seen = self.seen_by(who);
         let is_superseded =
             |old: Dot| seen.iter().any(|new| *new != old && self.is_past(old, *new));
         seen.iter().copied().filter(|dot| !is_superseded(*dot)).collect()
@@ -194,7 +194,7 @@ impl History {
 
     /// Returns the correct stock: the result of the latest stock count, or `opening` if there was
     /// none, plus every later movement.
-    pub fn due(&self, opening: i64) -> i64 {
+    pub fn true_stock(&self, opening: i64) -> i64 {
         self.expected_stock(opening).stock
     }
 
@@ -205,12 +205,12 @@ impl History {
 
     /// Returns the correct stock according to the writes that `who` has seen.
     pub(super) fn expected_stock_at(&self, opening: i64, who: NodeId) -> ExpectedStock {
-        let seen = self.heard(who);
+        let seen = self.seen_by(who);
         self.expected_stock_among(opening, &|dot| seen.contains(&dot))
     }
 
     fn expected_stock_among(&self, opening: i64, is_known: &dyn Fn(Dot) -> bool) -> ExpectedStock {
-        let count = self.counts.iter().rfind(|count| is_known(count.dot));
+        let count = self.stock_counts.iter().rfind(|count| is_known(count.dot));
         let included = |dot: &Dot| count.and_then(|it| it.included.get(dot)).copied().unwrap_or(0);
         let known = self.deltas.iter().filter(|(dot, _)| is_known(**dot));
         let since = known.map(|(dot, delta)| delta.saturating_sub(included(dot)));
@@ -223,13 +223,13 @@ impl History {
     }
 
     /// Returns all stock counts in chronological order.
-    pub(super) fn counts(&self) -> &[StockCount] {
-        &self.counts
+    pub(super) fn stock_counts(&self) -> &[StockCount] {
+        &self.stock_counts
     }
 
     /// Returns the first lost update, as a warehouse and a write. The warehouse had seen the write,
     /// but none of the warehouse's versions has that write in its past.
-    pub fn forgotten(&self) -> Option<(NodeId, Dot)> {
+    pub fn first_lost_update(&self) -> Option<(NodeId, Dot)> {
         self.first_lost_update
     }
 
@@ -240,7 +240,7 @@ impl History {
     }
 
     /// Returns the first vector that went backward: the warehouse, and its old and new vectors.
-    pub fn fallen(&self) -> Option<&(NodeId, Vector, Vector)> {
+    pub fn first_regression(&self) -> Option<&(NodeId, Vector, Vector)> {
         self.first_regression.as_ref()
     }
 
@@ -265,12 +265,12 @@ impl History {
     }
 
     /// Returns the largest number of versions that a record ever held.
-    pub fn most(&self) -> u32 {
+    pub fn max_versions(&self) -> u32 {
         self.max_versions
     }
 
     /// Returns the time at which the last write was acknowledged.
-    pub fn booked_at(&self) -> Option<Time> {
+    pub fn last_write_at(&self) -> Option<Time> {
         self.last_write_at
     }
 

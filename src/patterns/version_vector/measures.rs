@@ -10,13 +10,13 @@ use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
 /// end.
 pub(super) fn metrics(lesson: &VersionVectors, run: &Run<'_, VersionVectors>) -> Vec<Metric> {
     let (world, history) = (run.world, run.world.history());
-    let expected = history.due(lesson.opening);
+    let expected = history.true_stock(lesson.opening);
     let up = || {
         let up = |id: &_| world.is_up(*id);
         lesson.ids().filter(up).filter_map(|id| Some((id, world.node(id).as_warehouse()?)))
     };
     let shown = || {
-        up().flat_map(|(id, one)| match lesson.shows(one, id) {
+        up().flat_map(|(id, one)| match lesson.shown_stock(one, id) {
             ShownStock::One(stock) => vec![stock],
             ShownStock::Open(stocks) => stocks,
         })
@@ -24,8 +24,8 @@ pub(super) fn metrics(lesson: &VersionVectors, run: &Run<'_, VersionVectors>) ->
     let mut records = up().map(|(_, one)| &one.record);
     let first = records.next();
     let agree = records.all(|record| Some(record) == first);
-    let converged = match (history.booked_at(), history.changed_at()) {
-        (Some(booked), Some(changed)) if agree => Some(changed.since(booked).as_ms()),
+    let converged = match (history.last_write_at(), history.changed_at()) {
+        (Some(written), Some(changed)) if agree => Some(changed.since(written).as_ms()),
         _ => None,
     };
     let mean = |all: Vec<u64>| {
@@ -47,7 +47,7 @@ pub(super) fn metrics(lesson: &VersionVectors, run: &Run<'_, VersionVectors>) ->
         number(history.losses().into()),
         number(history.conflicts().into()),
         number(history.false_conflicts().into()),
-        number(history.most().into()),
+        number(history.max_versions().into()),
         mean(up().map(|(_, one)| one.record.vector_bytes()).collect()),
         mean(sync().filter(has_record).map(Message::vector_bytes).collect()),
         number(sync().count() as u64),

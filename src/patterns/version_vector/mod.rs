@@ -140,8 +140,8 @@ fn uses_vectors(values: &Values) -> bool {
 /// tenths of a percent). This allows for 50% loss in each direction, and for a slow warehouse that
 /// syncs ten times less often.
 fn rounds(values: &Values) -> u32 {
-    const ENOUGH: u32 = 40;
-    ENOUGH + 8 * values.count("loss").div_ceil(10)
+    const BASE_ROUNDS: u32 = 40;
+    BASE_ROUNDS + 8 * values.count("loss").div_ceil(10)
 }
 
 choice! {
@@ -474,25 +474,25 @@ impl Lesson for VersionVectors {
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
-        let here = |verb, label, args| CommandSpec { verb, label, to: "warehouse", args };
+        let warehouse = |verb, label, args| CommandSpec { verb, label, to: "warehouse", args };
         let clerk = |verb, label, args| CommandSpec { verb, label, to: "clerk", args };
-        let suits = AMOUNTS.iter().find(|(least, ..)| self.opening >= *least);
-        let (_, through, stock) = suits.unwrap_or(&AMOUNTS[0]);
-        let amount = &through[1..];
+        let amounts = AMOUNTS.iter().find(|(least, ..)| self.opening >= *least);
+        let (_, clerk_args, stock) = amounts.unwrap_or(&AMOUNTS[0]);
+        let amount = &clerk_args[1..];
         let mut all = vec![
-            here("receive", text::RECEIVE, amount),
-            here("ship", text::SHIP, amount),
-            here("read", text::READ, &[]),
-            here("sync", text::SYNC, &[]),
-            here("pick", text::PICK, &[VERSION]),
-            here("merge", text::MERGE, &[]),
-            here("count", text::COUNT, std::slice::from_ref(stock)),
+            warehouse("receive", text::RECEIVE, amount),
+            warehouse("ship", text::SHIP, amount),
+            warehouse("read", text::READ, &[]),
+            warehouse("sync", text::SYNC, &[]),
+            warehouse("pick", text::PICK, &[VERSION]),
+            warehouse("merge", text::MERGE, &[]),
+            warehouse("count", text::COUNT, std::slice::from_ref(stock)),
         ];
         if self.clerks > 0 {
             all.extend([
                 clerk("look", text::LOOK, &[WAREHOUSE_ARG][..]),
-                clerk("in", text::RECEIVE, through),
-                clerk("out", text::SHIP, through),
+                clerk("in", text::RECEIVE, clerk_args),
+                clerk("out", text::SHIP, clerk_args),
                 clerk("forget", text::FORGET, &[]),
             ]);
         }
@@ -552,8 +552,8 @@ impl Lesson for VersionVectors {
         match note {
             Note::Sends { op, .. } => Some(Milestone::Begins(*op)),
             Note::Confirmed { op, .. } => Some(Milestone::Completes(*op)),
-            Note::Booked(booking) if booking.op.at.0 < self.warehouses => {
-                Some(Milestone::Completes(booking.op))
+            Note::Booked(write) if write.op.at.0 < self.warehouses => {
+                Some(Milestone::Completes(write.op))
             }
             _ => None,
         }

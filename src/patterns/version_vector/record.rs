@@ -134,7 +134,7 @@ impl Record {
     }
 
     /// Returns the timestamp or vector of the record as a whole.
-    pub fn newness(&self) -> Option<Tag> {
+    pub fn record_tag(&self) -> Option<Tag> {
         match &self.kind {
             Kind::Newest(newest) => newest.as_ref().map(|stamped| Tag::Time(stamped.at)),
             Kind::Vectors(_) | Kind::Dotted(_) => Some(Tag::Vector(self.context())),
@@ -177,25 +177,25 @@ impl Record {
     /// version vector scheme.
     pub fn sync(&mut self, other: &Record, compare: Compare) {
         for (who, age) in &other.ages {
-            let mine = self.ages.entry(*who).or_insert(*age);
-            *mine = (*mine).max(*age);
+            let local = self.ages.entry(*who).or_insert(*age);
+            *local = (*local).max(*age);
         }
         match (&mut self.kind, &other.kind) {
-            (Kind::Newest(mine), Kind::Newest(Some(theirs)))
-                if mine.as_ref().is_none_or(|mine| is_later(theirs, mine)) =>
+            (Kind::Newest(local), Kind::Newest(Some(remote)))
+                if local.as_ref().is_none_or(|local| is_later(remote, local)) =>
             {
-                *mine = Some(theirs.clone());
+                *local = Some(remote.clone());
             }
-            (Kind::Vectors(mine), Kind::Vectors(theirs)) => {
-                *mine = vectors::sync(mine, theirs, compare);
+            (Kind::Vectors(local), Kind::Vectors(remote)) => {
+                *local = vectors::sync(local, remote, compare);
             }
-            (Kind::Dotted(mine), Kind::Dotted(theirs)) => *mine = mine.sync(theirs),
+            (Kind::Dotted(local), Kind::Dotted(remote)) => *local = local.sync(remote),
             _ => {}
         }
     }
 
     /// Records, for pruning, that `who` wrote at its local time `at`.
-    pub fn counted(&mut self, who: NodeId, at: LocalTime) {
+    pub fn note_write_time(&mut self, who: NodeId, at: LocalTime) {
         self.ages.insert(who, at);
     }
 
@@ -204,26 +204,26 @@ impl Record {
     /// dot refers to the entry.
     pub fn prune(&mut self, rule: Pruning, now: LocalTime) -> Vec<NodeId> {
         let ages = (&self.ages, now);
-        let mut gone = match &mut self.kind {
+        let mut pruned = match &mut self.kind {
             Kind::Newest(_) => Vec::new(),
             Kind::Vectors(siblings) => vectors::prune_all(siblings, ages, rule),
             Kind::Dotted(set) => {
-                let named = |who: NodeId| {
+                let has_version = |who: NodeId| {
                     set.entries().iter().any(|entry| entry.id == who && !entry.values.is_empty())
                 };
                 let mut all = set.join();
-                let gone = vectors::prune(&mut all, ages, rule, named);
-                let kept = set.entries().iter().filter(|entry| !gone.contains(&entry.id));
+                let pruned = vectors::prune(&mut all, ages, rule, has_version);
+                let kept = set.entries().iter().filter(|entry| !pruned.contains(&entry.id));
                 let kept = kept.map(|entry| (entry.id, entry.count, entry.values.clone()));
                 *set = DvvSet::of(kept, Vec::new());
-                gone
+                pruned
             }
         };
         let left = self.context().counts.0;
         self.ages.retain(|who, _| left.get(*who) > 0);
-        sort_by_key(&mut gone, |who| *who);
-        gone.dedup();
-        gone
+        sort_by_key(&mut pruned, |who| *who);
+        pruned.dedup();
+        pruned
     }
 
     /// Returns the size of the version metadata in bytes: 12 for a timestamp and its writer, 12 per

@@ -51,8 +51,8 @@ impl ExpectedStock {
 }
 
 /// Returns the number of items found, if `write` is a stock count.
-pub(super) fn items_counted(booking: &StoredWrite) -> Option<i64> {
-    let StoredWrite { what: WriteKind::Counted(delta), dot, held, .. } = booking else {
+pub(super) fn items_counted(write: &StoredWrite) -> Option<i64> {
+    let StoredWrite { what: WriteKind::Counted(delta), dot, held, .. } = write else {
         return None;
     };
     let ShownStock::One(stock) = held.shows else { return None };

@@ -68,7 +68,7 @@ fn scenario(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
         // From this last sync, the warehouses learn that their peers are up to date, so no periodic
         // sync round is needed afterward.
         Cue::once(
-            |now| settled(now) && writes(now) > WRITES,
+            |now| settled(now) && write_count(now) > WRITES,
             Span::ms(20),
             command_at(A, Command::Sync),
         ),
@@ -92,7 +92,7 @@ fn busy(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
         }
     }
     let expected = TURNS as usize * usize::from(lesson.warehouses);
-    let all = move |now: &Now| settled(now) && writes(now) >= expected;
+    let all = move |now: &Now| settled(now) && write_count(now) >= expected;
     cues.push(Cue::once(all, Span::ms(50), command_at(A, Command::Receive(5))));
     cues
 }
@@ -108,19 +108,19 @@ fn got_merged_reply(now: &Now) -> bool {
 /// least one write exists.
 fn settled(now: &Now) -> bool {
     compared(now).is_some()
-        && now.world.history().booked_at().is_some()
+        && now.world.history().last_write_at().is_some()
         && have_same_record(now.protocol, now.world)
 }
 
 /// Returns the number of acknowledged writes.
-fn writes(now: &Now) -> usize {
+fn write_count(now: &Now) -> usize {
     now.world.history().acknowledged().count()
 }
 
 /// Whether `node` has just made a write that is not among the first `WRITES` writes. Those first
 /// writes cause the conflict.
 fn wrote_after_conflict(now: &Now, node: NodeId) -> bool {
-    stored_write(now).is_some_and(|(at, _)| at == node) && writes(now) > WRITES
+    stored_write(now).is_some_and(|(at, _)| at == node) && write_count(now) > WRITES
 }
 
 /// Returns the story parts that can occur.
@@ -198,38 +198,38 @@ fn compared<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
 
 fn stored_write<'m>(now: &Now<'m>) -> Option<(NodeId, &'m StoredWrite)> {
     now.notes().find_map(|(node, note)| match note {
-        Note::Booked(booking) => Some((node, booking)),
+        Note::Booked(stored) => Some((node, stored)),
         _ => None,
     })
 }
 
-fn at<'m>(now: &Now<'m>, id: NodeId) -> &'m Warehouse {
+fn warehouse_at<'m>(now: &Now<'m>, id: NodeId) -> &'m Warehouse {
     now.world.node(id).as_warehouse().expect("the first in the cast are warehouses")
 }
 
-fn shows(now: &Now, id: NodeId) -> ShownStock {
-    now.protocol.shows(at(now, id), id)
+fn shown_stock(now: &Now, id: NodeId) -> ShownStock {
+    now.protocol.shown_stock(warehouse_at(now, id), id)
 }
 
 /// Whether `a` and `b` have each seen a write that the other has not.
 fn have_diverged(now: &Now, a: NodeId, b: NodeId) -> bool {
-    let (mine, theirs) = (now.world.history().heard(a), now.world.history().heard(b));
-    mine.iter().any(|dot| !theirs.contains(dot)) && theirs.iter().any(|dot| !mine.contains(dot))
+    let (seen_a, seen_b) = (now.world.history().seen_by(a), now.world.history().seen_by(b));
+    seen_a.iter().any(|dot| !seen_b.contains(dot)) && seen_b.iter().any(|dot| !seen_a.contains(dot))
 }
 
 /// Returns this step's comparison if the two records are concurrent by their true causal histories.
 fn concurrent_comparison<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
     let history = now.world.history();
     compared(now).filter(|(_, it)| {
-        let (received, had) = (history.union(&it.came), history.union(&it.had));
-        received.iter().any(|dot| !had.contains(dot))
-            && had.iter().any(|dot| !received.contains(dot))
+        let (received, local) = (history.union(&it.came), history.union(&it.had));
+        received.iter().any(|dot| !local.contains(dot))
+            && local.iter().any(|dot| !received.contains(dot))
     })
 }
 
 /// Returns the change in stock of every movement that warehouse `id` has seen.
 fn movements(now: &Now, id: NodeId) -> Vec<i64> {
-    let seen = now.world.history().heard(id);
+    let seen = now.world.history().seen_by(id);
     let all = now.world.history().movements();
     all.iter().filter(|(dot, _)| seen.contains(dot)).map(|(_, delta)| *delta).collect()
 }
@@ -242,14 +242,14 @@ fn expected_at(now: &Now, id: NodeId) -> ExpectedStock {
 // Parts about writing.
 
 fn record(now: &Now) -> Option<String> {
-    let text = || text::record(now.protocol, &at(now, A).record.context());
+    let text = || text::record(now.protocol, &warehouse_at(now, A).record.context());
     (now.step.index == 0).then(text)
 }
 
 fn write(now: &Now) -> Option<String> {
-    let (node, booking) = stored_write(now)?;
-    let WriteKind::Movement(delta) = booking.what else { return None };
-    Some(text::write(node, booking, delta))
+    let (node, stored) = stored_write(now)?;
+    let WriteKind::Movement(delta) = stored.what else { return None };
+    Some(text::write(node, stored, delta))
 }
 
 fn builds_on(now: &Now) -> Option<String> {
@@ -273,10 +273,10 @@ fn builds_on(now: &Now) -> Option<String> {
         Some(Tag::Dot(_)) => ReplaceReason::Context,
         Some(Tag::Time(_)) | None => ReplaceReason::Time,
     };
-    let all = at(now, node).record.versions();
+    let all = warehouse_at(now, node).record.versions();
     let new = all.into_iter().find(|version| version.dot == *dot);
-    let still = new.and_then(|version| version.value.movements.get(old).copied());
-    Some(text::builds_on(*by, (*old, *dot), how, still))
+    let kept_movement = new.and_then(|version| version.value.movements.get(old).copied());
+    Some(text::builds_on(*by, (*old, *dot), how, kept_movement))
 }
 
 fn diverged(now: &Now) -> Option<String> {
@@ -284,7 +284,7 @@ fn diverged(now: &Now) -> Option<String> {
     let ids: Vec<NodeId> = now.protocol.ids().collect();
     let pairs = ids.iter().flat_map(|a| ids.iter().map(move |b| (*a, *b)));
     let (a, b) = pairs.filter(|(a, b)| a < b).find(|(a, b)| have_diverged(now, *a, *b))?;
-    let held = |id| now.protocol.summary(at(now, id), id);
+    let held = |id| now.protocol.summary(warehouse_at(now, id), id);
     Some(text::diverged((a, &held(a)), (b, &held(b))))
 }
 
@@ -304,7 +304,7 @@ fn comparison_answer(now: &Now) -> Option<usize> {
 
 fn sends(now: &Now) -> Option<String> {
     now.notes().find_map(|(node, note)| match note {
-        Note::Pushed { to, .. } => Some(text::sends(node, to, &at(now, node).record)),
+        Note::Pushed { to, .. } => Some(text::sends(node, to, &warehouse_at(now, node).record)),
         _ => None,
     })
 }
@@ -332,7 +332,7 @@ fn movements_answer(now: &Now) -> Option<usize> {
 
 fn conflict(now: &Now) -> Option<String> {
     let (node, it) = compared(now).filter(|(_, it)| it.found == CausalOrder::Concurrent)?;
-    Some(text::conflict(node, it, &at(now, node).record))
+    Some(text::conflict(node, it, &warehouse_at(now, node).record))
 }
 
 fn newer(now: &Now) -> Option<String> {
@@ -344,8 +344,8 @@ fn newer(now: &Now) -> Option<String> {
 fn nothing_new(now: &Now) -> Option<String> {
     let (node, it) = compared(now)?;
     let history = now.world.history();
-    let (received, had) = (history.union(&it.came), history.union(&it.had));
-    let is_known = !received.is_empty() && received.iter().all(|dot| had.contains(dot));
+    let (received, local) = (history.union(&it.came), history.union(&it.had));
+    let is_known = !received.is_empty() && received.iter().all(|dot| local.contains(dot));
     is_known.then(|| text::nothing_new(node, it))
 }
 
@@ -353,12 +353,12 @@ fn nothing_new(now: &Now) -> Option<String> {
 fn converged(now: &Now) -> Option<String> {
     compared(now)?;
     let history = now.world.history();
-    history.booked_at()?;
+    history.last_write_at()?;
     if !have_same_versions(now.protocol, now.world) {
         return None;
     }
-    let held = now.protocol.summary(at(now, A), A);
-    let is_one = now.protocol.ids().all(|id| shows(now, id) == held.shows);
+    let held = now.protocol.summary(warehouse_at(now, A), A);
+    let is_one = now.protocol.ids().all(|id| shown_stock(now, id) == held.shows);
     // Once a user has discarded siblings, the sum of the movements no longer defines the right
     // stock, so the text does not judge it.
     let expected = (history.picks() == 0).then(|| history.expected_stock(now.protocol.opening));
@@ -366,15 +366,15 @@ fn converged(now: &Now) -> Option<String> {
 }
 
 fn has_siblings(now: &Now) -> bool {
-    at(now, A).record.versions().len() > 1
+    warehouse_at(now, A).record.versions().len() > 1
 }
 
 fn write_answer(now: &Now) -> Option<usize> {
     const REPLACED_ALL: usize = 0;
     const ONE_MORE: usize = 1;
     const REPLACED_SOME: usize = 2;
-    let (_, booking) = stored_write(now)?;
-    Some(match (booking.held.dots.len(), booking.gone.is_empty()) {
+    let (_, stored) = stored_write(now)?;
+    Some(match (stored.held.dots.len(), stored.gone.is_empty()) {
         (1, _) => REPLACED_ALL,
         (_, true) => ONE_MORE,
         (_, false) => REPLACED_SOME,
@@ -382,45 +382,45 @@ fn write_answer(now: &Now) -> Option<usize> {
 }
 
 fn replaces_all(now: &Now) -> Option<String> {
-    let (_, booking) = stored_write(now).filter(|(_, it)| it.gone.len() > 1)?;
-    let is_past = |old: &Dot| now.world.history().is_past(*old, booking.dot);
-    Some(text::replaces_all(booking, booking.gone.iter().all(is_past)))
+    let (_, stored) = stored_write(now).filter(|(_, it)| it.gone.len() > 1)?;
+    let is_past = |old: &Dot| now.world.history().is_past(*old, stored.dot);
+    Some(text::replaces_all(stored, stored.gone.iter().all(is_past)))
 }
 
 // Versions in conflict.
 
 /// Returns the dots of the other versions that the record holds right after the write `stored`.
 /// These are the new version's siblings.
-fn siblings_of(booking: &StoredWrite) -> Vec<Dot> {
-    booking.held.dots.iter().copied().filter(|dot| *dot != booking.dot).collect()
+fn siblings_of(stored: &StoredWrite) -> Vec<Dot> {
+    stored.held.dots.iter().copied().filter(|dot| *dot != stored.dot).collect()
 }
 
 fn adds_sibling(now: &Now) -> Option<String> {
-    let (_, booking) = stored_write(now)?;
-    let others = siblings_of(booking);
-    let is_beside = booking.read != Read::Nothing && !others.is_empty() && booking.tag.is_some();
-    is_beside.then(|| text::adds_sibling(booking.dot, &others))
+    let (_, stored) = stored_write(now)?;
+    let others = siblings_of(stored);
+    let is_sibling = stored.read != Read::Nothing && !others.is_empty() && stored.tag.is_some();
+    is_sibling.then(|| text::adds_sibling(stored.dot, &others))
 }
 
 fn blind(now: &Now) -> Option<String> {
-    let (node, booking) = stored_write(now).filter(|(_, it)| it.read == Read::Nothing)?;
-    let others = siblings_of(booking);
-    if booking.gone.is_empty() && others.is_empty() {
+    let (node, stored) = stored_write(now).filter(|(_, it)| it.read == Read::Nothing)?;
+    let others = siblings_of(stored);
+    if stored.gone.is_empty() && others.is_empty() {
         return None;
     }
-    let outcome = match (booking.gone.as_slice(), booking.tag.is_some()) {
+    let outcome = match (stored.gone.as_slice(), stored.tag.is_some()) {
         ([], true) => BlindWriteOutcome::Sibling(&others),
         ([], false) => BlindWriteOutcome::Dropped,
         (gone, _) => BlindWriteOutcome::Replaced(gone),
     };
-    Some(text::blind(node, booking.dot, outcome))
+    Some(text::blind(node, stored.dot, outcome))
 }
 
 fn stock(now: &Now) -> Option<String> {
     let beside = stored_write(now).filter(|(_, it)| it.held.dots.len() > 1).map(|(node, _)| node);
     let conflicted = compared(now).filter(|(_, it)| it.is_conflict()).map(|(node, _)| node);
     let node = conflicted.or(beside)?;
-    let (lesson, record) = (now.protocol, &at(now, node).record);
+    let (lesson, record) = (now.protocol, &warehouse_at(now, node).record);
     let versions = record.versions();
     let how = if !lesson.is_enabled(Line::MovementsOnce) {
         Resolution::AddsStocks
@@ -439,12 +439,19 @@ fn stock(now: &Now) -> Option<String> {
         }
     };
     let stocks: Vec<i64> = versions.iter().map(|version| version.value.stock).collect();
-    Some(text::stock(node, &stocks, how, &shows(now, node), lesson.opening, &record.context()))
+    Some(text::stock(
+        node,
+        &stocks,
+        how,
+        &shown_stock(now, node),
+        lesson.opening,
+        &record.context(),
+    ))
 }
 
 fn write_lost(now: &Now) -> Option<String> {
-    let (node, dot) = now.world.history().forgotten()?;
-    let (lesson, record) = (now.protocol, &at(now, node).record);
+    let (node, dot) = now.world.history().first_lost_update()?;
+    let (lesson, record) = (now.protocol, &warehouse_at(now, node).record);
     let left = record.dots();
     // With plain version vectors, a later write through the same warehouse increments the same
     // entry, so it seems to include the lost write. That happens even with all rules on. Check for
@@ -472,16 +479,22 @@ fn wrong_stock(now: &Now) -> Option<String> {
     }
     let wrong = |id: &NodeId| {
         let is_wrong = |stock| has_seen_all(now.world, *id) && stock != expected_at(now, *id).stock;
-        shows(now, *id).agreed().is_some_and(is_wrong)
+        shown_stock(now, *id).agreed().is_some_and(is_wrong)
     };
     let node = now.protocol.ids().find(wrong)?;
     let (opening, expected) = (now.protocol.opening, expected_at(now, node));
-    Some(text::wrong_stock(node, &movements(now, node), opening, &expected, &shows(now, node)))
+    Some(text::wrong_stock(
+        node,
+        &movements(now, node),
+        opening,
+        &expected,
+        &shown_stock(now, node),
+    ))
 }
 
 fn manual_resolution(now: &Now) -> Option<String> {
-    let (node, booking) = stored_write(now)?;
-    text::manual_resolution(node, booking)
+    let (node, stored) = stored_write(now)?;
+    text::manual_resolution(node, stored)
 }
 
 // Clerks.
@@ -521,15 +534,15 @@ fn which_write_stays(now: &Now) -> Option<usize> {
     const BOTH: usize = 0;
     const THE_LATER: usize = 1;
     const THE_EARLIER: usize = 2;
-    let (node, booking) = stored_write(now)?;
-    let Writer::Clerk(_) = booking.by else { return None };
+    let (node, stored) = stored_write(now)?;
+    let Writer::Clerk(_) = stored.by else { return None };
     let history = now.world.history();
-    let mut earlier = history.acknowledged().filter(|dot| {
-        dot.who == node && *dot != booking.dot && !history.is_past(*dot, booking.dot)
-    });
+    let mut earlier = history
+        .acknowledged()
+        .filter(|dot| dot.who == node && *dot != stored.dot && !history.is_past(*dot, stored.dot));
     let other = earlier.next_back()?;
-    let held = |dot: &Dot| booking.held.dots.contains(dot);
-    Some(match (held(&other), held(&booking.dot)) {
+    let held = |dot: &Dot| stored.held.dots.contains(dot);
+    Some(match (held(&other), held(&stored.dot)) {
         (true, true) => BOTH,
         (false, _) => THE_LATER,
         (true, false) => THE_EARLIER,
@@ -560,26 +573,26 @@ fn rejected(now: &Now) -> Option<String> {
 }
 
 fn oversold(now: &Now) -> Option<String> {
-    let below = |id: &NodeId| match shows(now, *id) {
+    let below = |id: &NodeId| match shown_stock(now, *id) {
         ShownStock::One(stock) => stock < 0,
         ShownStock::Open(stocks) => stocks.iter().any(|stock| *stock < 0),
     };
     let node = now.protocol.ids().find(below)?;
     // A record can be negative without overselling, because a stock count was merged wrongly or a
     // delivery has not been synced here yet. Require that the true stock is negative too.
-    if now.world.history().due(now.protocol.opening) >= 0 {
+    if now.world.history().true_stock(now.protocol.opening) >= 0 {
         return None;
     }
     // Let the text say that each shipment was checked against the record only if the settings rule
     // out blind writes. A blind write has read nothing, so it is checked only against the opening
     // stock.
     let VersionVectors { resolve, clerks, .. } = now.protocol;
-    let has_looked = *clerks == 0
+    let was_checked = *clerks == 0
         && *resolve != Resolve::KeepSiblings
         && [Line::CheckStock, Line::SayWhatYouRead]
             .into_iter()
             .all(|it| now.protocol.is_enabled(it));
-    Some(text::oversold(node, &shows(now, node), has_looked))
+    Some(text::oversold(node, &shown_stock(now, node), was_checked))
 }
 
 fn pruned(now: &Now) -> Option<String> {

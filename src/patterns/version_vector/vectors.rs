@@ -85,17 +85,18 @@ pub fn prune<K: Ord + Copy>(
     keep: impl Fn(K) -> bool,
 ) -> Vec<K> {
     let updated_at = |who: &K| ages.get(who).copied().unwrap_or(LocalTime(i64::MIN));
-    let mut gone: Vec<K> = vector.entries().map(|(who, _)| who).filter(|who| !keep(*who)).collect();
-    sort_by_key(&mut gone, |who| (updated_at(who), *who));
+    let mut pruned: Vec<K> =
+        vector.entries().map(|(who, _)| who).filter(|who| !keep(*who)).collect();
+    sort_by_key(&mut pruned, |who| (updated_at(who), *who));
     let stays = |len: usize, who: &K| {
         let age = now.since(updated_at(who));
         len <= rule.small || age < rule.young || (len <= rule.big && age <= rule.old)
     };
     let sizes = (0..=vector.len()).rev();
-    let first = sizes.zip(&gone).position(|(len, who)| stays(len, who));
-    gone.truncate(first.unwrap_or(gone.len()));
-    gone.iter().for_each(|who| vector.set(*who, 0));
-    gone
+    let first = sizes.zip(&pruned).position(|(len, who)| stays(len, who));
+    pruned.truncate(first.unwrap_or(pruned.len()));
+    pruned.iter().for_each(|who| vector.set(*who, 0));
+    pruned
 }
 
 /// A version and its vector.
@@ -147,10 +148,10 @@ pub fn newest<K: Ord + Copy, T: Clone>(
     vector: impl Fn(&T) -> &VectorClock<K>,
     compare: Compare<K>,
 ) -> Vec<T> {
-    let found = |at: usize, other: usize| compare(vector(&all[at]), vector(&all[other]));
+    let order = |at: usize, other: usize| compare(vector(&all[at]), vector(&all[other]));
     let stays = |at: &usize| {
-        let older = (0..all.len()).any(|other| found(*at, other) == CausalOrder::Before);
-        !older && (0..*at).all(|other| found(*at, other) != CausalOrder::Same)
+        let older = (0..all.len()).any(|other| order(*at, other) == CausalOrder::Before);
+        !older && (0..*at).all(|other| order(*at, other) != CausalOrder::Same)
     };
     (0..all.len()).filter(stays).map(|at| all[at].clone()).collect()
 }

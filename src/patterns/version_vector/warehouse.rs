@@ -145,8 +145,8 @@ impl Protocol for VersionVectors {
         guarantees::all()
     }
 
-    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
-        matches!(routine, PendingActivity::Timer(Timer::Sync))
+    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+        matches!(activity, PendingActivity::Timer(Timer::Sync))
     }
 }
 
@@ -175,34 +175,39 @@ impl VersionVectors {
         self.sync.filter(|_| self.is_enabled(Line::SendAgain))
     }
 
-    fn step_warehouse(&self, it: &mut Warehouse, input: Input<Self>, io: &mut Context<'_, Self>) {
+    fn step_warehouse(
+        &self,
+        warehouse: &mut Warehouse,
+        input: Input<Self>,
+        io: &mut Context<'_, Self>,
+    ) {
         match input {
-            Input::Boot if it.boots == 0 => {}
+            Input::Boot if warehouse.boots == 0 => {}
             Input::Boot => {
                 io.line(Line::NumberOnce);
-                let held = self.summary_with_highlight(it, io);
+                let held = self.summary_with_highlight(warehouse, io);
                 io.note(Note::Booted { held });
             }
-            Input::Command(Command::Receive(amount)) => self.record_movement(it, amount, io),
-            Input::Command(Command::Ship(amount)) => self.record_movement(it, -amount, io),
+            Input::Command(Command::Receive(amount)) => self.record_movement(warehouse, amount, io),
+            Input::Command(Command::Ship(amount)) => self.record_movement(warehouse, -amount, io),
             Input::Command(Command::Read) => {
-                let held = self.summary_with_highlight(it, io);
+                let held = self.summary_with_highlight(warehouse, io);
                 io.note(Note::Said { held });
             }
             Input::Command(Command::Sync) => {
                 io.line(Line::OnSync);
                 let all = self.others(io.me()).collect();
-                self.push(it, all, io);
+                self.push(warehouse, all, io);
             }
-            Input::Command(Command::Pick(version)) => self.pick(it, version, io),
-            Input::Command(Command::Merge) => self.merge(it, io),
-            Input::Command(Command::Count(stock)) => self.count(it, stock, io),
-            Input::Message { from, message } => self.receive(it, from, message, io),
+            Input::Command(Command::Pick(version)) => self.pick(warehouse, version, io),
+            Input::Command(Command::Merge) => self.merge(warehouse, io),
+            Input::Command(Command::Count(stock)) => self.count(warehouse, stock, io),
+            Input::Message { from, message } => self.receive(warehouse, from, message, io),
             Input::Timer(Timer::Sync) => {
-                it.round = Round::Idle;
+                warehouse.round = Round::Idle;
                 io.line(Line::SendAgain);
-                let behind = self.stale_peers(it, io.me());
-                self.push(it, behind, io);
+                let behind = self.stale_peers(warehouse, io.me());
+                self.push(warehouse, behind, io);
             }
             Input::Command(Command::Look(_) | Command::Book(..) | Command::Forget)
             | Input::Forced(_) => {}
@@ -211,49 +216,52 @@ impl VersionVectors {
 
     fn receive(
         &self,
-        it: &mut Warehouse,
+        warehouse: &mut Warehouse,
         from: NodeId,
         message: Message,
         io: &mut Context<'_, Self>,
     ) {
         match message {
             Message::Sync { record, revision } => {
-                self.merge_record(it, from, &record, io);
-                if it.record == record {
+                self.merge_record(warehouse, from, &record, io);
+                if warehouse.record == record {
                     self.acknowledge(from, revision, io);
                 } else {
                     io.line(Line::SendMerged);
-                    let (record, own) = (it.record.clone(), it.revision());
+                    let (record, own) = (warehouse.record.clone(), warehouse.revision());
                     io.send(from, Message::Back { record, revision: own, heard: revision });
                 }
             }
             Message::Back { record, revision, heard } => {
-                it.handle_ack(from, heard);
-                self.merge_record(it, from, &record, io);
+                warehouse.handle_ack(from, heard);
+                self.merge_record(warehouse, from, &record, io);
                 self.acknowledge(from, revision, io);
             }
             Message::Have { revision } => {
                 io.line(Line::SendAgain);
-                it.handle_ack(from, revision);
+                warehouse.handle_ack(from, revision);
             }
-            Message::Look { op } => self.handle_read(it, from, op, io),
+            Message::Look { op } => self.handle_read(warehouse, from, op, io),
             Message::Book { op, delta, base, context } => {
-                self.record_clerk_write(it, from, (op, delta), base, context, io);
+                self.record_clerk_write(warehouse, from, (op, delta), base, context, io);
             }
             Message::Stock { .. } | Message::Booked { .. } => {}
         }
     }
 
     /// Returns the warehouses that are not known to have the current record.
-    fn stale_peers(&self, it: &Warehouse, me: NodeId) -> Vec<NodeId> {
-        let now = it.revision();
-        self.others(me).filter(|id| it.known.get(id) != Some(&now)).collect()
+    fn stale_peers(&self, warehouse: &Warehouse, me: NodeId) -> Vec<NodeId> {
+        let current = warehouse.revision();
+        self.others(me).filter(|id| warehouse.known.get(id) != Some(&current)).collect()
     }
 
-    fn push(&self, it: &Warehouse, to: Vec<NodeId>, io: &mut Context<'_, Self>) {
-        io.note(Note::Pushed { to: to.clone(), held: self.summary(it, io.me()) });
+    fn push(&self, warehouse: &Warehouse, to: Vec<NodeId>, io: &mut Context<'_, Self>) {
+        io.note(Note::Pushed { to: to.clone(), held: self.summary(warehouse, io.me()) });
         for id in to {
-            io.send(id, Message::Sync { record: it.record.clone(), revision: it.revision() });
+            io.send(
+                id,
+                Message::Sync { record: warehouse.record.clone(), revision: warehouse.revision() },
+            );
         }
     }
 
@@ -267,54 +275,54 @@ impl VersionVectors {
     }
 
     /// Keeps the sync timer armed while any warehouse is behind, and disarms it otherwise.
-    fn update_sync_timer(&self, it: &mut Warehouse, io: &mut Context<'_, Self>) {
+    fn update_sync_timer(&self, warehouse: &mut Warehouse, io: &mut Context<'_, Self>) {
         let Some(period) = self.sync_period() else { return };
-        let next = match self.stale_peers(it, io.me()).is_empty() {
+        let next = match self.stale_peers(warehouse, io.me()).is_empty() {
             true => Round::Idle,
             false => Round::Armed,
         };
-        match (it.round, next) {
+        match (warehouse.round, next) {
             (Round::Idle, Round::Armed) => {
                 io.arm_between(Timer::Sync, Span(period.0 / 2), Span(period.0 * 3 / 2));
             }
             (Round::Armed, Round::Idle) => io.disarm(Timer::Sync),
             _ => {}
         }
-        it.round = next;
+        warehouse.round = next;
     }
 
     /// Merges a record received from another warehouse.
     fn merge_record(
         &self,
-        it: &mut Warehouse,
+        warehouse: &mut Warehouse,
         from: NodeId,
-        theirs: &Record,
+        received: &Record,
         io: &mut Context<'_, Self>,
     ) {
         io.line(Line::OnRecord);
-        let (before, had) = (it.record.clone(), it.record.dots());
+        let (before, had) = (warehouse.record.clone(), warehouse.record.dots());
         let by = self.comparison_basis(io);
-        it.record.sync(theirs, by.order());
-        let pruned = self.prune_vectors(it, None, io);
-        if it.record != before {
-            it.changes += 1;
+        warehouse.record.sync(received, by.order());
+        let pruned = self.prune_vectors(warehouse, None, io);
+        if warehouse.record != before {
+            warehouse.changes += 1;
         }
-        if it.record == *theirs {
-            it.known.insert(from, it.revision());
+        if warehouse.record == *received {
+            warehouse.known.insert(from, warehouse.revision());
         }
         let comparison = Comparison {
             from,
-            found: compare_records(theirs, &before, by),
+            found: compare_records(received, &before, by),
             by,
-            mine: before.newness(),
-            theirs: theirs.newness(),
-            came: theirs.dots(),
+            mine: before.record_tag(),
+            theirs: received.record_tag(),
+            came: received.dots(),
             had,
-            held: self.summary_with_highlight(it, io),
+            held: self.summary_with_highlight(warehouse, io),
         };
         self.highlight_merge_lines(&comparison, io);
         io.note(Note::Compared(comparison));
-        if it.record != before {
+        if warehouse.record != before {
             pruned.into_iter().for_each(|note| io.note(note));
         }
     }
@@ -379,8 +387,8 @@ impl VersionVectors {
     }
 
     /// Returns the stock that the record of warehouse `me` shows.
-    pub fn shows(&self, it: &Warehouse, me: NodeId) -> ShownStock {
-        let versions = it.record.versions();
+    pub fn shown_stock(&self, warehouse: &Warehouse, me: NodeId) -> ShownStock {
+        let versions = warehouse.record.versions();
         match self.value(me, &versions) {
             Some(value) => ShownStock::One(value.stock),
             None => ShownStock::Open(versions.iter().map(|version| version.value.stock).collect()),
@@ -388,19 +396,19 @@ impl VersionVectors {
     }
 
     /// Summarizes the record of warehouse `me` for a note.
-    pub(super) fn summary(&self, it: &Warehouse, me: NodeId) -> RecordSummary {
-        let (dots, vector) = (it.record.dots(), it.record.context());
-        RecordSummary { dots, vector, shows: self.shows(it, me) }
+    pub(super) fn summary(&self, warehouse: &Warehouse, me: NodeId) -> RecordSummary {
+        let (dots, vector) = (warehouse.record.dots(), warehouse.record.context());
+        RecordSummary { dots, vector, shows: self.shown_stock(warehouse, me) }
     }
 
     /// Returns the same result as `summary`. If the record has siblings, also highlights the
     /// pseudocode lines that resolve them.
     pub(super) fn summary_with_highlight(
         &self,
-        it: &Warehouse,
+        warehouse: &Warehouse,
         io: &mut Context<'_, Self>,
     ) -> RecordSummary {
-        let held = self.summary(it, io.me());
+        let held = self.summary(warehouse, io.me());
         if held.dots.len() > 1 {
             io.line(self.resolution());
             io.line(Line::SameForAll);
@@ -409,26 +417,32 @@ impl VersionVectors {
     }
 
     /// Answers a clerk's read request.
-    fn handle_read(&self, it: &Warehouse, from: NodeId, op: OpId, io: &mut Context<'_, Self>) {
+    fn handle_read(
+        &self,
+        warehouse: &Warehouse,
+        from: NodeId,
+        op: OpId,
+        io: &mut Context<'_, Self>,
+    ) {
         io.line(Line::OnLook);
-        let versions = it.record.versions();
+        let versions = warehouse.record.versions();
         let value = match self.resolve {
             Resolve::KeepSiblings if versions.len() > 1 => None,
             _ => self.value(io.me(), &versions),
         };
         let versions = versions.into_iter().cloned().collect();
-        let context = it.record.context();
+        let context = warehouse.record.context();
         io.send(from, Message::Stock { op, versions, value, context });
     }
 }
 
 /// Returns the received record's relation to the local one.
-fn compare_records(theirs: &Record, mine: &Record, by: CompareBy) -> CausalOrder {
-    let (Kind::Newest(theirs), Kind::Newest(mine)) = (&theirs.kind, &mine.kind) else {
-        return by.order()(&theirs.context().counts.0, &mine.context().counts.0);
+fn compare_records(received: &Record, local: &Record, by: CompareBy) -> CausalOrder {
+    let (Kind::Newest(received), Kind::Newest(local)) = (&received.kind, &local.kind) else {
+        return by.order()(&received.context().counts.0, &local.context().counts.0);
     };
     let key = |one: &Option<Stamped>| one.as_ref().map(|stamped| (stamped.at, stamped.version.dot));
-    match key(theirs).cmp(&key(mine)) {
+    match key(received).cmp(&key(local)) {
         Ordering::Less => CausalOrder::Before,
         Ordering::Equal => CausalOrder::Same,
         Ordering::Greater => CausalOrder::After,

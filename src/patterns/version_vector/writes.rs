@@ -35,12 +35,12 @@ impl VersionVectors {
     /// Records a movement by the warehouse's own workers, on top of its current record.
     pub(super) fn record_movement(
         &self,
-        it: &mut Warehouse,
+        warehouse: &mut Warehouse,
         delta: i64,
         io: &mut Context<'_, Self>,
     ) {
         io.line(Line::OnMovement);
-        let versions = it.record.versions();
+        let versions = warehouse.record.versions();
         let seen = match self.is_enabled(Line::SayWhatYouRead) {
             true => self.value(io.me(), &versions),
             false => None,
@@ -49,7 +49,7 @@ impl VersionVectors {
         // off. The movement is then a blind write: it starts from the opening stock and does not
         // claim to have read any version.
         let (read, base) = match seen {
-            Some(value) => (Read::Here(it.record.dots()), value),
+            Some(value) => (Read::Here(warehouse.record.dots()), value),
             None => (Read::Nothing, Value::opening(self.opening)),
         };
         if let Some(rejection) = reject_shortage(&base, delta, io) {
@@ -59,73 +59,79 @@ impl VersionVectors {
         if matches!(read, Read::Here(_)) {
             io.line(Line::SayWhatYouRead);
         }
-        self.store(it, WriteKind::Movement(delta), read, base, io);
+        self.store(warehouse, WriteKind::Movement(delta), read, base, io);
     }
 
     /// Resolves a conflict manually by keeping one sibling.
-    pub(super) fn pick(&self, it: &mut Warehouse, wanted: Dot, io: &mut Context<'_, Self>) {
-        let versions = it.record.versions();
+    pub(super) fn pick(&self, warehouse: &mut Warehouse, wanted: Dot, io: &mut Context<'_, Self>) {
+        let versions = warehouse.record.versions();
         if versions.len() < 2 {
             io.note(Note::NoConflict { has: versions.len() });
             return;
         }
         let Some(kept) = versions.iter().find(|version| version.dot == wanted) else {
-            io.note(Note::NoSuch { wanted, has: it.record.dots() });
+            io.note(Note::NoSuch { wanted, has: warehouse.record.dots() });
             return;
         };
-        let (what, base) = (WriteKind::Picked(wanted), kept.value.clone());
-        self.store(it, what, Read::Here(it.record.dots()), base, io);
+        let (kind, base) = (WriteKind::Picked(wanted), kept.value.clone());
+        self.store(warehouse, kind, Read::Here(warehouse.record.dots()), base, io);
     }
 
     /// Resolves a conflict manually by merging the movements of all siblings.
-    pub(super) fn merge(&self, it: &mut Warehouse, io: &mut Context<'_, Self>) {
-        let versions = it.record.versions();
+    pub(super) fn merge(&self, warehouse: &mut Warehouse, io: &mut Context<'_, Self>) {
+        let versions = warehouse.record.versions();
         if versions.len() < 2 {
             io.note(Note::NoConflict { has: versions.len() });
             return;
         }
         let base = merge_movements(self.opening, &versions);
-        self.store(it, WriteKind::Merged, Read::Here(it.record.dots()), base, io);
+        self.store(warehouse, WriteKind::Merged, Read::Here(warehouse.record.dots()), base, io);
     }
 
     /// Records that a person counted `stock` items on the shelves. The count is stored as one more
     /// movement: the difference between `stock` and the result of merging all known movements.
-    pub(super) fn count(&self, it: &mut Warehouse, stock: i64, io: &mut Context<'_, Self>) {
-        let versions = it.record.versions();
+    pub(super) fn count(&self, warehouse: &mut Warehouse, stock: i64, io: &mut Context<'_, Self>) {
+        let versions = warehouse.record.versions();
         let base = merge_movements(self.opening, &versions);
         let delta = stock.saturating_sub(base.stock);
-        self.store(it, WriteKind::Counted(delta), Read::Here(it.record.dots()), base, io);
+        self.store(
+            warehouse,
+            WriteKind::Counted(delta),
+            Read::Here(warehouse.record.dots()),
+            base,
+            io,
+        );
     }
 
     fn store(
         &self,
-        it: &mut Warehouse,
-        what: WriteKind,
+        warehouse: &mut Warehouse,
+        kind: WriteKind,
         read: Read,
         base: Value,
         io: &mut Context<'_, Self>,
     ) {
-        it.asked = it.asked.saturating_add(1);
-        let op = OpId { at: io.me(), number: it.asked };
+        warehouse.asked = warehouse.asked.saturating_add(1);
+        let op = OpId { at: io.me(), number: warehouse.asked };
         let context = match read {
-            Read::Here(_) => Some(it.record.context().counts.0),
+            Read::Here(_) => Some(warehouse.record.context().counts.0),
             Read::Nothing | Read::Before => None,
         };
         let by = Writer::Warehouse(io.me());
-        self.write(it, Draft { op, what, by, read, context, base }, io);
+        self.write(warehouse, Draft { op, what: kind, by, read, context, base }, io);
     }
 
     /// Records a clerk's movement. A duplicate request is acknowledged but not recorded again.
     pub(super) fn record_clerk_write(
         &self,
-        it: &mut Warehouse,
+        warehouse: &mut Warehouse,
         from: NodeId,
         (op, delta): (OpId, i64),
         base: Value,
         context: Option<Vector>,
         io: &mut Context<'_, Self>,
     ) {
-        let stored = it.done.get(&op).copied();
+        let stored = warehouse.done.get(&op).copied();
         let dot = match stored.filter(|_| io.line(Line::BookOnce)) {
             Some(dot) => {
                 io.note(Note::Again { dot });
@@ -134,9 +140,10 @@ impl VersionVectors {
             None => {
                 let read = if context.is_some() { Read::Before } else { Read::Nothing };
                 let context = context.map(|context| context.counts.0);
-                let (what, by) = (WriteKind::Movement(delta), self.writer(from));
-                let dot = self.write(it, Draft { op, what, by, read, context, base }, io);
-                it.done.insert(op, dot);
+                let (kind, by) = (WriteKind::Movement(delta), self.writer(from));
+                let dot =
+                    self.write(warehouse, Draft { op, what: kind, by, read, context, base }, io);
+                warehouse.done.insert(op, dot);
                 dot
             }
         };
@@ -144,38 +151,38 @@ impl VersionVectors {
     }
 
     /// Assigns a dot to a write and stores it.
-    fn write(&self, it: &mut Warehouse, draft: Draft, io: &mut Context<'_, Self>) -> Dot {
-        let Draft { op, what, by, read, context, base } = draft;
+    fn write(&self, warehouse: &mut Warehouse, draft: Draft, io: &mut Context<'_, Self>) -> Dot {
+        let Draft { op, what: kind, by, read, context, base } = draft;
         let uses_timestamps = self.scheme == Scheme::LastWriterWins;
         io.line(if uses_timestamps { Line::StampWrite } else { Line::CountWrite });
         // Only highlight the line here. Switching it off takes effect in `boot`, which then resets
         // the write counter after a crash.
         io.line(Line::NumberOnce);
-        it.counted += 1;
-        let dot = Dot { who: io.me(), count: it.counted };
-        let value = match what {
+        warehouse.counted += 1;
+        let dot = Dot { who: io.me(), count: warehouse.counted };
+        let value = match kind {
             WriteKind::Movement(delta) | WriteKind::Counted(delta) => base.moved(dot, delta),
             WriteKind::Merged | WriteKind::Picked(_) => base,
         };
-        let before = it.record.dots();
+        let before = warehouse.record.dots();
         let version = Version { dot, by, value };
         let context = match io.line(Line::ReplaceWhatWasRead) {
             true => context,
             // The rule is off, so treat every existing version as read. The write replaces them
             // all.
-            false => Some(it.record.context().counts.0),
+            false => Some(warehouse.record.context().counts.0),
         };
-        it.record.write(Write { version, context, at: io.now() });
-        it.changes += 1;
+        warehouse.record.write(Write { version, context, at: io.now() });
+        warehouse.changes += 1;
         io.line(Line::KeepEntries);
-        let pruned = self.prune_vectors(it, Some(dot.who), io);
-        let held = self.summary_with_highlight(it, io);
+        let pruned = self.prune_vectors(warehouse, Some(dot.who), io);
+        let held = self.summary_with_highlight(warehouse, io);
         let gone = before.into_iter().filter(|old| !held.dots.contains(old)).collect();
-        let tag = it.record.tag(dot).filter(|_| held.dots.contains(&dot));
+        let tag = warehouse.record.tag(dot).filter(|_| held.dots.contains(&dot));
         if tag.is_none() {
             io.line(Line::LaterTime);
         }
-        io.note(Note::Booked(StoredWrite { op, what, by, dot, tag, read, gone, held }));
+        io.note(Note::Booked(StoredWrite { op, what: kind, by, dot, tag, read, gone, held }));
         pruned.into_iter().for_each(|note| io.note(note));
         dot
     }
@@ -184,7 +191,7 @@ impl VersionVectors {
     /// `writer` is the warehouse that has just written, if any. Its entry is marked as updated now.
     pub(super) fn prune_vectors(
         &self,
-        it: &mut Warehouse,
+        warehouse: &mut Warehouse,
         writer: Option<NodeId>,
         io: &Context<'_, Self>,
     ) -> Option<Note> {
@@ -196,10 +203,10 @@ impl VersionVectors {
             return None;
         }
         if let Some(who) = writer {
-            it.record.counted(who, io.now());
+            warehouse.record.note_write_time(who, io.now());
         }
-        let gone = it.record.prune(Pruning::to(usize::from(max_entries)), io.now());
-        let vector = it.record.context();
+        let gone = warehouse.record.prune(Pruning::to(usize::from(max_entries)), io.now());
+        let vector = warehouse.record.context();
         (!gone.is_empty()).then_some(Note::Pruned { gone, vector })
     }
 }

@@ -35,7 +35,8 @@ impl Bars {
             // Close an interval whose expiry time has passed, even if the node now reports the same
             // state with a later expiry.
             let has_expired = bar.what.until.is_some_and(|until| until < time);
-            let continued = states.iter().find(|state| !has_expired && bar.what.goes_on_as(state));
+            let continued =
+                states.iter().find(|state| !has_expired && bar.what.is_same_state(state));
             match continued {
                 Some(state) => bar.what.until = state.until,
                 None => bar.to = Some(at),

@@ -36,9 +36,9 @@ pub(super) struct TraceBuilder {
     pub(super) stretches: Vec<Stretch>,
     pub(super) clock_history: ClockHistory,
     pub(super) bars: Bars,
-    pub(super) waits: CountdownHistory,
+    pub(super) countdowns: CountdownHistory,
     pub(super) complaints: Vec<Complaint>,
-    pub(super) corrected: Option<u32>,
+    pub(super) first_corrected_event: Option<u32>,
     /// The symbols for the legend, each once.
     pub(super) symbols: Vec<Symbol>,
     last_event_by_node: Vec<Option<u32>>,
@@ -89,9 +89,9 @@ impl TraceBuilder {
             stretches: Vec::new(),
             clock_history: ClockHistory::default(),
             bars: Bars::default(),
-            waits: CountdownHistory::new(cast.len()),
+            countdowns: CountdownHistory::new(cast.len()),
             complaints: Vec::new(),
-            corrected: None,
+            first_corrected_event: None,
             symbols: Vec::new(),
             last_event_by_node: vec![None; cast.len()],
             last_global: None,
@@ -144,7 +144,7 @@ impl TraceBuilder {
     pub(super) fn skipped(&mut self, skips: &[String], count: u32) -> SortedSet<u32> {
         let mut skipped = SortedSet::new();
         for text in skips {
-            match plan::skipped(text, count) {
+            match plan::skipped_lines(text, count) {
                 Some(lines) => skipped.extend(lines),
                 None => {
                     let why = format!("the script has lines 1 to {count}");
@@ -181,7 +181,7 @@ impl TraceBuilder {
             text: details.text,
             cause: step.cause,
             before,
-            message: step.flight,
+            message: step.message,
             sent: step.sent.to_vec(),
             notes: details.notes,
             chip: details.badge,
@@ -258,11 +258,11 @@ impl TraceBuilder {
             end: details.end,
             opening,
             entrances,
-            first_corrected_event: self.corrected,
+            first_corrected_event: self.first_corrected_event,
             symbols: self.symbols,
             stage,
             cache: Cache::new(details.vector_clock_nodes),
-            countdowns: self.waits,
+            countdowns: self.countdowns,
             statements: details.statements,
             imported: None,
         }
@@ -288,10 +288,10 @@ fn entrances(joins_later: &[bool], records: &[Record], messages: &[Message]) -> 
 
 /// Truncates a long list of complaints, and says how many were omitted.
 fn truncate_complaints(mut complaints: Vec<Complaint>) -> Vec<Complaint> {
-    const MOST: usize = 100;
-    if complaints.len() > MOST {
-        let more = complaints.len() - MOST;
-        complaints.truncate(MOST);
+    const COMPLAINTS_MAX: usize = 100;
+    if complaints.len() > COMPLAINTS_MAX {
+        let more = complaints.len() - COMPLAINTS_MAX;
+        complaints.truncate(COMPLAINTS_MAX);
         complaints.push(Complaint::new("…", &format!("{more} further parts cannot be used")));
     }
     complaints

@@ -73,25 +73,25 @@ impl<L: Lesson> Recorder<'_, L> {
 pub(super) fn titles<L: Lesson>(
     lesson: &L,
     world: &World<L>,
-    flights: &[Envelope<L>],
+    envelopes: &[Envelope<L>],
 ) -> Vec<(MessageName, String)> {
     let title = |it: &Envelope<L>| Some((it.name, lesson.message_title(world, &it.message)?));
-    let mut titles: Vec<(MessageName, String)> = flights.iter().filter_map(title).collect();
+    let mut titles: Vec<(MessageName, String)> = envelopes.iter().filter_map(title).collect();
     sort_by_key(&mut titles, |(name, _)| *name);
     titles
 }
 
-pub(super) fn to_message<L: Lesson>(flight: Envelope<L>) -> Message {
+pub(super) fn to_message<L: Lesson>(envelope: Envelope<L>) -> Message {
     Message {
-        name: flight.name,
-        label: flight.message.to_string(),
-        look: L::look(&flight.message),
-        is_routine: L::is_routine(&flight.message),
-        sent_by: flight.sent_by,
-        sent: flight.sent,
-        held: flight.held,
-        copy_of: flight.copy_of,
-        ending: match flight.journey {
+        name: envelope.name,
+        label: envelope.message.to_string(),
+        look: L::look(&envelope.message),
+        is_routine: L::is_routine(&envelope.message),
+        sent_by: envelope.sent_by,
+        sent: envelope.sent,
+        held: envelope.held,
+        copy_of: envelope.copy_of,
+        ending: match envelope.journey {
             DeliveryStatus::Arrived(event) => Ending::Arrived(event),
             DeliveryStatus::Lost(event, loss) => Ending::Lost(event, loss),
             DeliveryStatus::Due(due) => Ending::Open(Some(due)),

@@ -4,7 +4,7 @@
 #[cfg(test)]
 use super::Recorder;
 use super::costs::CostCounter;
-use super::plan::{PendingCue, skipped, take_triggered};
+use super::plan::{PendingCue, skipped_lines, take_triggered};
 use super::properties::PropertyMonitor;
 use super::{SEED, cast, new_simulation};
 use crate::lesson::intervention;
@@ -35,16 +35,16 @@ pub fn measure<L: Lesson>(link: &Link) -> Measured {
 pub fn measure_each<L: Lesson>(
     link: &Link,
     mut seeds: RangeInclusive<u32>,
-    take: &mut dyn FnMut(u32, Measured) -> bool,
+    on_result: &mut dyn FnMut(u32, Measured) -> bool,
 ) {
     let (mut values, _) = L::params().resolve(&link.params);
     let extra_seeds = if L::looks_at_seed() { 0 } else { usize::MAX };
     while let Some(first) = seeds.next() {
         values.set(SEED, Value::Number(first.into()));
         let lesson = L::new(&values);
-        let mut series = SeedRunner::new(&lesson, &values, link);
+        let mut runner = SeedRunner::new(&lesson, &values, link);
         for seed in std::iter::once(first).chain(seeds.by_ref().take(extra_seeds)) {
-            if !take(seed, series.run(seed.into())) {
+            if !on_result(seed, runner.run(seed.into())) {
                 return;
             }
         }
@@ -68,14 +68,14 @@ struct SeedRunner<'l, L: Lesson> {
 impl<'l, L: Lesson> SeedRunner<'l, L> {
     fn new(lesson: &'l L, values: &Values, link: &Link) -> Self {
         let simulation = new_simulation(lesson, values, EVENTS_MAX);
-        let judge = PropertyMonitor::new(lesson);
+        let monitor = PropertyMonitor::new(lesson);
         SeedRunner {
             lesson,
             initial_world: simulation.world().clone(),
             simulation,
             plan: Plan::new(lesson, link),
-            initial_verdicts: judge.verdicts.clone(),
-            monitor: judge,
+            initial_verdicts: monitor.verdicts.clone(),
+            monitor,
             cost_counter: CostCounter::default(),
         }
     }
@@ -83,17 +83,17 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
     fn run(&mut self, seed: u64) -> Measured {
         let SeedRunner {
             lesson,
-            initial_world: first,
+            initial_world,
             simulation,
             plan,
-            monitor: judge,
-            initial_verdicts: unjudged,
-            cost_counter: ledger,
+            monitor,
+            initial_verdicts,
+            cost_counter,
         } = self;
-        simulation.restart(first, seed);
+        simulation.restart(initial_world, seed);
         let mut waiting = plan.schedule(simulation);
-        judge.verdicts.clone_from(unjudged);
-        ledger.clear();
+        monitor.verdicts.clone_from(initial_verdicts);
+        cost_counter.clear();
         let end = loop {
             let step = match simulation.step() {
                 Ok(step) => step,
@@ -101,20 +101,20 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
             };
             let (world, flights) = (simulation.world(), simulation.flights());
             let moment = Moment { protocol: *lesson, world, step: &step, flights };
-            for (property, standing) in judge.evaluate(&moment) {
-                judge.set(property, standing, world);
+            for (property, status) in monitor.evaluate(&moment) {
+                monitor.set(property, status, world);
             }
-            ledger.count(*lesson, &moment);
-            for (act, wait, number) in take_triggered(&mut waiting, &moment) {
-                let at = (step.time.after(wait), Priority::Script);
+            cost_counter.count(*lesson, &moment);
+            for (act, delay, number) in take_triggered(&mut waiting, &moment) {
+                let at = (step.time.after(delay), Priority::Script);
                 simulation.post(at, act, number, Some(step.index));
             }
         };
         let (world, flights) = (simulation.world(), simulation.flights());
-        judge.close(world, end, ledger.times.len() as u32 - 1);
-        let run = Run { world, flights, times: &ledger.times, costs: ledger.costs };
+        monitor.close(world, end, cost_counter.times.len() as u32 - 1);
+        let run = Run { world, flights, times: &cost_counter.times, costs: cost_counter.costs };
         let metrics = lesson.metrics(&run);
-        Measured { metrics, verdicts: std::mem::take(&mut judge.verdicts), end }
+        Measured { metrics, verdicts: std::mem::take(&mut monitor.verdicts), end }
     }
 }
 
@@ -140,7 +140,7 @@ impl<L: Lesson> Plan<L> {
         let script = lesson.script();
         let count = script.len() as u32;
         let is_skipped = |line| {
-            let mut skips = link.skips.iter().filter_map(|text| skipped(text, count));
+            let mut skips = link.skips.iter().filter_map(|text| skipped_lines(text, count));
             skips.any(|lines| lines.contains(&line))
         };
         for ((line, cue), number) in (1..).zip(script).zip(numbers) {

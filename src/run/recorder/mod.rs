@@ -71,7 +71,7 @@ async fn record_run<L: Lesson>(link: Link, events: u32, progress: SharedProgress
         recorder.builder.interventions.iter().filter_map(|act| act.time).max().unwrap_or(Time(0));
     let end = loop {
         if lesson.is_slow() {
-            retry_until_complete(|| simulation.rehearse()).await;
+            retry_until_complete(|| simulation.dry_run()).await;
             yield_now().await;
         }
         match simulation.step() {
@@ -150,22 +150,22 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             let now = (step.index, step.time);
             self.builder.bars.update(self.lesson.lasting(world, node), node, now);
             let timer = self.lesson.awaits(world, node);
-            let wait = timer.and_then(|timer| {
+            let countdown = timer.and_then(|timer| {
                 let (start, due) = simulation.armed(node, timer)?;
                 Some(Countdown { what: timer.to_string(), start, due })
             });
-            self.builder.waits.update(wait, node, step.index);
+            self.builder.countdowns.update(countdown, node, step.index);
         }
         for (beat, update) in retry_until_complete(|| self.story_updates(&moment)).await {
             apply_update(&mut self.builder.parts[beat], update, step.index);
         }
         yield_now().await;
-        for (property, standing) in retry_until_complete(|| self.monitor.evaluate(&moment)).await {
-            self.monitor.set(property, standing, world);
+        for (property, status) in retry_until_complete(|| self.monitor.evaluate(&moment)).await {
+            self.monitor.set(property, status, world);
         }
         self.cost_counter.count(self.lesson, &moment);
-        if self.builder.corrected.is_none() && self.lesson.is_corrected(&moment) {
-            self.builder.corrected = Some(step.index);
+        if self.builder.first_corrected_event.is_none() && self.lesson.is_corrected(&moment) {
+            self.builder.first_corrected_event = Some(step.index);
         }
         self.builder.record_step(&summary, details);
         if step.index == 0 {
@@ -191,7 +191,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             let update = match (&part.at, &beat.predict) {
                 (None, predict) => (beat.when)(moment).map(|text| {
                     let asks = predict.as_ref().is_some_and(|it| (it.premise)(moment));
-                    StoryUpdate::Happened { text, asks }
+                    StoryUpdate::Triggered { text, asks }
                 }),
                 (Some(_), Some(predict)) if is_open => {
                     (predict.settle)(moment).map(StoryUpdate::Answered)
@@ -254,14 +254,14 @@ impl<'l, L: Lesson> Recorder<'l, L> {
 enum StoryUpdate {
     /// The part was triggered, with `text` as its narration. `asks` is true if the part has a
     /// prediction question whose premise holds at this step.
-    Happened { text: String, asks: bool },
+    Triggered { text: String, asks: bool },
     /// The run revealed the index of the correct answer.
     Answered(usize),
 }
 
 fn apply_update(part: &mut NarratedPart, update: StoryUpdate, index: u32) {
     match update {
-        StoryUpdate::Happened { text, asks } => {
+        StoryUpdate::Triggered { text, asks } => {
             (part.at, part.text) = (Some(index), text);
             part.predict.take_if(|_| !asks);
         }

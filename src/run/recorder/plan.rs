@@ -35,8 +35,8 @@ pub(super) fn take_triggered<L: Lesson>(
 ) -> Vec<TriggeredCue<L>> {
     let mut due = Vec::new();
     waiting.retain(|waiting| match waiting.cue.due(moment) {
-        Some((act, wait)) => {
-            due.push((act, wait, waiting.number));
+        Some((act, delay)) => {
+            due.push((act, delay, waiting.number));
             false
         }
         None => true,
@@ -46,7 +46,7 @@ pub(super) fn take_triggered<L: Lesson>(
 
 /// Returns the numbers of the lines that `skip=text` leaves out of a script of `count` lines.
 /// Returns `None` unless `text` is a valid line number or "all".
-pub(super) fn skipped(text: &str, count: u32) -> Option<RangeInclusive<u32>> {
+pub(super) fn skipped_lines(text: &str, count: u32) -> Option<RangeInclusive<u32>> {
     match text.parse::<u32>() {
         Ok(line) if (1..=count).contains(&line) => Some(line..=line),
         _ => (text == "all").then_some(1..=count),
@@ -105,8 +105,8 @@ impl<L: Lesson> Recorder<'_, L> {
         step: &Step<L>,
         simulation: &mut Simulation<'_, L>,
     ) {
-        for (act, wait, number) in due {
-            let time = step.time.after(wait);
+        for (act, delay, number) in due {
+            let time = step.time.after(delay);
             self.builder.interventions[number as usize].time = Some(time);
             simulation.post((time, Priority::Script), act, number, Some(step.index));
         }

@@ -60,9 +60,9 @@ impl<'l, L: Lesson> PropertyMonitor<'l, L> {
     }
 
     /// Sets the status of a property. `world` is the state after the deciding event.
-    pub(super) fn set(&mut self, property: usize, standing: PropertyStatus, world: &World<L>) {
-        let is_broken = matches!(standing, PropertyStatus::Broken(..));
-        self.verdicts[property].standing = standing;
+    pub(super) fn set(&mut self, property: usize, status: PropertyStatus, world: &World<L>) {
+        let is_broken = matches!(status, PropertyStatus::Broken(..));
+        self.verdicts[property].standing = status;
         if is_broken {
             apply_exemption(self.lesson, world, &mut self.verdicts[property]);
         }
@@ -111,7 +111,7 @@ fn apply_exemption<L: Lesson>(lesson: &L, world: &World<L>, verdict: &mut Verdic
 
 /// Returns the verdict of a property before the first event.
 fn initial_verdict<L: Lesson>(lesson: &L, property: &Property<L>) -> Verdict {
-    let (when, standing) = match property.when {
+    let (when, status) = match property.when {
         When::Always => ("always", PropertyStatus::Held),
         When::Sometimes => ("sometimes", PropertyStatus::NeverReached),
         When::Finally => {
@@ -125,5 +125,5 @@ fn initial_verdict<L: Lesson>(lesson: &L, property: &Property<L>) -> Verdict {
         None => (name, property.about),
     };
     let promised = (property.promised)(lesson);
-    Verdict { name, id, exported, title, about, when, promised, standing }
+    Verdict { name, id, exported, title, about, when, promised, standing: status }
 }

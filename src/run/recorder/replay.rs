@@ -30,7 +30,7 @@ const KEY_FRAME_INTERVAL_PER_NODE: usize = 5;
 /// The data for replay: key frames, and every event with its time and its random draws.
 pub(super) struct Replay<L: Lesson> {
     lesson: L,
-    frames: Vec<World<L>>,
+    key_frames: Vec<World<L>>,
     log: Vec<(Option<Event<L>>, Time, Vec<u32>)>,
     /// Every note with its event and node. Recorded only if the pattern draws scenes.
     notes: Vec<(u32, NodeId, L::Note)>,
@@ -44,7 +44,7 @@ pub(super) struct Replay<L: Lesson> {
 impl<L: Lesson> Replay<L> {
     pub(super) fn new(lesson: L) -> Replay<L> {
         let (notes, payloads, recent) = (Vec::new(), Vec::new(), RefCell::default());
-        Replay { lesson, frames: Vec::new(), log: Vec::new(), notes, payloads, recent }
+        Replay { lesson, key_frames: Vec::new(), log: Vec::new(), notes, payloads, recent }
     }
 
     pub(super) fn record(&mut self, moment: &Moment<'_, L>) {
@@ -56,7 +56,7 @@ impl<L: Lesson> Replay<L> {
         }
         let event = step.event.clone().filter(|_| step.may_have_changed_world());
         if self.log.len().is_multiple_of(key_frame_interval(after)) {
-            self.frames.push(after.clone());
+            self.key_frames.push(after.clone());
         }
         self.log.push((event, step.time, step.applied.rolls.clone()));
     }
@@ -72,8 +72,8 @@ impl<L: Lesson> Replay<L> {
     /// necessary.
     fn seek(&self, recent: &mut Vec<(usize, World<L>)>, at: usize) {
         let at = at.min(self.log.len() - 1);
-        let frame = at / key_frame_interval(&self.frames[0]);
-        let key = frame * key_frame_interval(&self.frames[0]);
+        let frame = at / key_frame_interval(&self.key_frames[0]);
+        let key = frame * key_frame_interval(&self.key_frames[0]);
         let found = recent.iter().position(|(event, _)| *event == at);
         // If a cached state lies between the key frame and `at`, start from that state. It leaves
         // fewer events to replay.
@@ -84,7 +84,7 @@ impl<L: Lesson> Replay<L> {
                 if recent.len() > 1 {
                     recent.remove(0);
                 }
-                (key, self.frames[frame].clone())
+                (key, self.key_frames[frame].clone())
             }
         };
         while event < at {

@@ -95,7 +95,7 @@ impl GoalRow {
     }
 
     /// Reads a goal in link syntax. An invalid one becomes a row that [`GoalRow::goal`] rejects.
-    pub(super) fn read(text: &str, trace: &Trace) -> GoalRow {
+    pub(super) fn parse(text: &str, trace: &Trace) -> GoalRow {
         let parts = text.split_once('.');
         let known = parts.and_then(|(word, rest)| Some((GoalKind::named(word)?, rest)));
         match known {
@@ -170,7 +170,7 @@ impl BudgetRow {
     }
 
     /// Reads a budget entry in link syntax, valid or not.
-    pub(super) fn read(text: &str) -> BudgetRow {
+    pub(super) fn parse(text: &str) -> BudgetRow {
         let mut parts = text.splitn(3, '.');
         let mut part = || parts.next().unwrap_or_default().to_string();
         let (verb, count, nodes) = (part(), part(), part());

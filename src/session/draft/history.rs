@@ -183,7 +183,7 @@ impl Draft {
             None => exercise.goals.iter().map(ToString::to_string).collect(),
         };
         let mut budget: Vec<BudgetRow> = match &session.link.may {
-            Some(text) => entries(text).map(BudgetRow::read).collect(),
+            Some(text) => entries(text).map(BudgetRow::parse).collect(),
             None => exercise.may.iter().map(BudgetRow::from).collect(),
         };
         budget.retain(|row| row.verb != "set");
@@ -191,7 +191,7 @@ impl Draft {
         Draft {
             is_exercise: true,
             task: exercise.task.clone(),
-            goals: Some(goals.iter().map(|text| GoalRow::read(text, trace)).collect()),
+            goals: Some(goals.iter().map(|text| GoalRow::parse(text, trace)).collect()),
             budget: Some(budget),
             settings: exercise.may.iter().flat_map(Allowed::settings).filter_map(setting).collect(),
             given,

@@ -71,7 +71,7 @@ impl DraftNote {
 
 /// Reads the notes in the link of `session`, including those that exceed a limit.
 pub(super) fn read(session: &Session) -> Vec<DraftNote> {
-    let notes = session.link.notes.iter().filter_map(|typed| Note::read(typed));
+    let notes = session.link.notes.iter().filter_map(|value| Note::parse(value));
     let draft = |(id, Note { at, text, stops })| DraftNote {
         id,
         text,

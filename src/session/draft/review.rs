@@ -150,7 +150,7 @@ impl Draft {
     }
 
     fn solvability(&self, session: &Session, runs: &Runs, link: &Link) -> Solvability {
-        let (exercise, declared) = (Exercise::said(link), &session.declared);
+        let (exercise, declared) = (Exercise::from_link(link), &session.declared);
         let judge = |link: &Link, trace: &Trace| {
             let (params, commands) = (&declared.params, &declared.commands);
             exercise.judge(link, trace, &Vocabulary { params, commands, cast: &trace.cast })

@@ -47,8 +47,8 @@ impl Survey {
         let widths: Vec<usize> = (0..self.lines.len()).map(widest).collect();
         for (name, cells) in &rows {
             write!(out, "{name:>label$}")?;
-            for (cell, wide) in cells.iter().zip(&widths) {
-                write!(out, "  {cell:>wide$}")?;
+            for (cell, cell_width) in cells.iter().zip(&widths) {
+                write!(out, "  {cell:>cell_width$}")?;
             }
             out.push('\n');
         }

@@ -49,8 +49,8 @@ impl Tally {
         let mut tally = Tally { seeds: (first, first), ..Tally::default() };
         if first == 1 {
             let theory = lesson.theory(&lesson.params().resolve(&link.params).0);
-            let sent = |it: &Theory| (it.metric.into(), it.mean.to_bits(), it.source.into());
-            tally.theory = theory.iter().map(sent).collect();
+            let serialize = |it: &Theory| (it.metric.into(), it.mean.to_bits(), it.source.into());
+            tally.theory = theory.iter().map(serialize).collect();
         }
         lesson.measure_each(link, (first, last), &mut |seed, run| {
             tally.seeds.1 = seed;
@@ -97,7 +97,7 @@ impl SurveyRow {
     }
 
     /// Merges a tally into the row. Tallies may arrive in any order, and duplicates are ignored.
-    pub(super) fn take(&mut self, tally: Tally) {
+    pub(super) fn merge(&mut self, tally: Tally) {
         let (first, last) = tally.seeds;
         let at = self.finished_seeds.partition_point(|(from, _)| *from < first);
         let is_new = at == 0 || self.finished_seeds[at - 1].1 < first;

@@ -26,12 +26,13 @@ fn measurements_match_the_theory() {
         for row in survey(&query, vary, 2_000).rows() {
             assert!(!row.theory.is_empty(), "{query}");
             for theory in &row.theory {
-                let seen = row.summary(&Plot::of(theory.metric)).expect("measured");
+                let measured = row.summary(&Plot::of(theory.metric)).expect("measured");
                 // The theoretical value is itself estimated by sampling, so both values have a
                 // sampling error. Allow four standard errors of their difference.
-                let tolerance = 2.0 * seen.margin() * (1.0 + 2_000.0 / 5_000.0_f64).sqrt() + 0.002;
-                let off = (seen.mean - theory.mean).abs();
-                assert!(off < tolerance, "{query} {}: {seen:?} ≠ {theory:?}", row.value);
+                let tolerance =
+                    2.0 * measured.margin() * (1.0 + 2_000.0 / 5_000.0_f64).sqrt() + 0.002;
+                let off = (measured.mean - theory.mean).abs();
+                assert!(off < tolerance, "{query} {}: {measured:?} ≠ {theory:?}", row.value);
             }
         }
     }
@@ -103,16 +104,19 @@ fn a_declared_survey_is_made_of_links() {
             let trace = lesson.run(&row.link(seed));
             trace.metrics.iter().find(|metric| metric.name == name).and_then(|one| one.value)
         };
-        let seen: Vec<f64> = (1..=9).filter_map(|seed| figure(seed, "fresh")).collect();
-        assert_eq!(row.samples.get("fresh").map_or(&[][..], |one| &one.figures), seen);
+        let measured: Vec<f64> = (1..=9).filter_map(|seed| figure(seed, "fresh")).collect();
+        assert_eq!(row.samples.get("fresh").map_or(&[][..], |one| &one.figures), measured);
         if let Some(typical) = row.typical(&SWEEP.plots[0]) {
             let all: Vec<f64> =
                 (1..=9).filter_map(|seed| figure(seed, "write_latency_ms")).collect();
             let mean = all.iter().sum::<f64>() / all.len() as f64;
             let least = all.iter().map(|value| (value - mean).abs()).fold(f64::MAX, f64::min);
             let seed = typical.param("seed").and_then(|it| it.parse().ok()).expect("a seed");
-            let its = figure(seed, "write_latency_ms").expect("a figure");
-            assert!((its - mean).abs() <= least + 1e-9, "{typical}: {its}, mean {mean}");
+            let value_of_seed = figure(seed, "write_latency_ms").expect("a figure");
+            assert!(
+                (value_of_seed - mean).abs() <= least + 1e-9,
+                "{typical}: {value_of_seed}, mean {mean}"
+            );
             assert!(survey.has(&typical));
         }
     }

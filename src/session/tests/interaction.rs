@@ -34,11 +34,11 @@ fn dragging_an_arrow_again_replaces_its_delay() {
         (message, time.expect("it arrives"))
     };
     let sent = session.trace.letters[arrival(&session).0 as usize].sent;
-    for (asked, got) in
+    for (requested, got) in
         [(Time(50_000), Time(50_000)), (Time(7_500), Time(7_500)), (Time(0), sent.after(Span(1)))]
     {
         let (message, _) = arrival(&session);
-        session = session.update(&catalog, Action::Arrive(message, asked));
+        session = session.update(&catalog, Action::Arrive(message, requested));
         assert_eq!(arrival(&session).1, got);
         assert_eq!(session.link.acts.len(), 2, "one order, replaced: {}", session.link);
     }
@@ -217,10 +217,10 @@ fn a_steps_changes_are_described_in_a_sentence() {
     for at in 1..=session.trace.last() {
         let here = session.update(&catalog(), Action::Go(at));
         let Some(node) = here.trace.record(at).node else { continue };
-        let words = here.change_words(node);
+        let sentence = here.describe_changes(node);
         match here.changes(node).is_empty() {
-            true => quiet += usize::from(words.contains("nothing")),
-            false => changed += usize::from(words.starts_with("This step changed ")),
+            true => quiet += usize::from(sentence.contains("nothing")),
+            false => changed += usize::from(sentence.starts_with("This step changed ")),
         }
     }
     assert!(changed > 3, "{changed} {quiet}");
@@ -242,7 +242,7 @@ fn a_part_that_was_passed_over_is_no_longer_announced() {
                 .beats
                 .iter()
                 .any(|other| other.place > part.place && other.at.is_some_and(|there| there <= at));
-            let known = at == trace.last() || later && !session.asked();
+            let known = at == trace.last() || later && !session.has_open_question();
             assert_eq!(session.missed(part), known, "event {at}: {}", part.title);
         }
         let order = session.beats_now();

@@ -21,8 +21,8 @@ fn banner(text: &str, off: &[&str]) -> Option<Violation> {
     let off: Vec<_> = off.iter().map(|id| session.trace.algorithm.line(id).expect(id)).collect();
     let mut blame = Blame::new(lesson, &session, &off);
     assert_eq!(session.violation(&blame).and_then(|it| it.culprit), None, "no run is made yet");
-    for (at, link) in blame.open() {
-        blame.take(at, Outcome::of(&link, &lesson.run(&link)));
+    for (at, link) in blame.pending_runs() {
+        blame.set_outcome(at, Outcome::of(&link, &lesson.run(&link)));
     }
     session.violation(&blame)
 }
@@ -39,7 +39,7 @@ fn a_violation_is_reported_from_its_event_on() {
     assert_eq!(before.violation(&Blame::default()), None);
     let fresh = &before.trace.verdicts[0];
     let absent = capitalize(statements.absent("fresh").expect("a statement"));
-    assert_eq!(before.stands(fresh).words, format!("{absent} yet"));
+    assert_eq!(before.guarantee_status(fresh).words, format!("{absent} yet"));
 }
 
 #[test]

@@ -26,8 +26,8 @@ impl fmt::Display for Variants {
             }
             let label = if width(label) > LABEL_WIDTH { "" } else { label };
             write!(f, "{label:<LABEL_WIDTH$}")?;
-            for (cell, wide) in cells.iter().zip(&widths) {
-                write!(f, "  {cell:>wide$}")?;
+            for (cell, cell_width) in cells.iter().zip(&widths) {
+                write!(f, "  {cell:>cell_width$}")?;
             }
             writeln!(f)
         };

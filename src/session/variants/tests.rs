@@ -63,18 +63,18 @@ fn every_column_is_the_run_of_its_link() {
         assert!(variants.all[own].link.same_experiment(&Link::parse(query)), "{query}");
         for (at, variant) in variants.all.iter().enumerate() {
             let trace = catalog.get("quorum").expect("it").run(&variant.link);
-            let says = |label: &str| {
+            let cell_of = |label: &str| {
                 let line = lines.iter().find(|line| line.label == label).expect(label);
                 line.cells[at].as_ref().map(|cell| (cell.text.as_str(), cell.event))
             };
             let sent = trace.costs.messages.to_string();
-            assert_eq!(says("messages sent"), Some((sent.as_str(), None)), "{}", variant.link);
+            assert_eq!(cell_of("messages sent"), Some((sent.as_str(), None)), "{}", variant.link);
             let badge = trace.stage().cards(trace.last())[0].badge.clone();
-            let first = says(&format!("{} at the end", trace.cast[0].name));
+            let first = cell_of(&format!("{} at the end", trace.cast[0].name));
             assert!(first.is_some_and(|(text, _)| text.starts_with(&badge)), "{first:?}");
             for verdict in &trace.verdicts {
                 if let PropertyStatus::Broken(event, _) = verdict.standing {
-                    let (text, shown) = says(verdict.title).expect("a verdict");
+                    let (text, shown) = cell_of(verdict.title).expect("a verdict");
                     assert!(text.starts_with("broken") && shown == Some(event), "{text}");
                 }
             }
@@ -120,14 +120,14 @@ fn remarks_report_what_another_value_invalidates() {
         let one = variants.all.iter().find(|one| one.value == value).expect(value);
         variants.remarks(one)
     };
-    for (query, name, value, says) in [
+    for (query, name, value, expected) in [
         ("quorum", "n", "3", "R read quorum is 2"),
         ("quorum?r=5", "n", "4", "r=5: it must be between 1 and 4; 3 is used"),
         ("quorum?do=12ms.crash.E", "n", "3", "there is no"),
         ("quorum?do=0.hold.D-E.2", "read_repair", "off", "no such message is sent"),
     ] {
         let all = remarks(query, name, value);
-        assert!(all.iter().any(|one| one.contains(says)), "{query} {name}={value}: {all:?}");
+        assert!(all.iter().any(|one| one.contains(expected)), "{query} {name}={value}: {all:?}");
     }
     assert_eq!(remarks("quorum?do=12ms.crash.B", "n", "5"), [""; 0]);
 }

@@ -31,7 +31,7 @@ pub fn of(param: &Param, present: &Values) -> Vec<Value> {
     };
     let amounts = match now {
         _ if most.saturating_sub(least) < FULL_RANGE_MAX => (least..=most).collect(),
-        Some(0) => ladder(unit(param), most),
+        Some(0) => round_steps(unit(param), most),
         Some(now) => around(now, least, most),
         None => powers(least.max(1), most),
     };
@@ -50,7 +50,7 @@ fn unit(param: &Param) -> i64 {
 }
 
 /// Returns 0, 1, 2, 5 and 10 units, up to `most`.
-fn ladder(unit: i64, most: i64) -> Vec<i64> {
+fn round_steps(unit: i64, most: i64) -> Vec<i64> {
     [0, 1, 2, 5, 10].map(|steps: i64| steps * unit).into_iter().filter(|at| *at <= most).collect()
 }
 

@@ -14,20 +14,20 @@ pub(crate) fn has_order<M: Model>(model: &M, history: &History<M>) -> bool {
 fn can_complete<M: Model>(
     model: &M,
     state: &M::State,
-    left: &[&Operation<M::Call, M::Answer>],
+    remaining: &[&Operation<M::Call, M::Answer>],
 ) -> bool {
-    if left.iter().all(|op| op.returned.is_none()) {
+    if remaining.iter().all(|op| op.returned.is_none()) {
         return true;
     }
-    (0..left.len()).any(|at| {
-        let op = left[at];
-        let before = |other: &&Operation<M::Call, M::Answer>| {
+    (0..remaining.len()).any(|at| {
+        let op = remaining[at];
+        let precedes = |other: &&Operation<M::Call, M::Answer>| {
             other.returned.as_ref().is_some_and(|(returned, _)| *returned < op.invoked)
         };
         let (after, answer) = model.step(state, &op.call);
-        let fits = op.returned.as_ref().is_none_or(|(_, seen)| *seen == answer);
-        let rest = [&left[..at], &left[at + 1..]].concat();
-        fits && !left.iter().any(before) && can_complete(model, &after, &rest)
+        let fits = op.returned.as_ref().is_none_or(|(_, observed)| *observed == answer);
+        let rest = [&remaining[..at], &remaining[at + 1..]].concat();
+        fits && !remaining.iter().any(precedes) && can_complete(model, &after, &rest)
     })
 }
 
@@ -57,8 +57,8 @@ where
                     !has_order(model, &relax_except(&history, set, None)),
                     "too small: {context}"
                 );
-                let enough = |one| has_order(model, &relax_except(&history, set, Some(one)));
-                assert!(set.iter().all(enough), "too large: {context}");
+                let is_needed = |one| has_order(model, &relax_except(&history, set, Some(one)));
+                assert!(set.iter().all(is_needed), "too large: {context}");
             }
             Verdict::Unknown => panic!("{context}"),
         }

@@ -63,16 +63,16 @@ impl Hasher for FastHasher {
 
 /// Returns the hash of `value`. The digests in shared links depend on this function, so its output
 /// must never change.
-pub fn hash(of: &(impl Hash + ?Sized)) -> u64 {
+pub fn hash(value: &(impl Hash + ?Sized)) -> u64 {
     let mut hasher = FastHasher::default();
-    of.hash(&mut hasher);
+    value.hash(&mut hasher);
     hasher.finish()
 }
 
 /// Hashes the key of an interned state.
-pub(super) fn hash_key(numbers: &[u32]) -> u64 {
+pub(super) fn hash_key(key: &[u32]) -> u64 {
     let mut hasher = FastHasher::default();
-    numbers.iter().for_each(|number| hasher.write_u32(*number));
+    key.iter().for_each(|number| hasher.write_u32(*number));
     hasher.finish()
 }
 
@@ -136,28 +136,28 @@ impl<K: Key> IdTable<K> {
             at &= self.buckets.len() - 1;
             match self.buckets[at] {
                 (_, NONE) => return (at, None),
-                (other, number) if other == key && is_match(number) => return (at, Some(number)),
+                (other, id) if other == key && is_match(id) => return (at, Some(id)),
                 _ => at += 1,
             }
         }
     }
 
     /// Inserts an id, and grows the table if needed.
-    fn add(&mut self, key: K, number: u32) {
-        assert!(number < NONE, "there are no more numbers");
+    fn add(&mut self, key: K, id: u32) {
+        assert!(id < NONE, "there are no more numbers");
         if self.len as usize > self.buckets.len() / 3 * 2 {
             let larger = vec![(K::default(), NONE); 2 * self.buckets.len()];
             let all = std::mem::replace(&mut self.buckets, larger).into_iter();
-            all.filter(|(_, number)| *number != NONE).for_each(|entry| self.put(entry));
+            all.filter(|(_, id)| *id != NONE).for_each(|entry| self.put(entry));
         }
-        self.put((key, number));
+        self.put((key, id));
         self.len += 1;
     }
 
     #[inline(always)]
-    fn put(&mut self, (key, number): (K, u32)) {
+    fn put(&mut self, (key, id): (K, u32)) {
         let (free, _) = self.probe(key, |_| false);
-        self.buckets[free] = (key, number);
+        self.buckets[free] = (key, id);
     }
 }
 
@@ -185,9 +185,9 @@ impl Index {
 
     /// Assigns the next id to a value with this hash.
     pub(super) fn add(&mut self, hash: u64) -> u32 {
-        let number = self.len();
-        self.0.add(hash as u32, number);
-        number
+        let id = self.len();
+        self.0.add(hash as u32, id);
+        id
     }
 }
 
@@ -203,10 +203,10 @@ impl PairMap {
     }
 
     /// Stores an id for `(a, b)`, replacing any previous one.
-    pub(super) fn insert(&mut self, a: u32, b: u32, number: u32) {
+    pub(super) fn insert(&mut self, a: u32, b: u32, id: u32) {
         match self.0.probe((a, b), |_| true) {
-            (at, Some(_)) => self.0.buckets[at].1 = number,
-            (_, None) => self.0.add((a, b), number),
+            (at, Some(_)) => self.0.buckets[at].1 = id,
+            (_, None) => self.0.add((a, b), id),
         }
     }
 }
@@ -230,7 +230,7 @@ impl<T: Eq + Hash> Interner<T> {
     /// with that entry is enough.
     pub(super) fn intern(&mut self, item: &Rc<T>, previous: Option<u32>) -> u32 {
         let all = &self.all;
-        let is_match = |number: u32| Rc::ptr_eq(&all[number as usize], item);
+        let is_match = |id: u32| Rc::ptr_eq(&all[id as usize], item);
         if let Some(previous) = previous.filter(|previous| is_match(*previous)) {
             return previous;
         }
@@ -238,11 +238,11 @@ impl<T: Eq + Hash> Interner<T> {
         // The interner keeps a clone of each `Rc` that it stores. So an `Rc` with a single owner
         // cannot be stored here, and the lookup by address can be skipped.
         let known = Some(item).filter(|item| Rc::strong_count(item) > 1);
-        if let Some(number) = known.and_then(|_| self.by_address.find(address, is_match)) {
-            return number;
+        if let Some(id) = known.and_then(|_| self.by_address.find(address, is_match)) {
+            return id;
         }
         let hash = hash(item);
-        let known = self.index.find(hash, |number| all[number as usize] == *item);
+        let known = self.index.find(hash, |id| all[id as usize] == *item);
         known.unwrap_or_else(|| {
             self.all.push(Rc::clone(item));
             self.by_address.add(address);
@@ -251,8 +251,8 @@ impl<T: Eq + Hash> Interner<T> {
     }
 
     /// Returns the value with this id.
-    pub(super) fn get(&self, number: u32) -> Rc<T> {
-        Rc::clone(&self.all[number as usize])
+    pub(super) fn get(&self, id: u32) -> Rc<T> {
+        Rc::clone(&self.all[id as usize])
     }
 }
 
@@ -263,11 +263,11 @@ mod tests {
     #[test]
     fn equal_values_share_an_id_despite_hash_collisions() {
         let mut index = Index::default();
-        let things = ["a", "b", "c"];
+        let values = ["a", "b", "c"];
         for hash in [7, 7, 9] {
             index.add(hash);
         }
-        let find = |hash, thing| index.find(hash, |number| things[number as usize] == thing);
+        let find = |hash, thing| index.find(hash, |number| values[number as usize] == thing);
         assert_eq!([find(7, "a"), find(7, "b"), find(9, "c")], [Some(0), Some(1), Some(2)]);
         assert_eq!([find(7, "c"), find(9, "a"), find(8, "a")], [None; 3]);
 

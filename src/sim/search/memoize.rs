@@ -70,7 +70,7 @@ fn for_all_rolls<T>(mut run: impl FnMut(&mut Random) -> T) -> Vec<T> {
     loop {
         all.push(run(&mut random));
         let Random::Exhaustive(odometer) = &mut random else { unreachable!() };
-        if !odometer.turn() {
+        if !odometer.advance() {
             return all;
         }
     }
@@ -104,7 +104,7 @@ struct CachedOutcome<P: Protocol> {
     slot: u32,
     applied: Applied<P>,
     affects_history: bool,
-    spends: bool,
+    affects_rest: bool,
 }
 
 /// Placeholder slot id for moves that affect no node.
@@ -139,7 +139,7 @@ impl<S: Local> Memoized<S> {
                 slot: NO_SLOT,
                 applied,
                 affects_history: false,
-                spends: true,
+                affects_rest: true,
             }];
         };
         let (world, at) = (parts.world(key), node.index());
@@ -147,9 +147,9 @@ impl<S: Local> Memoized<S> {
             let mut after = world.clone();
             let applied = after.apply_without_history(self.space.protocol(), event, *now, random);
             let slot = parts.slots.intern(&after.slots()[at], Some(key[at]));
-            let (affects_history, spends) =
+            let (affects_history, affects_rest) =
                 (applied.affects_history(event), self.space.spends(mv, &applied));
-            CachedOutcome { slot, applied, affects_history, spends }
+            CachedOutcome { slot, applied, affects_history, affects_rest }
         })
     }
 
@@ -162,7 +162,7 @@ impl<S: Local> Memoized<S> {
         (mv, outcome): (u32, u32),
     ) {
         let (mv, now) = &cache.moves[mv as usize];
-        let CachedOutcome { slot, applied, affects_history, spends } =
+        let CachedOutcome { slot, applied, affects_history, affects_rest } =
             &cache.outcomes[outcome as usize];
         if let Some(node) = mv.node() {
             key[node.index()] = *slot;
@@ -179,8 +179,9 @@ impl<S: Local> Memoized<S> {
             });
         }
         let previous = (key[mail], key[rest]);
-        let spent = if *spends { cache.rests.get(previous.1, outcome) } else { Some(previous.1) };
-        (key[mail], key[rest]) = match (cache.mails.get(previous.0, outcome), spent) {
+        let cached_rest =
+            if *affects_rest { cache.rests.get(previous.1, outcome) } else { Some(previous.1) };
+        (key[mail], key[rest]) = match (cache.mails.get(previous.0, outcome), cached_rest) {
             (Some(mail), Some(rest)) => (mail, rest),
             _ => {
                 let mut state = parts.state(key);
@@ -188,7 +189,7 @@ impl<S: Local> Memoized<S> {
                 let mail = parts.mails.intern(&state.mail, Some(previous.0));
                 let rest = parts.rests.intern(&state.rest, Some(previous.1));
                 cache.mails.insert(previous.0, outcome, mail);
-                if *spends {
+                if *affects_rest {
                     cache.rests.insert(previous.1, outcome, rest);
                 }
                 (mail, rest)
@@ -201,7 +202,7 @@ impl<P: Protocol> Cache<P> {
     /// Returns the id of a move, and assigns one if the move is new.
     fn intern(&mut self, mv: (Move<P>, Time)) -> u32 {
         let hash = hash(&mv);
-        let known = self.index.find(hash, |number| self.moves[number as usize] == mv);
+        let known = self.index.find(hash, |id| self.moves[id as usize] == mv);
         known.unwrap_or_else(|| {
             self.moves.push(mv);
             self.index.add(hash)
@@ -233,7 +234,7 @@ impl<S: Local> Space for Memoized<S> {
     fn follow(&self, parts: &mut Parts<Self>, key: &[u32], next: &mut Successors) -> bool {
         let state = parts.state(key);
         let moves = self.space.moves(&state);
-        let is_quiet = moves.iter().all(|mv| self.space.is_idle(mv));
+        let is_quiescent = moves.iter().all(|mv| self.space.is_idle(mv));
         let cache = &mut *self.cache.borrow_mut();
         for (number, mv) in (0..).zip(moves) {
             let slot = mv.node().map_or(NO_SLOT, |node| key[node.index()]);
@@ -251,7 +252,7 @@ impl<S: Local> Space for Memoized<S> {
                 self.apply_outcome(cache, parts, next.add(number, key), (mv, outcome));
             }
         }
-        is_quiet
+        is_quiescent
     }
 
     fn is_idle(&self, mv: &Move<S::Protocol>) -> bool {

@@ -45,7 +45,7 @@ impl<P: Protocol> Move<P> {
     }
 
     /// Describes the move in prose, with the nodes' full names.
-    pub fn words(&self, protocol: &P) -> String {
+    pub fn describe(&self, protocol: &P) -> String {
         let cast = protocol.cast();
         let name = |id: &NodeId| cast[id.index()].name.clone();
         let between = |predicate: &str, from, to, message: &dyn Display| {

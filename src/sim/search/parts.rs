@@ -64,14 +64,8 @@ pub struct Parts<S: Space> {
 impl<S: Space> Parts<S> {
     pub(super) fn new(protocol: &S::Protocol) -> Self {
         let (slots, histories) = (Interner::new(), Interner::new());
-        let first = World::new(protocol);
-        Parts {
-            initial_world: first,
-            slots,
-            histories,
-            mails: Interner::new(),
-            rests: Interner::new(),
-        }
+        let initial_world = World::new(protocol);
+        Parts { initial_world, slots, histories, mails: Interner::new(), rests: Interner::new() }
     }
 
     /// Returns the length of a key: one id per node, and one each for the history, the messages in
@@ -86,14 +80,14 @@ impl<S: Space> Parts<S> {
         debug_assert!(state.world.cuts() == self.initial_world.cuts(), "links are never cut");
         let at = |index: usize| previous.map(|previous| previous[index]);
         let (slots, history) = state.world.parts();
-        let others = slots.len();
+        let node_count = slots.len();
         let mut key = Vec::with_capacity(self.width());
         for (index, slot) in slots.iter().enumerate() {
             key.push(self.slots.intern(slot, at(index)));
         }
-        key.push(self.histories.intern(history, at(others)));
-        key.push(self.mails.intern(&state.mail, at(others + 1)));
-        key.push(self.rests.intern(&state.rest, at(others + 2)));
+        key.push(self.histories.intern(history, at(node_count)));
+        key.push(self.mails.intern(&state.mail, at(node_count + 1)));
+        key.push(self.rests.intern(&state.rest, at(node_count + 2)));
         key
     }
 

@@ -63,10 +63,10 @@ impl<S: Space> SymmetryReduction<S> {
         let indices = ids.map(|at| symmetry.nodes.iter().position(|id| id.index() == at)).collect();
         SymmetryReduction {
             indices,
-            slots: Memo::new(|slot: &mut NodeSlot<_>, symmetry, names| {
-                slot.rename(symmetry, names)
+            slots: Memo::new(|slot: &mut NodeSlot<_>, symmetry, renaming| {
+                slot.rename(symmetry, renaming)
             }),
-            histories: Memo::new(|it, symmetry, names| (symmetry.rename_history)(it, names)),
+            histories: Memo::new(|it, symmetry, renaming| (symmetry.rename_history)(it, renaming)),
             mails: Memo::new(rename_mail),
             rests: Memo::new(rename_rest),
             keys: Vec::new(),

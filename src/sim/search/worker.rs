@@ -122,8 +122,8 @@ impl<S: Space> Worker<S> {
 
     /// Returns the successors of the key at `position`, and whether that state is quiescent.
     fn follow(&mut self, position: u32) -> (Successors, bool) {
-        let Search { space, parts, keys, successors: following, .. } = &mut self.search;
-        let mut next = std::mem::take(following);
+        let Search { space, parts, keys, successors: buffer, .. } = &mut self.search;
+        let mut next = std::mem::take(buffer);
         next.moves.clear();
         next.keys.clear();
         let key = &keys[position as usize * parts.width()..][..parts.width()];

@@ -167,10 +167,10 @@ impl<P: Protocol> Simulation<'_, P> {
         // A fault normally applies to every copy of the message, but `Duplicate` applies to only
         // one. Otherwise each such fault would double the copies, and twenty of them would create a
         // million messages.
-        let most = if fate == MessageFault::Duplicate { 1 } else { ids.len() };
+        let limit = if fate == MessageFault::Duplicate { 1 } else { ids.len() };
         let copies = ids
             .into_iter()
-            .take(most)
+            .take(limit)
             .filter_map(|id| self.apply_fault_to_copy(id, fate))
             .collect();
         (Outcome::Done, copies)

@@ -54,9 +54,9 @@ impl<T> EventQueue<T> {
 
     /// Removes and returns the items that satisfy `wanted`, in insertion order.
     pub(super) fn take(&mut self, wanted: impl Fn(&T) -> bool) -> Vec<T> {
-        let planned = self.heap.iter().map(|Reverse(key)| key.2 as usize);
+        let scheduled = self.heap.iter().map(|Reverse(key)| key.2 as usize);
         let wanted = |at: &usize| self.items[*at].as_ref().is_some_and(&wanted);
-        let mut indices: Vec<usize> = planned.filter(wanted).collect();
+        let mut indices: Vec<usize> = scheduled.filter(wanted).collect();
         sort_by_key(&mut indices, |at| *at);
         indices.into_iter().filter_map(|at| self.items[at].take()).collect()
     }

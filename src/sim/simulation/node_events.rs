@@ -17,8 +17,8 @@ impl<P: Protocol> Simulation<'_, P> {
             wait = Span(least.0 + below(&mut rng, most.0 - least.0 + 1));
         }
         let clock = &self.world.slot(node).clock;
-        let deadline = LocalTime(clock.stopwatch(self.now).0.saturating_add_unsigned(wait.0));
-        let at = clock.passes(deadline, self.now);
+        let deadline = LocalTime(clock.monotonic(self.now).0.saturating_add_unsigned(wait.0));
+        let at = clock.reaches_monotonic(deadline, self.now);
         let key = Some(self.schedule(at, Priority::Protocol, Item::Timer { node, timer }));
         let armed = ArmedTimer { key, start: self.now, deadline, cause: self.steps };
         self.timers.insert((node, timer), armed);
@@ -46,9 +46,9 @@ impl<P: Protocol> Simulation<'_, P> {
     }
 
     pub(super) fn cancel_pending(&mut self, node: NodeId) {
-        let gone: Vec<P::Timer> =
+        let timers: Vec<P::Timer> =
             self.timers.keys().filter(|key| key.0 == node).map(|key| key.1).collect();
-        for timer in gone {
+        for timer in timers {
             self.disarm(node, timer);
         }
         self.take_writes(node);
@@ -121,7 +121,7 @@ impl<P: Protocol> Simulation<'_, P> {
         for timer in timers {
             let armed = self.timers[&(node, timer)].clone();
             self.queue.remove(&armed.key.expect("filtered"));
-            let at = self.world.slot(node).clock.passes(armed.deadline, self.now);
+            let at = self.world.slot(node).clock.reaches_monotonic(armed.deadline, self.now);
             let key = self.schedule(at, Priority::Protocol, Item::Timer { node, timer });
             self.timers.insert((node, timer), ArmedTimer { key: Some(key), ..armed });
         }

@@ -18,40 +18,40 @@ const MARGIN_SIDE: f64 = 3.0;
 pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Scene {
     let (width, height) = (width.max(40.0), height.max(40.0));
     let (from, to) = distribution.axis;
-    let (floor, bin) = (height - MARGIN_BOTTOM, (to - from) / BINS as f64);
+    let (baseline, bin) = (height - MARGIN_BOTTOM, (to - from) / BINS as f64);
     let heights = densities(distribution, bin);
     let fitted = distribution.fit.iter().map(|(_, density)| *density);
     let top = heights.iter().copied().chain(fitted).fold(0.0, f64::max).max(1e-12);
     let x = |value: f64| {
         MARGIN_SIDE + (width - 2.0 * MARGIN_SIDE) * ((value - from) / (to - from)).clamp(0.0, 1.0)
     };
-    let y = |density: f64| floor - (floor - MARGIN_TOP) * (density / top).clamp(0.0, 1.0);
+    let y = |density: f64| baseline - (baseline - MARGIN_TOP) * (density / top).clamp(0.0, 1.0);
     let mut path = PathData::with_capacity(5 * BINS);
     for (at, high) in (0..).zip(&heights).filter(|(_, high)| **high > 0.0) {
         let (left, right) = (x(from + bin * f64::from(at)), x(from + bin * f64::from(at + 1)));
-        let (side, up) = (right - left - 0.6, floor - y(*high));
-        path = path.move_to(left + 0.3, floor).down(-up).right(side).down(up).closed();
+        let (side, up) = (right - left - 0.6, baseline - y(*high));
+        path = path.move_to(left + 0.3, baseline).down(-up).right(side).down(up).closed();
     }
     let to_point = |(value, density): &(f64, f64)| Point::new(x(*value), y(*density));
     let inside = |(value, _): &&(f64, f64)| (from..=to).contains(value);
     let curve: Vec<Point> = distribution.fit.iter().filter(inside).map(to_point).collect();
     let mut shapes = vec![Shape::path(path, "bins")];
     if let Some(tail) = distribution.tail {
-        shapes.push(Shape::path(area(&curve, x(tail), floor), "tail"));
+        shapes.push(Shape::path(area(&curve, x(tail), baseline), "tail"));
     }
     shapes.push(Shape::path(PathData::through(&curve), "fit"));
-    shapes.push(Shape::line(Point::new(0.0, floor), Point::new(width, floor), "rail"));
+    shapes.push(Shape::line(Point::new(0.0, baseline), Point::new(width, baseline), "rail"));
     let axis_label = |at: f64, anchor: Anchor, text: String| {
         Shape::text(Point::new(at, height - 3.0), anchor, text, "tick")
     };
     let ends = [from, to].map(|end| format!("{}{}", format_number(Some(end)), distribution.unit));
     if let Some(tail) = distribution.tail {
         let at = x(tail);
-        let (head, low) = (Point::new(at, 0.0), Point::new(at, floor));
+        let (head, low) = (Point::new(at, 0.0), Point::new(at, baseline));
         shapes.push(Shape::line(head, low, "tail-line"));
         // Round the label to about 1/500 of the axis range, which is as precisely as a position can
         // be read off the axis.
-        let digit = crate::view::diagram::x_axis::nice((to - from) * 1e6 / 500.0) / 1e6;
+        let digit = crate::view::diagram::x_axis::nice_ceil((to - from) * 1e6 / 500.0) / 1e6;
         let text =
             format!("{}{}", format_number(Some((tail / digit).round() * digit)), distribution.unit);
         let half = text_width(&text, SMALL, Face::Sans) / 2.0;
@@ -93,19 +93,19 @@ fn densities(distribution: &Distribution, bin: f64) -> Vec<f64> {
 }
 
 /// Returns the area under `curve` to the right of `left`.
-fn area(curve: &[Point], left: f64, floor: f64) -> PathData {
+fn area(curve: &[Point], left: f64, baseline: f64) -> PathData {
     let after = curve.partition_point(|point| point.x < left);
     let Some(last) = curve.last().filter(|_| after < curve.len()) else {
         return PathData::default();
     };
-    let mut path = PathData::default().move_to(left.max(curve[0].x), floor);
+    let mut path = PathData::default().move_to(left.max(curve[0].x), baseline);
     if let Some(before) = after.checked_sub(1) {
         let (a, b) = (curve[before], curve[after]);
         let cut = a.toward(b, (left - a.x) / (b.x - a.x));
         path = path.line_to(cut.x, cut.y);
     }
     path = curve[after..].iter().fold(path, |path, point| path.line_to(point.x, point.y));
-    path.line_to(last.x, floor).closed()
+    path.line_to(last.x, baseline).closed()
 }
 
 #[cfg(test)]

@@ -29,10 +29,10 @@ use crate::view::svg::path::PathData;
 use y_axis::{ROW_HEIGHT, ROWS_MAX, TIME_LABELS_HEIGHT, YAxis, step};
 
 /// Horizontal distance between the samples of a curve.
-const COLUMN: f64 = 2.0;
+const SAMPLE_SPACING: f64 = 2.0;
 /// Minimum distance between labels on the y-axis.
 const VALUE_GAP: f64 = 26.0;
-const SIZE: f64 = SMALL;
+const TEXT_SIZE: f64 = SMALL;
 /// Number of colors and of dash patterns. The two cycle independently, which gives twelve distinct
 /// line styles.
 const COLORS: usize = 4;
@@ -54,9 +54,9 @@ pub struct ChartOptions {
 /// Returns the times at which to sample the curves of a chart below a diagram with these options.
 pub fn grid(trace: &Trace, options: &SpacetimeOptions) -> Vec<Time> {
     let scale = scale_of(trace, options);
-    let columns = ((scale.right - scale.left) / COLUMN) as u32;
+    let columns = ((scale.right - scale.left) / SAMPLE_SPACING) as u32;
     let end = trace.record(trace.last()).time;
-    let x = |column: u32| scale.left + COLUMN * f64::from(column);
+    let x = |column: u32| scale.left + SAMPLE_SPACING * f64::from(column);
     let mut times: Vec<Time> = (0..=columns)
         .map(|column| moment(trace, &scale, options.axis, x(column)).min(end))
         .collect();
@@ -77,9 +77,9 @@ struct Frame<'t> {
     scale: Scale,
     y_axis: YAxis,
     options: &'t SpacetimeOptions,
-    view: &'t ChartOptions,
+    chart_options: &'t ChartOptions,
     /// The x-coordinate of the playhead.
-    now: f64,
+    playhead_x: f64,
 }
 
 /// Draws a chart with the playhead at event `cursor`. The `curves` must be sampled on [`grid`].
@@ -87,19 +87,27 @@ pub fn chart(
     trace: &Trace,
     cursor: u32,
     options: &SpacetimeOptions,
-    view: &ChartOptions,
+    chart_options: &ChartOptions,
     curves: &[Curve],
 ) -> Scene {
     let scale = scale_of(trace, options);
-    let (chart, now) = (&trace.charts[view.chart], scale.x_event(trace, cursor));
-    let frame = Frame { trace, chart, scale, y_axis: YAxis::new(trace, view), options, view, now };
+    let (chart, now) = (&trace.charts[chart_options.chart], scale.x_event(trace, cursor));
+    let frame = Frame {
+        trace,
+        chart,
+        scale,
+        y_axis: YAxis::new(trace, chart_options),
+        options,
+        chart_options,
+        playhead_x: now,
+    };
     let mut placer = Placer::default();
     let mut shapes = frame.axes(&mut placer);
     let lines = || chart.lines.iter().zip(curves).enumerate();
     for (at, (line, curve)) in lines() {
         shapes.extend(frame.shades(at, line, curve));
     }
-    let chosen = |at: &usize| Some(*at) == view.chosen;
+    let chosen = |at: &usize| Some(*at) == chart_options.chosen;
     for (at, (line, curve)) in lines().filter(|(at, _)| !chosen(at)) {
         shapes.push(frame.line(at, line, curve));
     }
@@ -117,35 +125,35 @@ pub fn chart(
     }
     shapes.extend(frame.playhead(cursor));
     let label = frame.label(cursor);
-    Scene { width: layout::width(options), height: view.height, label, shapes }
+    Scene { width: layout::width(options), height: chart_options.height, label, shapes }
 }
 
 impl Frame<'_> {
     fn axes(&self, placer: &mut Placer) -> Vec<Shape> {
-        let (left, right, rise) = (self.scale.left, self.scale.right, &self.y_axis);
+        let (left, right, y_axis) = (self.scale.left, self.scale.right, &self.y_axis);
         let unit = if self.chart.unit.is_empty() { "" } else { ", " };
         let title = format!("{}{unit}{}", self.chart.title, self.chart.unit);
-        let title = fit(&title, right, SIZE, Face::Sans);
+        let title = fit(&title, right, TEXT_SIZE, Face::Sans);
         let mut shapes =
             vec![Shape::text(Point::new(2.0, 11.0), Anchor::Start, title, "axis-name")];
-        let step = step(rise.top * VALUE_GAP / (rise.floor - rise.roof).max(1.0));
+        let step = step(y_axis.top * VALUE_GAP / (y_axis.floor - y_axis.roof).max(1.0));
         let values = (0..64).map(|k| f64::from(k) * step);
-        for value in values.take_while(|value| *value <= rise.top * 1.000_001) {
-            let y = rise.y(value);
+        for value in values.take_while(|value| *value <= y_axis.top * 1.000_001) {
+            let y = y_axis.y(value);
             let class = if value == 0.0 { "rail" } else { "grid" };
             shapes.push(Shape::line(Point::new(left, y), Point::new(right, y), class));
             let at = Point::new(left - 12.0, y + 4.2);
             shapes.push(Shape::text(at, Anchor::End, format_number(Some(value)), "tick"));
         }
         for (x, text) in self.scale.ticks() {
-            let (top, low) = (Point::new(x, rise.roof), Point::new(x, rise.floor));
+            let (top, low) = (Point::new(x, y_axis.roof), Point::new(x, y_axis.floor));
             shapes.push(Shape::line(top, low, "grid"));
-            let half = text_width(&text, SIZE, Face::Sans) / 2.0;
-            let at = Point::new(x.clamp(left, right + 8.0 - half), self.view.height - 3.0);
+            let half = text_width(&text, TEXT_SIZE, Face::Sans) / 2.0;
+            let at = Point::new(x.clamp(left, right + 8.0 - half), self.chart_options.height - 3.0);
             shapes.push(Shape::text(at, Anchor::Middle, text, "tick"));
         }
         // Keep line names out of the title row.
-        placer.take(BoundingBox { left: 0.0, top: 0.0, right, bottom: 12.0 });
+        placer.reserve(BoundingBox { left: 0.0, top: 0.0, right, bottom: 12.0 });
         shapes
     }
 
@@ -172,7 +180,7 @@ impl Frame<'_> {
 
     fn line(&self, at: usize, line: &Line, curve: &Curve) -> Shape {
         let mut class = line_class(at);
-        class.push_str(match self.view.chosen {
+        class.push_str(match self.chart_options.chosen {
             Some(chosen) if chosen == at => " chosen",
             Some(_) => " aside",
             None => "",
@@ -181,7 +189,7 @@ impl Frame<'_> {
         let path =
             pieces.iter().fold(PathData::default(), |path, it| path.and(PathData::through(it)));
         let mut shapes = vec![Shape::path(path, "curve-line")];
-        shapes.extend(self.row(at).map(|y| self.ticks(curve, y)));
+        shapes.extend(self.row(at).map(|y| self.event_marks(curve, y)));
         Shape::Group(Group {
             class: class.into(),
             target: line.node.map(Target::Node),
@@ -196,13 +204,13 @@ impl Frame<'_> {
     fn row(&self, at: usize) -> Option<f64> {
         let row = match self.chart.lines.len() > ROWS_MAX {
             false => at,
-            true if self.view.chosen.is_none_or(|chosen| chosen == at) => 0,
+            true if self.chart_options.chosen.is_none_or(|chosen| chosen == at) => 0,
             true => return None,
         };
         Some(self.y_axis.floor + 1.0 + ROW_HEIGHT * row as f64)
     }
 
-    fn ticks(&self, curve: &Curve, y: f64) -> Shape {
+    fn event_marks(&self, curve: &Curve, y: f64) -> Shape {
         let mut path = PathData::default();
         let mut last = f64::NEG_INFINITY;
         for at in &curve.ticks {
@@ -269,33 +277,34 @@ impl Frame<'_> {
     /// Draws the overlay that covers the time after the playhead. It is opaque over the part of the
     /// run that is not revealed yet. While the story asks a question, all of it is opaque.
     fn future_overlay(&self) -> Vec<Shape> {
-        let left = self.now.max(self.scale.left) + 0.7;
-        let known = match self.options.until.filter(|until| *until < self.trace.last()) {
+        let left = self.playhead_x.max(self.scale.left) + 0.7;
+        let revealed_x = match self.options.until.filter(|until| *until < self.trace.last()) {
             _ if self.options.discreet => left,
             Some(until) => self.scale.x_event(self.trace, until).max(left),
             None => f64::INFINITY,
         };
         let end = self.scale.right + 2.0;
-        let over = |(from, to, class): (f64, f64, &'static str)| {
+        let overlay = |(from, to, class): (f64, f64, &'static str)| {
             (from + 2.0 < to).then(|| Shape::Rect {
                 at: Point::new(from, self.y_axis.roof - 2.0),
                 width: to - from,
-                height: self.view.height - TIME_LABELS_HEIGHT - self.y_axis.roof + 2.0,
+                height: self.chart_options.height - TIME_LABELS_HEIGHT - self.y_axis.roof + 2.0,
                 r: 0.0,
                 class: class.into(),
             })
         };
-        let overlays = [(left, known.min(end), "veil"), (known, end, "veil discreet")];
-        overlays.into_iter().filter_map(over).collect()
+        let overlays = [(left, revealed_x.min(end), "veil"), (revealed_x, end, "veil discreet")];
+        overlays.into_iter().filter_map(overlay).collect()
     }
 
     fn level(&self, level: &Level, placer: &mut Placer) -> Shape {
         let y = self.y_axis.y(level.value);
         let text = format!("{} {}", level.label, format_number(Some(level.value)));
-        let width = text_width(&text, SIZE, Face::Sans);
+        let width = text_width(&text, TEXT_SIZE, Face::Sans);
         let x = self.scale.left + 8.0;
-        let space =
-            |y: f64| BoundingBox::around(Point::new(x + width / 2.0, y - 3.5), width, SIZE + 1.0);
+        let space = |y: f64| {
+            BoundingBox::around(Point::new(x + width / 2.0, y - 3.5), width, TEXT_SIZE + 1.0)
+        };
         let candidates = [y - 3.0, y + 11.0, y - 14.0];
         let at = placer.place(candidates.map(space)).map_or(candidates[0], |at| candidates[at]);
         Shape::Group(Group {
@@ -321,11 +330,12 @@ impl Frame<'_> {
         placer: &mut Placer,
     ) -> Option<Shape> {
         let point = *self.polylines(curve).last()?.last()?;
-        let width = text_width(&line.name, SIZE, Face::Sans);
+        let width = text_width(&line.name, TEXT_SIZE, Face::Sans);
         let x = (point.x - 4.0).min(self.scale.right - 2.0);
         let candidates = [-4.0, 7.0, -15.0, 18.0, -26.0].map(|by| point.y + by);
-        let spaces = candidates
-            .map(|y| BoundingBox::around(Point::new(x - width / 2.0, y - 3.5), width, SIZE + 1.0));
+        let spaces = candidates.map(|y| {
+            BoundingBox::around(Point::new(x - width / 2.0, y - 3.5), width, TEXT_SIZE + 1.0)
+        });
         let fits = |space: &BoundingBox| {
             space.left > self.scale.left && space.bottom < self.y_axis.floor + 1.0
         };
@@ -344,12 +354,12 @@ impl Frame<'_> {
     fn playhead(&self, cursor: u32) -> Option<Shape> {
         let line = Shape::line(
             Point::new(0.0, self.y_axis.roof - 4.0),
-            Point::new(0.0, self.view.height - TIME_LABELS_HEIGHT),
+            Point::new(0.0, self.chart_options.height - TIME_LABELS_HEIGHT),
             "playhead-line",
         );
-        self.scale.shows(self.now).then(|| {
+        self.scale.contains(self.playhead_x).then(|| {
             Shape::Group(Group {
-                at: Point::new(self.now, 0.0),
+                at: Point::new(self.playhead_x, 0.0),
                 class: "playhead".into(),
                 motion: playhead::motion(self.trace, &self.scale, self.options.axis, cursor),
                 shapes: vec![line],
@@ -359,10 +369,10 @@ impl Frame<'_> {
     }
 
     fn label(&self, cursor: u32) -> String {
-        let values = self.trace.values_at(self.view.chart, cursor);
+        let values = self.trace.values_at(self.chart_options.chart, cursor);
         let now = self.trace.record(cursor).time;
         let value = |(line, value): (&Line, Option<f64>)| {
-            format!("{} {}", line.name, self.y_axis.reading(value))
+            format!("{} {}", line.name, self.y_axis.format_value(value))
         };
         let values: Vec<String> = self.chart.lines.iter().zip(values).map(value).collect();
         let level =

@@ -21,9 +21,9 @@ const MARGIN_BOTTOM: f64 = 34.0;
 const PAD: f64 = 12.0;
 /// Minimum distance between labels on the y-axis.
 const VALUE_GAP: f64 = 24.0;
-const SIZE: f64 = SMALL;
+const TEXT_SIZE: f64 = SMALL;
 /// Half the size of a marker.
-const MARK: f64 = 3.4;
+const MARKER_RADIUS: f64 = 3.4;
 
 /// The data of a sweep's graph.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -66,7 +66,7 @@ struct Frame<'g> {
     xs: Vec<f64>,
     left: f64,
     right: f64,
-    floor: f64,
+    bottom: f64,
     y_min: f64,
     y_max: f64,
 }
@@ -74,20 +74,13 @@ struct Frame<'g> {
 /// Draws `graph` at the given size.
 pub fn graph(graph: &Graph, width: f64, height: f64) -> Plotted {
     let (width, height) = (width.max(120.0), height.max(90.0));
-    let (least, most) = y_range(graph);
-    let floor = height - MARGIN_BOTTOM;
-    let mut frame = Frame {
-        graph,
-        xs: Vec::new(),
-        left: 0.0,
-        right: width - 2.0,
-        floor,
-        y_min: least,
-        y_max: most,
-    };
+    let (y_min, y_max) = y_range(graph);
+    let bottom = height - MARGIN_BOTTOM;
+    let mut frame =
+        Frame { graph, xs: Vec::new(), left: 0.0, right: width - 2.0, bottom, y_min, y_max };
     let ticks = frame.ticks();
-    let wide = ticks.iter().map(|(_, text)| text_width(text, SIZE, Face::Sans));
-    frame.left = wide.fold(0.0, f64::max) + 8.0;
+    let label_widths = ticks.iter().map(|(_, text)| text_width(text, TEXT_SIZE, Face::Sans));
+    frame.left = label_widths.fold(0.0, f64::max) + 8.0;
     frame.xs = x_positions(graph, frame.left + PAD, frame.right - PAD);
     let mut shapes = frame.axes(&ticks, height);
     for (at, line) in graph.lines.iter().enumerate() {
@@ -109,15 +102,15 @@ pub fn graph(graph: &Graph, width: f64, height: f64) -> Plotted {
 pub fn legend(names: &[&str], theory: Option<&str>, width: f64) -> Scene {
     let (mut at, mut shapes) = (Point::new(0.0, 0.0), Vec::new());
     let mut entry = |class: String, name: &str, marked: Option<usize>| {
-        let needs = 26.0 + text_width(name, SIZE, Face::Sans) + 14.0;
-        if at.x > 0.0 && at.x + needs > width {
+        let entry_width = 26.0 + text_width(name, TEXT_SIZE, Face::Sans) + 14.0;
+        if at.x > 0.0 && at.x + entry_width > width {
             at = Point::new(0.0, at.y + 16.0);
         }
         let (y, from) = (at.y + 8.0, at.x);
         let line = [Point::new(from, y), Point::new(from + 22.0, y)];
         let kind = if marked.is_some() { "curve-line" } else { "curve-theory" };
         let mut inner = vec![Shape::path(PathData::through(&line), kind)];
-        inner.extend(marked.map(|number| mark(number, Point::new(from + 11.0, y))));
+        inner.extend(marked.map(|number| marker(number, Point::new(from + 11.0, y))));
         inner.push(Shape::text(
             Point::new(from + 27.0, y + 3.5),
             Anchor::Start,
@@ -125,7 +118,7 @@ pub fn legend(names: &[&str], theory: Option<&str>, width: f64) -> Scene {
             "legend-text",
         ));
         shapes.push(Shape::Group(Group { class: class.into(), shapes: inner, ..Group::default() }));
-        at.x += needs;
+        at.x += entry_width;
     };
     for (number, name) in names.iter().enumerate() {
         entry(line_class(number), name, Some(number));
@@ -143,14 +136,14 @@ fn y_range(graph: &Graph) -> (f64, f64) {
     let measured = || dots().filter_map(|(measured, _)| *measured);
     let theory = || dots().filter_map(|(_, theory)| *theory);
     let tops = measured().map(|measured| measured.band.1).chain(theory());
-    let most = tops.fold(1e-9, f64::max);
+    let max = tops.fold(1e-9, f64::max);
     let lows =
         measured().map(|measured| measured.mean).chain(theory()).filter(|value| *value > 0.0);
     match graph.upward {
-        Spacing::Linear => (0.0, most * 1.04),
+        Spacing::Linear => (0.0, max * 1.04),
         Spacing::Log => {
-            let least = lows.fold(most, f64::min);
-            (power(libm::log10(least).floor()), power(libm::log10(most).ceil()).max(least * 10.0))
+            let min = lows.fold(max, f64::min);
+            (power(libm::log10(min).floor()), power(libm::log10(max).ceil()).max(min * 10.0))
         }
     }
 }
@@ -171,22 +164,22 @@ fn x_positions(graph: &Graph, left: f64, right: f64) -> Vec<f64> {
     };
     let even = || (0..graph.values.len()).map(|at| at as f64).collect();
     let spaced: Vec<f64> = spaced.unwrap_or_else(even);
-    let least = spaced.iter().copied().fold(f64::INFINITY, f64::min);
-    let most = spaced.iter().copied().fold(f64::NEG_INFINITY, f64::max);
-    if most - least < 1e-9 {
+    let min = spaced.iter().copied().fold(f64::INFINITY, f64::min);
+    let max = spaced.iter().copied().fold(f64::NEG_INFINITY, f64::max);
+    if max - min < 1e-9 {
         return spaced.iter().map(|_| (left + right) / 2.0).collect();
     }
-    spaced.iter().map(|it| left + (right - left) * (it - least) / (most - least)).collect()
+    spaced.iter().map(|it| left + (right - left) * (it - min) / (max - min)).collect()
 }
 
 impl Frame<'_> {
     fn y(&self, value: f64) -> f64 {
-        let share = match self.graph.upward {
+        let fraction = match self.graph.upward {
             Spacing::Linear => value / self.y_max,
             Spacing::Log if value <= 0.0 => 0.0,
             Spacing::Log => libm::log10(value / self.y_min) / libm::log10(self.y_max / self.y_min),
         };
-        self.floor - (self.floor - MARGIN_TOP) * share.clamp(0.0, 1.0)
+        self.bottom - (self.bottom - MARGIN_TOP) * fraction.clamp(0.0, 1.0)
     }
 
     fn point(&self, at: usize, value: f64) -> Point {
@@ -198,14 +191,14 @@ impl Frame<'_> {
         let text = |value: f64| (value, format_number(Some(value)));
         match self.graph.upward {
             Spacing::Linear => {
-                let step = step(self.y_max * VALUE_GAP / (self.floor - MARGIN_TOP));
+                let step = step(self.y_max * VALUE_GAP / (self.bottom - MARGIN_TOP));
                 let values = (0..32).map(|k| f64::from(k) * step);
                 values.take_while(|value| *value <= self.y_max).map(text).collect()
             }
             Spacing::Log => {
                 let decades = libm::log10(self.y_max / self.y_min).round().max(1.0);
                 // Number of decades per tick, chosen so that the labels fit.
-                let gap = (decades * VALUE_GAP / (self.floor - MARGIN_TOP)).ceil().max(1.0);
+                let gap = (decades * VALUE_GAP / (self.bottom - MARGIN_TOP)).ceil().max(1.0);
                 let values = (0..32).map(|k| self.y_min * power(f64::from(k) * gap));
                 values.take_while(|value| *value <= self.y_max * 1.001).map(text).collect()
             }
@@ -213,30 +206,30 @@ impl Frame<'_> {
     }
 
     fn axes(&self, ticks: &[(f64, String)], height: f64) -> Vec<Shape> {
-        let title = fit(&self.graph.title, self.right, SIZE, Face::Sans);
+        let title = fit(&self.graph.title, self.right, TEXT_SIZE, Face::Sans);
         let mut shapes =
             vec![Shape::text(Point::new(0.0, 11.0), Anchor::Start, title, "axis-name")];
         for (value, text) in ticks {
             let y = self.y(*value);
-            let class = if y >= self.floor - 0.01 { "rail" } else { "grid" };
+            let class = if y >= self.bottom - 0.01 { "rail" } else { "grid" };
             shapes.push(Shape::line(Point::new(self.left, y), Point::new(self.right, y), class));
             let at = Point::new(self.left - 6.0, y + 3.5);
             shapes.push(Shape::text(at, Anchor::End, text.clone(), "tick"));
         }
         let mut free = 0.0;
         for (x, (text, _)) in self.xs.iter().zip(&self.graph.values) {
-            let (foot, low) = (Point::new(*x, self.floor), Point::new(*x, self.floor + 3.0));
+            let (foot, low) = (Point::new(*x, self.bottom), Point::new(*x, self.bottom + 3.0));
             shapes.push(Shape::line(foot, low, "rail"));
-            let half = text_width(text, SIZE, Face::Sans) / 2.0;
+            let half = text_width(text, TEXT_SIZE, Face::Sans) / 2.0;
             let middle = x.clamp(half, self.right - half);
             if middle - half >= free {
-                let at = Point::new(middle, self.floor + 13.0);
+                let at = Point::new(middle, self.bottom + 13.0);
                 shapes.push(Shape::text(at, Anchor::Middle, text.clone(), "tick"));
                 free = middle + half + 5.0;
             }
         }
         let at = Point::new((self.left + self.right) / 2.0, height - 4.0);
-        let over = fit(&self.graph.over, self.right - self.left, SIZE, Face::Sans);
+        let over = fit(&self.graph.over, self.right - self.left, TEXT_SIZE, Face::Sans);
         shapes.push(Shape::text(at, Anchor::Middle, over, "axis-name"));
         shapes
     }
@@ -269,7 +262,7 @@ impl Frame<'_> {
             Shape::path(PathData::through(&means), "curve-line"),
             Shape::path(whiskers, "whiskers"),
         ];
-        shapes.extend(means.iter().map(|at| mark(number, *at)));
+        shapes.extend(means.iter().map(|at| marker(number, *at)));
         Shape::Group(Group {
             class: line_class(number).into(),
             label: Some(line.name.clone()).filter(|name| !name.is_empty()),
@@ -280,14 +273,15 @@ impl Frame<'_> {
 }
 
 /// Draws a line's marker: a disc, square, triangle or diamond.
-fn mark(number: usize, at: Point) -> Shape {
+fn marker(number: usize, at: Point) -> Shape {
     let corners = |all: &[(f64, f64)]| {
-        let to_point = |(x, y): &(f64, f64)| Point::new(at.x + x * MARK, at.y + y * MARK);
+        let to_point =
+            |(x, y): &(f64, f64)| Point::new(at.x + x * MARKER_RADIUS, at.y + y * MARKER_RADIUS);
         let all: Vec<Point> = all.iter().map(to_point).collect();
         Shape::path(PathData::through(&all).closed(), "dot")
     };
     match number % 4 {
-        0 => Shape::Circle { at, r: MARK, class: "dot".into() },
+        0 => Shape::Circle { at, r: MARKER_RADIUS, class: "dot".into() },
         1 => corners(&[(-0.9, -0.9), (0.9, -0.9), (0.9, 0.9), (-0.9, 0.9)]),
         2 => corners(&[(0.0, -1.2), (1.15, 0.85), (-1.15, 0.85)]),
         _ => corners(&[(0.0, -1.3), (1.3, 0.0), (0.0, 1.3), (-1.3, 0.0)]),

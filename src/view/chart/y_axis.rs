@@ -11,7 +11,7 @@
 use super::ChartOptions;
 use crate::lesson::chart::Chart;
 use crate::run::trace::Trace;
-use crate::view::diagram::x_axis::nice;
+use crate::view::diagram::x_axis::nice_ceil;
 
 /// Height of the top margin, which holds the title.
 const MARGIN_TOP: f64 = 18.0;
@@ -44,7 +44,7 @@ impl YAxis {
             Some(top) => top.max(levels),
             // Leave 8% of headroom, because a threshold at the very top of the axis could not be
             // dragged up.
-            None => trace.reach(options.chart).max(levels) * 1.08,
+            None => trace.chart_max(options.chart).max(levels) * 1.08,
         };
         let floor = options.height - TIME_LABELS_HEIGHT - ROW_HEIGHT * rows(chart) as f64;
         YAxis { top: top.max(1e-9), roof: MARGIN_TOP, floor: floor.max(MARGIN_TOP + 20.0) }
@@ -68,7 +68,7 @@ impl YAxis {
     }
 
     /// Formats a value with a precision that suits the axis, or as a dash if it is `None`.
-    pub fn reading(&self, value: Option<f64>) -> String {
+    pub fn format_value(&self, value: Option<f64>) -> String {
         let digits = match self.top {
             top if top < 20.0 => 2,
             top if top < 200.0 => 1,
@@ -84,6 +84,6 @@ pub fn rows(chart: &Chart) -> usize {
 }
 
 /// Rounds up to a value in the sequence …, 0.1, 0.2, 0.5, 1, 2, 5, ….
-pub fn step(least: f64) -> f64 {
-    nice(least * 1e6) / 1e6
+pub fn step(min: f64) -> f64 {
+    nice_ceil(min * 1e6) / 1e6
 }

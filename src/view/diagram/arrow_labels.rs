@@ -8,9 +8,9 @@ use crate::view::labels::{Face, look_class, text_width};
 use crate::view::shapes::{Anchor, Group, Shape};
 use std::ops::RangeInclusive;
 
-const SIZE: f64 = 12.0;
+const TEXT_SIZE: f64 = 12.0;
 /// Candidate label positions, as fractions of the arrow's length, best first.
-const SHARES: [f64; 5] = [0.5, 0.7, 0.3, 0.85, 0.15];
+const POSITIONS: [f64; 5] = [0.5, 0.7, 0.3, 0.85, 0.15];
 /// A diagram is crowded if it has at least this many lanes, and they are too close together for a
 /// row of chips (the tags above events).
 const CROWDED_LANES: usize = 5;
@@ -32,7 +32,7 @@ pub fn labels(plot: &Plot<'_>, events: RangeInclusive<u32>, placer: &mut Placer)
     let (mut right, mut padding) = (plot.scale.right, (4.0, 2.0));
     if is_crowded {
         sent.reverse();
-        (right, padding) = (right.min(plot.now - 10.0), (16.0, 12.0));
+        (right, padding) = (right.min(plot.now_x - 10.0), (16.0, 12.0));
     }
     for message in sent {
         if is_crowded && labeled.len() == CROWDED_LABELS_MAX {
@@ -41,20 +41,20 @@ pub fn labels(plot: &Plot<'_>, events: RangeInclusive<u32>, placer: &mut Placer)
         let title = plot.trace.message_title(message);
         let broadcast = (if is_crowded { 0 } else { message.sent_by }, title);
         let paths = route(plot, message).paths;
-        let shown = clip(&paths[0], plot.scale.left, plot.revealed_x.min(plot.now));
+        let shown = clip(&paths[0], plot.scale.left, plot.revealed_x.min(plot.now_x));
         let (Some(from), Some(to)) = (shown.first(), shown.last()) else { continue };
-        let width = text_width(title, SIZE, Face::Mono);
+        let width = text_width(title, TEXT_SIZE, Face::Mono);
         if labeled.contains(&broadcast) || to.x - from.x < 30.0 {
             continue;
         }
-        let centers = SHARES.map(|share| {
-            let mut at = from.toward(*to, share);
+        let centers = POSITIONS.map(|fraction| {
+            let mut at = from.toward(*to, fraction);
             at.x = at.x.min(right - width / 2.0).max(plot.scale.left + width / 2.0);
             at
         });
-        let Some(index) = placer
-            .place(centers.map(|at| BoundingBox::around(at, width + padding.0, SIZE + padding.1)))
-        else {
+        let Some(index) = placer.place(
+            centers.map(|at| BoundingBox::around(at, width + padding.0, TEXT_SIZE + padding.1)),
+        ) else {
             continue;
         };
         labeled.push(broadcast);

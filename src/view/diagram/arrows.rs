@@ -40,21 +40,21 @@ pub fn is_end_revealed(plot: &Plot<'_>, message: &Message) -> bool {
 pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
     let message = &plot.trace.letters[id as usize];
     let route = route(plot, message);
-    let sent = message.sent_by <= plot.past;
+    let sent = message.sent_by <= plot.last_past;
     let ended = match message.ending {
-        Ending::Arrived(event) | Ending::Lost(event, _) => event <= plot.past,
+        Ending::Arrived(event) | Ending::Lost(event, _) => event <= plot.last_past,
         Ending::Open(_) => false,
     };
     // The x-coordinate at which the arrow turns faint. Event order decides this, not time: an event
     // can have the same time as the playhead and still be in the future.
     let now = match (sent, ended) {
         (false, _) => f64::NEG_INFINITY,
-        (true, false) => plot.now,
+        (true, false) => plot.now_x,
         (true, true) => f64::INFINITY,
     };
-    let ends = is_end_revealed(plot, message);
+    let is_revealed = is_end_revealed(plot, message);
     let mut pen = Pen::new(plot, now, detail);
-    if !ends {
+    if !is_revealed {
         pen.until = plot.revealed_x;
     }
     for path in &route.paths {
@@ -63,10 +63,14 @@ pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
     if let Some(wait) = &route.wait {
         pen.line(wait, "arrow wait");
     }
-    if let (Ending::Arrived(_), Some(last), true) = (message.ending, route.paths.last(), ends) {
+    if let (Ending::Arrived(_), Some(last), true) =
+        (message.ending, route.paths.last(), is_revealed)
+    {
         pen.head(last, message.look, ended, Some(id));
     }
-    if let (Ending::Lost(event, _), Some(last), true) = (message.ending, route.paths.last(), ends) {
+    if let (Ending::Lost(event, _), Some(last), true) =
+        (message.ending, route.paths.last(), is_revealed)
+    {
         // If the loss is an event of its own, that event draws the cross. Draw a cross here only
         // for a message that the user dropped.
         let is_dropped_by_user = plot.trace.record(event).message != Some(id);
@@ -88,7 +92,7 @@ pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
     Some(Group {
         class: class(plot, id, message).into(),
         target: Some(target),
-        label: (detail == ArrowDetail::Full).then(|| match ends {
+        label: (detail == ArrowDetail::Full).then(|| match is_revealed {
             true => labels::message_label(plot.trace, message),
             false => {
                 let now = plot.trace.record(plot.last_revealed).time;
@@ -144,12 +148,12 @@ pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
     let message = plot.trace.letters.get(id as usize)?;
     let time = time.max(message.sent);
     let scale = &plot.scale;
-    let start = Point::new(routes::span(plot, message).0, plot.lane(message.name.from));
+    let start = Point::new(routes::span(plot, message).0, plot.lane_y(message.name.from));
     let x = scale.x_time(plot.trace, time).max(start.x);
-    let goal = Point::new(x, plot.lane(message.name.to));
+    let end = Point::new(x, plot.lane_y(message.name.to));
     let path = match message.name.from == message.name.to {
-        true => routes::arc(plot, start, goal, false),
-        false => vec![start, goal],
+        true => routes::arc(plot, start, end, false),
+        false => vec![start, end],
     };
     let mut pen = Pen::new(plot, f64::INFINITY, ArrowDetail::Full);
     pen.line(&path, "arrow");
@@ -159,9 +163,9 @@ pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
     let width = labels::text_width(&text, labels::SMALL, labels::Face::Mono);
     // Put the time label on the side of the receiver's lane that faces away from the sender, so
     // that the arrow does not cross it.
-    let up = if start.y > goal.y { -8.0 } else { 16.0 };
-    let middle = goal.x.min(scale.right - width / 2.0).max(scale.left + width / 2.0);
-    let at = Point::new(middle, goal.y + up);
+    let up = if start.y > end.y { -8.0 } else { 16.0 };
+    let middle = end.x.min(scale.right - width / 2.0).max(scale.left + width / 2.0);
+    let at = Point::new(middle, end.y + up);
     shapes.push(Shape::text(at, Anchor::Middle, text, "dragged-time"));
     Some(Group {
         class: format!("letter dragged {}", labels::look_class(message.look)).into(),
@@ -186,7 +190,7 @@ pub fn note(plot: &Plot<'_>, message: &Message) -> Option<(Point, Shape, f64)> {
         return None;
     };
     let width = labels::text_width(text, labels::SMALL, labels::Face::Mono);
-    let fits = plot.scale.shows(at.x - width) && at.x + width <= plot.revealed_x;
+    let fits = plot.scale.contains(at.x - width) && at.x + width <= plot.revealed_x;
     fits.then(|| (at, Shape::text(at, Anchor::Middle, text, class), width))
 }
 
@@ -241,16 +245,16 @@ impl<'p> Pen<'p> {
     }
 
     fn cross(&mut self, path: &[Point], ended: bool) {
-        if let Some(end) = path.last().filter(|end| self.plot.scale.shows(end.x)) {
+        if let Some(end) = path.last().filter(|end| self.plot.scale.contains(end.x)) {
             let class = if ended { "cross" } else { "cross future" };
             self.shapes.push(marks::cross(*end, 4.0, class));
         }
     }
 
     /// Draws an arrowhead. With a message `id`, it is draggable.
-    fn head(&mut self, path: &[Point], look: MessageRole, ended: bool, id: Option<u32>) {
+    fn head(&mut self, path: &[Point], role: MessageRole, ended: bool, id: Option<u32>) {
         let [.., before, tip] = path else { return };
-        if !self.plot.scale.shows(tip.x) {
+        if !self.plot.scale.contains(tip.x) {
             return;
         }
         let length = before.distance(*tip);
@@ -271,7 +275,7 @@ impl<'p> Pen<'p> {
             line.push_str(&d);
             return;
         }
-        if look != MessageRole::Answer {
+        if role != MessageRole::Answer {
             d.push('Z');
         }
         let head = Shape::path(d, if ended { "head" } else { "head future" });
@@ -280,12 +284,12 @@ impl<'p> Pen<'p> {
             return;
         };
         let middle = along(HEAD_STOP + HEAD_LENGTH / 2.0, 0.0);
-        let catch = Shape::Circle { at: middle, r: HIT_RADIUS, class: "catch".into() };
+        let hit_area = Shape::Circle { at: middle, r: HIT_RADIUS, class: "catch".into() };
         self.shapes.push(Shape::Group(Group {
             class: "grip".into(),
             target: Some(Target::Letter(id)),
             grip: Some(Grip::Head(id)),
-            shapes: vec![catch, head],
+            shapes: vec![hit_area, head],
             ..Group::default()
         }));
     }

@@ -70,13 +70,13 @@ fn visible_bar<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<VisibleB
     let (scale, discreet) = (&plot.scale, plot.options.discreet);
     plot.lanes.row(bar.node)?;
     // While a question is open, reveal nothing after the cursor, not even when the bar ends.
-    let known = if discreet { plot.cursor } else { plot.last_revealed };
-    let whole = !discreet && plot.is_fully_revealed();
-    if !whole && bar.from > known {
+    let last_revealed = if discreet { plot.cursor } else { plot.last_revealed };
+    let is_fully_revealed = !discreet && plot.is_fully_revealed();
+    if !is_fully_revealed && bar.from > last_revealed {
         return None;
     }
-    let now = plot.trace.record(known).time;
-    let end = bar.end(plot.trace).filter(|end| whole || *end <= now);
+    let now = plot.trace.record(last_revealed).time;
+    let end = bar.end(plot.trace).filter(|end| is_fully_revealed || *end <= now);
     let left = scale.x_event(plot.trace, bar.from).max(scale.left);
     let right = match end {
         // Several events can have the same time but different x-coordinates. If an event ends the
@@ -85,24 +85,24 @@ fn visible_bar<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<VisibleB
             Some(to) => scale.x_event(plot.trace, to),
             None => scale.x_time(plot.trace, end),
         },
-        None if whole => scale.right,
-        None => scale.x_event(plot.trace, known),
+        None if is_fully_revealed => scale.right,
+        None => scale.x_event(plot.trace, last_revealed),
     };
     let right = right.min(scale.right);
-    let now = plot.now.clamp(left, right.max(left));
+    let now = plot.now_x.clamp(left, right.max(left));
     (right > left).then_some(VisibleBar { bar, row, end, left, now, right })
 }
 
 impl VisibleBar<'_> {
     /// Returns the bounding box.
-    pub fn space(&self, plot: &Plot<'_>) -> BoundingBox {
+    pub fn bounds(&self, plot: &Plot<'_>) -> BoundingBox {
         let (left, right) = (self.left, self.right);
         if self.bar.what.strands.is_empty() {
             let (top, height) = row_of(plot, self.bar, self.row);
             return BoundingBox { left, top, right, bottom: top + height };
         }
         let (first, step, count) = strands(plot.gap, self.bar);
-        let top = plot.lane(self.bar.node);
+        let top = plot.lane_y(self.bar.node);
         BoundingBox { left, top, right, bottom: top + first + step * (count - 1) as f64 }
     }
 }
@@ -150,7 +150,7 @@ fn bar_group(plot: &Plot<'_>, visible: &VisibleBar<'_>, placer: &mut Placer) -> 
     shapes.extend(labels_of(plot, visible, placer));
     let name = plot.trace.name(bar.node);
     let (begins, what) = (plot.trace.record(bar.from).time, &bar.what.words);
-    let beside = match bar.what.strands.as_slice() {
+    let strand_list = match bar.what.strands.as_slice() {
         [] => String::new(),
         strands => format!(" ({})", strands.join("; ")),
     };
@@ -158,7 +158,7 @@ fn bar_group(plot: &Plot<'_>, visible: &VisibleBar<'_>, placer: &mut Placer) -> 
         Some(end) => format!("until {end}"),
         None => "and on".to_string(),
     };
-    let mut label = format!("{name}: {what}{beside}, from {begins} {until}");
+    let mut label = format!("{name}: {what}{strand_list}, from {begins} {until}");
     if let Some(until) = expected_end(plot, bar) {
         label.push_str(&format!("; now it is to last until {until}"));
         shapes.extend(bracket(plot, visible, until));
@@ -194,7 +194,7 @@ fn labels_of(plot: &Plot<'_>, visible: &VisibleBar<'_>, placer: &mut Placer) -> 
                     more if more > 0 && k + 1 == count => format!(", and {more} more"),
                     _ => String::new(),
                 };
-                let y = plot.lane(bar.node) + first + step * k as f64 - 1.6;
+                let y = plot.lane_y(bar.node) + first + step * k as f64 - 1.6;
                 let (at, end) =
                     (Point::new(left + BRANCH_WIDTH + 3.0, y), right - BRANCH_WIDTH - 1.0);
                 shapes.extend(
@@ -230,15 +230,15 @@ impl Label<'_> {
 
     /// Returns the label at the first position that is free of other text.
     fn at_free_position(&self, placer: &mut Placer) -> Option<Shape> {
-        let space = |shape: &Shape| match shape {
+        let bounds = |shape: &Shape| match shape {
             Shape::Text { at, text, .. } => {
                 let right = at.x + text_width(text, TEXT_SIZE, FACE);
                 BoundingBox { left: at.x, top: at.y - 9.0, right, bottom: at.y + 2.0 }
             }
             _ => unreachable!("words are a text"),
         };
-        let mut places = (0..=STEPS).map_while(|step| self.at(step));
-        places.find(|shape| placer.place([space(shape)]).is_some())
+        let mut candidates = (0..=STEPS).map_while(|step| self.at(step));
+        candidates.find(|shape| placer.place([bounds(shape)]).is_some())
     }
 }
 
@@ -252,7 +252,7 @@ fn expected_end(plot: &Plot<'_>, bar: &Bar) -> Option<Time> {
         return None;
     }
     let now = plot.trace.stage().lasting(at, bar.node);
-    let until = now.iter().find(|what| bar.what.goes_on_as(what))?.until?;
+    let until = now.iter().find(|what| bar.what.is_same_state(what))?.until?;
     (until > plot.trace.record(at).time).then_some(until)
 }
 
@@ -260,10 +260,10 @@ fn expected_end(plot: &Plot<'_>, bar: &Bar) -> Option<Time> {
 fn bracket(plot: &Plot<'_>, visible: &VisibleBar<'_>, until: Time) -> Option<Shape> {
     let (top, height) = row_of(plot, visible.bar, visible.row);
     let x = plot.scale.x_time(plot.trace, until);
-    let (from, to) = (plot.now.max(plot.scale.left), x.min(plot.scale.right));
+    let (from, to) = (plot.now_x.max(plot.scale.left), x.min(plot.scale.right));
     // Run along the bottom of the bar, clear of its label.
     let stroke = PathData::default().move_to(from, top + height).line_to(to, top + height);
-    let ends = plot.scale.shows(x);
+    let ends = plot.scale.contains(x);
     let stroke = if ends { stroke.move_to(to, top - 1.0).down(height + 2.0) } else { stroke };
     (to > from).then(|| Shape::path(stroke, "bar-until"))
 }
@@ -275,7 +275,7 @@ fn row_of(plot: &Plot<'_>, bar: &Bar, row: usize) -> (f64, f64) {
         LABELED_GAP.. => 11.0,
         gap => (gap * 0.16).clamp(2.0, 5.0),
     };
-    (plot.lane(bar.node) + BAR_TOP + row as f64 * (height + 1.5), height)
+    (plot.lane_y(bar.node) + BAR_TOP + row as f64 * (height + 1.5), height)
 }
 
 /// Draws a bar from `left` to `right`, faint after `now`.
@@ -302,7 +302,7 @@ fn strands(gap: f64, bar: &Bar) -> (f64, f64, usize) {
 fn fork(plot: &Plot<'_>, visible: &VisibleBar<'_>) -> Vec<Shape> {
     let VisibleBar { bar, end, left, now, right, .. } = visible;
     let (left, now, right) = (*left, *now, *right);
-    let lane = plot.lane(bar.node);
+    let lane = plot.lane_y(bar.node);
     // A fork that begins or ends outside the window does not meet the lane at the window's edge.
     let begins = plot.scale.x_event(plot.trace, bar.from) >= left;
     let ends = end.is_some() && right < plot.scale.right;
@@ -313,13 +313,13 @@ fn fork(plot: &Plot<'_>, visible: &VisibleBar<'_>) -> Vec<Shape> {
     let mut shapes = vec![Shape::Rect { at, width, height, r: 2.0, class: "fork-box".into() }];
     for k in 0..count {
         let y = lane + first + step * k as f64;
-        let whole = [
+        let polyline = [
             Point::new(left, if begins { lane } else { y }),
             Point::new(left + branch_width, y),
             Point::new(right - branch_width, y),
             Point::new(right, if ends { lane } else { y }),
         ];
-        let (past, future) = split_at_x(&whole, now);
+        let (past, future) = split_at_x(&polyline, now);
         for (points, class) in [(past, "strand"), (future, "strand future")] {
             if points.len() > 1 {
                 shapes.push(Shape::path(PathData::through(&points), class));

@@ -23,14 +23,14 @@ const TEXT_SIZE: f64 = SMALL;
 /// Returns `None` if there is no cut.
 pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let cut = plot.options.cut.as_ref()?;
-    let judged = plot.focus.judged.as_ref()?;
-    let places = crossings(plot, cut);
-    let (class, text) = match judged.consistent {
+    let consistency = plot.focus.cut_verdict.as_ref()?;
+    let points = crossings(plot, cut);
+    let (class, text) = match consistency.consistent {
         true => ("cut consistent", "consistent"),
         false => ("cut inconsistent", "not consistent"),
     };
-    let sentence = judged.sentence(plot.trace);
-    let d: String = line(plot, &places).into();
+    let sentence = consistency.sentence(plot.trace);
+    let d: String = line(plot, &points).into();
     let mut shapes = vec![Shape::Group(Group {
         class: "cut-whole".into(),
         label: Some(sentence.clone()),
@@ -38,26 +38,27 @@ pub fn cut(plot: &Plot<'_>) -> Option<Group> {
         shapes: vec![Shape::path(d.clone(), "hit"), Shape::path(d, "cut-path")],
         ..Group::default()
     })];
-    let shown = places.iter().filter(|(_, x)| plot.scale.shows(*x));
+    let shown = points.iter().filter(|(_, x)| plot.scale.contains(*x));
     shapes.extend(shown.map(|(node, x)| handle(plot, cut, *node, *x)));
-    let foot = places.last().map_or(plot.scale.left, |(_, x)| *x);
-    let foot = foot.clamp(plot.scale.left, plot.scale.right);
+    let bottom_x = points.last().map_or(plot.scale.left, |(_, x)| *x);
+    let bottom_x = bottom_x.clamp(plot.scale.left, plot.scale.right);
     let width = text_width(text, TEXT_SIZE, Face::Sans) + 6.0;
     // Prefer to put the label left of the line, unless the "run changes here" flag is in the way.
-    let differs = plot.options.differs.map(|at| plot.scale.x_event(plot.trace, at));
-    let taken = |x: f64| foot > x && foot - width < x + DIVERGENCE_FLAG_WIDTH;
-    let left = foot - width > plot.scale.left && !differs.is_some_and(taken);
-    let beside = match differs.filter(|x| taken(*x)) {
-        Some(x) => (x + DIVERGENCE_FLAG_WIDTH).max(foot) + 6.0,
-        None => foot + 6.0,
+    let divergence_x = plot.options.differs.map(|at| plot.scale.x_event(plot.trace, at));
+    let hits_flag = |x: f64| bottom_x > x && bottom_x - width < x + DIVERGENCE_FLAG_WIDTH;
+    let left = bottom_x - width > plot.scale.left && !divergence_x.is_some_and(hits_flag);
+    let right_x = match divergence_x.filter(|x| hits_flag(*x)) {
+        Some(x) => (x + DIVERGENCE_FLAG_WIDTH).max(bottom_x) + 6.0,
+        None => bottom_x + 6.0,
     };
-    let both =
-        differs.map_or(foot, |x| foot.min(x - DIVERGENCE_FLAG_WIDTH)).max(plot.scale.left + width);
+    let left_of_both = divergence_x
+        .map_or(bottom_x, |x| bottom_x.min(x - DIVERGENCE_FLAG_WIDTH))
+        .max(plot.scale.left + width);
     let (x, anchor) = match left {
-        true => (foot - 6.0, Anchor::End),
+        true => (bottom_x - 6.0, Anchor::End),
         // If the text does not fit on the right either, put it left of both the line and the flag.
-        false if beside + width > plot.scale.right => (both - 6.0, Anchor::End),
-        false => (beside, Anchor::Start),
+        false if right_x + width > plot.scale.right => (left_of_both - 6.0, Anchor::End),
+        false => (right_x, Anchor::Start),
     };
     let at = Point::new(x, plot.bottom() - 2.0);
     shapes.push(Shape::text(at, anchor, text, "cut-text"));
@@ -72,7 +73,7 @@ fn handle(plot: &Plot<'_>, cut: &Cut, node: NodeId, x: f64) -> Shape {
     };
     let name = plot.trace.name(node);
     Shape::Group(Group {
-        at: Point::new(x, plot.lane(node)),
+        at: Point::new(x, plot.lane_y(node)),
         class: "cut-handle".into(),
         label: Some(format!("cut at {name}: after event {}", cut.event(node))),
         grip: Some(Grip::Cut(node)),
@@ -101,13 +102,13 @@ fn crossings(plot: &Plot<'_>, cut: &Cut) -> Vec<(NodeId, f64)> {
         }
     }
     let x = |at: u32| plot.scale.x_event(trace, at);
-    let place = |(node, next): (NodeId, Option<u32>)| {
+    let crossing = |(node, next): (NodeId, Option<u32>)| {
         let last = x(cut.event(node));
-        let room = next.map_or(f64::INFINITY, |next| (x(next) - last) / 2.0);
-        (node, last + room.min(OFFSET_MAX))
+        let space = next.map_or(f64::INFINITY, |next| (x(next) - last) / 2.0);
+        (node, last + space.min(OFFSET_MAX))
     };
     let shown = ids.zip(next).filter(|(node, _)| plot.lanes.row(*node).is_some());
-    shown.map(place).collect()
+    shown.map(crossing).collect()
 }
 
 /// Returns the cut's path from the axis line at the top (the rail) to the bottom of the diagram.
@@ -117,7 +118,7 @@ fn line(plot: &Plot<'_>, crossings: &[(NodeId, f64)]) -> PathData {
     let up = (plot.gap * VERTICAL_FRACTION).min(9.0);
     let mut points = Vec::with_capacity(2 * crossings.len() + 2);
     for (row, (node, x)) in crossings.iter().enumerate() {
-        let y = plot.lane(*node);
+        let y = plot.lane_y(*node);
         let first = points.is_empty().then_some(RAIL);
         let last = (row + 1 == crossings.len()).then_some(plot.bottom());
         points.push(Point::new(inside(*x), first.unwrap_or(y - up)));

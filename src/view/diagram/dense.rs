@@ -10,7 +10,7 @@ use crate::view::shapes::Shape;
 use crate::view::svg::path::PathData;
 
 /// The width of one histogram bucket, in drawing units.
-const COLUMN: f64 = 3.0;
+const BUCKET_WIDTH: f64 = 3.0;
 
 /// Draws `events` as ticks, at most one per unit of width on each lane.
 pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
@@ -22,7 +22,7 @@ pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
         let point = plot.position(*event);
         let state = relation_class(plot.relation(*event));
         let lost = plot.trace.record(*event).kind == RecordKind::Lost;
-        let key = (point.y.round() as i64, *event > plot.past, state, lost);
+        let key = (point.y.round() as i64, *event > plot.last_past, state, lost);
         let columns = paths.entry(key).or_default();
         // The events are in order, so those that round to the same x-coordinate are adjacent.
         let column = point.x.round() as i64;
@@ -50,8 +50,8 @@ pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
 pub fn density<'l>(plot: &Plot<'_>, messages: impl Iterator<Item = &'l Message>) -> Vec<Shape> {
     type Key = (u16, bool, &'static str);
     let mut bars: SortedMap<Key, Vec<u32>> = SortedMap::new();
-    let columns = ((plot.scale.right - plot.scale.left) / COLUMN) as usize + 1;
-    let mut most = 1;
+    let columns = ((plot.scale.right - plot.scale.left) / BUCKET_WIDTH) as usize + 1;
+    let mut max_count = 1;
     for message in messages {
         let (event, class) = match message.ending {
             Ending::Arrived(event) => (event, look_class(message.look)),
@@ -59,24 +59,24 @@ pub fn density<'l>(plot: &Plot<'_>, messages: impl Iterator<Item = &'l Message>)
             Ending::Open(_) => continue,
         };
         let x = plot.scale.x_event(plot.trace, event);
-        if !plot.scale.shows(x) || plot.lanes.row(message.name.to).is_none() {
+        if !plot.scale.contains(x) || plot.lanes.row(message.name.to).is_none() {
             continue;
         }
-        let key = (message.name.to.0, event > plot.past, class);
+        let key = (message.name.to.0, event > plot.last_past, class);
         let counts = bars.entry(key).or_insert_with(|| vec![0; columns]);
-        let column = ((x - plot.scale.left) / COLUMN) as usize;
+        let column = ((x - plot.scale.left) / BUCKET_WIDTH) as usize;
         let count = &mut counts[column.min(columns - 1)];
         *count += 1;
-        most = most.max(*count);
+        max_count = max_count.max(*count);
     }
-    let highest = plot.gap * 0.55;
+    let max_height = plot.gap * 0.55;
     let mut shapes = Vec::with_capacity(bars.len());
     for ((node, future, class), counts) in bars {
-        let lane = plot.lane(crate::sim::time::NodeId(node));
+        let lane = plot.lane_y(crate::sim::time::NodeId(node));
         let mut d = PathData::default();
         for (column, count) in counts.iter().enumerate().filter(|(_, count)| **count > 0) {
-            let x = plot.scale.left + (column as f64 + 0.5) * COLUMN + shift(class);
-            let height = (highest * f64::from(*count) / f64::from(most)).max(1.0);
+            let x = plot.scale.left + (column as f64 + 0.5) * BUCKET_WIDTH + shift(class);
+            let height = (max_height * f64::from(*count) / f64::from(max_count)).max(1.0);
             d = d.move_to(x, lane - 3.0).down(-height);
         }
         let future = if future { " future" } else { "" };

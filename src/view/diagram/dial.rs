@@ -6,7 +6,7 @@
 //! angles are in radians.
 
 use super::Axis;
-use super::x_axis::{axis_length, nice};
+use super::x_axis::{axis_length, nice_ceil};
 use crate::run::trace::Trace;
 use crate::sim::time::{LocalTime, Span, TRUE_RATE_PPM};
 use crate::view::shapes::Point;
@@ -16,7 +16,7 @@ use std::f64::consts::{PI, TAU};
 pub use crate::compat::renamed::view_diagram_dial::*;
 
 /// The angle from the top to either end of the rate ring.
-const RING: f64 = 0.75 * PI;
+const RING_HALF_ANGLE: f64 = 0.75 * PI;
 /// The minimum and maximum clock rate, in parts per million.
 const RATES: (u32, u32) = (TRUE_RATE_PPM / 10, TRUE_RATE_PPM * 10);
 /// Within this angle of the top, the rate snaps to 100%.
@@ -34,7 +34,7 @@ impl Dial {
     /// Returns a dial on which one revolution is the run's duration, rounded up to 1, 2 or 5 times
     /// a power of ten microseconds.
     pub fn of(trace: &Trace) -> Dial {
-        Dial { turn_us: nice(axis_length(trace, Axis::Time)).max(100.0) as i64 }
+        Dial { turn_us: nice_ceil(axis_length(trace, Axis::Time)).max(100.0) as i64 }
     }
 
     /// Returns the duration of one revolution.
@@ -48,8 +48,8 @@ impl Dial {
     }
 
     /// Returns the hand's angle for a clock reading, clockwise from the top.
-    pub fn angle(&self, shown: LocalTime) -> f64 {
-        TAU * shown.0.rem_euclid(self.turn_us) as f64 / self.turn_us as f64
+    pub fn angle(&self, reading: LocalTime) -> f64 {
+        TAU * reading.0.rem_euclid(self.turn_us) as f64 / self.turn_us as f64
     }
 
     /// Returns the clock's new offset after the hand is turned clockwise by the angle `by`. The
@@ -63,9 +63,9 @@ impl Dial {
 /// Returns the angle of a rate (in parts per million) on the ring, clockwise from the top. Double
 /// speed is as far to the right as half speed is to the left.
 pub fn rate_angle(rate_ppm: u32) -> f64 {
-    let times = f64::from(rate_ppm) / f64::from(TRUE_RATE_PPM);
-    let share = if times < 1.0 { times - 1.0 } else { 1.0 - 1.0 / times };
-    (share / 0.9).clamp(-1.0, 1.0) * RING
+    let factor = f64::from(rate_ppm) / f64::from(TRUE_RATE_PPM);
+    let fraction = if factor < 1.0 { factor - 1.0 } else { 1.0 - 1.0 / factor };
+    (fraction / 0.9).clamp(-1.0, 1.0) * RING_HALF_ANGLE
 }
 
 /// Returns the rate at an angle of the ring, in parts per million, rounded to a whole percent.
@@ -73,9 +73,9 @@ pub fn rate_at(angle: f64) -> u32 {
     if angle.abs() < SNAP_ANGLE {
         return TRUE_RATE_PPM;
     }
-    let share = (angle / RING).clamp(-1.0, 1.0) * 0.9;
-    let times = if share < 0.0 { 1.0 + share } else { 1.0 / (1.0 - share) };
-    rate_of((times * 100.0).round() as i64)
+    let fraction = (angle / RING_HALF_ANGLE).clamp(-1.0, 1.0) * 0.9;
+    let factor = if fraction < 0.0 { 1.0 + fraction } else { 1.0 / (1.0 - fraction) };
+    rate_of((factor * 100.0).round() as i64)
 }
 
 /// Converts a percentage to parts per million, clamped to the allowed rates.
@@ -92,8 +92,8 @@ pub fn angle_of(at: Point) -> f64 {
 
 /// Returns the shortest signed rotation from one angle to another. Positive is clockwise.
 pub fn rotation(from: f64, to: f64) -> f64 {
-    let way = (to - from).rem_euclid(TAU);
-    if way > PI { way - TAU } else { way }
+    let delta = (to - from).rem_euclid(TAU);
+    if delta > PI { delta - TAU } else { delta }
 }
 
 /// Returns the point at radius `r` and at an angle clockwise from the top.

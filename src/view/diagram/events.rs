@@ -57,7 +57,7 @@ pub fn event(
     label: Option<String>,
 ) -> Group {
     let record = plot.trace.record(at);
-    let look = look(plot, record);
+    let look = message_role(plot, record);
     let mut class = format!("event {}", labels::kind_class(record.kind));
     if let Some(look) = look {
         class.push(' ');
@@ -96,7 +96,7 @@ pub fn event(
 
 /// Returns the role of the event's message. That is the message that arrived or was lost in the
 /// event, or else the first one that the event sent.
-fn look(plot: &Plot<'_>, record: &Record) -> Option<MessageRole> {
+fn message_role(plot: &Plot<'_>, record: &Record) -> Option<MessageRole> {
     let message = record.message.or_else(|| record.sent.first().copied())?;
     let sent = plot.trace.letters.get(message as usize)?;
     Some(sent.look)
@@ -104,15 +104,17 @@ fn look(plot: &Plot<'_>, record: &Record) -> Option<MessageRole> {
 
 fn marker(
     kind: RecordKind,
-    look: Option<MessageRole>,
+    role: Option<MessageRole>,
     transition: Option<FaultTransition>,
     r: f64,
 ) -> Shape {
-    let here = Point::default();
+    let origin = Point::default();
     match (kind, transition) {
-        (RecordKind::Fault, Some(FaultTransition::Recovery)) => marks::tick(r * 1.2, "mark tick"),
-        (RecordKind::Fault, Some(FaultTransition::Pause)) => marks::bars(here, r * 1.3, "pause"),
-        (RecordKind::Fault, Some(FaultTransition::Crash)) => marks::cross(here, r * 1.4, "cross"),
+        (RecordKind::Fault, Some(FaultTransition::Recovery)) => {
+            marks::check_mark(r * 1.2, "mark tick")
+        }
+        (RecordKind::Fault, Some(FaultTransition::Pause)) => marks::pause(origin, r * 1.3, "pause"),
+        (RecordKind::Fault, Some(FaultTransition::Crash)) => marks::cross(origin, r * 1.4, "cross"),
         (RecordKind::Fault, Some(FaultTransition::ClockSkew)) => {
             marks::clock(r * 1.4, "mark clock")
         }
@@ -120,8 +122,8 @@ fn marker(
         // This fault event starts or ends no fault interval: it takes effect later, or had no
         // effect.
         (RecordKind::Fault, None) => marks::square(r * 0.9, "mark"),
-        (RecordKind::Lost, _) => marks::cross(here, r, "cross"),
-        (RecordKind::Deliver, _) => marks::look_mark(look.unwrap_or(MessageRole::Request), r),
+        (RecordKind::Lost, _) => marks::cross(origin, r, "cross"),
+        (RecordKind::Deliver, _) => marks::role_mark(role.unwrap_or(MessageRole::Request), r),
         (RecordKind::Timer, _) => marks::disc(r * 0.9, "mark"),
         (RecordKind::Forced, _) => marks::bar(r, "mark"),
         (RecordKind::Command | RecordKind::Fate, _) => marks::square(r * 0.9, "mark"),
@@ -139,8 +141,8 @@ pub fn violation_line(plot: &Plot<'_>, at: u32) -> Option<Group> {
         return None;
     }
     let point = plot.position(at);
-    let (top, low) = match record.node {
-        Some(node) => (plot.lane(node) - plot.gap * 0.45, plot.lane(node) + plot.gap * 0.4),
+    let (top, bottom) = match record.node {
+        Some(node) => (plot.lane_y(node) - plot.gap * 0.45, plot.lane_y(node) + plot.gap * 0.4),
         None => (RAIL, plot.bottom()),
     };
     let describe = |number: &u32| {
@@ -155,7 +157,7 @@ pub fn violation_line(plot: &Plot<'_>, at: u32) -> Option<Group> {
     let mut class = "break".to_string();
     let target = Target::Event(at);
     plot.push_state_classes(&mut class, target, at, None);
-    let end = Point::new(0.0, low.min(plot.bottom() - 4.0));
+    let end = Point::new(0.0, bottom.min(plot.bottom() - 4.0));
     Some(Group {
         at: Point::new(point.x, 0.0),
         class: class.into(),

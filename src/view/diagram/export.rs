@@ -10,7 +10,7 @@ use crate::view::shapes::{Group, Point, Scene, Shape};
 pub use crate::compat::renamed::view_diagram_export::*;
 
 /// The height of a chart.
-const HEIGHT: f64 = 220.0;
+const CHART_HEIGHT: f64 = 220.0;
 /// The gap above each chart.
 const GAP: f64 = 16.0;
 
@@ -18,23 +18,23 @@ const GAP: f64 = 16.0;
 pub fn diagram_with_charts(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Scene {
     let mut scene = spacetime(trace, cursor, options);
     for number in 0..trace.charts.len() {
-        let view = ChartOptions {
+        let chart_options = ChartOptions {
             chart: number,
-            height: HEIGHT,
+            height: CHART_HEIGHT,
             chosen: chart::chosen(&trace.charts[number], options.selected),
             top: None,
         };
         let curves = trace.curves(number, &chart::grid(trace, options));
-        let below = chart::chart(trace, cursor, options, &view, &curves);
+        let chart_scene = chart::chart(trace, cursor, options, &chart_options, &curves);
         scene.shapes.push(Shape::Group(Group {
             at: Point::new(0.0, scene.height + GAP),
             class: "chart".into(),
-            label: Some(below.label.clone()),
-            shapes: below.shapes,
+            label: Some(chart_scene.label.clone()),
+            shapes: chart_scene.shapes,
             ..Group::default()
         }));
-        scene.height += GAP + below.height;
-        scene.label = format!("{} {}", scene.label, below.label);
+        scene.height += GAP + chart_scene.height;
+        scene.label = format!("{} {}", scene.label, chart_scene.label);
     }
     scene
 }

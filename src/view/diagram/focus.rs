@@ -30,18 +30,18 @@ pub struct Focus {
     /// The causal chain between the selected and the compared event, in order.
     chain: Vec<u32>,
     /// Whether the cut is consistent, and which messages cross it. `None` if there is no cut.
-    pub judged: Option<CutVerdict>,
+    pub cut_verdict: Option<CutVerdict>,
 }
 
 impl Focus {
     /// Computes the focus for these options.
     pub fn new(trace: &Trace, options: &SpacetimeOptions) -> Focus {
-        let chosen = match options.selected {
+        let selected_event = match options.selected {
             Some(Target::Event(event)) if event <= trace.last() => Some(event),
             _ => None,
         };
         let compared = options.compared.filter(|event| *event <= trace.last());
-        let chain = match (chosen, compared) {
+        let chain = match (selected_event, compared) {
             (Some(a), Some(b)) => trace.chain(a.min(b), a.max(b)),
             _ => None,
         };
@@ -51,10 +51,10 @@ impl Focus {
             selected: options.selected,
             hovered: options.hovered,
             compared,
-            relations: chosen.map(|event| trace.relations(event)),
+            relations: selected_event.map(|event| trace.relations(event)),
             linked: linked.collect(),
             chain: chain.unwrap_or_default(),
-            judged: options.cut.as_ref().map(|cut| cut.judge(trace)),
+            cut_verdict: options.cut.as_ref().map(|cut| cut.judge(trace)),
         }
     }
 
@@ -70,8 +70,10 @@ impl Focus {
 
     /// Whether `target` is highlighted, and so is drawn individually even in a dense diagram.
     pub fn is_highlighted(&self, target: Target) -> bool {
-        let pointed = self.selected == Some(target) || self.hovered == Some(target);
-        pointed || self.linked.contains(&target) || self.compared.map(Target::Event) == Some(target)
+        let is_direct = self.selected == Some(target) || self.hovered == Some(target);
+        is_direct
+            || self.linked.contains(&target)
+            || self.compared.map(Target::Event) == Some(target)
     }
 
     /// Appends the highlight classes of `target`.
@@ -93,16 +95,16 @@ impl Focus {
         if self.is_orphan(id) {
             class.push_str(" orphan");
         }
-        let judged = self.judged.as_ref();
-        if judged.is_some_and(|judged| judged.in_channels.binary_search(&id).is_ok()) {
+        let verdict = self.cut_verdict.as_ref();
+        if verdict.is_some_and(|verdict| verdict.in_channels.binary_search(&id).is_ok()) {
             class.push_str(" channel");
         }
     }
 
     /// Whether this message is an orphan: received inside the cut, but sent outside it.
     pub fn is_orphan(&self, id: u32) -> bool {
-        let judged = self.judged.as_ref();
-        judged.is_some_and(|judged| judged.orphans.binary_search(&id).is_ok())
+        let verdict = self.cut_verdict.as_ref();
+        verdict.is_some_and(|verdict| verdict.orphans.binary_search(&id).is_ok())
     }
 
     /// Whether a message is part of the causal chain.

@@ -30,11 +30,11 @@ pub const LANES_MAX: usize = 24;
 /// A diagram with up to this many lanes is never folded to save room, however little height it has.
 const LANES_MIN: usize = 5;
 /// Minimum lane spacing at which a label fits between two lanes.
-const READABLE: f64 = 22.0;
+const READABLE_GAP: f64 = 22.0;
 /// The height of the band.
 pub const BAND: f64 = 26.0;
 /// Padding at the top and bottom of the band.
-const EDGE: f64 = 4.0;
+const BAND_PADDING: f64 = 4.0;
 
 /// The assignment of nodes to rows.
 pub struct Lanes {
@@ -78,8 +78,8 @@ impl Lanes {
 
     /// Returns the vertical distance from the top of the band at which a folded node is drawn.
     pub fn depth(&self, node: NodeId) -> f64 {
-        let share = f64::from(node.0) / self.rows.len().max(2) as f64;
-        EDGE + (BAND - 2.0 * EDGE) * share
+        let fraction = f64::from(node.0) / self.rows.len().max(2) as f64;
+        BAND_PADDING + (BAND - 2.0 * BAND_PADDING) * fraction
     }
 }
 
@@ -92,7 +92,7 @@ pub fn most_relevant_nodes(
     trace: &Trace,
     options: &SpacetimeOptions,
     focus: Option<NodeId>,
-    most: usize,
+    max: usize,
 ) -> Vec<NodeId> {
     let events = scale_of(trace, options).events(trace);
     let mut scores = vec![0_u64; trace.cast.len()];
@@ -118,7 +118,7 @@ pub fn most_relevant_nodes(
     }
     let mut nodes: Vec<NodeId> = (0..).map(NodeId).take(scores.len()).collect();
     sort_by_key(&mut nodes, |node| (u64::MAX - scores[node.index()], *node));
-    nodes.truncate(most.max(1));
+    nodes.truncate(max.max(1));
     sort_by_key(&mut nodes, |node| *node);
     nodes
 }
@@ -133,16 +133,16 @@ pub fn active_nodes(
     (from, to): (u32, u32),
     focus: Option<NodeId>,
 ) -> Option<Vec<NodeId>> {
-    let mut named: SortedSet<NodeId> = focus.into_iter().collect();
+    let mut active: SortedSet<NodeId> = focus.into_iter().collect();
     for record in (from..=to).map(|event| trace.record(event)) {
         let messages = record.sent.iter().chain(&record.message);
         let names = messages.map(|id| trace.letters[*id as usize].name);
         for node in names.flat_map(|name| [name.from, name.to]).chain(record.node) {
-            named.insert(node);
+            active.insert(node);
         }
     }
-    let saves_room = named.len() >= 2 && named.len() + 2 <= trace.cast.len();
-    saves_room.then(|| named.iter().copied().collect())
+    let saves_room = active.len() >= 2 && active.len() + 2 <= trace.cast.len();
+    saves_room.then(|| active.iter().copied().collect())
 }
 
 /// Like [`active_nodes`], but returns only as many nodes as fit into `height` at a readable lane
@@ -152,17 +152,19 @@ pub fn active_nodes_within(
     trace: &Trace,
     (from, to): (u32, u32),
     focus: Option<NodeId>,
-    room: f64,
+    height: f64,
 ) -> Option<Vec<NodeId>> {
-    let fits = |lanes: usize, room: f64| lanes <= LANES_MIN || lane_height(lanes, room) >= READABLE;
-    let named = active_nodes(trace, (from, to), focus);
-    let mut nodes = match &named {
-        Some(nodes) if !fits(nodes.len(), room - BAND) => nodes.clone(),
+    let fits = |lanes: usize, height: f64| {
+        lanes <= LANES_MIN || lane_height(lanes, height) >= READABLE_GAP
+    };
+    let active = active_nodes(trace, (from, to), focus);
+    let mut nodes = match &active {
+        Some(nodes) if !fits(nodes.len(), height - BAND) => nodes.clone(),
         // Fold only if at least two lanes do not fit, because the band is taller than one lane.
-        None if !fits(trace.cast.len() - 1, room) => {
+        None if !fits(trace.cast.len() - 1, height) => {
             (0..).map(NodeId).take(trace.cast.len()).collect()
         }
-        _ => return named,
+        _ => return active,
     };
     let mut scores = vec![0_u64; trace.cast.len()];
     for record in (from..=to).map(|event| trace.record(event)) {
@@ -172,7 +174,7 @@ pub fn active_nodes_within(
         }
     }
     sort_by_key(&mut nodes, |node| (Some(*node) != focus, u64::MAX - scores[node.index()], *node));
-    while !fits(nodes.len(), room - BAND) {
+    while !fits(nodes.len(), height - BAND) {
         nodes.pop();
     }
     sort_by_key(&mut nodes, |node| *node);
@@ -202,7 +204,7 @@ pub fn band(plot: &Plot<'_>) -> Option<Shape> {
     if folded == 0 {
         return None;
     }
-    let (scale, top) = (&plot.scale, plot.band());
+    let (scale, top) = (&plot.scale, plot.band_top());
     let events: Vec<u32> =
         scale.events(plot.trace).filter(|at| !is_drawn_individually(plot, *at)).collect();
     let mut shapes = vec![
@@ -236,7 +238,7 @@ mod tests {
     use crate::patterns::catalog;
 
     #[test]
-    fn a_low_diagram_keeps_the_cluster_and_folds_its_listeners() {
+    fn a_short_diagram_folds_its_least_active_nodes() {
         let link = Link::of("state-machine-replication");
         let trace = catalog().get(&link.pattern).expect("a pattern").run(&link);
         let (part, operator) = ((21, 85), trace.node("OP"));
@@ -259,6 +261,6 @@ mod tests {
         let options = SpacetimeOptions { lanes: Some([from, to].into()), ..Default::default() };
         let plot = Plot::new(&trace, trace.last(), &options);
         let end = plot.arrow_end_y(lost.expect("A writes to I"));
-        assert!(plot.lane(from) < end && end < plot.lane(to), "{end}");
+        assert!(plot.lane_y(from) < end && end < plot.lane_y(to), "{end}");
     }
 }

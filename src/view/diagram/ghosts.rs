@@ -19,7 +19,7 @@ const EVENTS_MAX: usize = 2_000;
 /// Limits the search for the current run's counterpart of a ghost's event or message. At most this
 /// many candidates with the same timestamp are checked.
 const CANDIDATES_MAX: usize = 64;
-const HEAD: f64 = 6.0;
+const HEAD_LENGTH: f64 = 6.0;
 
 /// Draws the other run's differences, or returns `None` if none are visible.
 pub fn ghost(plot: &Plot<'_>, ghost: &Ghost) -> Option<Group> {
@@ -82,7 +82,8 @@ fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (PathData, PathData) {
             Ending::Lost(event, _) => (event, true),
             Ending::Open(_) => continue,
         };
-        let start = Point::new(x_event(plot, other, message.sent_by), plot.lane(message.name.from));
+        let start =
+            Point::new(x_event(plot, other, message.sent_by), plot.lane_y(message.name.from));
         let goal = Point::new(x_event(plot, other, end), plot.arrow_end_y(message));
         let path = match message.name.from == message.name.to {
             true => arc(plot, start, goal, lost),
@@ -93,8 +94,8 @@ fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (PathData, PathData) {
             arrows = arrows.and(PathData::through(&shown));
         }
         match path.as_slice() {
-            [.., tip] if !scale.shows(tip.x) => {}
-            [.., tip] if lost => losses = marks::crossed(losses, *tip, 3.0),
+            [.., tip] if !scale.contains(tip.x) => {}
+            [.., tip] if lost => losses = marks::append_cross(losses, *tip, 3.0),
             [.., before, tip] => arrows = arrows.and(head(*before, *tip)),
             _ => {}
         }
@@ -106,8 +107,9 @@ fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (PathData, PathData) {
 fn head(before: Point, tip: Point) -> PathData {
     let length = before.distance(tip).max(0.01);
     let (dx, dy) = ((tip.x - before.x) / length, (tip.y - before.y) / length);
-    let side =
-        |aside: f64| Point::new(tip.x - dx * HEAD - dy * aside, tip.y - dy * HEAD + dx * aside);
+    let side = |aside: f64| {
+        Point::new(tip.x - dx * HEAD_LENGTH - dy * aside, tip.y - dy * HEAD_LENGTH + dx * aside)
+    };
     PathData::through(&[side(2.5), tip, side(-2.5)])
 }
 
@@ -125,11 +127,11 @@ fn marks(plot: &Plot<'_>, ghost: &Ghost) -> PathData {
         // At most one tick per unit of width.
         let column = x.round() as i64;
         let fresh = last[node.index()] != column && record.kind != RecordKind::Lost;
-        if !fresh || !plot.scale.shows(x) || has_same_event(plot.trace, record) {
+        if !fresh || !plot.scale.contains(x) || has_same_event(plot.trace, record) {
             continue;
         }
         last[node.index()] = column;
-        stroke = stroke.move_to(x, plot.lane(node) - 3.5).down(7.0);
+        stroke = stroke.move_to(x, plot.lane_y(node) - 3.5).down(7.0);
         count += 1;
         if count == EVENTS_MAX {
             break;

@@ -24,10 +24,10 @@ pub fn axis(plot: &Plot<'_>) -> Vec<Shape> {
         Axis::Time => "time",
         Axis::Steps => "event",
     };
-    let named = 14.0 + text_width(name, SMALL, Face::Sans);
+    let name_right = 14.0 + text_width(name, SMALL, Face::Sans);
     for (x, text) in plot.scale.ticks() {
-        let (top, low) = (Point::new(x, RAIL), Point::new(x, plot.bottom()));
-        shapes.push(Shape::line(top, low, "grid"));
+        let (top, bottom) = (Point::new(x, RAIL), Point::new(x, plot.bottom()));
+        shapes.push(Shape::line(top, bottom, "grid"));
         // Keep a label at the right end inside the drawing.
         let anchor = match x > right - 16.0 {
             true => Anchor::End,
@@ -35,7 +35,7 @@ pub fn axis(plot: &Plot<'_>) -> Vec<Shape> {
         };
         let x = if anchor == Anchor::End { right + 10.0 } else { x };
         // In a narrow drawing, the first label would overlap the name of the axis.
-        if x - text_width(&text, SMALL, Face::Sans) / 2.0 > named {
+        if x - text_width(&text, SMALL, Face::Sans) / 2.0 > name_right {
             shapes.push(Shape::text(Point::new(x, 14.0), anchor, text, "tick"));
         }
     }
@@ -62,7 +62,7 @@ pub fn partitions(plot: &Plot<'_>) -> Vec<Shape> {
             None => String::new(),
         };
         let one_way = one_way(pairs);
-        let (top, low) = match lanes_of(plot, &one_way) {
+        let (top, bottom) = match lanes_of(plot, &one_way) {
             // If all links are cut in one direction only, shade only the lanes involved.
             Some(lanes) if one_way.len() == pairs.len() => lanes,
             _ => (RAIL, plot.bottom()),
@@ -72,12 +72,12 @@ pub fn partitions(plot: &Plot<'_>) -> Vec<Shape> {
             inner.push(Shape::Rect {
                 at: Point::new(from, top),
                 width: to - from,
-                height: low - top,
+                height: bottom - top,
                 r: 0.0,
                 class: if future { "split-band future" } else { "split-band" }.into(),
             });
         }
-        if plot.scale.shows(plot.scale.x_event(plot.trace, stretch.from)) {
+        if plot.scale.contains(plot.scale.x_event(plot.trace, stretch.from)) {
             inner.push(marks::cross(Point::new(left, RAIL), 4.0, "cross"));
             inner.extend(cut_arrows(plot, &one_way, left));
         }
@@ -107,7 +107,7 @@ fn one_way(pairs: &[(NodeId, NodeId)]) -> Vec<(NodeId, NodeId)> {
 fn lanes_of(plot: &Plot<'_>, pairs: &[(NodeId, NodeId)]) -> Option<(f64, f64)> {
     let nodes = || pairs.iter().flat_map(|(a, b)| [*a, *b]);
     let reach = plot.gap * 0.3;
-    Some((plot.lane(nodes().min()?) - reach, plot.lane(nodes().max()?) + reach))
+    Some((plot.lane_y(nodes().min()?) - reach, plot.lane_y(nodes().max()?) + reach))
 }
 
 /// Draws a crossed-out arrow for each link that is cut in one direction.
@@ -115,11 +115,11 @@ fn cut_arrows(plot: &Plot<'_>, pairs: &[(NodeId, NodeId)], left: f64) -> Option<
     let mut stroke = PathData::default();
     for (k, (from, to)) in pairs.iter().take(ONE_WAY_MAX).enumerate() {
         let x = left + 7.0 + 7.0 * k as f64;
-        let (start, tip) = (Point::new(x, plot.lane(*from)), Point::new(x, plot.lane(*to)));
+        let (start, tip) = (Point::new(x, plot.lane_y(*from)), Point::new(x, plot.lane_y(*to)));
         let back = tip.y - (tip.y - start.y).signum() * 5.0;
         stroke = stroke.move_to(x, start.y).line_to(x, tip.y);
         stroke = stroke.move_to(x - 3.0, back).line_to(x, tip.y).line_to(x + 3.0, back);
-        stroke = marks::crossed(stroke, start.toward(tip, 0.6), 3.0);
+        stroke = marks::append_cross(stroke, start.toward(tip, 0.6), 3.0);
     }
     (!stroke.is_empty() && left + 14.0 < plot.scale.right).then(|| Shape::path(stroke, "cut-arrow"))
 }
@@ -128,22 +128,22 @@ fn cut_arrows(plot: &Plot<'_>, pairs: &[(NodeId, NodeId)], left: f64) -> Option<
 pub fn divergence_flag(plot: &Plot<'_>) -> Option<Shape> {
     let at = plot.options.differs.filter(|at| *at <= plot.last_revealed)?;
     let x = plot.scale.x_event(plot.trace, at);
-    if !plot.scale.shows(x) {
+    if !plot.scale.contains(x) {
         return None;
     }
-    let (low, width, height) = (plot.bottom(), DIVERGENCE_FLAG_WIDTH, 15.0);
+    let (bottom, width, height) = (plot.bottom(), DIVERGENCE_FLAG_WIDTH, 15.0);
     // Near the right edge, the flag points left so that it stays inside the plot.
     let side = if x + width > plot.scale.right { -1.0 } else { 1.0 };
-    let banner = PathData::default().move_to(0.0, low - height).right(side * width).down(height);
+    let banner = PathData::default().move_to(0.0, bottom - height).right(side * width).down(height);
     let anchor = if side > 0.0 { Anchor::Start } else { Anchor::End };
-    let text = Point::new(side * 4.0, low - 3.5);
+    let text = Point::new(side * 4.0, bottom - 3.5);
     Some(Shape::Group(Group {
         at: Point::new(x, 0.0),
         class: "differs".into(),
         target: Some(Target::Event(at)),
         label: Some(format!("from event {at} on, this run differs from the one before")),
         shapes: vec![
-            Shape::line(Point::new(0.0, RAIL), Point::new(0.0, low), "differs-line"),
+            Shape::line(Point::new(0.0, RAIL), Point::new(0.0, bottom), "differs-line"),
             Shape::path(banner.right(-side * width).closed(), "differs-flag"),
             Shape::text(text, anchor, "the run changes here", "differs-text"),
         ],
@@ -167,13 +167,13 @@ pub fn lanes(plot: &Plot<'_>) -> Vec<Shape> {
 }
 
 fn lane(plot: &Plot<'_>, node: NodeId, stretches: &[&Stretch]) -> Group {
-    let y = plot.lane(node);
+    let y = plot.lane_y(node);
     let mut shapes = Vec::new();
     if let Some(name) = plot.lane_name(node) {
         let at = Point::new(10.0, y + 4.0);
         shapes.push(Shape::text(at, Anchor::Start, name, "lane-name"));
     }
-    let mut free = plot.scale.left;
+    let mut drawn_to = plot.scale.left;
     let mut status = String::new();
     for stretch in stretches {
         let (down, word) = match stretch.kind {
@@ -185,13 +185,13 @@ fn lane(plot: &Plot<'_>, node: NodeId, stretches: &[&Stretch]) -> Group {
         if stretch.from <= plot.cursor && stretch.to.is_none_or(|end| end > plot.cursor) {
             status.push_str(word);
         }
-        let off = (plot.gap * 0.12).clamp(1.5, 4.0);
+        let offset = (plot.gap * 0.12).clamp(1.5, 4.0);
         match stretch.kind {
             StretchKind::Skewed(_) => {
                 shapes.extend(fault_line(
                     plot,
                     stretch,
-                    y - off,
+                    y - offset,
                     ["lane-skew", "lane-skew future"],
                 ));
                 continue;
@@ -200,7 +200,7 @@ fn lane(plot: &Plot<'_>, node: NodeId, stretches: &[&Stretch]) -> Group {
                 shapes.extend(fault_line(
                     plot,
                     stretch,
-                    y + off,
+                    y + offset,
                     ["lane-disk", "lane-disk future"],
                 ));
                 continue;
@@ -216,8 +216,8 @@ fn lane(plot: &Plot<'_>, node: NodeId, stretches: &[&Stretch]) -> Group {
         let Some((left, right)) = visible_range(plot, stretch) else {
             continue;
         };
-        line(free, left.max(free), "lane-line");
-        for (from, to, future) in split_at_playhead(plot, stretch, left.max(free), right) {
+        line(drawn_to, left.max(drawn_to), "lane-line");
+        for (from, to, future) in split_at_playhead(plot, stretch, left.max(drawn_to), right) {
             let class = match (down, future) {
                 (true, false) => "lane-line down",
                 (true, true) => "lane-line down future",
@@ -226,10 +226,10 @@ fn lane(plot: &Plot<'_>, node: NodeId, stretches: &[&Stretch]) -> Group {
             };
             line(from, to, class);
         }
-        free = free.max(right);
+        drawn_to = drawn_to.max(right);
     }
-    if plot.scale.right > free {
-        let (from, to) = (Point::new(free, y), Point::new(plot.scale.right, y));
+    if plot.scale.right > drawn_to {
+        let (from, to) = (Point::new(drawn_to, y), Point::new(plot.scale.right, y));
         shapes.push(Shape::line(from, to, "lane-line"));
     }
     let mut class = "lane".to_string();
@@ -283,9 +283,9 @@ fn split_at_playhead(
     left: f64,
     right: f64,
 ) -> Vec<(f64, f64, bool)> {
-    let now = match stretch.from > plot.past {
+    let now = match stretch.from > plot.last_past {
         true => left,
-        false => plot.now.clamp(left.min(right), right),
+        false => plot.now_x.clamp(left.min(right), right),
     };
     let halves = [(left, now, false), (now, right, true)];
     halves.into_iter().filter(|(from, to, _)| to > from).collect()

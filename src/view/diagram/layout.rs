@@ -20,21 +20,21 @@ use crate::view::shapes::{Point, Target};
 /// The y-coordinate of the rail.
 pub const RAIL: f64 = 24.0;
 /// The height of one row of chips.
-pub const ROW: f64 = 18.0;
+pub const CHIP_ROW_HEIGHT: f64 = 18.0;
 /// The height of the playhead's handle.
-pub const HANDLE: f64 = 9.0;
+pub const HANDLE_HEIGHT: f64 = 9.0;
 /// Below this diagram width, lanes show codes such as "S2" instead of numbered names.
-const NARROW: f64 = 520.0;
+const NARROW_WIDTH: f64 = 520.0;
 /// Maximum lane spacing.
 const GAP_MAX: f64 = 84.0;
 /// Minimum lane spacing for two rows of chips.
-const TWO_ROWS: f64 = 44.0;
+const TWO_ROWS_GAP: f64 = 44.0;
 /// Minimum lane spacing for one row of chips.
-const ONE_ROW: f64 = 26.0;
+const ONE_ROW_GAP: f64 = 26.0;
 /// Margin under the last lane, as a fraction of the lane spacing.
-const BELOW: f64 = 0.45;
+const BOTTOM_MARGIN: f64 = 0.45;
 /// Minimum margin under the last lane.
-const BELOW_MIN: f64 = 12.0;
+const BOTTOM_MARGIN_MIN: f64 = 12.0;
 /// Padding below the drawing.
 const PADDING_BOTTOM: f64 = 4.0;
 /// Below this available height, as in an iframe, lanes may be closer together.
@@ -55,9 +55,9 @@ pub struct Plot<'t> {
     pub scale: Scale,
     /// The last event that is drawn as past. This is the event at the playhead. In an imported log,
     /// it is the log's last event.
-    pub past: u32,
+    pub last_past: u32,
     /// The x-coordinate at which the past ends.
-    pub now: f64,
+    pub now_x: f64,
     /// The last event that is drawn. Later events are hidden until the story reveals them.
     pub last_revealed: u32,
     /// The x-coordinate of event `last_revealed`, or the plot's right edge if no event is hidden.
@@ -83,13 +83,14 @@ impl<'t> Plot<'t> {
         let (left, right) = sides(trace, options);
         let window = (options.from, options.to);
         let scale = Scale::new(trace, options.axis, window, left, right);
-        let rows = rows(gap);
-        let known = options.until.map_or(trace.last(), |until| until.clamp(cursor, trace.last()));
-        let edge = match known == trace.last() {
+        let rows = chip_rows(gap);
+        let last_revealed =
+            options.until.map_or(trace.last(), |until| until.clamp(cursor, trace.last()));
+        let revealed_x = match last_revealed == trace.last() {
             true => scale.right,
-            false => scale.x_event(trace, known).min(scale.right),
+            false => scale.x_event(trace, last_revealed).min(scale.right),
         };
-        let (past, now) = match trace.is_recorded() {
+        let (past, now) = match trace.is_imported() {
             true => (trace.last(), f64::INFINITY),
             false => (cursor, scale.x_event(trace, cursor)),
         };
@@ -97,14 +98,14 @@ impl<'t> Plot<'t> {
             trace,
             options,
             cursor,
-            past,
-            now,
-            last_revealed: known,
-            revealed_x: edge,
+            last_past: past,
+            now_x: now,
+            last_revealed,
+            revealed_x,
             scale,
             gap,
             chip_rows: rows,
-            first_lane: RAIL + 12.0 + f64::from(rows) * ROW,
+            first_lane: RAIL + 12.0 + f64::from(rows) * CHIP_ROW_HEIGHT,
             focus: Focus::new(trace, options),
             mean_latency: trace.mean_latency(),
             lanes: Lanes::new(trace, options),
@@ -117,27 +118,29 @@ impl<'t> Plot<'t> {
     }
 
     /// Returns the y-coordinate of a node's lane, or of its position in the band if it is folded.
-    pub fn lane(&self, node: NodeId) -> f64 {
+    pub fn lane_y(&self, node: NodeId) -> f64 {
         match self.lanes.row(node) {
             Some(row) => self.first_lane + self.gap * f64::from(row),
-            None => self.band() + self.lanes.depth(node),
+            None => self.band_top() + self.lanes.depth(node),
         }
     }
 
     /// Returns the top of the band of folded nodes, which is below the visible lanes.
-    pub fn band(&self) -> f64 {
+    pub fn band_top(&self) -> f64 {
         let lanes = self.lanes.shown.max(1) as f64;
-        self.first_lane + self.gap * (lanes - 1.0) + (self.gap * BELOW).max(BELOW_MIN)
+        self.first_lane
+            + self.gap * (lanes - 1.0)
+            + (self.gap * BOTTOM_MARGIN).max(BOTTOM_MARGIN_MIN)
     }
 
     /// Returns the bottom of the plot.
     pub fn bottom(&self) -> f64 {
-        self.band() + if self.lanes.folded() > 0 { BAND + 2.0 } else { 0.0 }
+        self.band_top() + if self.lanes.folded() > 0 { BAND + 2.0 } else { 0.0 }
     }
 
     /// Returns the height of the whole drawing, including the playhead's handle below the plot.
     pub fn height(&self) -> f64 {
-        self.bottom() + HANDLE + 2.0
+        self.bottom() + HANDLE_HEIGHT + 2.0
     }
 
     /// Returns the position of event `at`.
@@ -149,7 +152,7 @@ impl<'t> Plot<'t> {
             record.message.filter(|_| ends).and_then(|id| self.trace.letters.get(id as usize));
         let y = match (message, record.node) {
             (Some(message), _) => self.arrow_end_y(message),
-            (None, Some(node)) => self.lane(node),
+            (None, Some(node)) => self.lane_y(node),
             (None, None) => RAIL,
         };
         Point::new(x, y)
@@ -159,13 +162,13 @@ impl<'t> Plot<'t> {
     /// lane. If the receiver is down or paused, the arrow ends just short of that lane. If the
     /// message is lost on the way, the arrow ends between the two lanes.
     pub fn arrow_end_y(&self, message: &Message) -> f64 {
-        let (from, to) = (self.lane(message.name.from), self.lane(message.name.to));
+        let (from, to) = (self.lane_y(message.name.from), self.lane_y(message.name.to));
         // Measured in rows, not node ids, because the nodes between the two may be folded.
         let apart = ((to - from) / self.gap * 1_000.0).round() / 1_000.0;
         match message.ending {
             Ending::Lost(..) if message.name.from == message.name.to => to - self.loop_height(),
             Ending::Lost(_, Loss::Down) => to - apart.signum() * self.stop_short_distance(),
-            Ending::Lost(..) if message.held.is_some() => self.held_height(message),
+            Ending::Lost(..) if message.held.is_some() => self.held_y(message),
             Ending::Lost(..) => {
                 // End the arrow halfway to the receiver. If a third node's lane is there, stop a
                 // little earlier, or that node would seem to have lost the message.
@@ -181,8 +184,8 @@ impl<'t> Plot<'t> {
     }
 
     /// Returns the y-coordinate at which a held message waits.
-    pub fn held_height(&self, message: &Message) -> f64 {
-        let (from, to) = (self.lane(message.name.from), self.lane(message.name.to));
+    pub fn held_y(&self, message: &Message) -> f64 {
+        let (from, to) = (self.lane_y(message.name.from), self.lane_y(message.name.to));
         from + (to - from) * 0.4
     }
 
@@ -211,7 +214,7 @@ impl<'t> Plot<'t> {
         at: u32,
         relation: Option<Relation>,
     ) {
-        if at > self.past {
+        if at > self.last_past {
             class.push_str(" future");
         }
         class.push_str(relation_class(relation));
@@ -238,12 +241,12 @@ impl<'t> Plot<'t> {
     pub fn lane_name(&self, node: NodeId) -> Option<String> {
         let every = (NAME_GAP / self.gap).ceil().max(1.0) as u16;
         let shown = node.0.is_multiple_of(every);
-        let room = self.scale.left - 18.0;
+        let max_width = self.scale.left - 18.0;
         let name = lane_text(self.trace, self.options, node);
-        let is_too_wide = |text: &str| text_width(text, NAME_SIZE, Face::Sans) > room;
+        let is_too_wide = |text: &str| text_width(text, NAME_SIZE, Face::Sans) > max_width;
         let shorter = self.trace.abbreviations(node).iter();
         let name = shorter.fold(name, |name, next| if is_too_wide(name) { next } else { name });
-        shown.then(|| fit(name, room, NAME_SIZE, Face::Sans))
+        shown.then(|| fit(name, max_width, NAME_SIZE, Face::Sans))
     }
 }
 
@@ -281,7 +284,7 @@ fn lane_text<'t>(trace: &'t Trace, options: &SpacetimeOptions, node: NodeId) -> 
     // In a narrow diagram, abbreviate only numbered names: "S2" still reads as "Service 2", but a
     // lone letter does not identify a role. If the lanes are very close, abbreviate all names.
     let is_numbered = actor.name.contains(' ');
-    if lane_gap(options) < 14.0 || (options.width < NARROW && is_numbered) {
+    if lane_gap(options) < 14.0 || (options.width < NARROW_WIDTH && is_numbered) {
         &actor.code
     } else {
         &actor.name
@@ -289,24 +292,24 @@ fn lane_text<'t>(trace: &'t Trace, options: &SpacetimeOptions, node: NodeId) -> 
 }
 
 /// Returns the number of chip rows that fit above a lane at this spacing.
-fn rows(gap: f64) -> u32 {
+fn chip_rows(gap: f64) -> u32 {
     match gap {
-        gap if gap >= TWO_ROWS => 2,
-        gap if gap >= ONE_ROW => 1,
+        gap if gap >= TWO_ROWS_GAP => 2,
+        gap if gap >= ONE_ROW_GAP => 1,
         _ => 0,
     }
 }
 
 /// Returns the lane spacing at which `lanes` lanes fill `height`, clamped to a readable range.
-pub fn lane_height(lanes: usize, room: f64) -> f64 {
+pub fn lane_height(lanes: usize, height: f64) -> f64 {
     let gaps = lanes.max(1) as f64 - 1.0;
-    let free = room - (RAIL + 12.0 + HANDLE + 2.0 + PADDING_BOTTOM);
-    let fit = |rows: f64| (free - rows * ROW) / (gaps + BELOW);
-    let least = if room < LOW_HEIGHT { 15.0 } else { 19.0 };
+    let free = height - (RAIL + 12.0 + HANDLE_HEIGHT + 2.0 + PADDING_BOTTOM);
+    let fit = |rows: f64| (free - rows * CHIP_ROW_HEIGHT) / (gaps + BOTTOM_MARGIN);
+    let min_gap = if height < LOW_HEIGHT { 15.0 } else { 19.0 };
     match (fit(2.0), fit(1.0)) {
-        (two, _) if two >= TWO_ROWS => two.min(GAP_MAX),
-        (_, one) if one >= ONE_ROW => one.min(TWO_ROWS - 0.1),
-        _ => ((free - BELOW_MIN) / gaps.max(1.0)).clamp(least, ONE_ROW - 0.1),
+        (two, _) if two >= TWO_ROWS_GAP => two.min(GAP_MAX),
+        (_, one) if one >= ONE_ROW_GAP => one.min(TWO_ROWS_GAP - 0.1),
+        _ => ((free - BOTTOM_MARGIN_MIN) / gaps.max(1.0)).clamp(min_gap, ONE_ROW_GAP - 0.1),
     }
 }
 
@@ -335,12 +338,12 @@ mod tests {
                 let lane_height = lane_height(lanes, room);
                 let options = SpacetimeOptions { lane_height, ..SpacetimeOptions::default() };
                 let height = Plot::new(&trace, 0, &options).height();
-                let least = if room < LOW_HEIGHT { 15.0 } else { 19.0 };
-                assert!(height <= room || lane_height == least, "{lanes} in {room}: {height}");
+                let min_gap = if room < LOW_HEIGHT { 15.0 } else { 19.0 };
+                assert!(height <= room || lane_height == min_gap, "{lanes} in {room}: {height}");
                 let free = room - height;
-                let most = lane_height == GAP_MAX || lanes == 1;
+                let is_at_max = lane_height == GAP_MAX || lanes == 1;
                 assert!(
-                    free < 2.0 * ROW + PADDING_BOTTOM || most,
+                    free < 2.0 * CHIP_ROW_HEIGHT + PADDING_BOTTOM || is_at_max,
                     "{lanes} in {room}: {free} left"
                 );
             }

@@ -197,8 +197,8 @@ pub fn with_labels(
     let dragged = options.dragged.and_then(|(id, time)| arrows::dragged(&plot, id, time));
     shapes.extend(dragged.map(Shape::Group));
     shapes.extend(overlaps::labels(&plot, &mut placer));
-    bars.iter().for_each(|bar| placer.take(bar.space(&plot)));
-    shapes.extend(local_clock::times(&plot, &mut placer));
+    bars.iter().for_each(|bar| placer.reserve(bar.bounds(&plot)));
+    shapes.extend(local_clock::time_labels(&plot, &mut placer));
     if let Some((first, last)) = labeled {
         shapes.extend(arrow_labels::labels(&plot, first..=last, &mut placer));
     }
@@ -206,7 +206,7 @@ pub fn with_labels(
     shapes.extend(playhead(&plot));
     if options.clocks {
         // Draw the clocks over the playhead, which would otherwise strike through one of them.
-        clocks(&plot, &visible, &mut placer, &mut shapes);
+        draw_clocks(&plot, &visible, &mut placer, &mut shapes);
     }
     shapes.extend(cuts::cut(&plot).map(Shape::Group));
     let when = |before: &str, at: u32| match trace.is_timed() {
@@ -220,7 +220,7 @@ pub fn with_labels(
             "Space-time diagram: {} nodes and {} events{}. The playhead is at event {}{}.",
             trace.cast.len(),
             // An imported log's start event is synthetic, so it is not counted.
-            trace.records.len() - usize::from(trace.is_recorded()),
+            trace.records.len() - usize::from(trace.is_imported()),
             when(" until ", trace.last()),
             plot.cursor,
             when(", ", plot.cursor),
@@ -294,7 +294,7 @@ impl Visible {
         let (above, mut events): (Vec<u32>, Vec<u32>) =
             all.partition(|at| dense::is_emphasized(plot, *at));
         events.extend(above);
-        let seen = |message: &Message| {
+        let is_in_window = |message: &Message| {
             let (begin, end) = routes::span(plot, message);
             begin <= plot.scale.right && end >= plot.scale.left
         };
@@ -303,7 +303,7 @@ impl Visible {
         };
         let messages = routes::near_window(plot).map(|id| (id, &trace.letters[id as usize]));
         let messages = messages.filter(|(id, message)| {
-            message.sent_by <= plot.last_revealed && is_shown(*id, message) && seen(message)
+            message.sent_by <= plot.last_revealed && is_shown(*id, message) && is_in_window(message)
         });
         let messages: Vec<u32> = messages.map(|(id, _)| id).collect();
         let tagged = |event: &&u32| {
@@ -313,13 +313,13 @@ impl Visible {
         let tags = events.iter().filter(tagged).count();
         let bars: usize = trace.bars.iter().take(bars::BARS_MAX).map(bars::shape_count).sum();
         let interval_cost = bars + overlaps::shape_count(trace) + local_clock::shape_count(plot);
-        let lanes =
+        let fixed_cost =
             interval_cost + 4 * plot.lanes.shown + 4 * trace.stretches.len().min(SINGLES_MAX);
         let clocked = |event: &&u32| plot.options.clocks && trace.record(**event).clock.is_some();
         let clocks = COST_CLOCK * events.iter().filter(clocked).count();
-        let room = ELEMENT_BUDGET.saturating_sub(lanes);
+        let budget = ELEMENT_BUDGET.saturating_sub(fixed_cost);
         let fits = |(event, message, tag): (usize, usize, usize)| {
-            event * events.len() + message * messages.len() + tag * tags + clocks <= room
+            event * events.len() + message * messages.len() + tag * tags + clocks <= budget
         };
         let detail = match (fits(COST_FULL), fits(COST_PLAIN)) {
             (true, _) => Detail::Full,
@@ -343,8 +343,8 @@ fn draw_full(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &m
         let Some((at, text, width)) = arrows::note(plot, message) else {
             continue;
         };
-        let space = BoundingBox::around(Point::new(at.x, at.y - 3.5), width, 11.0);
-        if placer.place([space]).is_some() {
+        let bounds = BoundingBox::around(Point::new(at.x, at.y - 3.5), width, 11.0);
+        if placer.place([bounds]).is_some() {
             shapes.push(text);
         }
     }
@@ -388,7 +388,7 @@ fn draw_dense(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &
 fn individual_messages(plot: &Plot<'_>, visible: &Visible) -> Vec<u32> {
     let trace = plot.trace;
     let current = trace.record(plot.cursor);
-    let now = |id: u32, message: &Message| {
+    let is_current = |id: u32, message: &Message| {
         current.message == Some(id)
             || message.sent_by == plot.cursor
             || dense::is_emphasized(plot, message.sent_by)
@@ -398,19 +398,19 @@ fn individual_messages(plot: &Plot<'_>, visible: &Visible) -> Vec<u32> {
             || plot.focus.is_in_chain(message)
             || plot.focus.is_orphan(id)
     };
-    let (mut first, mut then) = (Vec::new(), Vec::new());
+    let (mut important, mut others) = (Vec::new(), Vec::new());
     for id in &visible.messages {
         let message = &trace.letters[*id as usize];
         if is_important(*id, message) {
-            first.push(*id);
-        } else if now(*id, message) {
-            then.push(*id);
+            important.push(*id);
+        } else if is_current(*id, message) {
+            others.push(*id);
         }
     }
-    first.truncate(SINGLES_MAX);
-    then.truncate(SINGLES_MAX - first.len());
-    then.extend(first);
-    then
+    important.truncate(SINGLES_MAX);
+    others.truncate(SINGLES_MAX - important.len());
+    others.extend(important);
+    others
 }
 
 fn has_flag(plot: &Plot<'_>, at: u32) -> bool {
@@ -445,7 +445,7 @@ fn draw_labels(
 /// Draws the events' logical clocks in the space that other labels have left free. The clocks of
 /// the current, selected and compared events are placed first. A dense diagram shows no other
 /// clocks.
-fn clocks(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut Vec<Shape>) {
+fn draw_clocks(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut Vec<Shape>) {
     let is_focused = |at: u32| dense::is_emphasized(plot, at) || plot.focus.is_compared(at);
     let is_shown = |at: &u32| !plot.options.discreet || *at <= plot.cursor;
     let events = visible.events.iter().copied().filter(is_shown);

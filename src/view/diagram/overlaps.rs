@@ -23,7 +23,7 @@ use crate::view::svg::path::PathData;
 const OVERLAPS_MAX: usize = 40;
 /// Spacing of the hatch lines.
 const HATCH: f64 = 5.0;
-const SIZE: f64 = SMALL;
+const TEXT_SIZE: f64 = SMALL;
 
 /// Returns an upper bound on the number of shapes for a run's overlaps.
 pub fn shape_count(trace: &Trace) -> usize {
@@ -42,35 +42,35 @@ struct VisibleOverlap {
 /// Returns the overlaps that are at least partly within the window. They are cut off at the last
 /// event that the story has revealed.
 fn visible_overlaps(plot: &Plot<'_>) -> Vec<VisibleOverlap> {
-    let known = if plot.options.discreet { plot.cursor } else { plot.last_revealed };
-    let now = plot.trace.record(known).time;
-    let until = |it: Overlap| match known == plot.trace.last() {
+    let last_revealed = if plot.options.discreet { plot.cursor } else { plot.last_revealed };
+    let now = plot.trace.record(last_revealed).time;
+    let until = |it: Overlap| match last_revealed == plot.trace.last() {
         true => it,
         false => Overlap { to: it.to.min(now), ..it },
     };
-    let place = |overlap: Overlap| {
+    let to_visible = |overlap: Overlap| {
         let bars = [overlap.bars.0, overlap.bars.1];
         let [a, b] = bars.map(|number| plot.trace.bars[number as usize].node);
         plot.lanes.row(a).and(plot.lanes.row(b))?;
         let [left, right] = [overlap.from, overlap.to].map(|it| plot.scale.x_time(plot.trace, it));
         let (left, right) = (left.max(plot.scale.left), right.min(plot.scale.right));
-        let (a, b) = (plot.lane(a), plot.lane(b));
+        let (a, b) = (plot.lane_y(a), plot.lane_y(b));
         let (top, bottom) = (a.min(b) + BAR_TOP, a.max(b) + BAR_TOP + plot.gap.min(11.0));
         (right > left).then_some(VisibleOverlap { overlap, left, right, top, bottom })
     };
-    plot.trace.overlaps().into_iter().map(until).filter_map(place).take(OVERLAPS_MAX).collect()
+    plot.trace.overlaps().into_iter().map(until).filter_map(to_visible).take(OVERLAPS_MAX).collect()
 }
 
 /// Draws the hatched bands.
 pub fn bands(plot: &Plot<'_>) -> Vec<Shape> {
     let (trace, now) = (plot.trace, plot.trace.record(plot.cursor).time);
-    let one = |VisibleOverlap { overlap, left, right, top, bottom }: VisibleOverlap| {
+    let band = |VisibleOverlap { overlap, left, right, top, bottom }: VisibleOverlap| {
         let Overlap { bars, from, to } = overlap;
         let [a, b] = [bars.0, bars.1].map(|number| &trace.bars[number as usize]);
         let (at, width, height, r) = (Point::new(left, top), right - left, bottom - top, 2.0);
-        let (one, other) = (trace.name(a.node), trace.name(b.node));
+        let (band, other) = (trace.name(a.node), trace.name(b.node));
         let (what, span) = (a.what.sole.unwrap_or_default(), to.since(from));
-        let label = format!("{one} and {other} both have {what}, from {from} until {to}: {span}");
+        let label = format!("{band} and {other} both have {what}, from {from} until {to}: {span}");
         Shape::Group(Group {
             class: if from > now { "overlap future" } else { "overlap" }.into(),
             target: Some(Target::Event(b.from)),
@@ -82,7 +82,7 @@ pub fn bands(plot: &Plot<'_>) -> Vec<Shape> {
             ..Group::default()
         })
     };
-    visible_overlaps(plot).into_iter().map(one).collect()
+    visible_overlaps(plot).into_iter().map(band).collect()
 }
 
 /// Labels each overlap with its duration, where there is room.
@@ -91,14 +91,14 @@ pub fn labels(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for VisibleOverlap { overlap, left, right, top, bottom } in visible_overlaps(plot) {
         let text = format!("2 holders: {}", overlap.to.since(overlap.from));
-        let width = text_width(&text, SIZE, Face::Sans);
-        let inside = |at: &Point| plot.scale.shows(at.x) && plot.scale.shows(at.x + width);
+        let width = text_width(&text, TEXT_SIZE, Face::Sans);
+        let inside = |at: &Point| plot.scale.contains(at.x) && plot.scale.contains(at.x + width);
         let y = (top + bottom) / 2.0 + 4.2;
         let mut candidates = vec![Point::new(right + 4.0, y), Point::new(left - 4.0 - width, y)];
         candidates.retain(inside);
         let middle = |at: &Point| Point::new(at.x + width / 2.0, at.y - 4.2);
-        let spaces = candidates.iter().map(|at| BoundingBox::around(middle(at), width, SIZE));
-        if let Some(index) = placer.place(spaces) {
+        let boxes = candidates.iter().map(|at| BoundingBox::around(middle(at), width, TEXT_SIZE));
+        if let Some(index) = placer.place(boxes) {
             let class = if overlap.from > now { "overlap-text future" } else { "overlap-text" };
             shapes.push(Shape::text(candidates[index], Anchor::Start, text, class));
         }

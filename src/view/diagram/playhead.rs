@@ -1,7 +1,7 @@
 //! Draws the playhead, the vertical line that marks the current event in the space-time diagram.
 
 use super::Axis;
-use super::layout::{HANDLE, Plot, RAIL};
+use super::layout::{HANDLE_HEIGHT, Plot, RAIL};
 use super::x_axis::Scale;
 use crate::run::trace::Trace;
 use crate::sim::time::Time;
@@ -15,27 +15,28 @@ const HIT_RADIUS: f64 = 11.0;
 pub fn playhead(plot: &Plot<'_>) -> Option<Shape> {
     let trace = plot.trace;
     let x = plot.scale.x_event(trace, plot.cursor);
-    if !plot.scale.shows(x) {
+    if !plot.scale.contains(x) {
         return None;
     }
     let record = trace.record(plot.cursor);
     // The handle is at the bottom, because at the top it would cover the time labels.
-    let foot = plot.bottom();
-    let handle = PathData::default().move_to(0.0, foot).line_to(6.0, foot + HANDLE).right(-12.0);
+    let bottom = plot.bottom();
+    let handle =
+        PathData::default().move_to(0.0, bottom).line_to(6.0, bottom + HANDLE_HEIGHT).right(-12.0);
     Some(Shape::Group(Group {
         at: Point::new(x, 0.0),
         class: "playhead".into(),
         label: Some(format!("playhead: event {}, {}", plot.cursor, record.time)),
         motion: motion(trace, &plot.scale, plot.options.axis, plot.cursor),
         shapes: vec![
-            Shape::line(Point::new(0.0, RAIL - 6.0), Point::new(0.0, foot), "playhead-line"),
+            Shape::line(Point::new(0.0, RAIL - 6.0), Point::new(0.0, bottom), "playhead-line"),
             Shape::Group(Group {
                 class: "playhead-grip".into(),
                 label: Some("drag the playhead to another event".into()),
                 grip: Some(Grip::Playhead),
                 shapes: vec![
                     Shape::Circle {
-                        at: Point::new(0.0, foot),
+                        at: Point::new(0.0, bottom),
                         r: HIT_RADIUS,
                         class: "catch".into(),
                     },

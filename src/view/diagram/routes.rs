@@ -17,28 +17,28 @@ pub struct Route {
 pub fn route(plot: &Plot<'_>, message: &Message) -> Route {
     let (trace, scale) = (plot.trace, &plot.scale);
     let (begin, end) = span(plot, message);
-    let start = Point::new(begin, plot.lane(message.name.from));
-    let goal = Point::new(end, plot.arrow_end_y(message));
+    let start = Point::new(begin, plot.lane_y(message.name.from));
+    let target = Point::new(end, plot.arrow_end_y(message));
     if message.name.from == message.name.to {
         return Route {
-            paths: vec![arc(plot, start, goal, matches!(message.ending, Ending::Lost(..)))],
+            paths: vec![arc(plot, start, target, matches!(message.ending, Ending::Lost(..)))],
             wait: None,
         };
     }
     let stop = match (message.held, message.ending) {
-        (Some(held), _) => Point::new(scale.x_time(trace, held), plot.held_height(message)),
+        (Some(held), _) => Point::new(scale.x_time(trace, held), plot.held_y(message)),
         (None, Ending::Open(None)) => {
-            Point::new(scale.x_time(trace, message.sent.after(plot.mean_latency)), goal.y)
+            Point::new(scale.x_time(trace, message.sent.after(plot.mean_latency)), target.y)
         }
         (None, _) => {
-            return Route { paths: vec![vec![start, goal]], wait: None };
+            return Route { paths: vec![vec![start, target]], wait: None };
         }
     };
     let stop = Point::new(stop.x.clamp(begin, end), stop.y);
     let leave = Point::new(end, stop.y);
     let mut paths = vec![vec![start, stop]];
-    if !matches!(message.ending, Ending::Open(None)) && leave != goal {
-        paths.push(vec![leave, goal]);
+    if !matches!(message.ending, Ending::Open(None)) && leave != target {
+        paths.push(vec![leave, target]);
     }
     Route { paths, wait: Some([stop, leave]) }
 }
@@ -68,14 +68,14 @@ pub fn near_window<'p>(plot: &'p Plot<'_>) -> impl Iterator<Item = u32> + 'p {
 
 /// Returns the arc above a lane for a message that a node sends to itself, or its first half if the
 /// message is lost.
-pub fn arc(plot: &Plot<'_>, start: Point, goal: Point, half: bool) -> Vec<Point> {
+pub fn arc(plot: &Plot<'_>, start: Point, target: Point, half: bool) -> Vec<Point> {
     const STEPS: u8 = 8;
     let until = if half { 0.5 } else { 1.0 };
     let point = |k: u8| {
-        let share = f64::from(k) / f64::from(STEPS);
-        let turn = share * until;
+        let fraction = f64::from(k) / f64::from(STEPS);
+        let turn = fraction * until;
         let up = 4.0 * turn * (1.0 - turn) * plot.loop_height();
-        Point::new(start.x + (goal.x - start.x) * share, start.y - up)
+        Point::new(start.x + (target.x - start.x) * fraction, start.y - up)
     };
     (0..=STEPS).map(point).collect()
 }

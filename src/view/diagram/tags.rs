@@ -4,17 +4,17 @@
 //!
 //! Labels are placed greedily, so that none overlap.
 
-use super::layout::{Plot, ROW};
+use super::layout::{CHIP_ROW_HEIGHT, Plot};
 use crate::lesson::Tone;
 use crate::sim::time::NodeId;
 use crate::view::labels::{self, Face, SMALL, fit, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
 use crate::view::svg::path::PathData;
 
-const SIZE: f64 = SMALL;
+const TEXT_SIZE: f64 = SMALL;
 const CHIP_HEIGHT: f64 = 17.0;
-const CHIP_TEXT: f64 = 90.0;
-const FLAG_TEXT: f64 = 112.0;
+const CHIP_TEXT_WIDTH: f64 = 90.0;
+const FLAG_TEXT_WIDTH: f64 = 112.0;
 /// Distance from a lane up to the center of the first row of chips and flags.
 const FIRST_ROW: f64 = 14.5;
 /// Distance from a lane down to the center of a clock.
@@ -63,18 +63,18 @@ pub struct Placer {
 }
 
 impl Placer {
-    /// Marks `space` as occupied, even if it overlaps another box.
-    pub fn take(&mut self, space: BoundingBox) {
-        self.taken.push(space);
+    /// Marks `bounds` as occupied, even if it overlaps another box.
+    pub fn reserve(&mut self, bounds: BoundingBox) {
+        self.taken.push(bounds);
     }
 
     /// Occupies the first box of `candidates` that is free, and returns its index. Returns `None`
     /// if none is free.
     pub fn place(&mut self, candidates: impl IntoIterator<Item = BoundingBox>) -> Option<usize> {
-        let free = |space: &BoundingBox| !self.taken.iter().any(|taken| taken.overlaps(space));
-        let found = candidates.into_iter().enumerate().find(|(_, space)| free(space));
-        let (number, space) = found?;
-        self.taken.push(space);
+        let free = |bounds: &BoundingBox| !self.taken.iter().any(|taken| taken.overlaps(bounds));
+        let found = candidates.into_iter().enumerate().find(|(_, bounds)| free(bounds));
+        let (number, bounds) = found?;
+        self.taken.push(bounds);
         Some(number)
     }
 }
@@ -83,13 +83,13 @@ impl Placer {
 pub fn tags(plot: &Plot<'_>, at: u32, placer: &mut Placer, out: &mut Vec<Shape>) {
     let record = plot.trace.record(at);
     let x = plot.scale.x_event(plot.trace, at);
-    if plot.chip_rows == 0 || !plot.scale.shows(x) {
+    if plot.chip_rows == 0 || !plot.scale.contains(x) {
         return;
     }
     // The chip gets the first choice of position, but is drawn last so that it covers any flag pole
     // behind it.
     let chip = record.chip.as_ref().zip(record.node).and_then(|((text, tone), node)| {
-        chip(plot, at, Point::new(x, plot.lane(node)), (text, *tone), placer)
+        chip(plot, at, Point::new(x, plot.lane_y(node)), (text, *tone), placer)
     });
     let ids = (0..).map(NodeId).take(plot.trace.cast.len());
     for node in ids {
@@ -97,10 +97,10 @@ pub fn tags(plot: &Plot<'_>, at: u32, placer: &mut Placer, out: &mut Vec<Shape>)
         let mut texts: Vec<&str> = flags.filter_map(|note| note.flag.as_deref()).collect();
         texts.dedup();
         if !texts.is_empty() {
-            let foot = Point::new(x, plot.lane(node));
+            let base = Point::new(x, plot.lane_y(node));
             let mut tones = record.notes.iter().filter(|note| note.node == node).map(|it| it.tone);
             let tone = tones.find(|tone| *tone != Tone::Plain).unwrap_or_default();
-            out.extend(flag(plot, at, foot, (&texts.join(" · "), tone), placer));
+            out.extend(flag(plot, at, base, (&texts.join(" · "), tone), placer));
         }
     }
     out.extend(chip);
@@ -109,22 +109,21 @@ pub fn tags(plot: &Plot<'_>, at: u32, placer: &mut Placer, out: &mut Vec<Shape>)
 fn chip(
     plot: &Plot<'_>,
     at: u32,
-    foot: Point,
+    base: Point,
     (text, tone): (&str, Tone),
     placer: &mut Placer,
 ) -> Option<Shape> {
-    let text = fit(text, CHIP_TEXT, SIZE, Face::Mono);
+    let text = fit(text, CHIP_TEXT_WIDTH, TEXT_SIZE, Face::Mono);
     if text.is_empty() {
         return None;
     }
-    let width = text_width(&text, SIZE, Face::Mono) + 11.0;
+    let width = text_width(&text, TEXT_SIZE, Face::Mono) + 11.0;
     // At the edges of the plot, shift the chip inward to keep it visible.
-    let x = foot.x.max(plot.scale.left + width / 2.0);
+    let x = base.x.max(plot.scale.left + width / 2.0);
     let x = x.min(plot.scale.right - width / 2.0);
-    let middle = |row: u32| Point::new(x, foot.y - FIRST_ROW - f64::from(row) * ROW);
-    let spaces =
-        (0..plot.chip_rows).map(|row| BoundingBox::around(middle(row), width, CHIP_HEIGHT));
-    let row = u32::try_from(placer.place(spaces)?).ok()?;
+    let middle = |row: u32| Point::new(x, base.y - FIRST_ROW - f64::from(row) * CHIP_ROW_HEIGHT);
+    let boxes = (0..plot.chip_rows).map(|row| BoundingBox::around(middle(row), width, CHIP_HEIGHT));
+    let row = u32::try_from(placer.place(boxes)?).ok()?;
     let shapes = vec![
         Shape::Rect {
             at: Point::new(-width / 2.0, -CHIP_HEIGHT / 2.0),
@@ -142,26 +141,26 @@ fn chip(
 fn flag(
     plot: &Plot<'_>,
     at: u32,
-    foot: Point,
+    base: Point,
     (text, tone): (&str, Tone),
     placer: &mut Placer,
 ) -> Option<Shape> {
-    let text = fit(text, FLAG_TEXT, SIZE, Face::Mono);
+    let text = fit(text, FLAG_TEXT_WIDTH, TEXT_SIZE, Face::Mono);
     if text.is_empty() {
         return None;
     }
-    let width = text_width(&text, SIZE, Face::Mono) + 14.0;
-    let height = |row: u32| FIRST_ROW + f64::from(row) * ROW;
+    let width = text_width(&text, TEXT_SIZE, Face::Mono) + 14.0;
+    let height = |row: u32| FIRST_ROW + f64::from(row) * CHIP_ROW_HEIGHT;
     let sides = [1.0, -1.0];
-    let inside = |side: &f64| plot.scale.shows(foot.x + side * width);
+    let inside = |side: &f64| plot.scale.contains(base.x + side * width);
     let candidates: Vec<(u32, f64)> = (0..plot.chip_rows)
         .flat_map(|row| sides.into_iter().filter(inside).map(move |side| (row, side)))
         .collect();
-    let spaces = candidates.iter().map(|(row, side)| {
-        let middle = Point::new(foot.x + side * width / 2.0, foot.y - height(*row));
+    let boxes = candidates.iter().map(|(row, side)| {
+        let middle = Point::new(base.x + side * width / 2.0, base.y - height(*row));
         BoundingBox::around(middle, width, CHIP_HEIGHT)
     });
-    let (row, side) = candidates[placer.place(spaces)?];
+    let (row, side) = candidates[placer.place(boxes)?];
     let (top, low) = (-CHIP_HEIGHT / 2.0, CHIP_HEIGHT / 2.0);
     let (tip, notch) = (side * width, side * (width - 5.0));
     let pole = height(row) - 5.0;
@@ -176,7 +175,7 @@ fn flag(
         Shape::path(banner, "flag-cloth"),
         Shape::text(Point::new(side * 5.0, 4.2), anchor, text, "flag-text"),
     ];
-    let banner_position = Point::new(foot.x, foot.y - height(row));
+    let banner_position = Point::new(base.x, base.y - height(row));
     Some(tag(plot, at, banner_position, format!("flag {}", labels::tone_class(tone)), shapes))
 }
 
@@ -184,18 +183,19 @@ fn flag(
 pub fn clock(plot: &Plot<'_>, at: u32, placer: &mut Placer) -> Option<Shape> {
     let node = plot.trace.record(at).node?;
     let x = plot.scale.x_event(plot.trace, at);
-    if plot.gap < CLOCK_GAP_MIN || !plot.scale.shows(x) {
+    if plot.gap < CLOCK_GAP_MIN || !plot.scale.contains(x) {
         return None;
     }
     let text = plot.trace.clock_text(at)?;
-    let width = text_width(&text, SIZE, Face::Mono) + 4.0;
-    let (lane, half) = (plot.lane(node), width / 2.0);
+    let width = text_width(&text, TEXT_SIZE, Face::Mono) + 4.0;
+    let (lane, half) = (plot.lane_y(node), width / 2.0);
     // First try below the event's marker: centered, then shifted right and left so that one end
     // stays under the marker. Then try the rows above the lane.
     let mut candidates: Vec<Point> =
         [0.0, half - 6.0, 6.0 - half].map(|aside| Point::new(x + aside, lane + CLOCK_ROW)).into();
     candidates.extend(
-        (0..plot.chip_rows).map(|row| Point::new(x, lane - FIRST_ROW - f64::from(row) * ROW)),
+        (0..plot.chip_rows)
+            .map(|row| Point::new(x, lane - FIRST_ROW - f64::from(row) * CHIP_ROW_HEIGHT)),
     );
     let (left, right) = (plot.scale.left + half, plot.scale.right - half);
     if left > right {
@@ -204,9 +204,9 @@ pub fn clock(plot: &Plot<'_>, at: u32, placer: &mut Placer) -> Option<Shape> {
     for position in &mut candidates {
         position.x = position.x.clamp(left, right);
     }
-    let spaces =
+    let boxes =
         candidates.iter().map(|position| BoundingBox::around(*position, width, CLOCK_HEIGHT));
-    let middle = candidates[placer.place(spaces)?];
+    let middle = candidates[placer.place(boxes)?];
     let text = Shape::text(Point::new(0.0, 4.2), Anchor::Middle, text, "clock-text");
     Some(tag(plot, at, middle, "clocked".to_string(), vec![text]))
 }

@@ -45,7 +45,7 @@ fn fitted(from: f64, width: f64) -> (f64, f64) {
 /// Returns the width of the narrowest useful window, as a fraction of the axis. That window holds
 /// about eight events where they are densest. On the time axis, it spans at least 40 µs.
 pub fn least_width(trace: &Trace, axis: Axis) -> f64 {
-    let whole = axis_length(trace, axis);
+    let length = axis_length(trace, axis);
     let least = match axis {
         Axis::Steps => EVENTS_MIN as f64,
         Axis::Time => {
@@ -54,7 +54,7 @@ pub fn least_width(trace: &Trace, axis: Axis) -> f64 {
             spans.min().unwrap_or(TIME_MIN_US).max(TIME_MIN_US) as f64
         }
     };
-    (least / whole).clamp(NARROWEST, 1.0)
+    (least / length).clamp(NARROWEST, 1.0)
 }
 
 /// Returns the fraction (0 to 1) of the whole axis at coordinate `x`.
@@ -77,8 +77,8 @@ pub fn moment(trace: &Trace, scale: &Scale, axis: Axis, x: f64) -> Time {
         Axis::Steps => {
             let before = (value as u32).min(trace.last());
             let (start, end) = (trace.record(before).time, trace.record(before + 1).time);
-            let share = (value - f64::from(before)).clamp(0.0, 1.0);
-            Time(start.0 + (end.since(start).0 as f64 * share + 0.5) as u64)
+            let fraction = (value - f64::from(before)).clamp(0.0, 1.0);
+            Time(start.0 + (end.since(start).0 as f64 * fraction + 0.5) as u64)
         }
     }
 }

@@ -37,10 +37,10 @@ impl Scale {
     /// visible.
     pub fn new(trace: &Trace, axis: Axis, window: (f64, f64), left: f64, right: f64) -> Scale {
         let whole = axis_length(trace, axis);
-        let (from, to) = window_of(window);
+        let (from, to) = normalize_window(window);
         let right = right.max(left + 4.0 * PAD);
-        let beside = (to - from) * PAD / (right - left - 2.0 * PAD);
-        Scale { axis, left, right, from: whole * (from - beside), to: whole * (to + beside) }
+        let padding = (to - from) * PAD / (right - left - 2.0 * PAD);
+        Scale { axis, left, right, from: whole * (from - padding), to: whole * (to + padding) }
     }
 
     /// Returns the coordinates of both ends of the window, without the padding.
@@ -51,16 +51,16 @@ impl Scale {
     /// Returns the coordinate of an axis value. It is outside `left..right` if the value is not
     /// visible.
     pub fn x(&self, value: f64) -> f64 {
-        let share = (value - self.from) / (self.to - self.from);
+        let fraction = (value - self.from) / (self.to - self.from);
         // The exact position of a far-off value does not matter, so keep the coordinates small.
-        let share = share.clamp(-100.0, 100.0);
-        self.left + (self.right - self.left) * share
+        let fraction = fraction.clamp(-100.0, 100.0);
+        self.left + (self.right - self.left) * fraction
     }
 
     /// Returns the axis value at coordinate `x`.
     pub fn value(&self, x: f64) -> f64 {
-        let share = (x - self.left) / (self.right - self.left);
-        self.from + (self.to - self.from) * share
+        let fraction = (x - self.left) / (self.right - self.left);
+        self.from + (self.to - self.from) * fraction
     }
 
     /// Returns the coordinate of event `at`.
@@ -79,20 +79,20 @@ impl Scale {
             Axis::Time => self.x(time.0 as f64),
             Axis::Steps => {
                 let start = trace.record(before).time;
-                let share = match before == trace.last() {
+                let fraction = match before == trace.last() {
                     true => f64::from(u8::from(time > start)),
                     false => {
                         let whole = trace.record(before + 1).time.since(start).0.max(1);
                         time.since(start).0 as f64 / whole as f64
                     }
                 };
-                self.x(f64::from(before) + share)
+                self.x(f64::from(before) + fraction)
             }
         }
     }
 
     /// Whether `x` is within the plot area, `left..=right`.
-    pub fn shows(&self, x: f64) -> bool {
+    pub fn contains(&self, x: f64) -> bool {
         (self.left..=self.right).contains(&x)
     }
 
@@ -124,7 +124,7 @@ impl Scale {
     /// Returns the interval between neighboring ticks in two units: (µs or events, drawing units).
     pub fn step(&self) -> (i64, f64) {
         let width = self.right - self.left;
-        let mut step = nice((self.to - self.from) * TICK_GAP / width);
+        let mut step = nice_ceil((self.to - self.from) * TICK_GAP / width);
         // Late in a long run the labels grow long, so widen the interval until they fit.
         for _ in 0..4 {
             let longest = self.values(step).map(|value| self.text(value).len()).max();
@@ -133,7 +133,7 @@ impl Scale {
             if text_width(&digits, TICK_SIZE, Face::Sans) + 12.0 <= room {
                 break;
             }
-            step = nice(step * 1.5);
+            step = nice_ceil(step * 1.5);
         }
         (step as i64, width * step / (self.to - self.from))
     }
@@ -159,12 +159,12 @@ pub fn share_of(trace: &Trace, axis: Axis, at: u32) -> f64 {
 }
 
 /// Normalizes a window, so that it is within 0 to 1 and has a positive width.
-fn window_of((from, to): (f64, f64)) -> (f64, f64) {
-    let share = |value: f64, otherwise: f64| match value.is_finite() {
+fn normalize_window((from, to): (f64, f64)) -> (f64, f64) {
+    let fraction = |value: f64, otherwise: f64| match value.is_finite() {
         true => value.clamp(0.0, 1.0),
         false => otherwise,
     };
-    let (from, to) = (share(from, 0.0), share(to, 1.0));
+    let (from, to) = (fraction(from, 0.0), fraction(to, 1.0));
     if to - from >= NARROWEST {
         return (from, to);
     }
@@ -186,11 +186,11 @@ pub fn axis_length(trace: &Trace, axis: Axis) -> f64 {
 }
 
 /// Rounds up to a value in the sequence 1, 2, 5, 10, 20, ….
-pub fn nice(least: f64) -> f64 {
+pub fn nice_ceil(min: f64) -> f64 {
     let mut power = 1.0;
     for _ in 0..18 {
         for step in [1.0, 2.0, 5.0] {
-            if step * power >= least {
+            if step * power >= min {
                 return step * power;
             }
         }
@@ -229,7 +229,7 @@ mod tests {
         for value in [0.0, 1.0, 250.5, 990.0] {
             assert!((scale.value(scale.x(value)) - value).abs() < 1e-9);
         }
-        assert!(!scale.shows(scale.x(-11.0)) && scale.shows(scale.x(990.0)));
+        assert!(!scale.contains(scale.x(-11.0)) && scale.contains(scale.x(990.0)));
     }
 
     #[test]
@@ -237,7 +237,7 @@ mod tests {
         let odd = [f64::NAN, -1.0, 0.0, 0.5, 1.0, 7.0, f64::INFINITY];
         for from in odd {
             for to in odd {
-                let (from, to) = window_of((from, to));
+                let (from, to) = normalize_window((from, to));
                 assert!(0.0 <= from && from < to && to <= 1.0);
             }
         }
@@ -246,7 +246,7 @@ mod tests {
     #[test]
     fn nice_steps() {
         for (least, step) in [(0.1, 1.0), (1.5, 2.0), (3.0, 5.0), (5_001.0, 10_000.0)] {
-            assert_eq!(nice(least), step);
+            assert_eq!(nice_ceil(least), step);
         }
     }
 }

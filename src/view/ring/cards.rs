@@ -42,9 +42,9 @@ const PAD: f64 = 12.0;
 /// Maximum width of a tag (the small form of a card) that has a log strip.
 const TAG_WIDTH_MAX: f64 = 92.0;
 /// The radius of a countdown dial.
-pub const DIAL: f64 = 5.5;
+pub const DIAL_RADIUS: f64 = 5.5;
 /// The radius of a gauge beside a strip.
-const GAUGE: f64 = 13.0;
+const GAUGE_RADIUS: f64 = 13.0;
 const CELL_HEIGHT: f64 = 20.0;
 const CELL_PAD: f64 = 5.0;
 const CELL_GAP: f64 = 3.0;
@@ -72,10 +72,10 @@ pub struct Widths {
 }
 
 impl Row {
-    /// Returns the card size that this row needs, with a width of at most `most`.
-    pub fn card(&self, most: f64) -> Point {
+    /// Returns the card size that this row needs, with a width of at most `max`.
+    pub fn card_size(&self, max: f64) -> Point {
         match self {
-            Row::Cells(widths) => Point::new(widths.card(most), CARD_HEIGHT + CELLS_HEIGHT),
+            Row::Cells(widths) => Point::new(widths.card_width(max), CARD_HEIGHT + CELLS_HEIGHT),
             // A strip needs no minimum width, because entries that do not fit are merged into one
             // cell.
             Row::Strip(_) => Point::new(0.0, STRIP_CARD_HEIGHT),
@@ -84,7 +84,7 @@ impl Row {
     }
 
     /// Returns the size of the compact card, if this row has a compact form.
-    pub fn compact_card(&self) -> Option<Point> {
+    pub fn compact_card_size(&self) -> Option<Point> {
         match self {
             Row::Cells(_) => None,
             Row::Strip(_) => Some(Point::new(0.0, COMPACT_CARD_HEIGHT)),
@@ -94,7 +94,7 @@ impl Row {
 
     /// Returns the size that a tag needs for this row: room for a picture, or for three log entries
     /// and the cell that stands for all older ones. It is zero for plain cells.
-    pub fn tag(&self) -> Point {
+    pub fn tag_size(&self) -> Point {
         match self {
             Row::Cells(_) => Point::default(),
             Row::Strip(entry) => {
@@ -121,7 +121,7 @@ impl Widths {
     }
 
     /// Returns the number of cells that fit into `room`.
-    fn fits(&self, room: f64) -> usize {
+    fn fitting_count(&self, room: f64) -> usize {
         ((room + CELL_GAP) / (self.width() + CELL_GAP)) as usize
     }
 
@@ -130,19 +130,21 @@ impl Widths {
         self.cell_count as f64 * (self.width() + CELL_GAP) - CELL_GAP
     }
 
-    /// Returns the card width that the cells need, up to `most`. The width includes the cells'
-    /// labels if they fit. If the cells do not fit even without labels, the result is `most`, and
+    /// Returns the card width that the cells need, up to `max`. The width includes the cells'
+    /// labels if they fit. If the cells do not fit even without labels, the result is `max`, and
     /// some cells are hidden.
-    fn card(&self, most: f64) -> f64 {
+    fn card_width(&self, max: f64) -> f64 {
         let widths = [self.row_width(), Widths { label: 0.0, ..*self }.row_width()];
         let mut widths = widths.into_iter().map(|width| width + 2.0 * PAD + 1.0);
-        widths.find(|width| *width <= most).unwrap_or(most)
+        widths.find(|width| *width <= max).unwrap_or(max)
     }
 
     /// Drops the labels if all cells fit into `room` only without them.
-    fn in_room(self, room: f64) -> Widths {
+    fn fit_to(self, room: f64) -> Widths {
         let bare = Widths { label: 0.0, ..self };
-        match self.fits(room) < self.cell_count && bare.fits(room) >= self.cell_count {
+        match self.fitting_count(room) < self.cell_count
+            && bare.fitting_count(room) >= self.cell_count
+        {
             true => bare,
             false => self,
         }
@@ -150,24 +152,24 @@ impl Widths {
 }
 
 /// Returns the width of each node's widest badge in the run.
-pub fn badges(trace: &Trace) -> Vec<f64> {
+pub fn badge_widths(trace: &Trace) -> Vec<f64> {
     let width = |badge: &String| text_width(badge, BADGE_SIZE, Face::Mono);
     trace.longest_badges().iter().map(width).collect()
 }
 
 /// Returns the width reserved for each node's countdown dial. A node that ever waits keeps that
 /// space throughout, so that nothing moves.
-pub fn dials(trace: &Trace) -> Vec<f64> {
-    (0..).map(NodeId).take(trace.cast.len()).map(|id| dial_room(trace, id)).collect()
+pub fn dial_widths(trace: &Trace) -> Vec<f64> {
+    (0..).map(NodeId).take(trace.cast.len()).map(|id| dial_width(trace, id)).collect()
 }
 
-pub fn dial_room(trace: &Trace, id: NodeId) -> f64 {
-    if trace.waits(id) { 2.0 * DIAL + 7.0 } else { 0.0 }
+pub fn dial_width(trace: &Trace, id: NodeId) -> f64 {
+    if trace.has_countdown(id) { 2.0 * DIAL_RADIUS + 7.0 } else { 0.0 }
 }
 
 /// Returns the kind of row for this run's cards, or `None` if they have no cells.
 pub fn row(trace: &Trace) -> Option<Row> {
-    let cards = || trace.ends().iter().flatten();
+    let cards = || trace.first_and_last_cards().iter().flatten();
     let cells = || cards().flat_map(|card| &card.cells);
     if cards().any(pictures::fills_card) {
         return Some(Row::Picture);
@@ -185,8 +187,8 @@ pub fn row(trace: &Trace) -> Option<Row> {
         widest(|cell| text_width(&cell.label, LABEL_SIZE, Face::Sans)).min(CELL_WIDTH_MAX / 2.0);
     let value =
         widest(|cell| text_width(&cell.value, VALUE_SIZE, Face::Mono)).min(CELL_WIDTH_MAX / 2.0);
-    let most = cards().map(|card| card.cells.len()).max().unwrap_or(0);
-    (most > 0).then_some(Row::Cells(Widths { label, value, cell_count: most }))
+    let max = cards().map(|card| card.cells.len()).max().unwrap_or(0);
+    (max > 0).then_some(Row::Cells(Widths { label, value, cell_count: max }))
 }
 
 pub fn badge_class(card: &Card) -> String {
@@ -209,7 +211,7 @@ pub fn card(
     let half = stage.ring.width / 2.0 - PAD;
     let room = 2.0 * half;
     let badge = fit(&card.badge, room * 0.55, BADGE_SIZE, Face::Mono);
-    let dial = dial_room(stage.trace, id);
+    let dial = dial_width(stage.trace, id);
     let taken = dial
         + match status {
             Status::Down => 14.0,
@@ -231,19 +233,19 @@ pub fn card(
         Some(Row::Strip(_)) => (-22.5, -8.0),
     };
     // If name and badge do not fit side by side, the badge moves down to the summary line.
-    let beside = room - taken - 8.0;
-    let is_low = status == Status::Up
+    let name_width = room - taken - 8.0;
+    let is_badge_below = status == Status::Up
         && !badge.is_empty()
         && low - top > SMALL
-        && text_width(name, NAME_SIZE, Face::Sans) > beside;
-    let (beside, below) = match is_low {
+        && text_width(name, NAME_SIZE, Face::Sans) > name_width;
+    let (name_width, line_width) = match is_badge_below {
         true => (room - dial - 8.0, room - badge_width - 8.0),
-        false => (beside, room),
+        false => (name_width, room),
     };
-    let name = fit(name, beside, NAME_SIZE, Face::Sans);
-    let line = match is_low && text_width(&line, LINE_SIZE, Face::Sans) > below {
+    let name = fit(name, name_width, NAME_SIZE, Face::Sans);
+    let line = match is_badge_below && text_width(&line, LINE_SIZE, Face::Sans) > line_width {
         true => String::new(),
-        false => fit(&line, below, LINE_SIZE, Face::Sans),
+        false => fit(&line, line_width, LINE_SIZE, Face::Sans),
     };
     let icon_position = Point::new(half - dial - 5.0, top - 4.5);
     let mut shapes = vec![Shape::text(Point::new(-half, top), Anchor::Start, name, "node-name")];
@@ -256,35 +258,37 @@ pub fn card(
         Some(Row::Cells(widths)) => {
             let left = Point::new(-half, low + 8.0);
             let all = visible_cells(card, &old.cells, status);
-            shapes.extend(cells(widths.in_room(room), room, left, &all));
+            shapes.extend(cells(widths.fit_to(room), room, left, &all));
         }
         Some(Row::Strip(entry)) => {
-            let left = Point::new(-half, low + 3.5 + log_strip::ABOVE);
+            let left = Point::new(-half, low + 3.5 + log_strip::PEER_MARKS_HEIGHT);
             let gauge = card.picture.as_ref().filter(|_| status == Status::Up);
-            let taken = gauge.map_or(0.0, |_| 2.0 * GAUGE + 6.0);
+            let taken = gauge.map_or(0.0, |_| 2.0 * GAUGE_RADIUS + 6.0);
             // On a compact card, the marks of other nodes would overlap the name.
             let own = (stage.ring.height < STRIP_CARD_HEIGHT).then(|| with_own_marks(card));
             let card = own.as_ref().unwrap_or(card);
             shapes.extend(strip_of(card, old, status, (entry, room - taken), left));
-            let middle = Point::new(half - GAUGE, stage.ring.height / 2.0 - GAUGE + 1.0);
-            shapes.extend(gauge.into_iter().flat_map(|it| pictures::gauge(it, middle, GAUGE)));
+            let middle =
+                Point::new(half - GAUGE_RADIUS, stage.ring.height / 2.0 - GAUGE_RADIUS + 1.0);
+            shapes
+                .extend(gauge.into_iter().flat_map(|it| pictures::gauge(it, middle, GAUGE_RADIUS)));
         }
     }
     let mut end = half - dial;
-    let dial_position = Point::new(half - DIAL - 1.5, top - 4.5);
-    shapes.extend(marks::dial(stage.trace, id, stage.cursor, dial_position, DIAL));
+    let dial_position = Point::new(half - DIAL_RADIUS - 1.5, top - 4.5);
+    shapes.extend(marks::dial(stage.trace, id, stage.cursor, dial_position, DIAL_RADIUS));
     match status {
         Status::Down => {
             shapes.push(marks::cross(icon_position, 5.0, "cross"));
             return shapes;
         }
         Status::Paused => {
-            shapes.push(marks::bars(icon_position, 5.0, "pause"));
+            shapes.push(marks::pause(icon_position, 5.0, "pause"));
             end -= 16.0;
         }
         Status::Up => {}
     }
-    let (at, anchor) = match is_low {
+    let (at, anchor) = match is_badge_below {
         true if no_line => (Point::new(-half, low), Anchor::Start),
         true => (Point::new(half, low), Anchor::End),
         false => (Point::new(end, top), Anchor::End),
@@ -309,7 +313,7 @@ pub fn strip_of(
     (entry, room): (f64, f64),
     left: Point,
 ) -> Vec<Shape> {
-    let mut all = log_strip::shown(card, old);
+    let mut all = log_strip::content(card, old);
     if status == Status::Down {
         all.cells.retain(|one| one.is.is_some_and(|cell| cell.keep == Durability::Durable));
         (all.marks, all.old) = (&[], &[]);
@@ -352,7 +356,7 @@ fn cells(row: Widths, room: f64, left: Point, all: &[CellDiff<'_>]) -> Vec<Shape
 
 /// Returns the number of cells to hide, allowing for the width of the "+N" label.
 fn hidden(row: Widths, room: f64, count: usize) -> usize {
-    let fitting = |room: f64| row.fits(room).max(1);
+    let fitting = |room: f64| row.fitting_count(room).max(1);
     if count <= fitting(room) {
         return 0;
     }
@@ -367,7 +371,7 @@ fn more_width(hidden: usize) -> f64 {
     text_width(&more(hidden), VALUE_SIZE, Face::Mono) + 4.0
 }
 
-fn cell(row: Widths, at: Point, cell: &Cell, beside: &CellDiff<'_>) -> Group {
+fn cell(row: Widths, at: Point, cell: &Cell, diff: &CellDiff<'_>) -> Group {
     let cell_width = row.width();
     let mut class = match cell.keep {
         Durability::Durable => format!("cell durable {}", labels::tone_class(cell.tone)),
@@ -380,7 +384,7 @@ fn cell(row: Widths, at: Point, cell: &Cell, beside: &CellDiff<'_>) -> Group {
         r: 4.0,
         class: "cell-box".into(),
     }];
-    if beside.changed() {
+    if diff.changed() {
         class.push_str(" changed");
         let corner = PathData::default()
             .move_to(cell_width - 7.0, 0.0)
@@ -404,16 +408,16 @@ fn cell(row: Widths, at: Point, cell: &Cell, beside: &CellDiff<'_>) -> Group {
             (Point::new(3.0, CELL_HEIGHT - 2.5), Point::new(cell_width - 3.0, CELL_HEIGHT - 2.5));
         shapes.push(Shape::line(from, to, "cell-foot"));
     }
-    let label = Some(cell_label(beside));
+    let label = Some(cell_label(diff));
     Group { at, class: class.into(), label, shapes, ..Group::default() }
 }
 
 /// Returns a cell's accessible label, including how this step changed it.
-pub fn cell_label(beside: &CellDiff<'_>) -> String {
-    let Some(cell) = beside.is.or(beside.was) else { return String::new() };
+pub fn cell_label(diff: &CellDiff<'_>) -> String {
+    let Some(cell) = diff.is.or(diff.was) else { return String::new() };
     let group = cell.group.map_or(String::new(), |group| format!(" ({group})"));
-    let step = match (beside.was, beside.is) {
-        _ if !beside.changed() => String::new(),
+    let step = match (diff.was, diff.is) {
+        _ if !diff.changed() => String::new(),
         (_, None) => ", cut off in this step".to_string(),
         (Some(was), _) if was.value != cell.value => format!(", in this step from {}", was.value),
         (Some(_), _) => ", changed in this step".to_string(),

@@ -31,7 +31,7 @@ use crate::view::marks;
 use crate::view::shapes::{Anchor, Group, Point, Shape};
 
 /// The radius of the countdown dial on a tag.
-const DIAL: f64 = 4.0;
+const DIAL_RADIUS: f64 = 4.0;
 
 /// Draws a tag: the node's code above its badge. With `options.compact`, miniature cells without
 /// text follow below. If the node has a log strip, code and badge share one line above the strip.
@@ -51,10 +51,10 @@ pub fn tag(
     {
         let left = Point::new(-room / 2.0, -2.0);
         let taken = text_width(&code, NAME_SIZE, Face::Sans) + 3.0;
-        let dial = if stage.trace.waits(id) { 2.0 * DIAL + 4.0 } else { 0.0 };
+        let dial = if stage.trace.has_countdown(id) { 2.0 * DIAL_RADIUS + 4.0 } else { 0.0 };
         // A long badge needs the whole line, so the dial goes beside the strip.
-        let is_low = text_width(&card.badge, BADGE_SIZE, Face::Mono) > room - taken - dial;
-        let (dial, below) = if is_low { (0.0, dial) } else { (dial, 0.0) };
+        let is_dial_below = text_width(&card.badge, BADGE_SIZE, Face::Mono) > room - taken - dial;
+        let (dial, below) = if is_dial_below { (0.0, dial) } else { (dial, 0.0) };
         let end = Point::new(room / 2.0 - dial, -7.5);
         let mut shapes =
             vec![Shape::text(Point::new(left.x, end.y), Anchor::Start, code, "node-name")];
@@ -66,10 +66,10 @@ pub fn tag(
             (icon_position, end, Anchor::End),
         ));
         let dial_position = Point::new(
-            room / 2.0 - DIAL,
-            if is_low { left.y + HEIGHT / 2.0 } else { icon_position.y },
+            room / 2.0 - DIAL_RADIUS,
+            if is_dial_below { left.y + HEIGHT / 2.0 } else { icon_position.y },
         );
-        shapes.extend(marks::dial(stage.trace, id, stage.cursor, dial_position, DIAL));
+        shapes.extend(marks::dial(stage.trace, id, stage.cursor, dial_position, DIAL_RADIUS));
         // The marks of other nodes would overlap the badge.
         shapes.extend(strip_of(&with_own_marks(card), old, status, (entry, room - below), left));
         return shapes;
@@ -86,7 +86,7 @@ pub fn tag(
     shapes.push(badge_or_status(card, status, room, (low, at, Anchor::Middle)));
     shapes.extend(strip);
     let corner = Point::new(stage.ring.width / 2.0 - 8.0, -stage.ring.height / 2.0 + 8.0);
-    shapes.extend(marks::dial(stage.trace, id, stage.cursor, corner, DIAL));
+    shapes.extend(marks::dial(stage.trace, id, stage.cursor, corner, DIAL_RADIUS));
     shapes
 }
 
@@ -99,7 +99,7 @@ fn badge_or_status(
 ) -> Shape {
     match status {
         Status::Down => marks::cross(icon_position, 4.5, "cross"),
-        Status::Paused => marks::bars(icon_position, 4.5, "pause"),
+        Status::Paused => marks::pause(icon_position, 4.5, "pause"),
         Status::Up => {
             let badge = fit(&card.badge, room, BADGE_SIZE, Face::Mono);
             Shape::text(at, anchor, badge, badge_class(card))
@@ -117,13 +117,13 @@ fn mini_cells(card: &Card, status: Status, room: f64) -> Vec<Shape> {
     let last = &all[all.len().saturating_sub(fits)..];
     let left = -(last.len() as f64 * APART - 2.0) / 2.0;
     let cell = |(at, cell): (usize, &&Cell)| {
-        let keep = match cell.keep {
+        let durability = match cell.keep {
             Durability::Durable => "durable",
             Durability::Volatile => "volatile",
         };
         Shape::Group(Group {
             at: Point::new(left + at as f64 * APART, 12.0),
-            class: format!("cell {keep} {}", labels::tone_class(cell.tone)).into(),
+            class: format!("cell {durability} {}", labels::tone_class(cell.tone)).into(),
             label: Some(format!("{}: {}. {}", cell.label, cell.value, cell.about)),
             shapes: vec![Shape::Rect {
                 at: Point::default(),
@@ -144,7 +144,7 @@ pub fn disc(stage: &Stage<'_>, id: NodeId, status: Status) -> Vec<Shape> {
     let here = Point::default();
     let inner = match status {
         Status::Down => Some(marks::cross(here, r * 0.6, "cross")),
-        Status::Paused => Some(marks::bars(here, r * 0.6, "pause")),
+        Status::Paused => Some(marks::pause(here, r * 0.6, "pause")),
         Status::Up => {
             let code = &stage.trace.cast[id.index()].code;
             let fits = r >= 8.0 && text_width(code, NAME_SIZE, Face::Sans) <= 2.0 * r - 2.0;
@@ -165,7 +165,7 @@ mod tests {
     /// would lose.
     #[test]
     fn a_small_stage_shows_what_is_durable() {
-        let (kept, open) = (Durability::Durable, Durability::Volatile);
+        let (durable, volatile) = (Durability::Durable, Durability::Volatile);
         let shown = |cells: &[Durability], status: Status, room: f64| -> Vec<String> {
             let cell = |keep: &Durability| Cell { keep: *keep, ..Cell::new(1, "PREPARED") };
             let card = Card { cells: cells.iter().map(cell).collect(), ..Card::default() };
@@ -176,9 +176,17 @@ mod tests {
             mini_cells(&card, status, room).iter().filter_map(class).collect()
         };
         assert_eq!(shown(&[], Status::Up, 60.0), [""; 0]);
-        assert_eq!(shown(&[open], Status::Up, 60.0), ["volatile"]);
-        assert_eq!(shown(&[kept, open], Status::Up, 60.0), ["durable", "volatile"]);
-        assert_eq!(shown(&[kept, open], Status::Down, 60.0), ["durable"], "a crash took the other");
-        assert_eq!(shown(&[kept, kept, open], Status::Up, 12.0), ["volatile"], "the last of them");
+        assert_eq!(shown(&[volatile], Status::Up, 60.0), ["volatile"]);
+        assert_eq!(shown(&[durable, volatile], Status::Up, 60.0), ["durable", "volatile"]);
+        assert_eq!(
+            shown(&[durable, volatile], Status::Down, 60.0),
+            ["durable"],
+            "a crash took the other"
+        );
+        assert_eq!(
+            shown(&[durable, durable, volatile], Status::Up, 12.0),
+            ["volatile"],
+            "the last of them"
+        );
     }
 }

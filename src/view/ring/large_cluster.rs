@@ -23,7 +23,7 @@ const NAME_SIZE: f64 = 13.0;
 
 impl Stage<'_> {
     /// Whether the ring has so many discs that they are too small for labels.
-    pub fn crowded(&self) -> bool {
+    pub fn is_large_cluster(&self) -> bool {
         self.ring.form == Form::Disc && self.ring.centers.len() > LABELED_DISCS_MAX
     }
 
@@ -47,9 +47,9 @@ impl Stage<'_> {
                 Target::Node(node) => named_nodes.push(node),
                 Target::Event(at) => named_nodes.extend(self.trace.record(at).node),
                 Target::Letter(id) => {
-                    let letter = self.trace.letters.get(id as usize);
+                    let message = self.trace.letters.get(id as usize);
                     named_nodes
-                        .extend(letter.into_iter().flat_map(|it| [it.name.from, it.name.to]));
+                        .extend(message.into_iter().flat_map(|it| [it.name.from, it.name.to]));
                 }
             }
         }
@@ -66,22 +66,23 @@ pub fn layer(shapes: Vec<Shape>) -> Shape {
 /// Draws the card of a large cluster's focused node in the center of the ring. `card` holds two
 /// versions of it: after the current event, and before it. Returns `None` if the card would cover a
 /// disc.
-pub fn focused(
+pub fn focused_card(
     stage: &Stage<'_>,
     node: NodeId,
     card: (&Card, &Card),
     status: Status,
 ) -> Option<Shape> {
     let row = cards::row(stage.trace);
-    let (wide, high) = (CARD_WIDTHS.1, row.map_or(CARD_HEIGHT, |row| row.card(CARD_WIDTHS.1).y));
+    let (wide, high) =
+        (CARD_WIDTHS.1, row.map_or(CARD_HEIGHT, |row| row.card_size(CARD_WIDTHS.1).y));
     let ring = Ring { form: Form::Card, width: wide, height: high, ..stage.ring.clone() };
-    let room = BoundingBox::around(ring.middle, wide + stage.ring.width, high + stage.ring.width);
+    let room = BoundingBox::around(ring.center, wide + stage.ring.width, high + stage.ring.width);
     let covers = |center: &Point| BoundingBox::around(*center, 1.0, 1.0).overlaps(&room);
     if ring.centers.iter().any(covers) {
         return None;
     }
     let since = labels::stopped_at(stage.trace, node, stage.cursor).unwrap_or_default();
-    let here = stage.ring.middle.toward(ring.centers[node.index()], 1.0);
+    let disc_center = stage.ring.center.toward(ring.centers[node.index()], 1.0);
     let inner = Stage { ring, row, line: Vec::new(), ..*stage };
     let mut shapes = vec![border(&inner.ring, 0.0, "node-box")];
     shapes.extend(cards::card(&inner, node, card, status, since));
@@ -91,19 +92,19 @@ pub fn focused(
         Status::Paused => class.push_str(" paused"),
         Status::Down => class.push_str(" down"),
     }
-    let middle = inner.ring.middle;
+    let middle = inner.ring.center;
     let group = Group { at: middle, class: class.into(), shapes, ..Group::default() };
     Some(Shape::Group(Group {
         class: "focus".into(),
-        shapes: vec![Shape::line(middle, here, "focus-line"), Shape::Group(group)],
+        shapes: vec![Shape::line(middle, disc_center, "focus-line"), Shape::Group(group)],
         ..Group::default()
     }))
 }
 
 /// Draws the name labels beside the highlighted nodes of a large cluster.
-pub fn names(stage: &Stage<'_>, placer: &mut Placer) -> Vec<Shape> {
+pub fn name_labels(stage: &Stage<'_>, placer: &mut Placer) -> Vec<Shape> {
     let mut shapes = Vec::new();
-    if !stage.crowded() {
+    if !stage.is_large_cluster() {
         return shapes;
     }
     let mut done = SortedSet::new();
@@ -115,19 +116,19 @@ pub fn names(stage: &Stage<'_>, placer: &mut Placer) -> Vec<Shape> {
         let name = stage.trace.name(node);
         let width = text_width(name, NAME_SIZE, Face::Sans);
         let at = |out: f64| {
-            let middle = stage.ring.middle;
+            let middle = stage.ring.center;
             let inward = middle.x - center.x;
             let x = center.x + out * inward.signum() * (r + width / 2.0);
-            let y = if inward.abs() > stage.ring.middle.x * 0.5 {
+            let y = if inward.abs() > stage.ring.center.x * 0.5 {
                 center.y
             } else {
                 center.y + out * (middle.y - center.y).signum() * (r + 8.0)
             };
             Point::new(x.clamp(width / 2.0, stage.options.width - width / 2.0), y)
         };
-        let spaces = [1.0, 1.6, 2.4].map(|out| BoundingBox::around(at(out), width, 14.0));
-        let space = spaces[placer.place(spaces).unwrap_or(0)];
-        let text = Point::new((space.left + space.right) / 2.0, space.bottom - 3.0);
+        let boxes = [1.0, 1.6, 2.4].map(|out| BoundingBox::around(at(out), width, 14.0));
+        let bounds = boxes[placer.place(boxes).unwrap_or(0)];
+        let text = Point::new((bounds.left + bounds.right) / 2.0, bounds.bottom - 3.0);
         shapes.push(Shape::text(text, Anchor::Middle, name, "near-name"));
     }
     shapes

@@ -31,7 +31,7 @@ pub struct Ring {
     /// The height of each node.
     pub height: f64,
     /// The center of the stage.
-    pub middle: Point,
+    pub center: Point,
     /// The horizontal and vertical radii of the ring.
     pub radii: Point,
     /// Whether the cards have room for a row of cells.
@@ -72,7 +72,7 @@ pub const STRIP_CARD_HEIGHT: f64 = 72.0;
 pub const COMPACT_CARD_HEIGHT: f64 = CARD_HEIGHT + CARD_GAP - NODE_GAP;
 const TAG_HEIGHT: f64 = 38.0;
 /// Margin above and below the ring for messages that a node sends to itself.
-pub const LOOP_ROOM: f64 = 38.0;
+pub const LOOP_MARGIN: f64 = 38.0;
 const MARGIN: f64 = 12.0;
 /// With at least this many nodes, they are staggered on two concentric rings.
 const STAGGER_MIN: usize = 60;
@@ -105,31 +105,38 @@ impl Ring {
     /// Lays out `cast` on a stage of this size, in the largest form that fits. Cards shrink to tags
     /// only as a last resort. Before that, the layout tries to drop the gaps between kinds of
     /// nodes, and to drop the row of cells from the cards.
-    pub fn new(cast: &[Actor], stage: Point, needs: Requirements<'_>) -> Ring {
-        let margin = Point::new(MARGIN, if needs.loops { LOOP_ROOM } else { MARGIN });
-        let (card, tag) = (card_width(cast, &needs), tag_width(cast, needs.badges));
-        let Point { x: wide, y: high } = needs.cells.unwrap_or(Point::new(card, CARD_HEIGHT));
+    pub fn new(cast: &[Actor], stage: Point, requirements: Requirements<'_>) -> Ring {
+        let margin = Point::new(MARGIN, if requirements.loops { LOOP_MARGIN } else { MARGIN });
+        let (card, tag) = (card_width(cast, &requirements), tag_width(cast, requirements.badges));
+        let Point { x: wide, y: high } =
+            requirements.cells.unwrap_or(Point::new(card, CARD_HEIGHT));
         let wide = card.max(wide).min(CARD_WIDTHS.1);
-        let low = needs.compact_card.unwrap_or(Point::new(wide, high));
-        let low = Point::new(card.max(low.x).min(CARD_WIDTHS.1), low.y);
-        for (form, cells, w, h, apart) in [
+        let compact = requirements.compact_card.unwrap_or(Point::new(wide, high));
+        let compact = Point::new(card.max(compact.x).min(CARD_WIDTHS.1), compact.y);
+        for (form, cells, w, h, spacing) in [
             (Form::Card, true, wide, high, NODE_GAP),
-            (Form::Card, true, low.x, low.y, NODE_GAP),
+            (Form::Card, true, compact.x, compact.y, NODE_GAP),
             (Form::Card, false, card, CARD_HEIGHT, CARD_GAP),
-            (Form::Tag, false, tag.max(needs.tag.x), needs.tag.y.max(TAG_HEIGHT), NODE_GAP),
+            (
+                Form::Tag,
+                false,
+                tag.max(requirements.tag.x),
+                requirements.tag.y.max(TAG_HEIGHT),
+                NODE_GAP,
+            ),
             (Form::Tag, false, tag, TAG_HEIGHT, NODE_GAP),
         ] {
-            if form > needs.largest || (cells && needs.cells.is_none()) {
+            if form > requirements.largest || (cells && requirements.cells.is_none()) {
                 continue;
             }
             let mut ring = Ring { has_cells: cells, ..Ring::of(cast, stage, margin, form, (w, h)) };
-            if ring.fits(stage, apart) {
+            if ring.fits(stage, spacing) {
                 return ring;
             }
             if (3..=SPREAD_MAX).contains(&cast.len()) {
                 for curve in [Curve::Ellipse, Curve::Superellipse] {
-                    ring.spread(&angles(cast, 0.0), curve, apart);
-                    if ring.fits(stage, apart) {
+                    ring.spread(&angles(cast, 0.0), curve, spacing);
+                    if ring.fits(stage, spacing) {
                         return ring;
                     }
                 }
@@ -140,7 +147,7 @@ impl Ring {
             ring.spread(&angles(cast, KIND_GAP), Curve::Ellipse, 0.0);
             ring.stagger();
         }
-        let nearest = ring.nearest();
+        let nearest = ring.min_distance();
         let size = (nearest - 1.0).min(nearest * 0.9).clamp(0.5, 30.0);
         (ring.width, ring.height) = (size, size);
         ring
@@ -161,36 +168,36 @@ impl Ring {
             form,
             width: w,
             height: h,
-            middle,
+            center: middle,
             radii: Point::new(rx, ry),
             has_cells: false,
         }
     }
 
-    /// Whether the nodes fit on the stage and are at least `apart` from each other.
-    fn fits(&self, stage: Point, apart: f64) -> bool {
-        let (w, h) = (self.width + apart, self.height + apart);
+    /// Whether the nodes fit on the stage and are at least `spacing` from each other.
+    fn fits(&self, stage: Point, spacing: f64) -> bool {
+        let (w, h) = (self.width + spacing, self.height + spacing);
         let touch = |a: &Point, b: &Point| (a.x - b.x).abs() < w && (a.y - b.y).abs() < h;
         let mut pairs = self.centers.iter().enumerate();
-        let alone = pairs.all(|(at, a)| !self.centers[at + 1..].iter().any(|b| touch(a, b)));
-        alone && self.width + 4.0 <= stage.x && self.height + 4.0 <= stage.y
+        let is_disjoint = pairs.all(|(at, a)| !self.centers[at + 1..].iter().any(|b| touch(a, b)));
+        is_disjoint && self.width + 4.0 <= stage.x && self.height + 4.0 <= stage.y
     }
 
     /// Spaces the nodes evenly along the curve, because equal angles crowd the ends of a flat
-    /// ellipse. Horizontal distance is measured in units of a box's width plus `apart`, and
-    /// vertical distance in units of its height plus `apart`. Boxes are wide, so vertical neighbors
+    /// ellipse. Horizontal distance is measured in units of a box's width plus `spacing`, and
+    /// vertical distance in units of its height plus `spacing`. Boxes are wide, so vertical neighbors
     /// end up closer than horizontal ones.
-    fn spread(&mut self, angles: &[f64], way: Curve, apart: f64) {
+    fn spread(&mut self, angles: &[f64], curve: Curve, spacing: f64) {
         const STEPS: usize = 720;
-        let (wide, high) = (self.width + apart, self.height + apart);
+        let (wide, high) = (self.width + spacing, self.height + spacing);
         let at = |step: usize| {
             let angle = TAU * step as f64 / STEPS as f64 - PI / 2.0;
-            let (x, y) = way.at(angle);
-            Point::new(self.middle.x + self.radii.x * x, self.middle.y + self.radii.y * y)
+            let (x, y) = curve.at(angle);
+            Point::new(self.center.x + self.radii.x * x, self.center.y + self.radii.y * y)
         };
-        let way: Vec<Point> = (0..=STEPS).map(at).collect();
+        let curve: Vec<Point> = (0..=STEPS).map(at).collect();
         let mut along = vec![0.0];
-        for two in way.windows(2) {
+        for two in curve.windows(2) {
             let (dx, dy) = (two[1].x - two[0].x, two[1].y - two[0].y);
             along.push(along[along.len() - 1] + (dx.abs() / wide).max(dy.abs() / high));
         }
@@ -200,20 +207,20 @@ impl Ring {
             let goal = whole * (turn - turn.floor());
             let after = along.partition_point(|length| *length <= goal).clamp(1, STEPS);
             let (from, to) = (along[after - 1], along[after]);
-            way[after - 1].toward(way[after], (goal - from) / (to - from).max(1e-9))
+            curve[after - 1].toward(curve[after], (goal - from) / (to - from).max(1e-9))
         };
         self.centers = angles.iter().map(center).collect();
     }
 
     /// Moves every second node slightly inward, so that the discs can be larger.
     fn stagger(&mut self) {
-        let middle = self.middle;
+        let middle = self.center;
         for center in self.centers.iter_mut().skip(1).step_by(2) {
             *center = center.toward(middle, 0.12);
         }
     }
 
-    fn nearest(&self) -> f64 {
+    fn min_distance(&self) -> f64 {
         let mut least = f64::INFINITY;
         for (at, a) in self.centers.iter().enumerate() {
             for b in &self.centers[at + 1..] {
@@ -326,10 +333,10 @@ fn angles(cast: &[Actor], gap: f64) -> Vec<f64> {
     angles
 }
 
-fn card_width(cast: &[Actor], needs: &Requirements<'_>) -> f64 {
+fn card_width(cast: &[Actor], requirements: &Requirements<'_>) -> f64 {
     let room = |at: usize| {
         let of = |all: &[f64]| all.get(at).copied().unwrap_or(0.0);
-        of(needs.badges).max(32.0) + of(needs.dials)
+        of(requirements.badges).max(32.0) + of(requirements.dials)
     };
     let name = |actor: &Actor| text_width(&actor.name, 13.0, Face::Sans);
     let widths = cast.iter().enumerate().map(|(at, actor)| name(actor) + room(at));

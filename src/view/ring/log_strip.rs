@@ -25,7 +25,7 @@ use crate::view::svg::path::PathData;
 /// The height of the entries.
 pub const HEIGHT: f64 = 15.0;
 /// The height of the peers' marks, above the entries.
-pub const ABOVE: f64 = 12.0;
+pub const PEER_MARKS_HEIGHT: f64 = 12.0;
 const TEXT_SIZE: f64 = SMALL;
 const PAD: f64 = 3.0;
 const CORNER: f64 = 2.0;
@@ -46,15 +46,15 @@ pub struct StripContent<'c> {
 }
 
 /// Returns the strip of a running node. Entries that this step truncated are shown one last time.
-pub fn shown<'c>(card: &'c Card, old: &'c Card) -> StripContent<'c> {
+pub fn content<'c>(card: &'c Card, old: &'c Card) -> StripContent<'c> {
     let mut cells = diff_cells(&old.cells, &card.cells);
     // Of the cells that are gone, keep only those truncated from the end. Entries that vanished
     // from the front were compacted, and the snapshot's cell represents them.
-    let left = |cell: &Cell| card.cells.iter().any(|it| it.label == cell.label);
-    let cut = old.cells.iter().rev().take_while(|cell| !left(cell)).count();
+    let remains = |cell: &Cell| card.cells.iter().any(|it| it.label == cell.label);
+    let truncated = old.cells.iter().rev().take_while(|cell| !remains(cell)).count();
     let count = card.cells.len();
     let gone = cells.len() - count;
-    cells.drain(count..count + gone - cut.min(gone));
+    cells.drain(count..count + gone - truncated.min(gone));
     StripContent { cells, marks: &card.marks, old: &old.marks }
 }
 
@@ -95,17 +95,17 @@ struct Layout {
 /// Lays out the cells from the left: first those without a group (a snapshot), then a fold if not
 /// all entries fit, then the last entries.
 fn layout(cells: &[CellDiff<'_>], entry: f64, room: f64) -> Layout {
-    let text = |one: &CellDiff<'_>| one.is.or(one.was).map(cell_text).unwrap_or_default();
-    let group = |one: &CellDiff<'_>| one.is.or(one.was).and_then(|cell| cell.group);
-    let head = cells.iter().take_while(|one| group(one).is_none()).count();
+    let text = |diff: &CellDiff<'_>| diff.is.or(diff.was).map(cell_text).unwrap_or_default();
+    let group = |diff: &CellDiff<'_>| diff.is.or(diff.was).and_then(|cell| cell.group);
+    let head = cells.iter().take_while(|diff| group(diff).is_none()).count();
     let mut extents = Vec::with_capacity(cells.len());
     let mut x = 0.0;
     let mut put = |width: f64, x: &mut f64| {
         extents.push((*x, *x + width));
         *x += width + GAP;
     };
-    for one in &cells[..head] {
-        put(cell_width(&text(one)), &mut x);
+    for diff in &cells[..head] {
+        put(cell_width(&text(diff)), &mut x);
     }
     let entries = cells.len() - head;
     let fitting = |room: f64| ((room + GAP) / (entry + GAP)).max(0.0) as usize;
@@ -135,7 +135,7 @@ pub fn strip(strip: &StripContent<'_>, entry: f64, room: f64, left: Point) -> Ve
     let mut shapes = Vec::new();
     let folded = layout.folded.clone();
     let at = |k: usize| Point::new(left.x + layout.extents[k].0, left.y);
-    for (k, one) in strip.cells.iter().enumerate() {
+    for (k, diff) in strip.cells.iter().enumerate() {
         if k == folded.start && !folded.is_empty() {
             let (from, to) = layout.extents[k];
             let all = &strip.cells[folded.clone()];
@@ -143,12 +143,12 @@ pub fn strip(strip: &StripContent<'_>, entry: f64, room: f64, left: Point) -> Ve
         }
         if !folded.contains(&k) {
             let (from, to) = layout.extents[k];
-            shapes.push(Shape::Group(cell(at(k), to - from, one)));
+            shapes.push(Shape::Group(cell(at(k), to - from, diff)));
         }
     }
     // Marks cannot point at a truncated cell.
-    let count = strip.cells.iter().filter(|one| one.is.is_some()).count();
-    let marks = MarkLayout { all: &layout.extents[..count], left, room };
+    let count = strip.cells.iter().filter(|diff| diff.is.is_some()).count();
+    let marks = MarkLayout { extents: &layout.extents[..count], left, room };
     shapes.extend(marks.own_marks(strip));
     shapes.extend(marks.peer_marks(strip));
     shapes
@@ -158,7 +158,7 @@ fn fold(at: Point, width: f64, cells: &[CellDiff<'_>]) -> Group {
     let text = fold_text(cells.len());
     let changed = cells.iter().any(CellDiff::changed);
     let class = if changed { "cell fold durable changed" } else { "cell fold durable" };
-    let label = |one: &CellDiff<'_>| one.label().to_string();
+    let label = |diff: &CellDiff<'_>| diff.label().to_string();
     let ends = (cells.first().map(label), cells.last().map(label));
     let description = match ends {
         (Some(first), Some(last)) => format!("{} older: {first} to {last}", cells.len()),
@@ -173,8 +173,8 @@ fn fold(at: Point, width: f64, cells: &[CellDiff<'_>]) -> Group {
     }
 }
 
-fn cell(at: Point, width: f64, one: &CellDiff<'_>) -> Group {
-    let shown = one.is.or(one.was).expect("one of the two");
+fn cell(at: Point, width: f64, diff: &CellDiff<'_>) -> Group {
+    let shown = diff.is.or(diff.was).expect("one of the two");
     let keep = match shown.keep {
         Durability::Durable => "durable",
         Durability::Volatile => "volatile",
@@ -183,20 +183,20 @@ fn cell(at: Point, width: f64, one: &CellDiff<'_>) -> Group {
     // Color already encodes the group, so a highlighted entry is rounded instead.
     let mut shapes =
         vec![cell_box(width, if shown.tone == Tone::Plain { CORNER } else { HEIGHT / 2.0 })];
-    if one.is.is_none() {
+    if diff.is.is_none() {
         class.push_str(" gone");
-    } else if one.changed() {
+    } else if diff.changed() {
         class.push_str(" changed");
         let corner =
             PathData::default().move_to(width - 4.5, 0.0).line_to(width, 0.0).line_to(width, 4.5);
         shapes.push(Shape::path(corner.closed(), "cell-new"));
     }
     shapes.push(centered_text(width, cell_text(shown)));
-    if one.is.is_none() {
+    if diff.is.is_none() {
         let (from, to) = (Point::new(0.0, HEIGHT / 2.0), Point::new(width, HEIGHT / 2.0));
         shapes.push(Shape::line(from, to, "cell-cut"));
     }
-    Group { at, class: class.into(), label: Some(cell_label(one)), shapes, ..Group::default() }
+    Group { at, class: class.into(), label: Some(cell_label(diff)), shapes, ..Group::default() }
 }
 
 fn cell_box(width: f64, r: f64) -> Shape {
@@ -211,7 +211,7 @@ fn centered_text(width: f64, text: String) -> Shape {
 
 /// The cell positions at which marks are drawn.
 struct MarkLayout<'l> {
-    all: &'l [Extent],
+    extents: &'l [Extent],
     left: Point,
     room: f64,
 }
@@ -219,11 +219,11 @@ struct MarkLayout<'l> {
 impl MarkLayout<'_> {
     /// Returns the left and right edge of the cell that a mark points at. Both are equal if the
     /// mark is before the first cell or after the last.
-    fn of(&self, mark: &Mark) -> Extent {
-        let end = self.all.last().map_or(0.0, |extent| extent.1);
+    fn extent_of(&self, mark: &Mark) -> Extent {
+        let end = self.extents.last().map_or(0.0, |extent| extent.1);
         match (mark.at as usize).checked_sub(1) {
             None => (0.0, 0.0),
-            Some(k) => self.all.get(k).copied().unwrap_or((end, end)),
+            Some(k) => self.extents.get(k).copied().unwrap_or((end, end)),
         }
     }
 
@@ -237,7 +237,7 @@ impl MarkLayout<'_> {
         for mark in own() {
             let line = names.iter().position(|name| *name == mark.name).unwrap_or(0);
             let Some(class) = CLASSES.get(line) else { continue };
-            let to = self.of(mark).1;
+            let to = self.extent_of(mark).1;
             if to == 0.0 {
                 continue;
             }
@@ -260,13 +260,14 @@ impl MarkLayout<'_> {
     fn peer_marks(&self, strip: &StripContent<'_>) -> Vec<Shape> {
         let others = || strip.marks.iter().filter(|mark| !mark.whose.is_empty());
         let names = mark_names(others());
-        let usual = |mark: &Mark| {
+        let is_implied = |mark: &Mark| {
             let before = others().take_while(|it| *it != mark);
             { before }.any(|it| it.whose == mark.whose && it.at + 1 == mark.at)
         };
         let mut tags: Vec<Tag<'_>> = Vec::new();
-        for mark in others().filter(|mark| !usual(mark)) {
-            let (extent, line) = (self.of(mark), names.iter().position(|it| *it == mark.name));
+        for mark in others().filter(|mark| !is_implied(mark)) {
+            let (extent, line) =
+                (self.extent_of(mark), names.iter().position(|it| *it == mark.name));
             let line = line.unwrap_or(0).min(1);
             match tags.iter_mut().find(|tag| tag.extent == extent && tag.line == line) {
                 Some(tag) => tag.marks.push(mark),
@@ -305,9 +306,9 @@ struct Tag<'m> {
 impl Tag<'_> {
     /// Returns the peers' codes. Single-letter codes are joined without spaces.
     fn text(&self) -> String {
-        let apart = if self.marks.iter().all(|mark| mark.whose.len() == 1) { "" } else { " " };
+        let separator = if self.marks.iter().all(|mark| mark.whose.len() == 1) { "" } else { " " };
         let codes: Vec<&str> = self.marks.iter().map(|mark| mark.whose.as_str()).collect();
-        format!("{}{}", self.prefix(), codes.join(apart))
+        format!("{}{}", self.prefix(), codes.join(separator))
     }
 
     /// Returns the short form, which gives only the number of marks.

@@ -5,7 +5,7 @@
 //! it is lost. The only difference is that its animation ends at the point of loss.
 
 use super::Stage;
-use super::layout::{Form, LOOP_ROOM, Ring};
+use super::layout::{Form, LOOP_MARGIN, Ring};
 use crate::run::trace::{Ending, Message};
 use crate::sim::simulation::Loss;
 use crate::sim::sorted::SortedMap;
@@ -22,7 +22,7 @@ const MESSAGES_MAX: usize = 400;
 /// Maximum number of messages that get labels. More labels would hide the movement.
 const LABELS_MAX: usize = 24;
 const LABEL_SIZE: f64 = SMALL;
-const LABEL_TEXT: f64 = 166.0;
+const LABEL_WIDTH_MAX: f64 = 166.0;
 /// Half the width of the loop for a message that a node sends to itself.
 const LOOP_HALF_WIDTH: f64 = 20.0;
 /// Distance of that loop from the node's border.
@@ -60,7 +60,7 @@ pub fn draw(stage: &Stage<'_>, mean_latency: Span, placer: &mut Placer) -> Messa
     let trace = stage.trace;
     let mut flights: Vec<Flight<'_>> = trace
         .in_flight(stage.cursor)
-        .filter(|(_, message)| stage.has_way(message.name))
+        .filter(|(_, message)| stage.shows_message(message.name))
         .take(MESSAGES_MAX)
         .map(|(id, message)| flight(stage, id, message, mean_latency))
         .collect();
@@ -72,7 +72,7 @@ pub fn draw(stage: &Stage<'_>, mean_latency: Span, placer: &mut Placer) -> Messa
             Ending::Lost(event, _) if event == stage.cursor => State::Lost,
             _ => continue,
         };
-        if !stage.has_way(message.name) {
+        if !stage.shows_message(message.name) {
             continue;
         }
         let at = end_point(stage, message);
@@ -151,7 +151,7 @@ fn end_point(stage: &Stage<'_>, message: &Message) -> Point {
 
 /// Returns −1 if the outside of the ring is above this node, and 1 if it is below.
 fn outward(ring: &Ring, node: usize) -> f64 {
-    match ring.centers[node].y > ring.middle.y + 1.0 {
+    match ring.centers[node].y > ring.center.y + 1.0 {
         true => 1.0,
         false => -1.0,
     }
@@ -177,13 +177,13 @@ fn mark_radius(ring: &Ring) -> f64 {
 
 fn group(stage: &Stage<'_>, flight: &Flight<'_>, label: Option<Shape>) -> Group {
     let message = flight.message;
-    let look = labels::look_class(message.look);
+    let role_class = labels::look_class(message.look);
     let mut class = match flight.state {
-        State::InFlight => format!("letter {look}"),
-        State::Held => format!("letter {look} held"),
-        State::Waiting => format!("letter {look} waiting"),
-        State::Arrived => format!("letter landed {look}"),
-        State::Lost => format!("letter landed {look} lost"),
+        State::InFlight => format!("letter {role_class}"),
+        State::Held => format!("letter {role_class} held"),
+        State::Waiting => format!("letter {role_class} waiting"),
+        State::Arrived => format!("letter landed {role_class}"),
+        State::Lost => format!("letter landed {role_class} lost"),
     };
     if message.copy_of.is_some() {
         class.push_str(" copy");
@@ -200,7 +200,7 @@ fn group(stage: &Stage<'_>, flight: &Flight<'_>, label: Option<Shape>) -> Group 
         let back = Point::new(from.x - flight.at.x, from.y - flight.at.y);
         shapes.push(Shape::line(back, Point::default(), "trail"));
     }
-    shapes.push(marks::look_mark(message.look, r));
+    shapes.push(marks::role_mark(message.look, r));
     if flight.state == State::Lost {
         shapes.push(marks::cross(Point::default(), r * 1.3, "cross"));
     }
@@ -213,8 +213,8 @@ fn group(stage: &Stage<'_>, flight: &Flight<'_>, label: Option<Shape>) -> Group 
     let text = match ended {
         true => labels::message_label(stage.trace, message),
         false => {
-            let waits = flight.state == State::Waiting;
-            labels::message_label_so_far(stage.trace, message, stage.now(), waits)
+            let is_waiting = flight.state == State::Waiting;
+            labels::message_label_so_far(stage.trace, message, stage.now(), is_waiting)
         }
     };
     // A message that has just ended keeps its motion, so that single-stepping shows it arriving.
@@ -239,7 +239,7 @@ fn labels(stage: &Stage<'_>, flights: &[Flight<'_>], placer: &mut Placer) -> Vec
     }
     let r = mark_radius(&stage.ring);
     for flight in flights {
-        placer.take(BoundingBox::around(flight.at, 2.0 * r, 2.0 * r));
+        placer.reserve(BoundingBox::around(flight.at, 2.0 * r, 2.0 * r));
     }
     // Group the messages that would look the same. The key is (sender, receiver, approximate
     // distance traveled, title).
@@ -261,7 +261,7 @@ fn labels(stage: &Stage<'_>, flights: &[Flight<'_>], placer: &mut Placer) -> Vec
     for group in groups {
         let last = group[group.len() - 1];
         let title = stage.trace.message_title(flights[last].message);
-        let text = fit(title, LABEL_TEXT, LABEL_SIZE, Face::Mono);
+        let text = fit(title, LABEL_WIDTH_MAX, LABEL_SIZE, Face::Mono);
         let text = match group.len() {
             1 => text,
             many => format!("{text} ×{many}"),
@@ -292,7 +292,7 @@ fn label(
     let left = (Point::new(-side, 4.2), Anchor::End);
     let (from, to) = (flight.motion.from, flight.motion.to);
     let loops = flight.message.name.from == flight.message.name.to;
-    let upright = (to.y - from.y).abs() > (to.x - from.x).abs() * 0.8;
+    let is_steep = (to.y - from.y).abs() > (to.x - from.x).abs() * 0.8;
     // Two more positions, above and below but behind the message. On a flat path, they do not cover
     // the path.
     let (back, behind) = match to.x > from.x {
@@ -300,13 +300,13 @@ fn label(
         false => (-2.0, Anchor::Start),
     };
     let (over, under) = ((Point::new(back, up), behind), (Point::new(back, down), behind));
-    let order = match (loops, upright) {
-        (true, _) if to.y > stage.ring.middle.y => [below, right, left, above, under, over],
+    let order = match (loops, is_steep) {
+        (true, _) if to.y > stage.ring.center.y => [below, right, left, above, under, over],
         (true, _) => [above, right, left, below, over, under],
         (false, true) => [right, left, above, below, over, under],
         (false, false) => [above, below, over, under, right, left],
     };
-    let space_at = |here: Point, (offset, anchor): &(Point, Anchor)| {
+    let bounds_at = |here: Point, (offset, anchor): &(Point, Anchor)| {
         let middle = match anchor {
             Anchor::Start => offset.x + width / 2.0,
             Anchor::Middle => offset.x,
@@ -315,21 +315,21 @@ fn label(
         let at = Point::new(here.x + middle, here.y + offset.y - 4.2);
         BoundingBox::around(at, width + 4.0, 14.0)
     };
-    let space = |candidate: &(Point, Anchor)| space_at(flight.at, candidate);
-    let inside = |space: &BoundingBox| {
-        space.left > 0.0
-            && space.right < stage.options.width
-            && space.top > 0.0
-            && space.bottom < stage.options.height
+    let bounds = |candidate: &(Point, Anchor)| bounds_at(flight.at, candidate);
+    let inside = |bounds: &BoundingBox| {
+        bounds.left > 0.0
+            && bounds.right < stage.options.width
+            && bounds.top > 0.0
+            && bounds.bottom < stage.options.height
     };
-    let spots = adjacent_positions(stage, flight);
+    let positions = adjacent_positions(stage, flight);
     let clear = |candidate: &(Point, Anchor)| {
-        spots.iter().all(|spot| !stage.covers(&space_at(*spot, candidate)))
+        positions.iter().all(|spot| !stage.covers(&bounds_at(*spot, candidate)))
     };
-    let candidates = order.into_iter().filter(|candidate| inside(&space(candidate)));
-    let (mut open, rest): (Vec<_>, Vec<_>) = candidates.partition(clear);
-    open.extend(rest);
-    let (at, anchor) = open[placer.place(open.iter().map(space))?];
+    let candidates = order.into_iter().filter(|candidate| inside(&bounds(candidate)));
+    let (mut ranked, rest): (Vec<_>, Vec<_>) = candidates.partition(clear);
+    ranked.extend(rest);
+    let (at, anchor) = ranked[placer.place(ranked.iter().map(bounds))?];
     Some(Shape::text(at, anchor, text, "letter-label"))
 }
 
@@ -343,4 +343,4 @@ fn adjacent_positions(stage: &Stage<'_>, flight: &Flight<'_>) -> Vec<Point> {
     around.into_iter().map(|at| flight.motion.at(time(at))).collect()
 }
 
-const _: () = assert!(LOOP_DISTANCE + 7.0 + 14.0 < LOOP_ROOM, "a loop and its label fit");
+const _: () = assert!(LOOP_DISTANCE + 7.0 + 14.0 < LOOP_MARGIN, "a loop and its label fit");

@@ -99,22 +99,22 @@ impl Stage<'_> {
 
     /// Whether this node is drawn. Unless `options.whole` is set, it is hidden until the story
     /// needs it.
-    pub fn has(&self, node: NodeId) -> bool {
+    pub fn shows_node(&self, node: NodeId) -> bool {
         self.options.whole || self.trace.is_needed(node, self.cursor)
     }
 
     /// Whether this message is drawn. If the nodes are in a row, only messages between neighbors
     /// are.
-    pub fn has_way(&self, name: MessageName) -> bool {
+    pub fn shows_message(&self, name: MessageName) -> bool {
         let mut two = self.line.windows(2);
         self.line.is_empty() || two.any(|two| two.contains(&name.from) && two.contains(&name.to))
     }
 
-    /// Whether any card overlaps `space`.
-    pub fn covers(&self, space: &BoundingBox) -> bool {
+    /// Whether any card overlaps `bounds`.
+    pub fn covers(&self, bounds: &BoundingBox) -> bool {
         let (width, height) = (self.ring.width, self.ring.height);
         let mut cards = self.ring.centers.iter();
-        cards.any(|place| BoundingBox::around(*place, width, height).overlaps(space))
+        cards.any(|center| BoundingBox::around(*center, width, height).overlaps(bounds))
     }
 
     /// Appends the classes `selected` and `hovered` if they apply to `target`. The ring draws no
@@ -138,17 +138,17 @@ impl Stage<'_> {
 /// Draws the cluster after event `cursor`, with the messages then in flight.
 pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene {
     let cursor = cursor.min(trace.last());
-    let options = &sized(options);
+    let options = &with_valid_size(options);
     let ring = ring(trace, options);
-    let whole = cards::row(trace);
-    let row =
-        whole.filter(|row| ring.has_cells || ring.form == Form::Tag && row.fits_tags(ring.height));
+    let full_row = cards::row(trace);
+    let row = full_row
+        .filter(|row| ring.has_cells || ring.form == Form::Tag && row.fits_tags(ring.height));
     let stage = Stage { trace, cursor, options, ring, row, line: Vec::new() };
     let cuts = trace.stage().cuts(cursor);
     let mut links = links(&stage, &cuts);
     let mut placer = Placer::default();
     for center in &stage.ring.centers {
-        placer.take(BoundingBox::around(*center, stage.ring.width, stage.ring.height));
+        placer.reserve(BoundingBox::around(*center, stage.ring.width, stage.ring.height));
     }
     let mean_latency = trace.mean_latency();
     let outlines = outlines::outlines(&stage, &mut placer);
@@ -157,26 +157,26 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
     // Compare with the previous event's cards to mark the changed cells. If there are no cells or
     // no previous event, compare the current cards with themselves, which marks nothing.
     let before = cursor.checked_sub(1);
-    let before = before.filter(|_| whole.is_some_and(|row| row != cards::Row::Picture));
+    let before = before.filter(|_| full_row.is_some_and(|row| row != cards::Row::Picture));
     let before = before.map(|at| trace.stage().glances(at));
     let before = before.as_ref().unwrap_or(&cards);
     let statuses = trace.stage().statuses(cursor);
-    let focus = stage.focus().filter(|_| stage.crowded()).and_then(|node| {
+    let focus = stage.focus().filter(|_| stage.is_large_cluster()).and_then(|node| {
         let card = (&cards[node.index()], &before[node.index()]);
-        large_cluster::focused(&stage, node, card, statuses[node.index()])
+        large_cluster::focused_card(&stage, node, card, statuses[node.index()])
     });
     let (mut down, mut nodes) = (0, Vec::with_capacity(cards.len()));
     let ids = (0..).map(NodeId);
     for (((id, card), old), status) in ids.zip(&cards).zip(before).zip(&statuses) {
         down += usize::from(*status == Status::Down);
-        if !stage.has(id) {
+        if !stage.shows_node(id) {
             // An empty placeholder keeps the indexes of the other elements stable.
             nodes.push(large_cluster::layer(Vec::new()));
             continue;
         }
         nodes.push(Shape::Group(node(&stage, id, (card, old), *status)));
     }
-    let mut names = large_cluster::names(&stage, &mut placer);
+    let mut names = large_cluster::name_labels(&stage, &mut placer);
     links.insert(0, large_cluster::layer(outlines.areas));
     names.insert(0, large_cluster::layer(outlines.captions));
     let focus = focus.into_iter().collect();
@@ -184,12 +184,12 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
     // Each layer gets its own group. Otherwise one more message would shift all later DOM elements
     // by one, and the keyboard focus with them.
     let shapes = parts.map(large_cluster::layer).into();
-    let flying = trace.in_flight(cursor).count();
+    let in_flight = trace.in_flight(cursor).count();
     Scene {
         width: options.width,
         height: options.height,
         label: format!(
-            "Stage at {}: {} nodes, {down} down, {flying} messages on their way.{}",
+            "Stage at {}: {} nodes, {down} down, {in_flight} messages on their way.{}",
             stage.now(),
             trace.cast.len(),
             outlines.description,
@@ -207,38 +207,41 @@ pub fn sides_of_line(
     a: Point,
     b: Point,
 ) -> (Vec<NodeId>, Vec<NodeId>) {
-    let places = ring(trace, &sized(options)).centers;
+    let centers = ring(trace, &with_valid_size(options)).centers;
     let turn = |at: Point| (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x);
     // The y-axis points down, so a positive cross product is a right turn.
-    let sides = (0..).map(NodeId).zip(places).partition(|(_, place)| turn(*place) <= 0.0);
+    let sides = (0..).map(NodeId).zip(centers).partition(|(_, center)| turn(*center) <= 0.0);
     let ids = |some: Vec<(NodeId, Point)>| some.into_iter().map(|(id, _)| id).collect();
     let (left, right): (Vec<_>, Vec<_>) = sides;
     (ids(left), ids(right))
 }
 
-/// Returns the largest zoom factor, up to `most`, at which a stage of this size still has room for
+/// Returns the largest zoom factor, up to `max`, at which a stage of this size still has room for
 /// full cards and for the messages between them.
-pub fn max_zoom(trace: &Trace, (width, height): (f64, f64), most: f64) -> f64 {
+pub fn max_zoom(trace: &Trace, (width, height): (f64, f64), max: f64) -> f64 {
     /// Maximum fraction of the stage's area that the cards may cover.
     const SHARE: f64 = 0.2;
     const STEP: f64 = 0.1;
-    let at = |times: f64| {
-        let (width, height) = (width / times, height / times);
-        ring(trace, &sized(&TopologyOptions { width, height, ..TopologyOptions::default() }))
+    let at = |zoom: f64| {
+        let (width, height) = (width / zoom, height / zoom);
+        ring(
+            trace,
+            &with_valid_size(&TopologyOptions { width, height, ..TopologyOptions::default() }),
+        )
     };
     let usual = at(1.0);
-    let fits = |times: &f64| {
-        let ring = at(*times);
-        let cards = ring.width * ring.height * ring.centers.len() as f64 * times * times;
+    let fits = |zoom: &f64| {
+        let ring = at(*zoom);
+        let cards = ring.width * ring.height * ring.centers.len() as f64 * zoom * zoom;
         (ring.form, ring.has_cells) == (Form::Card, usual.has_cells)
             && cards <= SHARE * width * height
     };
-    let steps = ((most - 1.0) / STEP).clamp(0.0, 40.0) as u32;
+    let steps = ((max - 1.0) / STEP).clamp(0.0, 40.0) as u32;
     (1..=steps).rev().map(|step| 1.0 + STEP * f64::from(step)).find(fits).unwrap_or(1.0)
 }
 
 /// Returns `options` with a finite size that is large enough to draw.
-pub(super) fn sized(options: &TopologyOptions) -> TopologyOptions {
+pub(super) fn with_valid_size(options: &TopologyOptions) -> TopologyOptions {
     let size = |size: f64| if size.is_finite() { size.max(40.0) } else { 40.0 };
     let (width, height) = (size(options.width), size(options.height));
     TopologyOptions { width, height, ..options.clone() }
@@ -249,10 +252,10 @@ pub(super) fn ring(trace: &Trace, options: &TopologyOptions) -> Ring {
     let largest = if options.compact { Form::Tag } else { Form::Card };
     let loops = trace.letters.iter().any(|message| message.name.from == message.name.to);
     let row = cards::row(trace);
-    let low = row.and_then(|row| row.compact_card());
+    let compact = row.and_then(|row| row.compact_card_size());
     // A stage with little height uses compact cards, to leave room beside them.
-    let high = row.map(|row| row.card(CARD_WIDTHS.1));
-    let cells = if options.height < LOW_HEIGHT { low.or(high) } else { high };
+    let full = row.map(|row| row.card_size(CARD_WIDTHS.1));
+    let cells = if options.height < LOW_HEIGHT { compact.or(full) } else { full };
     Ring::new(
         &trace.cast,
         stage,
@@ -260,10 +263,10 @@ pub(super) fn ring(trace: &Trace, options: &TopologyOptions) -> Ring {
             largest,
             loops,
             cells,
-            compact_card: low,
-            badges: &cards::badges(trace),
-            dials: &cards::dials(trace),
-            tag: row.map_or(Point::default(), |row| row.tag()),
+            compact_card: compact,
+            badges: &cards::badge_widths(trace),
+            dials: &cards::dial_widths(trace),
+            tag: row.map_or(Point::default(), |row| row.tag_size()),
         },
     )
 }
@@ -274,7 +277,7 @@ fn links(stage: &Stage<'_>, cuts: &SortedSet<(NodeId, NodeId)>) -> Vec<Shape> {
     let cut = |a: NodeId, b: NodeId| (cuts.contains(&(a, b)), cuts.contains(&(b, a)));
     let mut intact = PathData::default();
     let mut cut_links = Vec::new();
-    for (a, b) in pairs.iter().filter(|(a, b)| stage.has(*a) && stage.has(*b)) {
+    for (a, b) in pairs.iter().filter(|(a, b)| stage.shows_node(*a) && stage.shows_node(*b)) {
         match cut(*a, *b) {
             (false, false) if pairs.len() <= LINKS_MAX => {
                 let (from, to) = (stage.ring.centers[a.index()], stage.ring.centers[b.index()]);
@@ -299,7 +302,7 @@ fn cut_link(stage: &Stage<'_>, a: NodeId, b: NodeId, one_way: bool) -> Shape {
     let (from, to) = (stage.ring.centers[a.index()], stage.ring.centers[b.index()]);
     let (name, other) = (stage.trace.name(a), stage.trace.name(b));
     // The cross of a one-way cut is nearer to the node that cannot receive.
-    let (class, share, label) = match one_way {
+    let (class, fraction, label) = match one_way {
         true => ("link cut one-way", 0.66, format!("cut: nothing gets from {name} to {other}")),
         false => ("link cut", 0.5, format!("cut: nothing gets between {name} and {other}")),
     };
@@ -309,7 +312,7 @@ fn cut_link(stage: &Stage<'_>, a: NodeId, b: NodeId, one_way: bool) -> Shape {
         label: Some(label),
         shapes: vec![
             Shape::line(from, to, "cut-line"),
-            marks::cross(from.toward(to, share), r, "cross"),
+            marks::cross(from.toward(to, fraction), r, "cross"),
         ],
         ..Group::default()
     })
@@ -350,7 +353,7 @@ pub(super) fn node(
     // In a large cluster, only the focused node (or else node 0) is a tab stop and is announced by
     // screen readers. The others show their name on hover, and can be selected with the keyboard or
     // by name.
-    let small = stage.crowded() && stage.focus().unwrap_or(NodeId(0)) != id;
+    let small = stage.is_large_cluster() && stage.focus().unwrap_or(NodeId(0)) != id;
     if small {
         class.push_str(" small");
     }

@@ -28,7 +28,7 @@ use crate::view::svg::path::PathData;
 /// coincide around nodes that are in both groups.
 const PADS: [f64; 2] = [10.5, 6.0];
 const CORNER: f64 = 15.0;
-const SIZE: f64 = 13.0;
+const TEXT_SIZE: f64 = 13.0;
 /// Maximum number of discs for which outlines are drawn. With more, groups are indistinguishable.
 const DISCS_MAX: usize = 24;
 /// Minimum length of an outline's edge for a caption to be placed at it.
@@ -156,23 +156,23 @@ fn caption_beside(
     sides.retain(|(from, to)| from.distance(*to) >= EDGE_MIN);
     // Prefer the edges that face away from the center of the stage, because messages travel inside
     // the ring and a caption there would be in their way.
-    let middle = stage.ring.middle;
+    let middle = stage.ring.center;
     sort_by_key(&mut sides, |(from, to)| {
         let at = from.toward(*to, 0.5);
         let out = (to.y - from.y) * (at.x - middle.x) + (from.x - to.x) * (at.y - middle.y);
         -(out / from.distance(*to)) as i64
     });
-    let half = text_width(text, SIZE, Face::Sans) / 2.0;
+    let half = text_width(text, TEXT_SIZE, Face::Sans) / 2.0;
     let mut candidates = Vec::new();
     for out in [1.0, -1.0] {
         for (from, to) in sides.iter().take(5) {
             let length = from.distance(*to).max(0.01);
             // The outward normal points to the left of the edge's direction.
             let (x, y) = ((to.y - from.y) / length, (from.x - to.x) / length);
-            let far = out * (half * x.abs() + 9.0 * y.abs() + 5.0);
-            for share in [0.5, 0.3, 0.7] {
-                let on = from.toward(*to, share);
-                candidates.push(Point::new(on.x + x * far, on.y + y * far));
+            let distance = out * (half * x.abs() + 9.0 * y.abs() + 5.0);
+            for fraction in [0.5, 0.3, 0.7] {
+                let on = from.toward(*to, fraction);
+                candidates.push(Point::new(on.x + x * distance, on.y + y * distance));
             }
         }
     }
@@ -187,15 +187,15 @@ fn caption_between(
     text: &str,
     class: &'static str,
 ) -> Option<Shape> {
-    let middle = stage.ring.middle;
+    let middle = stage.ring.center;
     let count = nodes.len().max(1) as f64;
     let sum = nodes.iter().map(|node| stage.ring.centers[node.index()]);
     let sum = sum.fold(Point::default(), |a, b| Point::new(a.x + b.x, a.y + b.y));
     let centroid = if nodes.is_empty() { middle } else { Point::new(sum.x / count, sum.y / count) };
     let near = [centroid, centroid.toward(middle, 0.5), middle];
-    let moved = [0.0, 18.0, -18.0, 36.0, -36.0, 54.0, -54.0];
+    let offsets = [0.0, 18.0, -18.0, 36.0, -36.0, 54.0, -54.0];
     let candidates: Vec<Point> =
-        near.into_iter().flat_map(|at| moved.map(|by| Point::new(at.x, at.y + by))).collect();
+        near.into_iter().flat_map(|at| offsets.map(|by| Point::new(at.x, at.y + by))).collect();
     place_caption(stage, &candidates, placer, text, class.to_string())
 }
 
@@ -207,17 +207,17 @@ fn place_caption(
     text: &str,
     class: String,
 ) -> Option<Shape> {
-    let width = text_width(text, SIZE, Face::Sans);
-    let space = |at: &Point| BoundingBox::around(*at, width + 6.0, SIZE + 5.0);
+    let width = text_width(text, TEXT_SIZE, Face::Sans);
+    let bounds = |at: &Point| BoundingBox::around(*at, width + 6.0, TEXT_SIZE + 5.0);
     let inside = |at: &&Point| {
-        let space = space(at);
-        space.left >= 0.0
-            && space.right <= stage.options.width
-            && space.top >= 0.0
-            && space.bottom <= stage.options.height
+        let bounds = bounds(at);
+        bounds.left >= 0.0
+            && bounds.right <= stage.options.width
+            && bounds.top >= 0.0
+            && bounds.bottom <= stage.options.height
     };
     let candidates: Vec<&Point> = candidates.iter().filter(inside).collect();
-    let at = candidates[placer.place(candidates.iter().map(|at| space(at)))?];
+    let at = candidates[placer.place(candidates.iter().map(|at| bounds(at)))?];
     Some(Shape::text(Point::new(at.x, at.y + 4.5), Anchor::Middle, text, class))
 }
 

@@ -2,7 +2,7 @@
 //! panel covers the nodes least.
 
 use super::layout::Ring;
-use super::{TopologyOptions, ring, sized};
+use super::{TopologyOptions, ring, with_valid_size};
 use crate::run::trace::Trace;
 use crate::sim::time::NodeId;
 use crate::view::diagram::tags::BoundingBox;
@@ -77,14 +77,14 @@ impl Side {
 
 /// Returns the position at which a panel of this size covers the nodes least.
 pub fn best_side(trace: &Trace, options: &TopologyOptions, panel: (f64, f64)) -> Side {
-    let options = &sized(options);
+    let options = &with_valid_size(options);
     let stage = Point::new(options.width, options.height);
     let ring = ring(trace, options);
     let mut best = (Side::TopLeft, f64::INFINITY);
     for side in Side::ALL {
-        let covers = covered_area(&ring, &side.space(stage, panel));
-        if covers < best.1 {
-            best = (side, covers);
+        let covered = covered_area(&ring, &side.space(stage, panel));
+        if covered < best.1 {
+            best = (side, covered);
         }
     }
     best.0
@@ -97,9 +97,9 @@ pub fn beside(trace: &Trace, options: &TopologyOptions, node: NodeId, panel: (f6
     /// The weight of distance in the cost: being one unit farther from the node is as bad as
     /// covering this much node area.
     const FAR: f64 = 8.0;
-    let options = &sized(options);
+    let options = &with_valid_size(options);
     let ring = ring(trace, options);
-    let at = ring.centers.get(node.index()).copied().unwrap_or(ring.middle);
+    let at = ring.centers.get(node.index()).copied().unwrap_or(ring.center);
     let (width, height) = panel;
     let (aside, above) = ((ring.width + width) / 2.0 + APART, (ring.height + height) / 2.0 + APART);
     let offsets = [(0.0, above), (0.0, -above), (aside, 0.0), (-aside, 0.0)];
@@ -111,10 +111,10 @@ pub fn beside(trace: &Trace, options: &TopologyOptions, node: NodeId, panel: (f6
     });
     let inside = |half: f64, most: f64, x: f64| x.min(most - half - 4.0).max(half + 4.0);
     let mut best = (Point::default(), f64::INFINITY);
-    for place in near.into_iter().chain(corners) {
+    for candidate in near.into_iter().chain(corners) {
         let middle = Point::new(
-            inside(width / 2.0, stage.x, place.x),
-            inside(height / 2.0, stage.y, place.y),
+            inside(width / 2.0, stage.x, candidate.x),
+            inside(height / 2.0, stage.y, candidate.y),
         );
         let cost = covered_area(&ring, &BoundingBox::around(middle, width, height))
             + FAR * middle.distance(at);
@@ -125,12 +125,12 @@ pub fn beside(trace: &Trace, options: &TopologyOptions, node: NodeId, panel: (f6
     best.0
 }
 
-/// Returns the total area of the nodes under `space`.
-fn covered_area(ring: &Ring, space: &BoundingBox) -> f64 {
-    let under = |place: &Point| {
-        let card = BoundingBox::around(*place, ring.width, ring.height);
-        let wide = card.right.min(space.right) - card.left.max(space.left);
-        let high = card.bottom.min(space.bottom) - card.top.max(space.top);
+/// Returns the total area of the nodes under `bounds`.
+fn covered_area(ring: &Ring, bounds: &BoundingBox) -> f64 {
+    let under = |center: &Point| {
+        let card = BoundingBox::around(*center, ring.width, ring.height);
+        let wide = card.right.min(bounds.right) - card.left.max(bounds.left);
+        let high = card.bottom.min(bounds.bottom) - card.top.max(bounds.top);
         wide.max(0.0) * high.max(0.0)
     };
     ring.centers.iter().map(under).sum()

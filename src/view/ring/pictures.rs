@@ -6,7 +6,7 @@
 mod illustrations;
 
 use super::Stage;
-use super::cards::{BADGE_SIZE, DIAL, NAME_SIZE, badge_class, dial_room};
+use super::cards::{BADGE_SIZE, DIAL_RADIUS, NAME_SIZE, badge_class, dial_width};
 use crate::lesson::{Card, Picture};
 use crate::sim::time::{NodeId, Time};
 use crate::sim::world::Status;
@@ -42,15 +42,15 @@ pub fn card(
     let (half, top) = (stage.ring.width / 2.0 - PAD, -stage.ring.height / 2.0);
     let is_timed = matches!(picture, Picture::Price { .. });
     // A price has its own countdown bar, so it needs no dial.
-    let dial = if is_timed { 0.0 } else { dial_room(stage.trace, id) };
+    let dial = if is_timed { 0.0 } else { dial_width(stage.trace, id) };
     let roomy = stage.ring.height >= CARD.y;
     let (first, below) = if roomy { (27.0, PAD) } else { (21.0, 8.0) };
     let is_chart = matches!(picture, Picture::Chart { .. });
     let name_left = if is_chart { 24.0 } else { 0.0 };
     let (name_at, end) = (Point::new(name_left - half, top + first), half - dial);
     // The badge gets the width that the name leaves free, and at least half of the card.
-    let own = text_width(stage.trace.name(id), NAME_SIZE, Face::Sans);
-    let spare = (end - name_at.x - own - 8.0).max(half);
+    let name_width = text_width(stage.trace.name(id), NAME_SIZE, Face::Sans);
+    let spare = (end - name_at.x - name_width - 8.0).max(half);
     // Omit a badge that would repeat the picture.
     let badge = match picture {
         Picture::Money { amount, .. } if *amount == card.badge => String::new(),
@@ -65,33 +65,33 @@ pub fn card(
     }
     shapes.push(Shape::text(name_at, Anchor::Start, name, "node-name"));
     if !is_timed {
-        let dial_position = Point::new(half - DIAL - 1.5, name_at.y - 4.5);
-        shapes.extend(marks::dial(stage.trace, id, stage.cursor, dial_position, DIAL));
+        let dial_position = Point::new(half - DIAL_RADIUS - 1.5, name_at.y - 4.5);
+        shapes.extend(marks::dial(stage.trace, id, stage.cursor, dial_position, DIAL_RADIUS));
     }
     let icon_position = Point::new(end - 6.0, name_at.y - 4.5);
     shapes.push(match status {
         Status::Up => {
             Shape::text(Point::new(end, name_at.y), Anchor::End, badge, badge_class(card))
         }
-        Status::Paused => marks::bars(icon_position, 5.0, "pause"),
+        Status::Paused => marks::pause(icon_position, 5.0, "pause"),
         Status::Down => marks::cross(icon_position, 5.0, "cross"),
     });
     let picture_top = name_at.y + 7.0;
-    let room = Area {
+    let area = Area {
         at: Point::new(-half, picture_top),
         width: 2.0 * half,
         height: -top - below - picture_top,
     };
     let word = match status {
         Status::Up => {
-            shapes.extend(illustrations::draw(stage, id, picture, room));
+            shapes.extend(illustrations::draw(stage, id, picture, area));
             return shapes;
         }
         Status::Paused => "paused",
         Status::Down => "crashed",
     };
     let text = format!("{word} at {}", labels::rounded(since));
-    let at = Point::new(0.0, room.middle().y + 4.0);
+    let at = Point::new(0.0, area.middle().y + 4.0);
     shapes.push(Shape::text(at, Anchor::Middle, text, "node-line"));
     shapes
 }
@@ -122,7 +122,7 @@ pub fn tag(
             let badge = if fits && is_new { card.badge.as_str() } else { "" };
             Shape::text(Point::new(half, baseline), Anchor::End, badge, badge_class(card))
         }
-        Status::Paused => marks::bars(icon_position, 4.5, "pause"),
+        Status::Paused => marks::pause(icon_position, 4.5, "pause"),
         Status::Down => marks::cross(icon_position, 4.5, "cross"),
     });
     if status == Status::Up {

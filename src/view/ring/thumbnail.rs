@@ -49,7 +49,7 @@ pub fn thumbnail(trace: &Trace, cursor: u32, codes: &[&str], (width, height): (f
     let options = &TopologyOptions { width, height, ..TopologyOptions::default() };
     let ring = side_by_side(trace, &line, Point::new(width, height));
     let row = cards::row(trace).filter(|row| ring.has_cells || row.fits_tags(ring.height));
-    let apart = match line.as_slice() {
+    let gap = match line.as_slice() {
         [one, other, ..] => {
             ring.centers[other.index()].x - ring.centers[one.index()].x - ring.width
         }
@@ -58,11 +58,11 @@ pub fn thumbnail(trace: &Trace, cursor: u32, codes: &[&str], (width, height): (f
     let stage = Stage { trace, cursor, options, ring, row, line: line.clone() };
     let mut placer = Placer::default();
     for node in &line {
-        let place = stage.ring.centers[node.index()];
-        placer.take(BoundingBox::around(place, stage.ring.width, stage.ring.height));
+        let center = stage.ring.centers[node.index()];
+        placer.reserve(BoundingBox::around(center, stage.ring.width, stage.ring.height));
     }
     let mut shapes = Vec::new();
-    if apart >= MESSAGE_GAP_MIN {
+    if gap >= MESSAGE_GAP_MIN {
         shapes.push(links(&stage));
         shapes.extend(messages::draw(&stage, trace.mean_latency(), &mut placer).below);
     }
@@ -86,8 +86,8 @@ pub fn thumbnail(trace: &Trace, cursor: u32, codes: &[&str], (width, height): (f
 fn stateful_nodes(trace: &Trace, cursor: u32) -> Vec<NodeId> {
     let cards = trace.stage().glances(cursor);
     let all = || (0..).map(NodeId).zip(&cards).filter(|(node, _)| trace.is_needed(*node, cursor));
-    let keeps = all().filter(|(_, card)| card.picture.is_some() || !card.cells.is_empty());
-    let stateful_nodes: Vec<NodeId> = keeps.map(|(node, _)| node).take(MOST).collect();
+    let with_state = all().filter(|(_, card)| card.picture.is_some() || !card.cells.is_empty());
+    let stateful_nodes: Vec<NodeId> = with_state.map(|(node, _)| node).take(MOST).collect();
     match stateful_nodes.len() {
         0 | 1 => all().map(|(node, _)| node).take(MOST).collect(),
         _ => stateful_nodes,
@@ -109,17 +109,17 @@ fn side_by_side(trace: &Trace, line: &[NodeId], size: Point) -> Ring {
     let step = width + (free / (count - 1.0).max(1.0)).min(if count < 4.0 { 110.0 } else { 14.0 });
     let left = size.x / 2.0 - step * (count - 1.0) / 2.0;
     let outside = Point::new(-1_000.0, -1_000.0);
-    let mut places = vec![outside; trace.cast.len()];
+    let mut centers = vec![outside; trace.cast.len()];
     for (at, node) in line.iter().enumerate() {
-        places[node.index()] = Point::new(left + step * at as f64, size.y / 2.0);
+        centers[node.index()] = Point::new(left + step * at as f64, size.y / 2.0);
     }
     let middle = Point::new(size.x / 2.0, size.y / 2.0);
     Ring {
-        centers: places,
+        centers,
         form,
         width,
         height: largest.y,
-        middle,
+        center: middle,
         radii: middle,
         has_cells: is_card,
     }
@@ -190,10 +190,14 @@ mod tests {
                         Shape::Group(group) if group.class.starts_with("node ") => Some(group.at),
                         _ => None,
                     });
-                    let places: Vec<Point> = nodes.collect();
-                    assert!((2..=MOST).contains(&places.len()), "{} at {at}", trace.pattern);
-                    let is_inside = |place: &Point| place.x > 20.0 && place.x < size.0 - 20.0;
-                    assert!(places.iter().all(is_inside), "{} at {at}: {places:?}", trace.pattern);
+                    let centers: Vec<Point> = nodes.collect();
+                    assert!((2..=MOST).contains(&centers.len()), "{} at {at}", trace.pattern);
+                    let is_inside = |center: &Point| center.x > 20.0 && center.x < size.0 - 20.0;
+                    assert!(
+                        centers.iter().all(is_inside),
+                        "{} at {at}: {centers:?}",
+                        trace.pattern
+                    );
                 }
             }
         }

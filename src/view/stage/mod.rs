@@ -9,7 +9,7 @@ mod placement;
 
 pub use markup::{Element, element, to_svg};
 pub use motion::frame;
-pub use partitions::cuts_in_words;
+pub use partitions::describe_cuts;
 pub use placement::{menu_position, sides_of_line};
 
 use crate::draw::{Item, Room, Scene};

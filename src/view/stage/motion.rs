@@ -36,13 +36,13 @@ pub fn frame(from: &Scene, to: &Scene, time: f64) -> Scene {
             Some(_) => phase(time, 0.0, 1.0),
             None => phase(time, change_ends - 0.1, 1.0),
         };
-        capsule(counterpart(from, new), new, progress)
+        interpolate_capsule(counterpart(from, new), new, progress)
     });
     Scene {
         room: to.room,
         summary: to.summary.clone(),
         verdict: to.verdict.clone(),
-        items: items(&from.items, &to.items, phase(time, change_starts, change_ends)),
+        items: interpolate_items(&from.items, &to.items, phase(time, change_starts, change_ends)),
         capsules: gone.chain(present).filter(|capsule| capsule.opacity > 0.0).collect(),
     }
 }
@@ -53,8 +53,8 @@ fn phase(time: f64, start: f64, end: f64) -> f64 {
     1.0 - left * left
 }
 
-fn lerp(from: f64, to: f64, share: f64) -> f64 {
-    from + (to - from) * share
+fn lerp(from: f64, to: f64, fraction: f64) -> f64 {
+    from + (to - from) * fraction
 }
 
 fn has_ended(capsule: &Capsule) -> bool {
@@ -65,87 +65,91 @@ fn counterpart<'s>(scene: &'s Scene, capsule: &Capsule) -> Option<&'s Capsule> {
     scene.capsules.iter().find(|other| other.flight.id == capsule.flight.id)
 }
 
-fn capsule(old: Option<&Capsule>, new: &Capsule, share: f64) -> Capsule {
-    let (start, opacity) = old.map_or((0.0, 0.0), |old| (old.share, old.opacity));
+fn interpolate_capsule(old: Option<&Capsule>, new: &Capsule, fraction: f64) -> Capsule {
+    let (start, opacity) = old.map_or((0.0, 0.0), |old| (old.fraction, old.opacity));
     // Keep the old appearance until the movement is complete, so that a lost message is drawn as
     // broken only once it reaches the point of loss.
-    let look = old.filter(|old| share < 1.0 && old.track == new.track).unwrap_or(new);
+    let appearance = old.filter(|old| fraction < 1.0 && old.track == new.track).unwrap_or(new);
     // A message that disappears into its receiver fades only during the last quarter of its
     // movement. Any other message fades during the first half of its movement. A new message
     // therefore appears as it leaves its sender.
-    let fade = if new.is_hidden() { 4.0 * share - 3.0 } else { 2.0 * share };
+    let fade = if new.is_hidden() { 4.0 * fraction - 3.0 } else { 2.0 * fraction };
     Capsule {
-        share: lerp(start, new.share, share),
+        fraction: lerp(start, new.fraction, fraction),
         opacity: lerp(opacity, new.opacity, fade.clamp(0.0, 1.0)),
-        ..look.clone()
+        ..appearance.clone()
     }
 }
 
-fn items(from: &[Item], to: &[Item], share: f64) -> Vec<Item> {
-    let among = |all: &[Item], item: &Item| all.iter().position(|other| other.key == item.key);
+fn interpolate_items(from: &[Item], to: &[Item], fraction: f64) -> Vec<Item> {
+    let index_in = |all: &[Item], item: &Item| all.iter().position(|other| other.key == item.key);
     // Old items have mostly faded out before new ones fade in, so that their texts do not overlap.
-    let (fade_out, fade_in) = ((1.0 - 1.6 * share).max(0.0), (1.6 * share - 0.6).max(0.0));
+    let (fade_out, fade_in) = ((1.0 - 1.6 * fraction).max(0.0), (1.6 * fraction - 0.6).max(0.0));
     let mut all: Vec<Item> = to
         .iter()
-        .map(|new| match among(from, new) {
-            Some(old) => item(&from[old], new, share),
-            None if new.is_backdrop => Item { opacity: new.opacity * share, ..new.clone() },
-            None => Item { opacity: new.opacity * fade_in, ..lifted(new, DROP * (1.0 - share)) },
+        .map(|new| match index_in(from, new) {
+            Some(old) => interpolate_item(&from[old], new, fraction),
+            None if new.is_backdrop => Item { opacity: new.opacity * fraction, ..new.clone() },
+            None => Item { opacity: new.opacity * fade_in, ..lifted(new, DROP * (1.0 - fraction)) },
         })
         .collect();
-    for (index, old) in from.iter().enumerate().filter(|(_, old)| among(to, old).is_none()) {
+    for (index, old) in from.iter().enumerate().filter(|(_, old)| index_in(to, old).is_none()) {
         all.insert(index.min(all.len()), Item { opacity: old.opacity * fade_out, ..old.clone() });
     }
     all.retain(|item| item.opacity > 0.0);
     all
 }
 
-fn item(from: &Item, to: &Item, share: f64) -> Item {
+fn interpolate_item(from: &Item, to: &Item, fraction: f64) -> Item {
     if from == to {
         return to.clone();
     }
-    let nearer = if share < 0.5 { from } else { to };
+    let nearer = if fraction < 0.5 { from } else { to };
     let shapes = if from.shapes.len() == to.shapes.len() {
-        from.shapes.iter().zip(&to.shapes).map(|(from, to)| shape(from, to, share)).collect()
+        from.shapes
+            .iter()
+            .zip(&to.shapes)
+            .map(|(from, to)| interpolate_shape(from, to, fraction))
+            .collect()
     } else {
         nearer.shapes.clone()
     };
     Item {
         key: to.key.clone(),
-        bounds: from.bounds.toward(to.bounds, share),
+        bounds: from.bounds.toward(to.bounds, fraction),
         shapes,
-        children: items(&from.children, &to.children, share),
+        children: interpolate_items(&from.children, &to.children, fraction),
         subject: to.subject,
         is_backdrop: to.is_backdrop,
-        opacity: lerp(from.opacity, to.opacity, share),
+        opacity: lerp(from.opacity, to.opacity, fraction),
     }
 }
 
 /// Interpolates position, size, angles and numbers. Colors switch halfway, and CSS blends them.
-fn shape(from: &Shape, to: &Shape, share: f64) -> Shape {
-    let mut shape = if share < 0.5 { from } else { to }.clone();
+fn interpolate_shape(from: &Shape, to: &Shape, fraction: f64) -> Shape {
+    let mut shape = if fraction < 0.5 { from } else { to }.clone();
     match (&from.geometry, &to.geometry, &mut shape.geometry) {
         (Geometry::Rect(a, _), Geometry::Rect(b, _), Geometry::Rect(rect, _)) => {
-            *rect = a.toward(*b, share);
+            *rect = a.toward(*b, fraction);
         }
         (
             Geometry::Path { at: a, degrees: angle_a, .. },
             Geometry::Path { at: b, degrees: angle_b, .. },
             Geometry::Path { at, degrees, .. },
-        ) => (*at, *degrees) = (a.toward(*b, share), lerp(*angle_a, *angle_b, share)),
+        ) => (*at, *degrees) = (a.toward(*b, fraction), lerp(*angle_a, *angle_b, fraction)),
         (
             Geometry::Arc { center: a, degrees: ends_a, .. },
             Geometry::Arc { center: b, degrees: ends_b, .. },
             Geometry::Arc { center, degrees, .. },
         ) => {
-            *center = a.toward(*b, share);
-            *degrees = (lerp(ends_a.0, ends_b.0, share), lerp(ends_a.1, ends_b.1, share));
+            *center = a.toward(*b, fraction);
+            *degrees = (lerp(ends_a.0, ends_b.0, fraction), lerp(ends_a.1, ends_b.1, fraction));
         }
         (Geometry::Text(a), Geometry::Text(b), Geometry::Text(text)) if a.anchor == b.anchor => {
-            text.at = a.at.toward(b.at, share);
-            text.size = lerp(a.size, b.size, share);
+            text.at = a.at.toward(b.at, fraction);
+            text.size = lerp(a.size, b.size, fraction);
             if let Some(content) =
-                interpolate_number(&a.content, &b.content, share).filter(|_| b.counts)
+                interpolate_number(&a.content, &b.content, fraction).filter(|_| b.counts)
             {
                 text.content = content;
             }
@@ -170,12 +174,12 @@ fn lifted(item: &Item, by: f64) -> Item {
 
 /// Returns `from` with its first integer interpolated toward that of `to`. Returns `None` unless
 /// the two texts differ in that integer and in nothing else.
-fn interpolate_number(from: &str, to: &str, share: f64) -> Option<String> {
+fn interpolate_number(from: &str, to: &str, fraction: f64) -> Option<String> {
     let ((before, start, after), (new_before, end, new_after)) = (number_in(from)?, number_in(to)?);
     if (before, after) != (new_before, new_after) || start == end {
         return None;
     }
-    let mut digits = (lerp(start as f64, end as f64, share).round() as u64).to_string();
+    let mut digits = (lerp(start as f64, end as f64, fraction).round() as u64).to_string();
     if from.contains(',') || to.contains(',') {
         for index in (1..digits.len()).rev().skip(2).step_by(3) {
             digits.insert(index, ',');
@@ -238,7 +242,7 @@ mod tests {
         let from = scene("$0", &[(0, Progress::Moving(0.0))]);
         let halfway = frame(&from, &scene("$100", &[(0, Progress::Moving(1.0))]), 0.5);
         let next = frame(&halfway, &scene("$100", &[(0, Progress::Arrived)]), 0.001);
-        assert!((next.capsules[0].share - halfway.capsules[0].share).abs() < 0.01);
+        assert!((next.capsules[0].fraction - halfway.capsules[0].fraction).abs() < 0.01);
         assert_eq!(balance(&next), balance(&halfway));
     }
 
@@ -249,7 +253,7 @@ mod tests {
             Item::new(key, bounds).shape(Shape::rect(bounds, 0.0))
         };
         let from = [block("old", 50.0), block("kept", 0.0)];
-        let between = items(&from, &[block("kept", 100.0), block("new", 50.0)], 0.5);
+        let between = interpolate_items(&from, &[block("kept", 100.0), block("new", 50.0)], 0.5);
         let keys: Vec<&str> = between.iter().map(|item| item.key.as_str()).collect();
         assert_eq!(keys, ["old", "kept", "new"]);
         assert_eq!(between[1], block("kept", 50.0));
@@ -260,9 +264,9 @@ mod tests {
     fn countdowns_and_needles_turn() {
         let center = Point::new(50.0, 50.0);
         let ring = |end| Shape::arc(center, 10.0, (0.0, end));
-        assert_eq!(shape(&ring(360.0), &ring(0.0), 0.25), ring(270.0));
+        assert_eq!(interpolate_shape(&ring(360.0), &ring(0.0), 0.25), ring(270.0));
         let needle = |angle| Shape::path(center, "M0 0v-9").rotated(angle);
-        assert_eq!(shape(&needle(-90.0), &needle(90.0), 0.75), needle(45.0));
+        assert_eq!(interpolate_shape(&needle(-90.0), &needle(90.0), 0.75), needle(45.0));
     }
 
     #[test]

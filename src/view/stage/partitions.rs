@@ -5,7 +5,7 @@ use crate::sim::NodeId;
 
 /// Returns one phrase for each group of cut connections after `event`: "A, B | C, D" where nothing
 /// passes in either direction, and "A → C" where only that direction is cut.
-pub fn cuts_in_words(trace: &Trace, event: u32) -> Vec<String> {
+pub fn describe_cuts(trace: &Trace, event: u32) -> Vec<String> {
     let cuts = trace.stage().cuts(event);
     let codes = |nodes: &[NodeId]| {
         nodes
@@ -40,7 +40,7 @@ pub fn cuts_in_words(trace: &Trace, event: u32) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::cuts_in_words;
+    use super::describe_cuts;
     use crate::link::Link;
     use crate::patterns::catalog;
 
@@ -53,7 +53,7 @@ mod tests {
         ] {
             let link = Link::parse(&format!("quorum?skip=all&do={acts}"));
             let trace = catalog().run(&link).expect("a known pattern");
-            assert_eq!(cuts_in_words(&trace, trace.last()), expected, "{acts}");
+            assert_eq!(describe_cuts(&trace, trace.last()), expected, "{acts}");
         }
     }
 }

@@ -60,14 +60,14 @@ pub(super) struct ComputedStyle {
 /// Computes and memoizes the style of each element in a picture.
 pub(super) struct Cascade<'c> {
     sheet: StyleSheet<'c>,
-    all: Vec<StyledElement>,
+    elements: Vec<StyledElement>,
 }
 
 impl<'c> Cascade<'c> {
     /// Parses the rules of `css`, which must be the output of [`simplify_selectors`] and must not
     /// contain variables.
     pub(super) fn new(css: &'c str) -> Cascade<'c> {
-        Cascade { sheet: StyleSheet::parse(css), all: Vec::new() }
+        Cascade { sheet: StyleSheet::parse(css), elements: Vec::new() }
     }
 
     /// Returns the index of the child of `parent` that has this name and class, and adds that child
@@ -78,29 +78,31 @@ impl<'c> Cascade<'c> {
         name: &'static str,
         class: &str,
     ) -> usize {
-        let known = parent.map(|parent| self.all[parent].children.as_slice()).unwrap_or_default();
-        let same = |at: &&usize| self.all[**at].name == name && self.all[**at].class == class;
+        let known =
+            parent.map(|parent| self.elements[parent].children.as_slice()).unwrap_or_default();
+        let same =
+            |at: &&usize| self.elements[**at].name == name && self.elements[**at].class == class;
         if let Some(at) = known.iter().find(same) {
             return *at;
         }
-        let at = self.all.len();
+        let at = self.elements.len();
         let class = class.to_string();
-        self.all.push(StyledElement { name, class, parent, ..StyledElement::default() });
-        self.all[at].style = self.compute_style(at);
+        self.elements.push(StyledElement { name, class, parent, ..StyledElement::default() });
+        self.elements[at].style = self.compute_style(at);
         if let Some(parent) = parent {
-            self.all[parent].children.push(at);
+            self.elements[parent].children.push(at);
         }
         at
     }
 
     /// Returns the computed style of the element with this index.
     pub(super) fn style(&self, at: usize) -> &ComputedStyle {
-        &self.all[at].style
+        &self.elements[at].style
     }
 
     fn compute_style(&self, at: usize) -> ComputedStyle {
         let mut declared: Vec<(&str, &str)> = Vec::new();
-        let element = Element { tree: &self.all, index: at };
+        let element = Element { tree: &self.elements, index: at };
         // The rules are sorted by specificity, so a later declaration wins.
         for rule in self.sheet.rules.iter().filter(|rule| rule.selector.matches(&element)) {
             let declarations = rule.declarations.iter();
@@ -111,14 +113,15 @@ impl<'c> Cascade<'c> {
         }
         let find =
             |name: &str| declared.iter().find(|(other, _)| *other == name).map(|(_, value)| *value);
-        let parent = self.all[at].parent.map(|parent| self.all[parent].style.color.clone());
+        let parent =
+            self.elements[at].parent.map(|parent| self.elements[parent].style.color.clone());
         let color = find("color").map_or(parent.unwrap_or_else(|| "#000".into()), str::to_string);
         let attributes = ATTRIBUTES.iter().filter_map(|name| Some((*name, find(name)?)));
         let mut attributes: Vec<(&str, String)> =
             attributes.map(|(name, value)| (name, portable_value(name, value, &color))).collect();
         let outlined = find("paint-order").is_some_and(|order| order.starts_with("stroke"))
             && find("stroke").is_some_and(|stroke| stroke != "none");
-        let halo = (self.all[at].name == "text" && outlined).then(|| {
+        let halo = (self.elements[at].name == "text" && outlined).then(|| {
             let halo_color = attributes.iter().find(|(name, _)| *name == "stroke").cloned();
             let mut halo = attributes.clone();
             halo.retain(|(name, _)| *name != "fill");

@@ -136,7 +136,8 @@ impl SvgWriter<'_> {
             }
             Shape::Dial(dial) if dial.track == Track::Line => {
                 let [x, y, length, offset] =
-                    [dial.at.x, dial.at.y, dial.length(), dial.gone(dial.now)].map(Number);
+                    [dial.at.x, dial.at.y, dial.length(), dial.elapsed_length(dial.now)]
+                        .map(Number);
                 writeln!(
                     out,
                     "<path d=\"M{x} {y}h{length}\" class=\"{class}\" \
@@ -145,7 +146,8 @@ impl SvgWriter<'_> {
             }
             Shape::Dial(dial) => {
                 let [x, y, r, length, offset] =
-                    [dial.at.x, dial.at.y, dial.r, dial.length(), dial.gone(dial.now)].map(Number);
+                    [dial.at.x, dial.at.y, dial.r, dial.length(), dial.elapsed_length(dial.now)]
+                        .map(Number);
                 writeln!(
                     out,
                     "<circle cx=\"{x}\" cy=\"{y}\" r=\"{r}\" class=\"{class}\" \

@@ -46,11 +46,11 @@ impl PathData {
 
     /// Returns a polyline through `points`.
     pub fn through(points: &[Point]) -> PathData {
-        let mut stroke = PathData::with_capacity(points.len());
+        let mut path = PathData::with_capacity(points.len());
         for (k, point) in points.iter().enumerate() {
-            stroke = stroke.point(if k == 0 { 'M' } else { 'L' }, point.x, point.y);
+            path = path.point(if k == 0 { 'M' } else { 'L' }, point.x, point.y);
         }
-        stroke
+        path
     }
 
     /// Adds a cubic Bézier curve to `end`, with the control points `first` and `last`.
@@ -109,8 +109,8 @@ impl PathData {
 }
 
 impl From<PathData> for String {
-    fn from(stroke: PathData) -> String {
-        stroke.d
+    fn from(path: PathData) -> String {
+        path.d
     }
 }
 

@@ -4,9 +4,9 @@
 /// Preferred number of pixels per drawing unit, in each dimension.
 const SCALE: f64 = 2.0;
 /// Maximum number of pixels, which is the canvas limit on iOS.
-const AREA: f64 = 16_777_216.0;
+const AREA_MAX: f64 = 16_777_216.0;
 /// Maximum side length in pixels, which is the canvas limit in Chromium.
-const SIDE: f64 = 16_384.0;
+const SIDE_MAX: f64 = 16_384.0;
 
 /// The size of a picture in pixels.
 #[derive(Copy, Clone, Debug, PartialEq)]
@@ -23,11 +23,12 @@ impl Pixels {
     /// Returns the pixel size for a drawing of this size.
     pub fn of(width: f64, height: f64) -> Pixels {
         let (width, height) = (width.max(1.0), height.max(1.0));
-        let room = (AREA / width / height).sqrt().min(SIDE / width).min(SIDE / height);
-        let fewer = room < SCALE;
+        let max_scale =
+            (AREA_MAX / width / height).sqrt().min(SIDE_MAX / width).min(SIDE_MAX / height);
+        let fewer = max_scale < SCALE;
         let side = |length: f64| match fewer {
-            true => (length * room).floor().max(1.0) as u32,
-            false => ((length * SCALE).ceil()).min(SIDE) as u32,
+            true => (length * max_scale).floor().max(1.0) as u32,
+            false => ((length * SCALE).ceil()).min(SIDE_MAX) as u32,
         };
         Pixels { width: side(width), height: side(height), fewer }
     }
@@ -55,13 +56,13 @@ mod tests {
             let pixels = Pixels::of(width, height);
             let (across, down) = (f64::from(pixels.width), f64::from(pixels.height));
             let context = format!("{width} × {height}: {pixels:?}");
-            assert!(across >= 1.0 && down >= 1.0 && across * down <= AREA, "{context}");
-            assert!(across <= SIDE && down <= SIDE, "{context}");
+            assert!(across >= 1.0 && down >= 1.0 && across * down <= AREA_MAX, "{context}");
+            assert!(across <= SIDE_MAX && down <= SIDE_MAX, "{context}");
             let whole = across >= width * SCALE && down >= height * SCALE;
             assert_eq!(pixels.fewer, !whole, "{context}: a reduced resolution is reported");
             // A reduced picture is nearly as large as the limits allow. Rounding distorts its
             // aspect ratio by at most about a pixel.
-            let full = across * down > 0.98 * AREA || across.max(down) > SIDE - 2.0;
+            let full = across * down > 0.98 * AREA_MAX || across.max(down) > SIDE_MAX - 2.0;
             assert!(whole || full, "{context}");
             let (width, height) = (width.max(1.0), height.max(1.0));
             assert!((across / width - down / height).abs() * width.min(height) <= 1.5, "{context}");

@@ -66,8 +66,8 @@ fn a_drawing_with_everything_at_once_is_sound() {
                 };
                 let scene = spacetime(trace, cursor / 2, &options);
                 check(&scene, &format!("{link} at {cursor}, {axis:?} {from}..{to}"));
-                let few = crate::view::diagram::ELEMENTS_MAX;
-                assert!(scene.elements() <= few, "{link}: {}", scene.elements());
+                let limit = crate::view::diagram::ELEMENTS_MAX;
+                assert!(scene.elements() <= limit, "{link}: {}", scene.elements());
             }
         }
     }
@@ -105,7 +105,7 @@ fn compared_events_are_marked_and_joined_by_their_chain() {
 fn a_cut_separates_the_events_inside_from_those_outside() {
     for (link, trace) in short_runs() {
         let cut = Cut::at(&trace, trace.last() / 2).with(NodeId(1), trace.last() / 3);
-        let judged = cut.judge(&trace);
+        let verdict = cut.judge(&trace);
         let options = SpacetimeOptions {
             axis: Axis::Steps,
             cut: Some(cut.clone()),
@@ -113,8 +113,8 @@ fn a_cut_separates_the_events_inside_from_those_outside() {
         };
         let scene = spacetime(&trace, trace.last(), &options);
         let group = find(&scene, "cut").expect("drawn");
-        assert_eq!(has(group, "consistent"), judged.consistent, "{link}");
-        assert_eq!(group.label, Some(judged.sentence(&trace)), "{link}");
+        assert_eq!(has(group, "consistent"), verdict.consistent, "{link}");
+        assert_eq!(group.label, Some(verdict.sentence(&trace)), "{link}");
         assert!(texts(group).len() == 1, "{link}: the verdict is written");
         assert_eq!(find(&scene, "cut-whole").expect("drawn").grip, Some(Grip::Line));
         for node in (0..trace.cast.len() as u16).map(NodeId) {
@@ -131,12 +131,12 @@ fn a_cut_separates_the_events_inside_from_those_outside() {
             }
             // Grabbing the handle without moving it does not change the cut.
             let again = cut.with(node, frontier_at(&trace, &options, node, x)).judge(&trace);
-            assert_eq!(again.orphans, judged.orphans, "{link}: {node:?}");
+            assert_eq!(again.orphans, verdict.orphans, "{link}: {node:?}");
         }
         for (id, message) in (0..).zip(&trace.letters) {
             let Some(group) = group_of(&scene, "letter", Target::Letter(id)) else { continue };
-            assert_eq!(has(&group, "channel"), judged.in_channels.contains(&id), "{message:?}");
-            assert_eq!(has(&group, "orphan"), judged.orphans.contains(&id), "{message:?}");
+            assert_eq!(has(&group, "channel"), verdict.in_channels.contains(&id), "{message:?}");
+            assert_eq!(has(&group, "orphan"), verdict.orphans.contains(&id), "{message:?}");
             let marked = groups(&group.shapes).iter().any(|inner| has(inner, "orphan-mark"));
             assert_eq!(marked, has(&group, "orphan"), "{message:?}");
         }

@@ -8,14 +8,14 @@ use crate::view::shapes::{Anchor, Group, Motion, Point, Scene, Shape, Track};
 /// Checks all invariants. `case` identifies the drawing in failure messages.
 pub fn check(scene: &Scene, case: &str) {
     assert_finite(scene, case);
-    let mut spots = Vec::new();
+    let mut points = Vec::new();
     for shape in &scene.shapes {
-        extent(shape, Point::default(), &mut spots);
+        extent(shape, Point::default(), &mut points);
     }
-    for spot in &spots {
-        let inside = (-1.0..=scene.width + 1.0).contains(&spot.x)
-            && (-1.0..=scene.height + 1.0).contains(&spot.y);
-        assert!(inside, "{case}: {spot:?} is outside of {}×{}", scene.width, scene.height);
+    for point in &points {
+        let inside = (-1.0..=scene.width + 1.0).contains(&point.x)
+            && (-1.0..=scene.height + 1.0).contains(&point.y);
+        assert!(inside, "{case}: {point:?} is outside of {}×{}", scene.width, scene.height);
     }
     assert_disjoint(&boxes(scene, "node"), case);
     let texts: Vec<BoundingBox> =
@@ -24,10 +24,10 @@ pub fn check(scene: &Scene, case: &str) {
     for group in groups(&scene.shapes) {
         if let Some(Motion { from, to, start, end }) = group.motion {
             assert!(start <= end, "{case}: {group:?}");
-            for spot in [from, to] {
-                let inside = (-1.0..=scene.width + 1.0).contains(&spot.x)
-                    && (-1.0..=scene.height + 1.0).contains(&spot.y);
-                assert!(inside, "{case}: moves to {spot:?}");
+            for point in [from, to] {
+                let inside = (-1.0..=scene.width + 1.0).contains(&point.x)
+                    && (-1.0..=scene.height + 1.0).contains(&point.y);
+                assert!(inside, "{case}: moves to {point:?}");
             }
         }
         // Layers and the card in the center of a large ring are only containers, so they need no
@@ -43,17 +43,17 @@ pub fn check(scene: &Scene, case: &str) {
 pub fn assert_finite(scene: &Scene, case: &str) {
     assert!(scene.width.is_finite() && scene.height.is_finite(), "{case}");
     assert!(!scene.label.is_empty(), "{case}");
-    let mut spots = Vec::new();
+    let mut points = Vec::new();
     for shape in &scene.shapes {
-        extent(shape, Point::default(), &mut spots);
+        extent(shape, Point::default(), &mut points);
     }
-    let good = |spot: &Point| spot.x.is_finite() && spot.y.is_finite();
-    assert!(spots.iter().all(good), "{case}");
+    let good = |point: &Point| point.x.is_finite() && point.y.is_finite();
+    assert!(points.iter().all(good), "{case}");
 }
 
-fn assert_disjoint(spaces: &[BoundingBox], case: &str) {
-    for (at, a) in spaces.iter().enumerate() {
-        for b in &spaces[at + 1..] {
+fn assert_disjoint(boxes: &[BoundingBox], case: &str) {
+    for (at, a) in boxes.iter().enumerate() {
+        for b in &boxes[at + 1..] {
             assert!(!a.overlaps(b), "{case}: {a:?} and {b:?} overlap");
         }
     }
@@ -117,37 +117,37 @@ pub fn class_of(shape: &Shape) -> &str {
     }
 }
 
-/// Appends to `spots` the points that bound a shape, offset by `origin`. A text contributes only
+/// Appends to `points` the points that bound a shape, offset by `origin`. A text contributes only
 /// its anchor point.
-fn extent(shape: &Shape, origin: Point, spots: &mut Vec<Point>) {
+fn extent(shape: &Shape, origin: Point, points: &mut Vec<Point>) {
     let translate = |at: &Point| Point::new(origin.x + at.x, origin.y + at.y);
     match shape {
-        Shape::Line { from, to, .. } => spots.extend([translate(from), translate(to)]),
-        Shape::Path { d, .. } => spots.extend(path_points(d).iter().map(translate)),
+        Shape::Line { from, to, .. } => points.extend([translate(from), translate(to)]),
+        Shape::Path { d, .. } => points.extend(path_points(d).iter().map(translate)),
         Shape::Circle { at, r, .. } => {
-            spots.push(translate(&Point::new(at.x - r, at.y - r)));
-            spots.push(translate(&Point::new(at.x + r, at.y + r)));
+            points.push(translate(&Point::new(at.x - r, at.y - r)));
+            points.push(translate(&Point::new(at.x + r, at.y + r)));
         }
         Shape::Rect { at, width, height, .. } => {
             assert!(*width >= 0.0 && *height >= 0.0, "{shape:?}");
-            spots.push(translate(at));
-            spots.push(translate(&Point::new(at.x + width, at.y + height)));
+            points.push(translate(at));
+            points.push(translate(&Point::new(at.x + width, at.y + height)));
         }
         Shape::Text { at, text, .. } => {
             assert!(!text.is_empty() || class_of(shape).starts_with("node-"), "{shape:?}");
-            spots.push(translate(at));
+            points.push(translate(at));
         }
         Shape::Dial(dial) if dial.track == Track::Line => {
-            spots.push(translate(&dial.at));
-            spots.push(translate(&Point::new(dial.at.x + dial.length(), dial.at.y)));
+            points.push(translate(&dial.at));
+            points.push(translate(&Point::new(dial.at.x + dial.length(), dial.at.y)));
         }
         Shape::Dial(dial) => {
-            spots.push(translate(&Point::new(dial.at.x - dial.r, dial.at.y - dial.r)));
-            spots.push(translate(&Point::new(dial.at.x + dial.r, dial.at.y + dial.r)));
+            points.push(translate(&Point::new(dial.at.x - dial.r, dial.at.y - dial.r)));
+            points.push(translate(&Point::new(dial.at.x + dial.r, dial.at.y + dial.r)));
         }
         Shape::Group(group) => {
             let origin = translate(&group.at);
-            group.shapes.iter().for_each(|shape| extent(shape, origin, spots));
+            group.shapes.iter().for_each(|shape| extent(shape, origin, points));
         }
     }
 }

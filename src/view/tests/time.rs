@@ -70,14 +70,14 @@ fn gaps(ticks: &[(f64, f64)]) -> Vec<f64> {
 
 #[test]
 fn a_fast_clock_ticks_closer_and_a_slow_one_further_apart() {
-    for (skew, times) in [("0%", 1.0), ("50%", 1.5), ("-40%", 0.6), ("25%", 1.25)] {
+    for (skew, rate) in [("0%", 1.0), ("50%", 1.5), ("-40%", 0.6), ("25%", 1.25)] {
         let trace = run(&format!("lease?latency=constant&skip=all&skew={skew}"));
         let scene = spacetime(&trace, 0, &wide());
         check(&scene, skew);
         let (a, b) = (ticks(&trace, &scene, "A"), ticks(&trace, &scene, "B"));
         let (step, width) = scale_of(&trace, &wide()).step();
         assert!(step > 0);
-        for (gap, expected) in [(gaps(&b), width / 5.0), (gaps(&a), width / 5.0 / times)] {
+        for (gap, expected) in [(gaps(&b), width / 5.0), (gaps(&a), width / 5.0 / rate)] {
             assert!(gap.len() > 20, "{skew}: {gap:?}");
             // Coordinates are rounded to a tenth.
             assert!(gap.iter().all(|gap| (gap - expected).abs() < 0.11), "{skew}: {gap:?}");
@@ -108,8 +108,8 @@ fn a_set_clock_jumps_and_a_pause_leaves_a_gap() {
     let (step, _) = scale.step();
     let a = ticks(&trace, &scene, "A");
     let after = a.iter().filter(|tick| tick.1 > 6.0 && tick.0 > x(2.11)).map(|tick| tick.0);
-    for place in after {
-        let local = scale.value(place) + 2_300_000.0;
+    for tick_x in after {
+        let local = scale.value(tick_x) + 2_300_000.0;
         let off = (local / step as f64).round() * step as f64 - local;
         assert!(off.abs() < 2.0 * scale.value(0.2).abs().max(4_000.0), "{local} is no long tick");
     }

@@ -39,7 +39,7 @@ fn the_shortest_unjustified_failover() {
     let explored = checker.explore(&[FOUNDED]);
     let violation = explored.violation.expect("a violation");
     let moves: Vec<String> =
-        violation.path.iter().map(|step| step.words(&checker.protocol)).collect();
+        violation.path.iter().map(|step| step.describe(&checker.protocol)).collect();
     assert_eq!(moves.len(), 3, "{moves:?}");
     assert!(moves[2].contains("alert"), "{moves:?}");
 }

@@ -76,11 +76,11 @@ fn three_clocks_within_the_bound_never_make_two_holders() {
     let rates = || vec![820_000, 1_000_000, 1_220_000];
     let all = vec![(A, rates()), (B, rates()), (L, rates())];
     let slow = TimedChecker { rates: all.clone(), ..timed_checker(NOT_RENEWED, vec![]) };
-    let checked = TimedChecker { rates: all, longest: 0, ..timed_checker(RENEWED, vec![]) };
-    let lossy = TimedChecker { drops: 1, ticks: 8, ..checked.clone() };
+    let checker = TimedChecker { rates: all, longest: 0, ..timed_checker(RENEWED, vec![]) };
+    let lossy = TimedChecker { drops: 1, ticks: 8, ..checker.clone() };
     let found = [
         proves(&slow, guarantees::ONE),
-        proves(&checked, guarantees::ONE),
+        proves(&checker, guarantees::ONE),
         proves(&lossy, guarantees::ONE),
         proves(&lossy, guarantees::COVERED),
     ];
@@ -93,13 +93,13 @@ fn three_clocks_within_the_bound_never_make_two_holders() {
 
 #[test]
 fn a_pause_needs_fencing() {
-    let story = vec![(A, Command::Update(95)), (B, Command::Update(96))];
+    let commands = vec![(A, Command::Update(95)), (B, Command::Update(96))];
     let with = |fencing: &str| TimedChecker {
         pauses: 1,
         failing: vec![A],
         longest: 0,
         ticks: 8,
-        ..timed_checker(&format!("{NOT_RENEWED}&fencing={fencing}"), story.clone())
+        ..timed_checker(&format!("{NOT_RENEWED}&fencing={fencing}"), commands.clone())
     };
     let states = [proves(&with("on"), guarantees::ORDER), proves(&with("on"), guarantees::HIGHEST)];
     assert_eq!(states, [33_022, 33_022]);
@@ -110,23 +110,23 @@ fn a_pause_needs_fencing() {
 
 #[test]
 fn a_coordinator_that_crashes_grants_nothing_twice() {
-    for keeping in ["single", "durable"] {
-        let checked = TimedChecker {
+    for coordinator in ["single", "durable"] {
+        let checker = TimedChecker {
             crashes: 2,
             restarts: 2,
             longest: 0,
             failing: vec![B, L],
-            ..timed_checker(&format!("{NOT_RENEWED}&coordinator={keeping}"), vec![])
+            ..timed_checker(&format!("{NOT_RENEWED}&coordinator={coordinator}"), vec![])
         };
-        let states = proves(&checked, guarantees::ONE);
-        assert!(states > 1_000, "{keeping}: {states}");
-        proves(&checked, guarantees::TOKENS);
+        let states = proves(&checker, guarantees::ONE);
+        assert!(states > 1_000, "{coordinator}: {states}");
+        proves(&checker, guarantees::TOKENS);
     }
 }
 
 #[test]
 fn a_majority_of_three_is_exclusive() {
-    let checked = TimedChecker {
+    let checker = TimedChecker {
         ticks: 7,
         longest: 0,
         crashes: 1,
@@ -134,7 +134,7 @@ fn a_majority_of_three_is_exclusive() {
         failing: vec![L],
         ..timed_checker(&format!("{NOT_RENEWED}&coordinator=replicated"), vec![])
     };
-    let states = proves(&checked, guarantees::ONE);
+    let states = proves(&checker, guarantees::ONE);
     assert!(states > 1_000, "{states}");
-    proves(&checked, guarantees::TOKENS);
+    proves(&checker, guarantees::TOKENS);
 }

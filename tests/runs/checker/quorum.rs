@@ -57,10 +57,10 @@ fn no_fault_of_an_opening_counts_against_the_bounds() {
 
 #[test]
 fn overlapping_quorums_never_read_stale_with_loss_and_duplication() {
-    let story = vec![write(A, "penicillin"), read(B)];
+    let commands = vec![write(A, "penicillin"), read(B)];
     for query in ["n=3&r=2&w=2&read_repair=off", "n=2&r=1&w=2", "n=2&r=2&w=1"] {
         for (drops, duplicates) in [(0, 0), (1, 0), (0, 1)] {
-            let checker = Checker { drops, duplicates, ..checker(query, story.clone()) };
+            let checker = Checker { drops, duplicates, ..checker(query, commands.clone()) };
             let states = proves(&checker, guarantees::FRESH);
             assert!(states > 50, "{query}: only {states} states");
         }
@@ -71,9 +71,9 @@ fn overlapping_quorums_never_read_stale_with_loss_and_duplication() {
 /// earlier, so the second write would lose if only version numbers and node IDs were compared.
 #[test]
 fn the_later_of_two_writes_is_read_in_any_order() {
-    let story = || vec![write(B, "latex"), write(A, "iodine"), read(B)];
+    let commands = || vec![write(B, "latex"), write(A, "iodine"), read(B)];
     for query in ["n=2&r=1&w=2&read_repair=off", "n=2&r=2&w=1&read_repair=off"] {
-        let states = proves(&checker(query, story()), guarantees::FRESH);
+        let states = proves(&checker(query, commands()), guarantees::FRESH);
         assert!(states > 500, "{query}: only {states} states");
     }
 }
@@ -106,8 +106,8 @@ fn disjoint_quorums_read_stale_after_six_moves() {
 
 #[test]
 fn without_write_back_a_second_read_can_miss_what_the_first_saw() {
-    let story = || vec![write(A, "penicillin"), read(B), read(C)];
-    let plain = checker("n=3&r=2&w=2&read_repair=off", story());
+    let commands = || vec![write(A, "penicillin"), read(B), read(C)];
+    let plain = checker("n=3&r=2&w=2&read_repair=off", commands());
     let explored = plain.explore(&[guarantees::LINEARIZABLE]);
     let path = shortest(&explored, &plain.protocol);
     assert!(path.iter().any(|step| *step == "command.B"), "{path:?}");

@@ -59,8 +59,8 @@ fn two_elections_in_any_order() {
 
 #[test]
 fn a_crash_and_a_restart_at_any_moment() {
-    let calm = checker("force=5ms", 1, Vec::new());
-    proves(&Checker { crashes: 1, restarts: 1, ..calm }, 20_035);
+    let base_checker = checker("force=5ms", 1, Vec::new());
+    proves(&Checker { crashes: 1, restarts: 1, ..base_checker }, 20_035);
 }
 
 #[test]
@@ -75,11 +75,11 @@ fn an_alert_in_any_order_of_messages() {
 #[test]
 fn a_log_that_is_lost_and_a_node_that_is_repaired() {
     let commands = vec![(B, Command::Damage), (B, Command::Repair)];
-    let calm = checker("force=off", 1, commands);
+    let base_checker = checker("force=off", 1, commands);
     // Once a disk is damaged, committed entries are no longer guaranteed to be on a majority of
     // disks.
     let all = [ONE_LEADER, ONE_VOTE, COMPLETE, FORWARD, MATCHING, SAME, IN_ORDER];
-    proves_only(&Checker { crashes: 1, restarts: 1, ..calm }, &all, 45_625);
+    proves_only(&Checker { crashes: 1, restarts: 1, ..base_checker }, &all, 45_625);
 }
 
 /// Starts at Figure 8(b) of the Raft paper, after two leaders have each appended an entry that
@@ -89,8 +89,8 @@ fn a_log_that_is_lost_and_a_node_that_is_repaired() {
 fn no_committed_entry_is_lost_from_figure_8b_on() {
     let check = Raft::checks().iter().find(|check| check.params.contains("old-terms"));
     let opening = check.expect("a check of the mistake").bounds.opening;
-    let calm = checker("force=off&batch=1", 2, Vec::new());
-    proves_only(&Checker { opening, ..calm }, &[COMPLETE, SAME], 724_246);
+    let base_checker = checker("force=off&batch=1", 2, Vec::new());
+    proves_only(&Checker { opening, ..base_checker }, &[COMPLETE, SAME], 724_246);
 }
 
 /// Guards against a vacuous model: the same search finds a counterexample when a rule is missing.
@@ -101,7 +101,7 @@ fn without_comparing_logs_a_committed_entry_is_lost() {
     let violation = explored.violation.expect("it breaks");
     assert_eq!(violation.why, "Node B leads term 2 without entry 1, committed in term 1");
     let moves: Vec<String> =
-        violation.path.iter().map(|step| step.words(&checker.protocol)).collect();
+        violation.path.iter().map(|step| step.describe(&checker.protocol)).collect();
     assert_eq!(
         moves,
         [

@@ -32,7 +32,7 @@ fn checker(query: &str) -> Checker<FailureDetector> {
 
 fn counterexample(explored: &Explored<FailureDetector>, protocol: &FailureDetector) -> Vec<String> {
     let violation = explored.violation.as_ref().expect("a violation");
-    violation.path.iter().map(|step| step.words(protocol)).collect()
+    violation.path.iter().map(|step| step.describe(protocol)).collect()
 }
 
 /// Asserts that the guarantees hold within the bounds, in exactly `states` states.
@@ -69,9 +69,9 @@ fn indirect_probes_and_gossip_are_safe_up_to_the_search_depth() {
 /// Three restarts at any moment, including during a disk write.
 #[test]
 fn no_instance_number_is_reused_after_a_restart() {
-    let calm = Checker { timers: false, ..checker("") };
-    proves(&Checker { crashes: 3, restarts: 3, ..calm.clone() }, 2_853);
-    proves(&Checker { crashes: 2, restarts: 2, mail: DeliveryMode::Kept, ..calm }, 241);
+    let base_checker = Checker { timers: false, ..checker("") };
+    proves(&Checker { crashes: 3, restarts: 3, ..base_checker.clone() }, 2_853);
+    proves(&Checker { crashes: 2, restarts: 2, mail: DeliveryMode::Kept, ..base_checker }, 241);
 }
 
 /// Disabling any rule yields a shortest counterexample.

@@ -34,10 +34,10 @@ fn banks(query: &str, amount: i64) -> Checker<TwoPhaseCommit> {
 /// properties.
 #[track_caller]
 fn compare<L: Lesson>(checker: &Checker<L>) -> usize {
-    let mut left: Vec<&str> = checker.protocol.properties().iter().map(|it| it.name).collect();
-    let count = left.len();
+    let mut remaining: Vec<&str> = checker.protocol.properties().iter().map(|it| it.name).collect();
+    let count = remaining.len();
     loop {
-        let (full, reduced) = (checker.explore(&left), checker.explore_reduced(&left));
+        let (full, reduced) = (checker.explore(&remaining), checker.explore_reduced(&remaining));
         assert!(full.complete && reduced.complete, "{} states", full.states);
         let found = |it: &patternscope::sim::Explored<L>| {
             format!("{:?}", (&it.violation, &it.reached, it.depth))
@@ -45,9 +45,9 @@ fn compare<L: Lesson>(checker: &Checker<L>) -> usize {
         assert_eq!(found(&reduced), found(&full));
         let Some(violation) = full.violation else {
             assert!(reduced.states < full.states / 4 * 3, "{} of {}", reduced.states, full.states);
-            return count - left.len();
+            return count - remaining.len();
         };
-        left.retain(|name| *name != violation.property);
+        remaining.retain(|name| *name != violation.property);
     }
 }
 
@@ -114,9 +114,9 @@ fn a_reduced_counterexample_replays_on_any_number_of_threads() {
         run_on_threads(lesson, &check, 100_000, NonZeroUsize::new(threads).expect("not 0"))
     });
     assert_eq!(format!("{four:?}"), format!("{one:?}"));
-    let Some(CheckResult::Broken(shown)) = one.found else { panic!("{one:?}") };
-    assert_eq!(Expected::Breaks(shown.moves.len()), check.expected);
-    let trace = lesson.run(&shown.run.expect("a link").0);
+    let Some(CheckResult::Broken(counterexample)) = one.found else { panic!("{one:?}") };
+    assert_eq!(Expected::Breaks(counterexample.moves.len()), check.expected);
+    let trace = lesson.run(&counterexample.run.expect("a link").0);
     let fresh = trace.verdicts.iter().find(|verdict| verdict.name == FRESH).expect("a verdict");
     assert!(matches!(fresh.standing, PropertyStatus::Broken(..)), "{fresh:?}");
 }

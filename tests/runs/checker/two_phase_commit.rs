@@ -47,13 +47,13 @@ fn with_faults(query: &str, crashes: u8) -> Checker<TwoPhaseCommit> {
 }
 
 /// Like `with_faults`, but no node crashes twice.
-fn each_once(query: &str, crashes: u8) -> Checker<TwoPhaseCommit> {
+fn with_one_crash_each(query: &str, crashes: u8) -> Checker<TwoPhaseCommit> {
     Checker { crashes_each: 1, ..with_faults(query, crashes) }
 }
 
 fn counterexample(explored: &Explored<TwoPhaseCommit>, protocol: &TwoPhaseCommit) -> Vec<String> {
     let violation = explored.violation.as_ref().expect("a violation");
-    violation.path.iter().map(|step| step.words(protocol)).collect()
+    violation.path.iter().map(|step| step.describe(protocol)).collect()
 }
 
 /// Asserts that the guarantees hold within the bounds, in at least `least` states.
@@ -70,8 +70,13 @@ fn proves(checker: &Checker<TwoPhaseCommit>, least: u32) {
 /// Asserts that a search of `states_max` states finds no violation and reaches at least `depth`
 /// moves.
 #[track_caller]
-fn finds_nothing(checker: Checker<TwoPhaseCommit>, only: &[&str], states_max: u32, depth: u32) {
-    let explored = Checker { states_max, ..checker }.explore(only);
+fn finds_nothing(
+    checker: Checker<TwoPhaseCommit>,
+    properties: &[&str],
+    states_max: u32,
+    depth: u32,
+) {
+    let explored = Checker { states_max, ..checker }.explore(properties);
     assert!(explored.violation.is_none(), "{:?}", explored.violation);
     assert!(explored.depth >= depth, "only {} moves deep", explored.depth);
 }
@@ -93,12 +98,12 @@ fn presumed_abort_is_safe() {
 
 #[test]
 fn presumed_abort_is_safe_with_three_participants_when_everybody_crashes() {
-    proves(&each_once("protocol=presumed-abort&participants=3", 4), 793_273);
+    proves(&with_one_crash_each("protocol=presumed-abort&participants=3", 4), 793_273);
 }
 
 #[test]
 fn cooperative_is_safe_with_two_participants_when_everybody_crashes() {
-    proves(&each_once("protocol=cooperative", 3), 300_000);
+    proves(&with_one_crash_each("protocol=cooperative", 3), 300_000);
 }
 
 /// Three cooperating participants give too many states for a complete search, so this only shows

@@ -51,7 +51,7 @@ fn proves(checker: &Checker<VectorClocks>) -> u32 {
 
 fn counterexample(explored: &Explored<VectorClocks>, lesson: &VectorClocks) -> Vec<String> {
     let violation = explored.violation.as_ref().expect("a violation");
-    violation.path.iter().map(|step| step.words(lesson)).collect()
+    violation.path.iter().map(|step| step.describe(lesson)).collect()
 }
 
 /// Finds a shortest counterexample to `property` and replays it in a fresh world. The property must
@@ -61,14 +61,14 @@ fn breaks(checker: &Checker<VectorClocks>, property: &str) -> Vec<String> {
     let explored = checker.explore(&[property]);
     let violation = explored.violation.as_ref().expect("a violation");
     let lesson = &checker.protocol;
-    let judged = lesson.properties().into_iter().find(|one| one.name == property);
-    let holds = judged.expect("a property of this name").holds;
+    let declared = lesson.properties().into_iter().find(|one| one.name == property);
+    let holds = declared.expect("a property of this name").holds;
     let mut world = World::new(lesson);
     let mut random = Random::Recorded(Vec::new().into_iter());
     let start = patternscope::sim::Event::Start;
     world.apply(lesson, &start, Time(0), &mut random);
     for step in &violation.path {
-        assert_eq!(holds(lesson, &world), Ok(()), "not before {}", step.words(lesson));
+        assert_eq!(holds(lesson, &world), Ok(()), "not before {}", step.describe(lesson));
         if let Move::Event(event) = step {
             world.apply(lesson, event, Time(0), &mut random);
         }
@@ -95,7 +95,7 @@ fn permutations(commands: &[(NodeId, Command)]) -> Vec<Vec<(NodeId, Command)>> {
 const BOUNDS: [(u8, u8); 4] = [(0, 0), (1, 0), (0, 1), (1, 1)];
 
 #[test]
-fn two_servers_keep_every_promise_in_every_order() {
+fn two_servers_keep_every_guarantee_in_every_order() {
     let orders = permutations(&[like(S1, "B"), like(S2, "C"), sync(S1), sync(S2), sync(S1)]);
     assert_eq!(orders.len(), 120);
     for (merge, states) in [
@@ -114,8 +114,8 @@ fn two_servers_keep_every_promise_in_every_order() {
 }
 
 #[test]
-fn three_servers_keep_every_promise_in_every_order() {
-    let story = vec![like(S1, "B"), like(S2, "C"), sync(S1), sync(S2), sync(S3), sync(S1)];
+fn three_servers_keep_every_guarantee_in_every_order() {
+    let commands = vec![like(S1, "B"), like(S2, "C"), sync(S1), sync(S2), sync(S3), sync(S1)];
     for (merge, topology, states) in [
         ("per-slot-max", "full", &[2_422, 9_508, 29_411][..]),
         ("set-of-users", "full", &[2_422, 9_508, 29_411]),
@@ -123,17 +123,18 @@ fn three_servers_keep_every_promise_in_every_order() {
     ] {
         for ((drops, duplicates), states) in BOUNDS.into_iter().zip(states) {
             let query = format!("servers=3&merge={merge}&topology={topology}");
-            let checker = Checker { drops, duplicates, ..checker(&query, story.clone()) };
+            let checker = Checker { drops, duplicates, ..checker(&query, commands.clone()) };
             assert_eq!(proves(&checker), *states, "{merge}, {topology}, {drops}, {duplicates}");
         }
     }
 }
 
 #[test]
-fn unlikes_and_a_lost_disk_break_no_promise_either() {
-    let story = vec![like(S1, "B"), sync(S1), unlike(S2, "B"), sync(S2), like(S1, "B"), sync(S1)];
+fn unlikes_and_a_lost_disk_break_no_guarantee() {
+    let commands =
+        vec![like(S1, "B"), sync(S1), unlike(S2, "B"), sync(S2), like(S1, "B"), sync(S1)];
     for (merge, states) in [("per-slot-max", 7_056), ("set-of-users", 5_974)] {
-        let checker = checker(&format!("disk=lost&merge={merge}"), story.clone());
+        let checker = checker(&format!("disk=lost&merge={merge}"), commands.clone());
         let checker = Checker { crashes: 1, restarts: 1, drops: 1, duplicates: 1, ..checker };
         assert_eq!(proves(&checker), states, "{merge}");
     }
@@ -142,9 +143,9 @@ fn unlikes_and_a_lost_disk_break_no_promise_either() {
 #[test]
 fn when_everything_has_been_exchanged_all_servers_are_equal() {
     // Each server syncs after both likes and nothing is lost, so all servers converge.
-    let story = vec![like(S1, "B"), like(S2, "C"), sync(S1), sync(S2), sync(S1)];
+    let commands = vec![like(S1, "B"), like(S2, "C"), sync(S1), sync(S2), sync(S1)];
     for merge in ["per-slot-max", "set-of-users"] {
-        let checker = checker(&format!("merge={merge}"), story.clone());
+        let checker = checker(&format!("merge={merge}"), commands.clone());
         let explored = checker.explore(&[guarantees::CONVERGED, guarantees::EXACT]);
         assert!(explored.complete && explored.violation.is_none(), "{:?}", explored.violation);
     }
@@ -152,8 +153,8 @@ fn when_everything_has_been_exchanged_all_servers_are_equal() {
 
 #[test]
 fn adding_counts_twice_after_six_moves() {
-    let story = vec![like(S1, "B"), like(S2, "C"), sync(S1), sync(S2)];
-    let path = breaks(&checker("merge=add", story), guarantees::NO_MORE);
+    let commands = vec![like(S1, "B"), like(S2, "C"), sync(S1), sync(S2)];
+    let path = breaks(&checker("merge=add", commands), guarantees::NO_MORE);
     assert_eq!(
         path,
         [
@@ -169,8 +170,8 @@ fn adding_counts_twice_after_six_moves() {
 
 #[test]
 fn last_writer_wins_loses_a_like_after_four_moves() {
-    let story = vec![like(S1, "B"), like(S2, "C"), sync(S1), sync(S2)];
-    let path = breaks(&checker("merge=last-writer-wins", story), guarantees::COMPLETE);
+    let commands = vec![like(S1, "B"), like(S2, "C"), sync(S1), sync(S2)];
+    let path = breaks(&checker("merge=last-writer-wins", commands), guarantees::COMPLETE);
     assert_eq!(
         path,
         [
@@ -184,8 +185,8 @@ fn last_writer_wins_loses_a_like_after_four_moves() {
 
 #[test]
 fn a_slot_used_again_is_found_after_five_moves() {
-    let story = vec![like(S1, "B"), sync(S1)];
-    let checker = checker("disk=lost&mistake=reuse-slot", story);
+    let commands = vec![like(S1, "B"), sync(S1)];
+    let checker = checker("disk=lost&mistake=reuse-slot", commands);
     let checker = Checker { crashes: 1, restarts: 1, ..checker };
     let path = breaks(&checker, guarantees::OWNER);
     assert_eq!(path.len(), 5, "like, sync, arrival, crash, restart: {path:?}");
@@ -198,12 +199,13 @@ fn replies_wait_in_every_order() {
     let comment = |at, user: &str, text: &str| {
         (at, Command::Comment { user: user.to_string(), text: text.to_string() })
     };
-    let story = || vec![comment(S1, "B", "Where to?"), comment(S2, "C", "To the lake!"), sync(S2)];
+    let commands =
+        || vec![comment(S1, "B", "Where to?"), comment(S2, "C", "To the lake!"), sync(S2)];
     for topology in ["full", "line"] {
-        let checker = checker(&format!("servers=3&topology={topology}"), story());
+        let checker = checker(&format!("servers=3&topology={topology}"), commands());
         proves(&Checker { drops: 1, duplicates: 1, ..checker });
     }
-    let early = checker("servers=3&causal=off", story());
+    let early = checker("servers=3&causal=off", commands());
     let path = breaks(&early, guarantees::CAUSAL);
     assert_eq!(path.len(), 4, "two comments, and the second is first at Server 3: {path:?}");
 }

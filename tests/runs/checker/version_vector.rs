@@ -20,12 +20,12 @@ const C: NodeId = NodeId(2);
 
 type NodeCommand = (NodeId, Command);
 
-fn receive(at: NodeId, pieces: i64) -> NodeCommand {
-    (at, Command::Receive(pieces))
+fn receive(at: NodeId, items: i64) -> NodeCommand {
+    (at, Command::Receive(items))
 }
 
-fn ship(at: NodeId, pieces: i64) -> NodeCommand {
-    (at, Command::Ship(pieces))
+fn ship(at: NodeId, items: i64) -> NodeCommand {
+    (at, Command::Ship(items))
 }
 
 fn sync(at: NodeId) -> NodeCommand {
@@ -52,7 +52,7 @@ fn proves(checker: &Checker<VersionVectors>) -> u32 {
 
 fn counterexample(explored: &Explored<VersionVectors>, lesson: &VersionVectors) -> Vec<String> {
     let violation = explored.violation.as_ref().expect("a violation");
-    violation.path.iter().map(|step| step.words(lesson)).collect()
+    violation.path.iter().map(|step| step.describe(lesson)).collect()
 }
 
 /// Finds a shortest counterexample to `property` and replays it in a fresh world. The property must
@@ -62,13 +62,13 @@ fn breaks(checker: &Checker<VersionVectors>, property: &str) -> Vec<String> {
     let explored = checker.explore(&[property]);
     let violation = explored.violation.as_ref().expect("a violation");
     let lesson = &checker.protocol;
-    let judged = lesson.properties().into_iter().find(|one| one.name == property);
-    let holds = judged.expect("a property of this name").holds;
+    let declared = lesson.properties().into_iter().find(|one| one.name == property);
+    let holds = declared.expect("a property of this name").holds;
     let mut world = World::new(lesson);
     let mut random = Random::Recorded(Vec::new().into_iter());
     world.apply(lesson, &patternscope::sim::Event::Start, Time(0), &mut random);
     for step in &violation.path {
-        assert_eq!(holds(lesson, &world), Ok(()), "not before {}", step.words(lesson));
+        assert_eq!(holds(lesson, &world), Ok(()), "not before {}", step.describe(lesson));
         if let Move::Event(event) = step {
             world.apply(lesson, event, Time(0), &mut random);
         }
@@ -103,26 +103,26 @@ fn proves_in_every_order(
 }
 
 #[test]
-fn two_warehouses_keep_every_promise_in_every_order() {
-    let story = [receive(A, 20), receive(A, 10), ship(B, 40), sync(A), sync(B)];
+fn two_warehouses_keep_every_guarantee_in_every_order() {
+    let commands = [receive(A, 20), receive(A, 10), ship(B, 40), sync(A), sync(B)];
     for scheme in ["version-vector", "dotted"] {
         let states = [(0, 0), (1, 0), (0, 1)].map(|bounds| {
-            proves_in_every_order(&format!("warehouses=2&scheme={scheme}"), &story, bounds)
+            proves_in_every_order(&format!("warehouses=2&scheme={scheme}"), &commands, bounds)
         });
         assert_eq!(states, [5_620, 8_362, 29_694], "{scheme}");
     }
 }
 
 #[test]
-fn three_warehouses_keep_every_promise() {
-    let story = vec![receive(A, 20), ship(B, 40), sync(A), ship(C, 25), sync(C)];
+fn three_warehouses_keep_every_guarantee() {
+    let commands = vec![receive(A, 20), ship(B, 40), sync(A), ship(C, 25), sync(C)];
     let states = [
         "scheme=version-vector",
         "scheme=version-vector&resolve=priority",
         "scheme=dotted&resolve=keep-siblings",
         "scheme=dotted&resolve=keep-highest",
     ]
-    .map(|query| proves(&Checker { drops: 1, ..checker(query, story.clone()) }));
+    .map(|query| proves(&Checker { drops: 1, ..checker(query, commands.clone()) }));
     assert_eq!(states, [1_010; 4]);
 }
 
@@ -152,26 +152,26 @@ fn dotted_vectors_keep_their_guarantees_with_clerks_and_manual_merges() {
 }
 
 #[test]
-fn two_clerks_with_one_context_lose_a_write_of_a_version_vector_and_none_of_dots() {
+fn clerks_with_one_context_lose_a_write_unless_vectors_are_dotted() {
     let (k1, k2) = (NodeId(2), NodeId(3));
-    let story = vec![
+    let commands = vec![
         (k1, Command::Look(A)),
         (k2, Command::Look(A)),
         (k1, Command::Book(A, 20)),
         (k2, Command::Book(A, -40)),
     ];
-    let path = breaks(&checker("warehouses=2&clerks=2", story.clone()), guarantees::KEEPS);
+    let path = breaks(&checker("warehouses=2&clerks=2", commands.clone()), guarantees::KEEPS);
     assert_eq!(path.len(), 6);
     assert_eq!(path[5], "Clerk 2 → Warehouse A: BOOK −40, no vector arrives");
     let query = "warehouses=2&clerks=2&scheme=dotted";
-    assert_eq!(proves(&Checker { drops: 1, duplicates: 1, ..checker(query, story) }), 14_015);
+    assert_eq!(proves(&Checker { drops: 1, duplicates: 1, ..checker(query, commands) }), 14_015);
 }
 
 #[test]
 fn last_writer_wins_loses_a_write_after_four_moves() {
-    let story = vec![receive(A, 20), ship(B, 40), sync(A), sync(B)];
+    let commands = vec![receive(A, 20), ship(B, 40), sync(A), sync(B)];
     let lww = "warehouses=2&scheme=last-writer-wins";
-    let path = breaks(&checker(lww, story.clone()), guarantees::KEEPS);
+    let path = breaks(&checker(lww, commands.clone()), guarantees::KEEPS);
     assert_eq!(
         path,
         [
@@ -182,16 +182,16 @@ fn last_writer_wins_loses_a_write_after_four_moves() {
         ]
     );
     // The scheme's own guarantees still hold.
-    assert_eq!(proves_in_every_order(lww, &story, (1, 1)), 3_842);
+    assert_eq!(proves_in_every_order(lww, &commands, (1, 1)), 3_842);
 }
 
 #[test]
 fn a_pruned_vector_finds_a_false_conflict_and_loses_nothing() {
-    let story = vec![receive(A, 20), sync(A), receive(B, 10), sync(B), ship(C, 30)];
-    let path = breaks(&checker("prune=2", story.clone()), guarantees::TRUE_CONFLICTS);
+    let commands = vec![receive(A, 20), sync(A), receive(B, 10), sync(B), ship(C, 30)];
+    let path = breaks(&checker("prune=2", commands.clone()), guarantees::TRUE_CONFLICTS);
     assert_eq!(path.len(), 8);
     for scheme in ["version-vector", "dotted"] {
-        let checker = checker(&format!("prune=2&scheme={scheme}"), story.clone());
+        let checker = checker(&format!("prune=2&scheme={scheme}"), commands.clone());
         let explored = checker.explore(&[guarantees::KEEPS, guarantees::COUNTED]);
         assert!(explored.complete && explored.violation.is_none(), "{:?}", explored.violation);
     }
@@ -199,11 +199,11 @@ fn a_pruned_vector_finds_a_false_conflict_and_loses_nothing() {
 
 #[test]
 fn when_everything_has_been_exchanged_all_warehouses_hold_the_same() {
-    let story = vec![receive(A, 20), ship(B, 40), sync(A), sync(B), sync(C)];
+    let commands = vec![receive(A, 20), ship(B, 40), sync(A), sync(B), sync(C)];
     for scheme in ["last-writer-wins", "version-vector", "dotted"] {
         for prune in ["off", "2"] {
             let query = format!("scheme={scheme}&prune={prune}");
-            let explored = checker(&query, story.clone()).explore(&[guarantees::CONVERGED]);
+            let explored = checker(&query, commands.clone()).explore(&[guarantees::CONVERGED]);
             assert!(explored.complete && explored.violation.is_none(), "{:?}", explored.violation);
         }
     }

@@ -1,20 +1,22 @@
 //! Checks the stories of the monitor and of SWIM against their traces.
 
-use super::queries::{announced, arrivals, bar, end_if_positive, metric_value, sent, stretch};
-use super::{DEFAULTS, Fact, Suite, check_story};
+use super::queries::{
+    announced, arrivals, end_if_positive, first_bar, first_sent, first_stretch, metric_value,
+};
+use super::{DEFAULTS, Oracle, Suite, check_story};
 use patternscope::run::Trace;
 use patternscope::run::trace::{Bar, StretchKind};
 use patternscope::sim::{NodeId, Status};
 
-const MONITOR: &[Fact] = &[
+const MONITOR: &[Oracle] = &[
     ("first-heartbeat", |trace| heartbeats(trace).next().map(|(at, ..)| at)),
     // A connection whose delay has not grown does not count as slower.
-    ("slows", |trace| bar(trace, |words| words.ends_with(" connection"))),
+    ("slows", |trace| first_bar(trace, |words| words.ends_with(" connection"))),
     ("alert", |trace| announced(trace, "alerts").next()),
     ("late", |trace| announced(trace, "heard-late").next()),
     ("crash", |trace| end_if_positive(trace, "failures")),
     ("suspected", |trace| announced(trace, "suspects").next()),
-    ("failover", |trace| bar(trace, |words| words.ends_with("on standby"))),
+    ("failover", |trace| first_bar(trace, |words| words.ends_with("on standby"))),
     ("start", |trace| {
         let mut starts = arrivals(trace).filter(|(_, letter)| letter.label == "START");
         starts.find(|(at, _)| !trace.record(*at).notes.is_empty()).map(|(at, _)| at)
@@ -23,17 +25,17 @@ const MONITOR: &[Fact] = &[
     ("restored", fully_recovered),
 ];
 
-const MEMBERS: &[Fact] = &[
+const SWIM: &[Oracle] = &[
     ("probe", |trace| announced(trace, "pings").next()),
-    ("member-crash", |trace| stretch(trace, |kind| matches!(kind, StretchKind::Down(_)))),
+    ("member-crash", |trace| first_stretch(trace, |kind| matches!(kind, StretchKind::Down(_)))),
     ("ask-others", |trace| announced(trace, "asks-others").next()),
     ("suspect", |trace| announced(trace, "suspects").next()),
     ("second", |trace| announced(trace, "suspects-too").next()),
     ("dead", |trace| announced(trace, "declares-dead").next()),
     ("all-know", crash_known_to_all),
     ("new-instance", |trace| announced(trace, "new-instance").next()),
-    ("joins", |trace| sent(trace, |letter| letter.label.starts_with("WELCOME"))),
-    ("pause", |trace| stretch(trace, |kind| matches!(kind, StretchKind::Paused(_)))),
+    ("joins", |trace| first_sent(trace, |letter| letter.label.starts_with("WELCOME"))),
+    ("pause", |trace| first_stretch(trace, |kind| matches!(kind, StretchKind::Paused(_)))),
     ("refutes", |trace| announced(trace, "refutes").next()),
     ("false-death", |trace| end_if_positive(trace, "false_deaths")),
     ("was-paused", |trace| announced(trace, "was-paused").next()),
@@ -45,24 +47,24 @@ fn heartbeats(trace: &Trace) -> impl Iterator<Item = (u32, NodeId, u32)> {
     let monitor = trace.node("M");
     let all = arrivals(trace).filter(|(_, message)| message.label.starts_with('♥'));
     all.filter_map(move |(at, message)| {
-        let asleep = |bar: &Bar| {
+        let is_gc_pause = |bar: &Bar| {
             Some(bar.node) == monitor
                 && bar.what.words == "collects garbage"
                 && bar.from < at
                 && bar.to.is_none_or(|to| at < to)
         };
-        (!trace.bars.iter().any(asleep)).then_some((at, message.name.from, message.sent_by))
+        (!trace.bars.iter().any(is_gc_pause)).then_some((at, message.name.from, message.sent_by))
     })
 }
 
 /// Returns the event at which a heartbeat from a restarted process arrived.
 fn new_instance(trace: &Trace) -> Option<u32> {
-    let began = |at: u32, service| {
+    let has_started = |at: u32, service| {
         let record = trace.record(at);
         record.node == Some(service) && record.notes.iter().any(|note| note.fact == "runs")
     };
     let mut all = heartbeats(trace);
-    let found = all.find(|(_, service, sent)| (0..=*sent).any(|at| began(at, *service)));
+    let found = all.find(|(_, service, sent)| (0..=*sent).any(|at| has_started(at, *service)));
     found.map(|(at, ..)| at)
 }
 
@@ -75,24 +77,24 @@ fn fully_recovered(trace: &Trace) -> Option<u32> {
     let cards = trace.stage().cards(trace.last());
     let mut rows = cards.iter().flat_map(|card| &card.rows);
     let is_settled = is_settled && !rows.any(|row| row.name.starts_with("orders for "));
-    let troubled =
+    let had_incident =
         metric_value(trace, "failures") > 0.0 || announced(trace, "suspects").next().is_some();
-    (troubled && up && is_settled).then_some(trace.last())
+    (had_incident && up && is_settled).then_some(trace.last())
 }
 
 /// Returns an event at which all members know of the first crash, provided that the crashed member
 /// stayed down.
 fn crash_known_to_all(trace: &Trace) -> Option<u32> {
-    let back = |kind: &StretchKind| matches!(kind, StretchKind::Down(_));
-    let back = trace.stretches.iter().any(|one| back(&one.kind) && one.to.is_some());
-    end_if_positive(trace, "known").filter(|_| !back)
+    let restarted = |kind: &StretchKind| matches!(kind, StretchKind::Down(_));
+    let restarted = trace.stretches.iter().any(|one| restarted(&one.kind) && one.to.is_some());
+    end_if_positive(trace, "known").filter(|_| !restarted)
 }
 
 #[test]
-fn the_monitor_denies_nothing_that_happened() {
+fn the_monitor_story_denies_nothing_that_happened() {
     check_story(&Suite {
         pattern: "failure-detector",
-        facts: MONITOR,
+        oracles: MONITOR,
         adjust: |link, _| {
             // The slow and jittery conditions have no effect without longer delays.
             let link = link.with_param("slow", Some("700ms")).with_param("jitter", Some("400ms"));
@@ -111,10 +113,10 @@ fn the_monitor_denies_nothing_that_happened() {
 }
 
 #[test]
-fn members_deny_nothing_that_happened() {
+fn the_swim_story_denies_nothing_that_happened() {
     check_story(&Suite {
         pattern: "failure-detector",
-        facts: MEMBERS,
+        oracles: SWIM,
         adjust: |link, number| {
             let members = (3 + number % 6).to_string();
             link.with_param("detector", Some("swim")).with_param("members", Some(&members))

@@ -1,7 +1,9 @@
 //! Checks the federated query story against the queries, sub-queries and results in the trace.
 
-use super::queries::{announced, end_if_positive, first_violation, metric_value, sent, stretch};
-use super::{DEFAULTS, Fact, Suite, check_story};
+use super::queries::{
+    announced, end_if_positive, first_sent, first_stretch, first_violation, metric_value,
+};
+use super::{DEFAULTS, Oracle, Suite, check_story};
 use patternscope::run::Trace;
 use patternscope::run::trace::{Ending, StretchKind};
 use patternscope::sim::{NodeId, Time};
@@ -9,11 +11,11 @@ use patternscope::sim::{NodeId, Time};
 /// Number of queries in the probe workload. It is fixed here because a trace does not record it.
 const ASKS: &str = "5";
 
-const FACTS: &[Fact] = &[
+const ORACLES: &[Oracle] = &[
     ("query", |trace| announced(trace, "asks").next()),
     ("split", |trace| {
         let asks = |label: &str| label.split_once("QUERY ").map(|(_, id)| !id.starts_with("0."));
-        sent(trace, |letter| asks(&letter.label) == Some(true))
+        first_sent(trace, |letter| asks(&letter.label) == Some(true))
     }),
     ("from-copy", |trace| {
         let asked = |number: &str| {
@@ -43,7 +45,7 @@ fn labeled<'t>(trace: &'t Trace, keyword: &'t str) -> impl Iterator<Item = (u32,
     })
 }
 
-fn arrived(trace: &Trace, message: u32) -> Option<Time> {
+fn arrival_time(trace: &Trace, message: u32) -> Option<Time> {
     match trace.letters[message as usize].ending {
         Ending::Arrived(event) => Some(trace.record(event).time),
         _ => None,
@@ -54,7 +56,7 @@ fn arrived(trace: &Trace, message: u32) -> Option<Time> {
 /// replica was asked, and the replica received no update while processing the sub-query.
 fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
     // Message times do not determine ages when clocks are skewed.
-    if stretch(trace, |kind| matches!(kind, StretchKind::Skewed(_))).is_some() {
+    if first_stretch(trace, |kind| matches!(kind, StretchKind::Skewed(_))).is_some() {
         return None;
     }
     let jumps: Vec<(NodeId, Time)> = trace
@@ -64,40 +66,50 @@ fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
         .filter(|(note, _)| note.flag.as_ref().is_some_and(|flag| flag.ends_with('%')))
         .map(|(note, time)| (note.node, time))
         .collect();
-    let heard = |copy: NodeId, original: NodeId| {
+    let updates = |replica: NodeId, primary: NodeId| {
         let up_to = labeled(trace, "UP TO ").map(|(at, _)| at);
         up_to.filter(move |at| {
             let name = trace.letters[*at as usize].name;
-            (name.from, name.to) == (original, copy)
+            (name.from, name.to) == (primary, replica)
         })
     };
     let answers: Vec<(u32, &str)> = labeled(trace, "ANSWER ").collect();
     answers.iter().find_map(|(answer, number)| {
-        let made = trace.letters[*answer as usize].sent;
-        let mut asked = labeled(trace, "QUERY ")
-            .filter(|(_, id)| id.split_once('.').is_some_and(|(ask, _)| ask == *number));
-        asked.find_map(|(query, id)| {
-            let copy = trace.letters[query as usize].name.to;
-            let began = arrived(trace, query)?;
-            let again = labeled(trace, "QUERY ").filter(|(_, other)| other.starts_with(id)).count();
+        let answer_time = trace.letters[*answer as usize].sent;
+        let mut sub_queries = labeled(trace, "QUERY ").filter(|(_, id)| {
+            id.split_once('.').is_some_and(|(query_number, _)| query_number == *number)
+        });
+        sub_queries.find_map(|(query, id)| {
+            let replica = trace.letters[query as usize].name.to;
+            let query_arrival = arrival_time(trace, query)?;
+            let query_count =
+                labeled(trace, "QUERY ").filter(|(_, other)| other.starts_with(id)).count();
             let mut rows = (0..).zip(&trace.letters).filter(|(_, message)| {
                 let rows =
                     message.label.contains("ROW") && message.label.ends_with(&format!(" {id}"));
-                message.name.from == copy && rows
+                message.name.from == replica && rows
             });
             let (rows, sent) = rows.next()?;
-            if again > 1 || arrived(trace, rows).is_none_or(|came| came > made) {
+            if query_count > 1
+                || arrival_time(trace, rows).is_none_or(|arrival| arrival > answer_time)
+            {
                 return None;
             }
-            jumps.iter().find_map(|(original, jump)| {
+            jumps.iter().find_map(|(primary, jump)| {
                 let code = |id: NodeId| trace.cast[id.index()].code.clone();
-                let same = code(*original)[..2] == code(copy)[..2] && *original != copy;
-                let times: Vec<(Time, Time)> = heard(copy, *original)
-                    .filter_map(|at| Some((trace.letters[at as usize].sent, arrived(trace, at)?)))
+                let same = code(*primary)[..2] == code(replica)[..2] && *primary != replica;
+                let times: Vec<(Time, Time)> = updates(replica, *primary)
+                    .filter_map(|at| {
+                        Some((trace.letters[at as usize].sent, arrival_time(trace, at)?))
+                    })
                     .collect();
-                let quiet = times.iter().all(|(_, came)| *came < began || *came > sent.sent);
-                let knows = times.iter().any(|(sent_at, came)| *came < began && sent_at >= jump);
-                (same && quiet && !knows && *jump < made && *jump < began)
+                let quiet = times
+                    .iter()
+                    .all(|(_, arrival)| *arrival < query_arrival || *arrival > sent.sent);
+                let knows = times
+                    .iter()
+                    .any(|(sent_at, arrival)| *arrival < query_arrival && sent_at >= jump);
+                (same && quiet && !knows && *jump < answer_time && *jump < query_arrival)
                     .then(|| trace.letters[*answer as usize].sent_by)
             })
         })
@@ -108,7 +120,7 @@ fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
 fn no_line_denies_what_happened_to_a_query() {
     check_story(&Suite {
         pattern: "federated-query",
-        facts: FACTS,
+        oracles: ORACLES,
         events: 3_000,
         adjust: |link, _| link.with_param("asks", Some(ASKS)),
         extra_links: &[

@@ -1,7 +1,7 @@
 //! Checks the story of leases against the announcements, messages and intervals of the trace.
 
-use super::queries::{announced, arrivals, end_if_positive, sent};
-use super::{DEFAULTS, Fact, Suite, check_story};
+use super::queries::{announced, arrivals, end_if_positive, first_sent};
+use super::{DEFAULTS, Oracle, Suite, check_story};
 use patternscope::run::Trace;
 use patternscope::run::trace::StretchKind;
 use patternscope::sim::NodeId;
@@ -10,17 +10,17 @@ use patternscope::sim::NodeId;
 /// that its clock keeps the settings that it had at `at`.
 fn holds(trace: &Trace, node: NodeId, at: u32, then: u32) -> bool {
     let time = trace.record(then).time;
-    let lasts = trace.stage().lasting(at, node);
-    lasts.iter().any(|it| it.sole.is_some() && it.until.is_none_or(|until| until > time))
+    let intervals = trace.stage().lasting(at, node);
+    intervals.iter().any(|it| it.sole.is_some() && it.until.is_none_or(|until| until > time))
 }
 
 /// Returns the first event at which a fault hit a lease holder that did not step down in the same
 /// event. `node_of` selects the faults, and returns the node that each one hits.
-fn fault_on_holder(trace: &Trace, which: fn(&StretchKind) -> Option<NodeId>) -> Option<u32> {
+fn fault_on_holder(trace: &Trace, node_of: fn(&StretchKind) -> Option<NodeId>) -> Option<u32> {
     let found = trace.stretches.iter().find(|stretch| {
-        let (Some(node), at) = (which(&stretch.kind), stretch.from) else { return false };
-        let left = trace.record(at).notes.iter().any(|it| it.fact == "stops");
-        !left && holds(trace, node, at.saturating_sub(1), at)
+        let (Some(node), at) = (node_of(&stretch.kind), stretch.from) else { return false };
+        let stepped_down = trace.record(at).notes.iter().any(|it| it.fact == "stops");
+        !stepped_down && holds(trace, node, at.saturating_sub(1), at)
     });
     found.map(|stretch| stretch.from)
 }
@@ -37,28 +37,28 @@ fn two_holders(trace: &Trace) -> Option<u32> {
 fn acquisitions(trace: &Trace) -> Vec<(u32, NodeId, u32)> {
     let all = announced(trace, "holds").flat_map(|at| {
         let notes = trace.record(at).notes.iter().filter(|note| note.fact == "holds");
-        notes.filter_map(move |note| Some((at, note.node, number(note.flag.as_deref()?)?)))
+        notes.filter_map(move |note| Some((at, note.node, parse_token(note.flag.as_deref()?)?)))
     });
     all.collect()
 }
 
 /// Parses a fencing token such as `#33`.
-fn number(token: &str) -> Option<u32> {
+fn parse_token(token: &str) -> Option<u32> {
     token.strip_prefix('#')?.parse().ok()
 }
 
 /// Returns the fencing token in a write's label, such as `WRITE $95 #33`.
 fn token(label: &str) -> Option<u32> {
-    number(label.strip_prefix("WRITE ")?.split(' ').nth(1)?)
+    parse_token(label.strip_prefix("WRITE ")?.split(' ').nth(1)?)
 }
 
 /// Finds a write in flight while a higher token was already in use.
 fn stale_write_in_flight(trace: &Trace) -> Option<u32> {
-    let begun = acquisitions(trace);
+    let acquired = acquisitions(trace);
     let found = trace.letters.iter().filter_map(|message| {
         let end = trace.end_time(message).unwrap_or(trace.record(trace.last()).time);
         let token = token(&message.label)?;
-        let mut later = begun.iter().filter(|(_, _, later)| *later > token);
+        let mut later = acquired.iter().filter(|(_, _, later)| *later > token);
         let (at, ..) = later.find(|(at, ..)| trace.record(*at).time < end)?;
         Some(message.sent_by.max(*at))
     });
@@ -67,17 +67,19 @@ fn stale_write_in_flight(trace: &Trace) -> Option<u32> {
 
 /// Finds a write that arrived after a node had acquired a higher token.
 fn stale_write_arrived(trace: &Trace) -> Option<u32> {
-    let begun = acquisitions(trace);
+    let acquired = acquisitions(trace);
     let mut all = arrivals(trace);
     let found = all.find(|(at, message)| {
-        let older = |token| begun.iter().any(|(began, _, later)| began < at && *later > token);
+        let older = |token| {
+            acquired.iter().any(|(acquired_at, _, later)| acquired_at < at && *later > token)
+        };
         token(&message.label).is_some_and(older)
     });
     found.map(|(at, _)| at)
 }
 
-const FACTS: &[Fact] = &[
-    ("asks", |trace| sent(trace, |letter| letter.label.starts_with("ACQUIRE"))),
+const ORACLES: &[Oracle] = &[
+    ("asks", |trace| first_sent(trace, |letter| letter.label.starts_with("ACQUIRE"))),
     ("holds", |trace| acquisitions(trace).first().map(|(at, ..)| *at)),
     ("update", |trace| {
         let set = ["changes-copy", "accepts"].map(|fact| announced(trace, fact).next());
@@ -115,7 +117,7 @@ const FACTS: &[Fact] = &[
 fn a_story_of_leases_denies_only_what_did_not_happen() {
     check_story(&Suite {
         pattern: "lease",
-        facts: FACTS,
+        oracles: ORACLES,
         extra_links: &[
             // A coordinator restart, a pause during an update, two holders, and writes that are
             // simply late.

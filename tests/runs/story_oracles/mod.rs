@@ -27,12 +27,12 @@ use patternscope::run::Trace;
 
 /// The ID of a story part, and a function that finds the first event at which that part's situation
 /// occurred. A part without an ID is identified by its title.
-type Fact = (&'static str, fn(&Trace) -> Option<u32>);
+type Oracle = (&'static str, fn(&Trace) -> Option<u32>);
 
 /// The oracles of one pattern, and the links to test them on.
 struct Suite {
     pattern: &'static str,
-    facts: &'static [Fact],
+    oracles: &'static [Oracle],
     /// Whether every explanation needs an oracle. If false, explanations without an oracle are
     /// skipped.
     needs_all_oracles: bool,
@@ -48,7 +48,7 @@ struct Suite {
 /// Defaults for a suite.
 const DEFAULTS: Suite = Suite {
     pattern: "",
-    facts: &[],
+    oracles: &[],
     needs_all_oracles: true,
     events: 1_500,
     adjust: |link, _| link,
@@ -75,24 +75,24 @@ struct Tally {
 impl Tally {
     fn compare(&mut self, suite: &Suite, link: &Link, trace: &Trace) {
         for part in trace.beats.iter().filter(|part| !part.text.is_empty()) {
-            let Some(index) = suite.facts.iter().position(|(name, _)| *name == part.name) else {
+            let Some(index) = suite.oracles.iter().position(|(name, _)| *name == part.name) else {
                 if suite.needs_all_oracles && part.at.is_none() {
                     self.errors.push(format!("no fact for “{}”: {}", part.title, part.text));
                 }
                 continue;
             };
-            let (denied, seen) = &mut self.counts[index];
+            let (denied, confirmed) = &mut self.counts[index];
             // One hit is enough to show that the oracle can fire.
-            if part.at.is_some() && *seen > 0 {
+            if part.at.is_some() && *confirmed > 0 {
                 continue;
             }
-            match (part.at, suite.facts[index].1(trace)) {
+            match (part.at, suite.oracles[index].1(trace)) {
                 (None, Some(event)) => {
                     let text = &trace.record(event).text;
                     self.errors.push(format!("{}\n  event {event}: {text}\n  {link}", part.text));
                 }
                 (None, None) => *denied += 1,
-                (Some(_), fact) => *seen += u32::from(fact.is_some()),
+                (Some(_), fact) => *confirmed += u32::from(fact.is_some()),
             }
         }
     }
@@ -106,7 +106,7 @@ fn check_story(suite: &Suite) {
     let more = suite.extra_links.iter().map(|query| link(lesson, query));
     let stories = (0..).zip(stories(lesson)).map(|(number, story)| (suite.adjust)(story, number));
     let known: Vec<Link> = more.chain(stories).collect();
-    let mut found = Tally { counts: vec![(0, 0); suite.facts.len()], errors: Vec::new() };
+    let mut tally = Tally { counts: vec![(0, 0); suite.oracles.len()], errors: Vec::new() };
     for number in 0..known.len() as u64 + RANDOM {
         let mut rng = seeded_rng(0xde27, number);
         let base = match known.get(number as usize) {
@@ -116,21 +116,21 @@ fn check_story(suite: &Suite) {
             }
             None => (suite.adjust)(random_link(lesson, Rules::MaybeOff, &mut rng), number),
         };
-        let calm = lesson.run_within(&base, suite.events);
-        let link = with_random_acts(lesson, &base, &calm, ACTS, &mut rng);
-        found.compare(suite, &base, &calm);
-        found.compare(suite, &link, &lesson.run_within(&link, suite.events));
+        let baseline = lesson.run_within(&base, suite.events);
+        let link = with_random_acts(lesson, &base, &baseline, ACTS, &mut rng);
+        tally.compare(suite, &base, &baseline);
+        tally.compare(suite, &link, &lesson.run_within(&link, suite.events));
     }
     let runs = std::env::var("NEMESIS_RUNS").map(|runs| runs.parse().expect("a number of runs"));
     for number in 0..runs.unwrap_or(NEMESIS_RUNS) {
         let mut rng = seeded_rng(0xde28, number);
         let base = (suite.adjust)(settings(lesson, Rules::MaybeOff, &mut rng), number);
         let link = with_faults(lesson, &base, suite.events, &mut rng);
-        found.compare(suite, &link, &lesson.run_within(&link, suite.events));
+        tally.compare(suite, &link, &lesson.run_within(&link, suite.events));
     }
-    let Tally { counts, errors: wrong } = found;
+    let Tally { counts, errors: wrong } = tally;
     assert!(wrong.is_empty(), "{} lines: {}", wrong.len(), wrong[..wrong.len().min(12)].join("\n"));
-    let all = suite.facts.iter().zip(&counts);
+    let all = suite.oracles.iter().zip(&counts);
     let untested = all.filter(|(_, (denied, seen))| *denied == 0 || *seen == 0);
     let untested: Vec<String> = untested
         .map(|((title, _), (denied, seen))| format!("“{title}”: denied {denied}, seen {seen}"))

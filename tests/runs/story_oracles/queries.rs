@@ -18,7 +18,7 @@ pub fn number_after(text: &str, prefix: &str) -> Option<u32> {
 }
 
 /// Returns the send event of the first message that satisfies `predicate`.
-pub fn sent(trace: &Trace, predicate: impl Fn(&Message) -> bool) -> Option<u32> {
+pub fn first_sent(trace: &Trace, predicate: impl Fn(&Message) -> bool) -> Option<u32> {
     trace.letters.iter().find(|message| predicate(message)).map(|message| message.sent_by)
 }
 
@@ -30,12 +30,12 @@ pub fn arrivals(trace: &Trace) -> impl Iterator<Item = (u32, &Message)> {
 }
 
 /// Returns the start of the first fault interval whose kind satisfies `predicate`.
-pub fn stretch(trace: &Trace, predicate: impl Fn(&StretchKind) -> bool) -> Option<u32> {
+pub fn first_stretch(trace: &Trace, predicate: impl Fn(&StretchKind) -> bool) -> Option<u32> {
     trace.stretches.iter().find(|stretch| predicate(&stretch.kind)).map(|stretch| stretch.from)
 }
 
 /// Returns the start of the first bar whose label satisfies `predicate`.
-pub fn bar(trace: &Trace, predicate: impl Fn(&str) -> bool) -> Option<u32> {
+pub fn first_bar(trace: &Trace, predicate: impl Fn(&str) -> bool) -> Option<u32> {
     trace.bars.iter().find(|bar| predicate(&bar.what.words)).map(|bar| bar.from)
 }
 
@@ -46,7 +46,7 @@ pub fn of_kind(trace: &Trace, kind: &str) -> Vec<NodeId> {
 }
 
 /// Returns the downtimes of `nodes`, each with its start and end events.
-pub fn down(trace: &Trace, nodes: &[NodeId]) -> Vec<(NodeId, u32, Option<u32>)> {
+pub fn downtimes(trace: &Trace, nodes: &[NodeId]) -> Vec<(NodeId, u32, Option<u32>)> {
     let all = trace.stretches.iter().filter_map(|stretch| match stretch.kind {
         StretchKind::Down(node) if nodes.contains(&node) => Some((node, stretch.from, stretch.to)),
         _ => None,
@@ -55,7 +55,7 @@ pub fn down(trace: &Trace, nodes: &[NodeId]) -> Vec<(NodeId, u32, Option<u32>)> 
 }
 
 /// Returns the event at which a property was violated, if the reason satisfies `predicate`.
-pub fn broken(trace: &Trace, name: &str, predicate: impl Fn(&str) -> bool) -> Option<u32> {
+pub fn violation(trace: &Trace, name: &str, predicate: impl Fn(&str) -> bool) -> Option<u32> {
     let verdict = trace.verdicts.iter().find(|verdict| verdict.name == name).expect("a property");
     match &verdict.standing {
         PropertyStatus::Broken(event, why) if predicate(why) => Some(*event),

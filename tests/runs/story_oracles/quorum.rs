@@ -2,17 +2,19 @@
 
 mod captions;
 
-use super::queries::{announced, down, of_kind, stretch};
-use super::{DEFAULTS, Fact, Suite, check_story};
+use super::queries::{announced, downtimes, first_stretch, of_kind};
+use super::{DEFAULTS, Oracle, Suite, check_story};
 use patternscope::run::Trace;
 use patternscope::run::trace::{RecordKind, StretchKind};
 
-const FACTS: &[Fact] = &[
-    ("crash", |trace| stretch(trace, |kind| matches!(kind, StretchKind::Down(_)))),
+const ORACLES: &[Oracle] = &[
+    ("crash", |trace| first_stretch(trace, |kind| matches!(kind, StretchKind::Down(_)))),
     ("write", |trace| announced(trace, "writes").next()),
     ("confirmed", |trace| announced(trace, "confirmed").next()),
     ("write-fails", |trace| announced(trace, "write-fails").next()),
-    ("restart", |trace| down(trace, &of_kind(trace, "clinic")).iter().find_map(|(_, _, to)| *to)),
+    ("restart", |trace| {
+        downtimes(trace, &of_kind(trace, "clinic")).iter().find_map(|(_, _, to)| *to)
+    }),
     ("read", |trace| announced(trace, "reads").next()),
     ("repair", |trace| announced(trace, "repairs").next()),
     ("converged", converged),
@@ -56,5 +58,5 @@ fn have_one_version(trace: &Trace, at: u32, clinics: usize) -> bool {
 
 #[test]
 fn a_story_of_quorums_denies_only_what_did_not_happen() {
-    check_story(&Suite { pattern: "quorum", facts: FACTS, ..DEFAULTS });
+    check_story(&Suite { pattern: "quorum", oracles: ORACLES, ..DEFAULTS });
 }

@@ -1,8 +1,8 @@
 //! Checks that the story of state machine replication neither denies nor omits anything that
 //! happened.
 
-use super::queries::{announced, down, first_violation, number_after, of_kind};
-use super::{DEFAULTS, Fact, Suite, check_story};
+use super::queries::{announced, downtimes, first_violation, number_after, of_kind};
+use super::{DEFAULTS, Oracle, Suite, check_story};
 use crate::support::nemesis::schedule;
 use crate::support::{Rules, link, seeded_rng, stories, with_random_acts};
 use patternscope::patterns::catalog;
@@ -12,7 +12,7 @@ use patternscope::sim::{Loss, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Oracles for the parts whose absence the story explains.
-const FACTS: &[Fact] = &[
+const ORACLES: &[Oracle] = &[
     ("leads", |trace| announced(trace, "leads").next()),
     ("reading", |trace| announced(trace, "sends-reading").next()),
     ("appends", |trace| announced(trace, "takes-request").next()),
@@ -33,8 +33,8 @@ const FACTS: &[Fact] = &[
 ];
 
 /// Oracles for the parts that the story mentions only when they occur.
-const OPTIONAL_FACTS: &[Fact] = &[
-    ("order", ordered),
+const OPTIONAL_ORACLES: &[Oracle] = &[
+    ("order", appends_second_request),
     ("apart", |trace| {
         let answered: Vec<u32> = announced(trace, "alert-answered").collect();
         find_shutdown(trace, |at, shut, up| {
@@ -60,7 +60,7 @@ const OPTIONAL_FACTS: &[Fact] = &[
     }),
     ("lacks", |trace| announced(trace, "lacks-entry").next()),
     ("cut", |trace| announced(trace, "cuts").next()),
-    ("old-term", old_majority),
+    ("old-term", old_term_majority),
     ("snapshot", |trace| announced(trace, "takes-snapshot").next()),
     ("installed", |trace| announced(trace, "installs-snapshot").next()),
     ("unreadable", |trace| announced(trace, "publishes-lost-log").next()),
@@ -81,7 +81,7 @@ const OPTIONAL_FACTS: &[Fact] = &[
 ];
 
 /// The oracle for a disabled rule: the first violation of an invariant.
-const RULE: Fact = ("broken-rule", |trace| first_violation(trace, |when| when == "always"));
+const RULE: Oracle = ("broken-rule", |trace| first_violation(trace, |when| when == "always"));
 
 fn nodes(trace: &Trace) -> Vec<NodeId> {
     of_kind(trace, "node")
@@ -105,36 +105,37 @@ fn commits(note: &Announcement) -> Option<u32> {
 }
 
 /// Returns the nodes that are neither down nor paused at event `at`.
-fn up(trace: &Trace, at: u32) -> Vec<NodeId> {
+fn nodes_up(trace: &Trace, at: u32) -> Vec<NodeId> {
     use patternscope::run::trace::StretchKind::{Down, Paused};
-    let away = |id: &NodeId| {
+    let is_unavailable = |id: &NodeId| {
         trace.stretches.iter().any(|it| {
-            let here = it.from <= at && it.to.is_none_or(|to| at < to);
-            here && matches!(it.kind, Down(node) | Paused(node) if node == *id)
+            let is_active = it.from <= at && it.to.is_none_or(|to| at < to);
+            is_active && matches!(it.kind, Down(node) | Paused(node) if node == *id)
         })
     };
-    nodes(trace).into_iter().filter(|id| !away(id)).collect()
+    nodes(trace).into_iter().filter(|id| !is_unavailable(id)).collect()
 }
 
 /// If `leader` is true, returns the first crash of a leader that leaves a majority working.
 /// Otherwise returns the first crash of any other kind.
 fn crashed(trace: &Trace, leader: bool) -> Option<u32> {
-    let had = |prefix: &str, who: NodeId, event: u32| {
-        let mut bars = trace.bars.iter().filter(|bar| bar.node == who);
+    let was_in_state = |prefix: &str, node: NodeId, event: u32| {
+        let mut bars = trace.bars.iter().filter(|bar| bar.node == node);
         bars.any(|bar| {
             let lasted = bar.from < event && bar.to.is_none_or(|to| to >= event);
             lasted && bar.what.words.starts_with(prefix)
         })
     };
-    let led = |(who, from, _): &(NodeId, u32, Option<u32>)| {
-        let works = |id: &NodeId| !had("waits for repair", *id, *from);
+    let led = |(node, from, _): &(NodeId, u32, Option<u32>)| {
+        let works = |id: &NodeId| !was_in_state("waits for repair", *id, *from);
         let cards = trace.stage().cards(*from);
         let votes =
             |id: &NodeId| !["standby", "joining", "removed"].contains(&&*cards[id.index()].badge);
-        let left = up(trace, *from).into_iter().filter(works).filter(votes).count();
-        had("leads term", *who, *from) && left > nodes(trace).into_iter().filter(votes).count() / 2
+        let left = nodes_up(trace, *from).into_iter().filter(works).filter(votes).count();
+        was_in_state("leads term", *node, *from)
+            && left > nodes(trace).into_iter().filter(votes).count() / 2
     };
-    let crashes = down(trace, &nodes(trace)).into_iter();
+    let crashes = downtimes(trace, &nodes(trace)).into_iter();
     crashes.filter(|crash| led(crash) == leader).map(|(_, from, _)| from).min()
 }
 
@@ -144,25 +145,25 @@ fn find_shutdown(
     trace: &Trace,
     predicate: impl Fn(u32, &[NodeId], &[NodeId]) -> bool,
 ) -> Option<u32> {
-    let mut shut = BTreeSet::new();
-    let crashes = down(trace, &nodes(trace));
+    let mut stopped = BTreeSet::new();
+    let crashes = downtimes(trace, &nodes(trace));
     // The machine state in a snapshot is not announced.
     let snapshots = ["takes-snapshot", "installs-snapshot"];
     let snapshot = snapshots.iter().filter_map(|fact| announced(trace, fact).next()).min();
     (0..=snapshot.map_or(trace.last(), |first| first.saturating_sub(1))).find(|at| {
         for note in &trace.record(*at).notes {
             match note.fact {
-                "machine-stops" => drop(shut.insert(note.node)),
-                "machine-runs" | "machine-slows" => drop(shut.remove(&note.node)),
+                "machine-stops" => drop(stopped.insert(note.node)),
+                "machine-runs" | "machine-slows" => drop(stopped.remove(&note.node)),
                 _ => {}
             }
         }
         crashes.iter().filter(|(_, from, _)| from == at).for_each(|(id, ..)| {
-            shut.remove(id);
+            stopped.remove(id);
         });
-        let up = up(trace, *at);
-        let shut: Vec<NodeId> = up.iter().copied().filter(|id| shut.contains(id)).collect();
-        predicate(*at, &shut, &up)
+        let up = nodes_up(trace, *at);
+        let stopped: Vec<NodeId> = up.iter().copied().filter(|id| stopped.contains(id)).collect();
+        predicate(*at, &stopped, &up)
     })
 }
 
@@ -170,7 +171,7 @@ fn find_shutdown(
 /// same request.
 fn applied_by_all(trace: &Trace) -> Option<u32> {
     let mut applied: BTreeMap<NodeId, BTreeSet<u32>> = BTreeMap::new();
-    let crashes = down(trace, &nodes(trace));
+    let crashes = downtimes(trace, &nodes(trace));
     (0..=trace.last()).find(|at| {
         for note in &trace.record(*at).notes {
             let index = announced_number(note, "applies", "It applies entry ");
@@ -179,7 +180,7 @@ fn applied_by_all(trace: &Trace) -> Option<u32> {
         crashes.iter().filter(|(_, from, _)| from == at).for_each(|(id, ..)| {
             applied.remove(id);
         });
-        let up = up(trace, *at);
+        let up = nodes_up(trace, *at);
         let has = |id: &NodeId, index| applied.get(id).is_some_and(|all| all.contains(index));
         let first = up.first().and_then(|id| applied.get(id));
         let mut indexes = first.into_iter().flatten();
@@ -189,15 +190,16 @@ fn applied_by_all(trace: &Trace) -> Option<u32> {
 
 /// Returns the first event at which a candidate gives up on a term that has no leader yet.
 fn without_winner(trace: &Trace) -> Option<u32> {
-    let (mut led, mut stood) = (BTreeSet::new(), BTreeSet::new());
+    let (mut led, mut candidacies) = (BTreeSet::new(), BTreeSet::new());
     notes(trace).find_map(|(at, note)| {
         led.extend(announced_number(note, "leads", "It leads term "));
-        stood.extend(announced_number(note, "stands", " in term ").map(|term| (note.node, term)));
+        candidacies
+            .extend(announced_number(note, "stands", " in term ").map(|term| (note.node, term)));
         let late = announced_number(note, "wins-nothing", " for term ");
         let outvoted = note.text.contains("too many nodes have rejected");
         let lost =
             announced_number(note, "steps-down", "steps down from term ").filter(|_| outvoted);
-        let lost = lost.filter(|term| stood.contains(&(note.node, *term)));
+        let lost = lost.filter(|term| candidacies.contains(&(note.node, *term)));
         late.or(lost).filter(|term| !led.contains(term)).map(|_| at)
     })
 }
@@ -225,18 +227,18 @@ fn under_a_later_leader(trace: &Trace) -> Option<u32> {
 
 /// Returns the events at which a leader stepped down for this reason, each with the leader.
 fn deposed(trace: &Trace, why: &str) -> Vec<(u32, NodeId)> {
-    let crashes = down(trace, &nodes(trace));
+    let crashes = downtimes(trace, &nodes(trace));
     let (mut leads, mut all) = (BTreeMap::new(), Vec::new());
     for (at, note) in notes(trace) {
-        let who = note.node;
+        let node = note.node;
         if note.fact == "leads" {
-            leads.insert(who, at);
+            leads.insert(node, at);
         } else if note.fact == "steps-down" {
             let crashed = |since: u32| {
-                crashes.iter().any(|(id, from, _)| *id == who && (since..at).contains(from))
+                crashes.iter().any(|(id, from, _)| *id == node && (since..at).contains(from))
             };
-            let led = leads.remove(&who).is_some_and(|since| !crashed(since));
-            all.extend((led && note.text.contains(why)).then_some((at, who)));
+            let led = leads.remove(&node).is_some_and(|since| !crashed(since));
+            all.extend((led && note.text.contains(why)).then_some((at, node)));
         }
     }
     all
@@ -244,21 +246,23 @@ fn deposed(trace: &Trace, why: &str) -> Vec<(u32, NodeId)> {
 
 /// Returns the first event at which a leader appends a request directly after another client's
 /// request from the same term. The earlier request must not yet be known to be committed.
-fn ordered(trace: &Trace) -> Option<u32> {
+fn appends_second_request(trace: &Trace) -> Option<u32> {
     let mut last: BTreeMap<NodeId, (u32, NodeId)> = BTreeMap::new();
     notes(trace).find_map(|(at, note)| {
-        let who = note.node;
+        let node = note.node;
         if matches!(note.fact, "leads" | "steps-down") {
-            last.remove(&who);
+            last.remove(&node);
         }
-        if commits(note).is_some_and(|to| last.get(&who).is_some_and(|(index, _)| *index <= to)) {
-            last.remove(&who);
+        if commits(note).is_some_and(|to| last.get(&node).is_some_and(|(index, _)| *index <= to)) {
+            last.remove(&node);
         }
         let index = announced_number(note, "takes-request", " as entry ")?;
         let message = trace.record(at).message?;
         let client = trace.letters[message as usize].name.from;
-        let before = last.insert(who, (index, client));
-        before.filter(|(other, whose)| *other + 1 == index && *whose != client).map(|_| at)
+        let before = last.insert(node, (index, client));
+        before
+            .filter(|(other, other_client)| *other + 1 == index && *other_client != client)
+            .map(|_| at)
     })
 }
 
@@ -266,90 +270,91 @@ fn ordered(trace: &Trace) -> Option<u32> {
 /// of the only leader.
 fn caught_up(trace: &Trace) -> Option<u32> {
     let missed = |id: NodeId, from: u32, to: u32| {
-        trace.letters.iter().any(|letter| {
-            let lost = matches!(letter.ending, Ending::Lost(event, Loss::Down)
+        trace.letters.iter().any(|message| {
+            let lost = matches!(message.ending, Ending::Lost(event, Loss::Down)
                 if (from..to).contains(&event));
-            lost && letter.name.to == id
+            lost && message.name.to == id
         })
     };
-    let back: Vec<(NodeId, u32)> = down(trace, &nodes(trace))
+    let restarted: Vec<(NodeId, u32)> = downtimes(trace, &nodes(trace))
         .into_iter()
         .filter_map(|(id, from, to)| Some((id, to?)).filter(|(id, to)| missed(*id, from, *to)))
         .collect();
     let (mut commit, mut leads) = (BTreeMap::new(), BTreeSet::new());
-    let crashes = down(trace, &nodes(trace));
-    let mut seen = 0;
+    let crashes = downtimes(trace, &nodes(trace));
+    let mut next_event = 0;
     notes(trace).find_map(|(at, note)| {
-        let who = note.node;
-        for (id, ..) in crashes.iter().filter(|(_, from, _)| (seen..=at).contains(from)) {
+        let node = note.node;
+        for (id, ..) in crashes.iter().filter(|(_, from, _)| (next_event..=at).contains(from)) {
             leads.remove(id);
         }
-        seen = at + 1;
+        next_event = at + 1;
         match note.fact {
-            "leads" => drop(leads.insert(who)),
-            "steps-down" => drop(leads.remove(&who)),
+            "leads" => drop(leads.insert(node)),
+            "steps-down" => drop(leads.remove(&node)),
             _ => {}
         }
         commit.extend(
-            announced_number(note, "installs-snapshot", "as of entry ").map(|to| (who, to)),
+            announced_number(note, "installs-snapshot", "as of entry ").map(|to| (node, to)),
         );
         let to = commits(note)?;
-        commit.insert(who, to);
+        commit.insert(node, to);
         let leader = leads.first().filter(|_| leads.len() == 1)?;
-        let level = *leader != who && commit.get(leader) == Some(&to);
-        (level && back.iter().any(|(id, to)| *id == who && *to < at)).then_some(at)
+        let has_caught_up = *leader != node && commit.get(leader) == Some(&to);
+        (has_caught_up && restarted.iter().any(|(id, to)| *id == node && *to < at)).then_some(at)
     })
 }
 
 /// Returns the first event at which a leader knows that a majority has an entry from an earlier
 /// term, but no entry from the current term.
-fn old_majority(trace: &Trace) -> Option<u32> {
+fn old_term_majority(trace: &Trace) -> Option<u32> {
     let needed = nodes(trace).len() / 2 + 1;
     // For each leader: its term, the first index of that term, and the matchIndex of each follower.
     let mut leads: BTreeMap<NodeId, (u32, u32, BTreeMap<NodeId, u32>)> = BTreeMap::new();
     let (mut commit, mut saved) = (BTreeMap::new(), BTreeMap::new());
     (0..=trace.last()).find(|at| {
         let record = trace.record(*at);
-        let crashed = down(trace, &nodes(trace)).into_iter().filter(|(_, from, _)| from == at);
+        let crashed = downtimes(trace, &nodes(trace)).into_iter().filter(|(_, from, _)| from == at);
         for (id, ..) in crashed {
             leads.remove(&id);
             commit.remove(&id);
         }
-        if let (Some(message), Some(who)) = (record.message, record.node) {
-            let letter = &trace.letters[message as usize];
-            if let Some((term, _, have)) = leads.get_mut(&who)
-                && let Some(matched) = number_after(&letter.label, &format!("HAVE T{term}: "))
+        if let (Some(message), Some(node)) = (record.message, record.node) {
+            let received = &trace.letters[message as usize];
+            if let Some((term, _, match_indexes)) = leads.get_mut(&node)
+                && let Some(matched) = number_after(&received.label, &format!("HAVE T{term}: "))
             {
-                let match_index = have.entry(letter.name.from).or_insert(0);
+                let match_index = match_indexes.entry(received.name.from).or_insert(0);
                 *match_index = matched.max(*match_index);
             }
         }
         for note in &record.notes {
-            let who = note.node;
+            let node = note.node;
             if note.fact == "steps-down" {
-                leads.remove(&who);
+                leads.remove(&node);
             }
             if let Some(term) = announced_number(note, "leads", "It leads term ") {
-                let own = record
+                let term_start = record
                     .notes
                     .iter()
                     .find_map(|it| announced_number(it, "appends", "appends entry "));
-                leads.insert(who, (term, own.unwrap_or(u32::MAX), BTreeMap::new()));
+                leads.insert(node, (term, term_start.unwrap_or(u32::MAX), BTreeMap::new()));
             }
-            commit.extend(commits(note).map(|to| (who, to)));
+            commit.extend(commits(note).map(|to| (node, to)));
             let all = announced_number(note, "saves", "the log up to entry ")
                 .or(announced_number(note, "saves", "entry "));
-            saved.extend(all.map(|to| (who, to)));
+            saved.extend(all.map(|to| (node, to)));
         }
-        let Some((who, (_, own, have))) = record.node.and_then(|who| leads.get_key_value(&who))
+        let Some((node, (_, term_start, match_indexes))) =
+            record.node.and_then(|node| leads.get_key_value(&node))
         else {
             return false;
         };
-        let mut all: Vec<u32> = have.values().copied().collect();
-        all.push(saved.get(who).copied().unwrap_or_default());
+        let mut all: Vec<u32> = match_indexes.values().copied().collect();
+        all.push(saved.get(node).copied().unwrap_or_default());
         all.sort_unstable_by(|a, b| b.cmp(a));
         let majority = all.get(needed - 1).copied().unwrap_or_default();
-        majority > commit.get(who).copied().unwrap_or_default() && majority < *own
+        majority > commit.get(node).copied().unwrap_or_default() && majority < *term_start
     })
 }
 
@@ -357,7 +362,7 @@ fn old_majority(trace: &Trace) -> Option<u32> {
 fn a_story_of_raft_denies_only_what_did_not_happen() {
     check_story(&Suite {
         pattern: "state-machine-replication",
-        facts: FACTS,
+        oracles: ORACLES,
         // With a rule off, these explanations may mention cases that the rule would prevent.
         adjust: |link, _| link.with_param("mistake", None).with_param("off", None),
         extra_links: &[
@@ -386,26 +391,26 @@ fn a_story_of_raft_omits_nothing_that_happened() {
     let known = stories(lesson).into_iter().chain(more.map(|query| link(lesson, query)));
     let (mut seen, mut wrong) = (BTreeSet::new(), Vec::new());
     for (number, link) in (0..).zip(known) {
-        let kept = link.with_param("mistake", None);
-        let calm = lesson.run_within(&kept, EVENTS);
-        let other = with_random_acts(lesson, &kept, &calm, 12, &mut seeded_rng(0x5eed, number));
+        let base = link.with_param("mistake", None);
+        let baseline = lesson.run_within(&base, EVENTS);
+        let other = with_random_acts(lesson, &base, &baseline, 12, &mut seeded_rng(0x5eed, number));
         let faulty = lesson.run_within(&other, EVENTS);
-        for (link, trace) in [(&kept, &calm), (&other, &faulty)] {
-            for (id, fact) in OPTIONAL_FACTS {
+        for (link, trace) in [(&base, &baseline), (&other, &faulty)] {
+            for (id, oracle) in OPTIONAL_ORACLES {
                 let Some(part) = trace.beats.iter().find(|part| part.name == *id) else { continue };
-                let Some(event) = fact(trace) else { continue };
+                let Some(event) = oracle(trace) else { continue };
                 seen.insert(*id);
                 if part.at.is_none() {
-                    let says = &trace.record(event).text;
-                    wrong.push(format!("{id} is not told\n  event {event}: {says}\n  {link}"));
+                    let text = &trace.record(event).text;
+                    wrong.push(format!("{id} is not told\n  event {event}: {text}\n  {link}"));
                 }
             }
         }
     }
     assert!(wrong.is_empty(), "{} parts: {}", wrong.len(), wrong[..wrong.len().min(12)].join("\n"));
-    let idle: Vec<&str> =
-        OPTIONAL_FACTS.iter().map(|(id, _)| *id).filter(|id| !seen.contains(id)).collect();
-    assert!(idle.is_empty(), "never seen: {idle:?}");
+    let untested: Vec<&str> =
+        OPTIONAL_ORACLES.iter().map(|(id, _)| *id).filter(|id| !seen.contains(id)).collect();
+    assert!(untested.is_empty(), "never seen: {untested:?}");
 }
 
 /// The parts whose oracles only read announcements, and so do not depend on any rule being on.
@@ -421,7 +426,7 @@ fn best_reach(trace: &Trace, at: u32) -> usize {
             lasts && matches!(&it.kind, StretchKind::Cut(pairs) if pairs.contains(&pair))
         })
     };
-    let up = up(trace, at);
+    let up = nodes_up(trace, at);
     let linked = |a: NodeId, b: NodeId| a == b || !is_cut((a, b)) && !is_cut((b, a));
     up.iter().map(|a| up.iter().filter(|b| linked(*a, **b)).count()).max().unwrap_or(0)
 }
@@ -437,9 +442,9 @@ fn a_story_of_raft_is_true_under_the_nemesis() {
     for number in 0..80 {
         let link = schedule(lesson, Rules::MaybeOff, number, EVENTS);
         let trace = lesson.run_within(&link, EVENTS);
-        for (id, fact) in FACTS.iter().filter(|(id, _)| ANNOUNCED.contains(id)) {
+        for (id, oracle) in ORACLES.iter().filter(|(id, _)| ANNOUNCED.contains(id)) {
             let part = trace.beats.iter().find(|part| part.name == *id);
-            if part.is_some_and(|part| part.at.is_none()) && fact(&trace).is_some() {
+            if part.is_some_and(|part| part.at.is_none()) && oracle(&trace).is_some() {
                 wrong.push(format!("{id} is denied: {link}"));
             }
         }
@@ -447,7 +452,7 @@ fn a_story_of_raft_is_true_under_the_nemesis() {
         // membership change or an unreadable log.
         let is_plain = ["changes-voters", "cannot-read-log"]
             .iter()
-            .all(|fact| announced(&trace, fact).next().is_none());
+            .all(|oracle| announced(&trace, oracle).next().is_none());
         for part in trace.beats.iter().filter(|part| is_plain && part.name.ends_with("crash")) {
             let Some(at) = part.at.filter(|_| part.text.contains(" nodes ")) else { continue };
             if part.text.contains("no node takes over") {
@@ -480,7 +485,7 @@ const MISTAKES: [&str; 8] = [
 fn a_missing_rule_is_denied_only_where_nothing_broke() {
     check_story(&Suite {
         pattern: "state-machine-replication",
-        facts: &[RULE],
+        oracles: &[RULE],
         needs_all_oracles: false,
         adjust: |link, number| match link.params.iter().any(|(name, _)| name == "mistake") {
             true => link,

@@ -2,8 +2,8 @@
 
 mod captions;
 
-use super::queries::{announced, arrivals, bar, of_kind, sent, stretch};
-use super::{DEFAULTS, Fact, Suite, check_story};
+use super::queries::{announced, arrivals, first_bar, first_sent, first_stretch, of_kind};
+use super::{DEFAULTS, Oracle, Suite, check_story};
 use patternscope::lesson::Durability;
 use patternscope::run::Trace;
 use patternscope::run::trace::{Announcement, Message, StretchKind};
@@ -12,26 +12,26 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const C: NodeId = NodeId(0);
 
-const FACTS: &[Fact] = &[
+const ORACLES: &[Oracle] = &[
     ("order", |trace| announced(trace, "begins").next()),
     ("debit", |trace| announced(trace, "debits").next()),
     ("prepare", |trace| announced(trace, "prepares").next()),
-    ("yes", |trace| sent(trace, |message| message.label.starts_with("YES"))),
+    ("yes", |trace| first_sent(trace, |message| message.label.starts_with("YES"))),
     ("no", |trace| {
         let rejected = announced(trace, "debit-rejected").next();
-        rejected.or(sent(trace, |message| message.label.starts_with("NO")))
+        rejected.or(first_sent(trace, |message| message.label.starts_with("NO")))
     }),
-    ("votes", every_yes),
+    ("votes", last_yes_vote),
     ("commit-point", committed),
     ("abort", |trace| announced(trace, "aborts").next()),
     ("broken-rule", skipped_rule),
-    ("crash", |trace| stretch(trace, |kind| matches!(kind, StretchKind::Down(_)))),
+    ("crash", |trace| first_stretch(trace, |kind| matches!(kind, StretchKind::Down(_)))),
     ("doubt", |trace| {
-        sent(trace, |message| message.label.starts_with("DECISION") && message.name.to == C)
+        first_sent(trace, |message| message.label.starts_with("DECISION") && message.name.to == C)
     }),
     ("all-in-doubt", all_uncertain),
     ("takes-over", |trace| announced(trace, "takes-over").next()),
-    ("waits", |trace| bar(trace, |words| words.ends_with("for the lock"))),
+    ("waits", |trace| first_bar(trace, |words| words.ends_with("for the lock"))),
     ("lock-free", lock_after_waiting),
     ("restart", |trace| {
         let mut all = trace.stretches.iter();
@@ -61,7 +61,7 @@ fn no_line_denies_what_happened_to_a_transfer() {
     ];
     check_story(&Suite {
         pattern: "two-phase-commit",
-        facts: FACTS,
+        oracles: ORACLES,
         events: 300,
         extra_links: more,
         ..DEFAULTS
@@ -77,7 +77,7 @@ fn transaction(text: &str) -> &str {
 }
 
 /// Returns "T1" for a text about "Transfer 1" or "the transfer", and likewise for audits.
-fn subject<'t>(trace: &'t Trace, text: &str) -> &'t str {
+fn transaction_named_in<'t>(trace: &'t Trace, text: &str) -> &'t str {
     let first = |fact: &str| {
         let facts = trace.records.iter().flat_map(|record| &record.notes).map(|note| note.fact);
         Some(facts.filter(|it| it.starts_with("begins")).position(|it| it == fact)? + 1)
@@ -105,12 +105,13 @@ fn log(trace: &Trace, at: u32, node: NodeId) -> impl Iterator<Item = (String, Du
 
 /// Whether the log record `entry` is on the disk of `node` after event `at`.
 fn on_disk(trace: &Trace, at: u32, node: NodeId, entry: &str) -> bool {
-    log(trace, at, node).any(|(value, keep)| keep == Durability::Durable && value == entry)
+    log(trace, at, node)
+        .any(|(value, durability)| durability == Durability::Durable && value == entry)
 }
 
 /// Returns the event at which the coordinator receives the last yes vote, unless the transaction
 /// was already settled.
-fn every_yes(trace: &Trace) -> Option<u32> {
+fn last_yes_vote(trace: &Trace) -> Option<u32> {
     let (mut asked, mut yes) = (BTreeMap::new(), BTreeMap::new());
     for message in trace.letters.iter().filter(|message| message.label.starts_with("PREPARE")) {
         let all: &mut BTreeSet<NodeId> = asked.entry(transaction(&message.label)).or_default();
@@ -123,8 +124,8 @@ fn every_yes(trace: &Trace) -> Option<u32> {
         let crashes = |stretch: &patternscope::run::trace::Stretch| {
             stretch.from == at && stretch.kind == StretchKind::Down(C)
         };
-        let heard = arrived.get(&at).filter(|message| message.name.to == C);
-        if let Some(message) = heard {
+        let received = arrived.get(&at).filter(|message| message.name.to == C);
+        if let Some(message) = received {
             let tx = transaction(&message.label);
             if !message.label.starts_with("YES") {
                 settled.insert(tx);
@@ -141,7 +142,7 @@ fn every_yes(trace: &Trace) -> Option<u32> {
             }
         }
         if record.text.contains("the time for votes") {
-            settled.insert(subject(trace, &record.text));
+            settled.insert(transaction_named_in(trace, &record.text));
         }
         if trace.stretches.iter().any(crashes) {
             settled.extend(asked.keys().copied());
@@ -156,13 +157,14 @@ fn transfer_ended(trace: &Trace) -> Option<u32> {
     let notes =
         || (0..).zip(&trace.records).flat_map(|(at, it)| it.notes.iter().map(move |n| (at, n)));
     let reads = notes().filter(|(_, note)| note.text.contains(" is to read "));
-    let audits: BTreeSet<&str> = reads.map(|(_, note)| subject(trace, &note.text)).collect();
+    let audits: BTreeSet<&str> =
+        reads.map(|(_, note)| transaction_named_in(trace, &note.text)).collect();
     let last = (0..=trace.last()).rev().find(|at| trace.record(*at).node == Some(C));
     let is_end = |(entry, _): (String, Durability)| {
         entry.starts_with("END") && !audits.contains(transaction(&entry))
     };
     let ends = |(_, note): &(u32, &Announcement)| {
-        note.fact == "ends" && !audits.contains(subject(trace, &note.text))
+        note.fact == "ends" && !audits.contains(transaction_named_in(trace, &note.text))
     };
     let announcement = || notes().find(ends).map(|(at, _)| at);
     last.filter(|at| log(trace, *at, C).any(is_end)).or_else(announcement)
@@ -171,19 +173,20 @@ fn transfer_ended(trace: &Trace) -> Option<u32> {
 /// With replicated coordinators, returns the first event after which a majority has a durable
 /// COMMIT for the same transaction, in any ballots.
 fn majority_has_commit(trace: &Trace) -> Option<u32> {
-    let mut keepers = of_kind(trace, "backup");
-    keepers.push(C);
+    let mut acceptors = of_kind(trace, "backup");
+    acceptors.push(C);
     let mut accepted: BTreeMap<NodeId, BTreeSet<String>> = BTreeMap::new();
     (0..=trace.last()).find(|at| {
-        let Some(node) = trace.record(*at).node.filter(|node| keepers.contains(node)) else {
+        let Some(node) = trace.record(*at).node.filter(|node| acceptors.contains(node)) else {
             return false;
         };
-        let durable = log(trace, *at, node).filter(|(_, keep)| *keep == Durability::Durable);
+        let durable =
+            log(trace, *at, node).filter(|(_, durability)| *durability == Durability::Durable);
         let commits =
             durable.map(|(entry, _)| entry).filter(|it| it.starts_with("ACCEPTED COMMIT"));
         accepted.insert(node, commits.collect());
         let holders = |entry: &String| accepted.values().filter(|all| all.contains(entry)).count();
-        accepted[&node].iter().any(|entry| 2 * holders(entry) > keepers.len())
+        accepted[&node].iter().any(|entry| 2 * holders(entry) > acceptors.len())
     })
 }
 
@@ -202,10 +205,10 @@ fn committed(trace: &Trace) -> Option<u32> {
     let announcement = ["decides-commit", "commits"].map(|fact| announced(trace, fact).next());
     announcement.into_iter().flatten().min().or_else(|| {
         let mut log = log(trace, trace.last(), C);
-        let is_it = |(entry, keep): (String, Durability)| {
-            keep == Durability::Durable && entry.starts_with("COMMIT")
+        let is_durable_commit = |(entry, durability): (String, Durability)| {
+            durability == Durability::Durable && entry.starts_with("COMMIT")
         };
-        log.any(is_it).then_some(trace.last())
+        log.any(is_durable_commit).then_some(trace.last())
     })
 }
 
@@ -216,8 +219,8 @@ fn skipped_rule(trace: &Trace) -> Option<u32> {
         let entry = format!("{record} {}", transaction(&message.label));
         !on_disk(trace, message.sent_by, message.name.from, &entry)
     };
-    let vote = sent(trace, |it| it.label.starts_with("YES") && early(it, "PREPARED"));
-    let decision = sent(trace, |it| {
+    let vote = first_sent(trace, |it| it.label.starts_with("YES") && early(it, "PREPARED"));
+    let decision = first_sent(trace, |it| {
         it.label.starts_with("COMMIT") && it.name.from == C && early(it, "COMMIT")
     });
     let off = trace.records.iter().position(|record| record.lines.meets(trace.algorithm.off));
@@ -236,21 +239,21 @@ fn all_uncertain(trace: &Trace) -> Option<u32> {
         let Some(node) = record.node else { continue };
         if let Some(message) = arrived.get(&at)
             && message.label.starts_with("UNCERTAIN")
-            && let Some((asked, heard)) = open.get_mut(&(node, transaction(&message.label)))
+            && let Some((asked, answered)) = open.get_mut(&(node, transaction(&message.label)))
         {
-            heard.insert(message.name.from);
-            if asked == heard {
+            answered.insert(message.name.from);
+            if asked == answered {
                 return Some(at);
             }
         }
         for note in record.notes.iter().filter(|note| note.text.starts_with("It ")) {
-            open.remove(&(node, subject(trace, &note.text)));
+            open.remove(&(node, transaction_named_in(trace, &note.text)));
         }
         if record.text.contains("crashes") {
-            open.retain(|(who, _), _| *who != node);
+            open.retain(|(asker, _), _| *asker != node);
         }
-        let letters = record.sent.iter().map(|id| &trace.letters[*id as usize]);
-        for message in letters.filter(|it| it.label.starts_with("DECISION") && it.name.to != C) {
+        let messages = record.sent.iter().map(|id| &trace.letters[*id as usize]);
+        for message in messages.filter(|it| it.label.starts_with("DECISION") && it.name.to != C) {
             let entry = open.entry((node, transaction(&message.label))).or_default();
             entry.0.insert(message.name.to);
         }
@@ -264,7 +267,7 @@ fn lock_after_waiting(trace: &Trace) -> Option<u32> {
     for at in 0..=trace.last() {
         let record = trace.record(at);
         for note in &record.notes {
-            let entry = (note.node, subject(trace, &note.text));
+            let entry = (note.node, transaction_named_in(trace, &note.text));
             if note.fact == "prepares" && waited.contains(&entry) {
                 return Some(at);
             }

@@ -1,7 +1,7 @@
 //! Checks the story of vector clocks against the versions on the cards.
 
-use super::queries::{announced, arrivals, sent, stretch};
-use super::{DEFAULTS, Fact, Suite, check_story};
+use super::queries::{announced, arrivals, first_sent, first_stretch};
+use super::{DEFAULTS, Oracle, Suite, check_story};
 use patternscope::run::Trace;
 use patternscope::run::trace::{Message, StretchKind};
 use patternscope::sim::NodeId;
@@ -10,26 +10,26 @@ use std::collections::BTreeMap;
 /// The version vector on a card, without zero entries.
 type Version = BTreeMap<String, u64>;
 
-const FACTS: &[Fact] = &[
+const ORACLES: &[Oracle] = &[
     ("like", |trace| announced(trace, "likes").next()),
     ("apart", diverged),
-    ("sends", |trace| sent(trace, is_state)),
+    ("sends", |trace| first_sent(trace, is_state)),
     ("merge", |trace| announced(trace, "finds-concurrent").next()),
     ("newer", newer),
-    ("everywhere", all_heard),
+    ("everywhere", all_acknowledged),
     ("comment", |trace| {
         let written = ["comments", "replies"].map(|fact| announced(trace, fact).next());
         written.into_iter().flatten().min()
     }),
     ("split", |trace| {
-        stretch(trace, |kind| matches!(kind, StretchKind::Cut(cut) if !cut.is_empty()))
+        first_stretch(trace, |kind| matches!(kind, StretchKind::Cut(cut) if !cut.is_empty()))
     }),
     ("restart", |trace| announced(trace, "restarts").next()),
 ];
 
 #[test]
 fn a_story_of_vector_clocks_denies_only_what_did_not_happen() {
-    check_story(&Suite { pattern: "vector-clock", facts: FACTS, events: 300, ..DEFAULTS });
+    check_story(&Suite { pattern: "vector-clock", oracles: ORACLES, events: 300, ..DEFAULTS });
 }
 
 fn is_state(message: &Message) -> bool {
@@ -57,30 +57,30 @@ fn covers(one: &Version, other: &Version) -> bool {
 /// Returns the first event at which a server with a nonempty version vector receives a newer one.
 fn newer(trace: &Trace) -> Option<u32> {
     announced(trace, "finds-newer").find(|at| {
-        let who = trace.record(*at).node.unwrap_or(NodeId(0));
-        !versions(trace, at - 1)[who.index()].is_empty()
+        let node = trace.record(*at).node.unwrap_or(NodeId(0));
+        !versions(trace, at - 1)[node.index()].is_empty()
     })
 }
 
 /// Returns the highest acknowledged count of each vector entry up to event `at`. A like or unlike
 /// increments an entry of the server that handles it.
 fn acknowledged(trace: &Trace, at: u32) -> Version {
-    let mut given = Version::new();
+    let mut acked = Version::new();
     let counts = |event: &u32| {
         let mut notes = trace.record(*event).notes.iter();
         notes.any(|note| matches!(note.fact, "likes" | "unlikes"))
     };
     for event in (0..=at).filter(counts) {
-        let who = trace.record(event).node.expect("a server counts").index();
+        let node = trace.record(event).node.expect("a server counts").index();
         let (before, after) = (versions(trace, event - 1), versions(trace, event));
-        for (entry, count) in &after[who] {
-            if before[who].get(entry) != Some(count) {
-                let most = given.entry(entry.clone()).or_default();
+        for (entry, count) in &after[node] {
+            if before[node].get(entry) != Some(count) {
+                let most = acked.entry(entry.clone()).or_default();
                 *most = (*most).max(*count);
             }
         }
     }
-    given
+    acked
 }
 
 /// Returns the first like after which two servers have concurrent versions.
@@ -92,13 +92,14 @@ fn diverged(trace: &Trace) -> Option<u32> {
 }
 
 /// Finds an acknowledgment that arrives once all servers have seen every update.
-fn all_heard(trace: &Trace) -> Option<u32> {
+fn all_acknowledged(trace: &Trace) -> Option<u32> {
     let gossips = trace.letters.iter().any(|message| message.label == "ACK");
-    let says = |message: &Message| if gossips { message.label == "ACK" } else { is_state(message) };
-    let mut all = arrivals(trace).filter(|(_, message)| says(message)).take(60);
+    let is_ack =
+        |message: &Message| if gossips { message.label == "ACK" } else { is_state(message) };
+    let mut all = arrivals(trace).filter(|(_, message)| is_ack(message)).take(60);
     let found = all.find(|(at, _)| {
-        let given = acknowledged(trace, *at);
-        !given.is_empty() && versions(trace, *at).iter().all(|version| covers(version, &given))
+        let acked = acknowledged(trace, *at);
+        !acked.is_empty() && versions(trace, *at).iter().all(|version| covers(version, &acked))
     });
     found.map(|(at, _)| at)
 }

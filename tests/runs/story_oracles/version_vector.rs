@@ -1,24 +1,26 @@
 //! Checks the story of version vectors against the records on the cards.
 
-use super::queries::{announced, arrivals, bar, broken, sent, stretch};
-use super::{DEFAULTS, Fact, Suite, check_story};
+use super::queries::{announced, arrivals, first_bar, first_sent, first_stretch, violation};
+use super::{DEFAULTS, Oracle, Suite, check_story};
 use patternscope::lesson::Card;
 use patternscope::patterns::version_vector::guarantees::KEEPS;
 use patternscope::run::Trace;
 use patternscope::run::trace::{Message, StretchKind};
 
-const FACTS: &[Fact] = &[
-    ("write", |trace| first(trace, &MOVEMENTS)),
+const ORACLES: &[Oracle] = &[
+    ("write", |trace| first_announced(trace, &MOVEMENTS)),
     ("builds-on", |trace| {
         // A local write replaces the warehouse's current version, which its author has read.
         let reads = announced(trace, "records").filter(|at| trace.record(*at).message.is_none());
         reads.filter(|at| replaced_count(trace, *at) == 1).min()
     }),
     ("apart", diverged),
-    ("sends", |trace| sent(trace, |it| it.label.starts_with("RECORD"))),
+    ("sends", |trace| first_sent(trace, |it| it.label.starts_with("RECORD"))),
     ("conflict", |trace| announced(trace, "finds-concurrent").next()),
-    ("stock", |trace| bar(trace, |words| words.ends_with(" versions"))),
-    ("by-hand", |trace| first(trace, &["records-count", "merges-versions", "keeps-one-version"])),
+    ("stock", |trace| first_bar(trace, |words| words.ends_with(" versions"))),
+    ("by-hand", |trace| {
+        first_announced(trace, &["records-count", "merges-versions", "keeps-one-version"])
+    }),
     ("newer", |trace| {
         let newer = ["finds-newer", "finds-later"].map(|fact| announced(trace, fact));
         newer.into_iter().flatten().filter(|at| replaced_by_one(trace, *at)).min()
@@ -29,7 +31,7 @@ const FACTS: &[Fact] = &[
         writes.filter(|at| replaced_count(trace, *at) > 1).min()
     }),
     ("split", |trace| {
-        stretch(trace, |kind| matches!(kind, StretchKind::Cut(cut) if !cut.is_empty()))
+        first_stretch(trace, |kind| matches!(kind, StretchKind::Cut(cut) if !cut.is_empty()))
     }),
     ("restart", |trace| announced(trace, "restarts").next()),
     ("rejected", |trace| announced(trace, "rejects").next()),
@@ -43,7 +45,7 @@ const WRITES: [&str; 5] =
 fn no_line_denies_what_happened_to_a_stock() {
     check_story(&Suite {
         pattern: "version-vector",
-        facts: FACTS,
+        oracles: ORACLES,
         events: 300,
         extra_links: &[
             "do=100ms.crash.B~200ms.restart.B",
@@ -56,7 +58,7 @@ fn no_line_denies_what_happened_to_a_stock() {
 }
 
 /// Returns the first event at which any of `facts` was announced.
-fn first(trace: &Trace, facts: &[&str]) -> Option<u32> {
+fn first_announced(trace: &Trace, facts: &[&str]) -> Option<u32> {
     facts.iter().filter_map(|fact| announced(trace, fact).next()).min()
 }
 
@@ -67,8 +69,8 @@ fn versions(card: &Card) -> Vec<&str> {
 
 /// Returns the card of the event's node before and after event `at`.
 fn cards(trace: &Trace, at: u32) -> [Card; 2] {
-    let who = trace.record(at).node.expect("a node announces").index();
-    [at - 1, at].map(|event| trace.stage().cards(event).swap_remove(who))
+    let node = trace.record(at).node.expect("a node announces").index();
+    [at - 1, at].map(|event| trace.stage().cards(event).swap_remove(node))
 }
 
 /// Returns the number of versions that event `at` replaced.
@@ -87,17 +89,18 @@ fn replaced_by_one(trace: &Trace, at: u32) -> bool {
 
 /// Whether the vectors in this run are exact: no entry was pruned and no write was forgotten.
 fn is_exact(trace: &Trace) -> bool {
-    announced(trace, "drops-entries").next().is_none() && broken(trace, KEEPS, |_| true).is_none()
+    announced(trace, "drops-entries").next().is_none()
+        && violation(trace, KEEPS, |_| true).is_none()
 }
 
 /// Returns the version vector of every warehouse after event `at`.
 fn vectors(trace: &Trace, at: u32) -> Vec<Vec<u64>> {
     let cards = trace.stage().cards(at).into_iter().zip(&trace.cast);
     let warehouses = cards.filter(|(_, actor)| actor.kind == "warehouse");
-    let heard =
+    let vector_rows =
         warehouses.filter_map(|(card, _)| card.rows.into_iter().find(|row| row.name == "vector"));
     let number = |cell: &patternscope::lesson::Cell| cell.value.parse().expect("a number");
-    heard.map(|row| row.cells.iter().map(number).collect()).collect()
+    vector_rows.map(|row| row.cells.iter().map(number).collect()).collect()
 }
 
 /// Returns the first write after which two warehouses have concurrent vectors.

@@ -8,11 +8,11 @@ use super::{falls, measured, nonlinearity, rises};
 fn claim_4_lower_thresholds_detect_faster_and_err_more() {
     let found = measured("failure-detector", "threshold");
     for line in ["normal", "logistic", "exponential"] {
-        let (took, wrong) =
+        let (detection, alarms) =
             (found.means(line, "detection_ms"), found.means(line, "false_alarms_per_hour"));
-        assert!(rises(&took), "{line}: {took:?}");
-        assert!(wrong.is_sorted_by(|a, b| a >= b), "{line}: {wrong:?}");
-        assert!(wrong[0] > 500.0 && wrong[7] < 5.0, "{line}: {wrong:?}");
+        assert!(rises(&detection), "{line}: {detection:?}");
+        assert!(alarms.is_sorted_by(|a, b| a >= b), "{line}: {alarms:?}");
+        assert!(alarms[0] > 500.0 && alarms[7] < 5.0, "{line}: {alarms:?}");
     }
 }
 
@@ -46,11 +46,11 @@ fn claim_11_indirect_probes_reduce_failed_probes() {
 #[test]
 fn claim_13_failover_to_a_standby_saves_the_startup_time() {
     let found = measured("failure-detector", "downtime");
-    let (moves, waits) =
+    let (failover, restart) =
         (found.means("failover", "downtime_ms"), found.means("restart", "downtime_ms"));
-    for (moves, waits) in moves.iter().zip(&waits) {
-        assert!((waits - moves - 30_000.0).abs() < 1_000.0, "{moves} {waits}");
+    for (failover, restart) in failover.iter().zip(&restart) {
+        assert!((restart - failover - 30_000.0).abs() < 1_000.0, "{failover} {restart}");
     }
     // The exponential model needs 18 mean heartbeat intervals to reach its threshold.
-    assert!(moves[2] > 3.0 * moves[3] && moves[3] > 2.0 * moves[0], "{moves:?}");
+    assert!(failover[2] > 3.0 * failover[3] && failover[3] > 2.0 * failover[0], "{failover:?}");
 }

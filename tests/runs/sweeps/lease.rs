@@ -14,7 +14,7 @@ fn claim_7_short_leases_fail_over_faster_and_cost_more() {
     // No node waits for longer than a lease and a few delays.
     let longest = [1.0, 2.0, 5.0, 10.0, 20.0, 60.0].map(|s: f64| 1_000.0 * s);
     for (row, lease) in leases.survey.lines[0].rows.iter().zip(longest) {
-        let seen = row.summary(leases.plot("unavailable_ms")).expect("a crash");
-        assert!(seen.tail <= lease + 4.0 * 30.0, "{}: {seen:?}", row.value);
+        let summary = row.summary(leases.plot("unavailable_ms")).expect("a crash");
+        assert!(summary.tail <= lease + 4.0 * 30.0, "{}: {summary:?}", row.value);
     }
 }

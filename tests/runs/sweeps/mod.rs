@@ -51,11 +51,11 @@ impl Measured {
         let (plot, mut compared) = (self.plot(metric), 0);
         for row in self.survey.rows() {
             let Some(theory) = row.expected(metric) else { continue };
-            let seen = row.summary(plot).expect("measured");
-            let tolerance = seen.margin() + slack * theory.mean + 1e-9;
+            let summary = row.summary(plot).expect("measured");
+            let tolerance = summary.margin() + slack * theory.mean + 1e-9;
             assert!(
-                seen.holds(theory.mean, tolerance),
-                "{}: {seen:?}, theory {}",
+                summary.contains(theory.mean, tolerance),
+                "{}: {summary:?}, theory {}",
                 row.value,
                 theory.mean
             );
@@ -77,10 +77,10 @@ fn falls(values: &[f64]) -> bool {
 fn nonlinearity(xs: &[f64], ys: &[f64]) -> f64 {
     let mean = |all: &[f64]| all.iter().sum::<f64>() / all.len() as f64;
     let (x, y) = (mean(xs), mean(ys));
-    let over: f64 = xs.iter().zip(ys).map(|(a, b)| (a - x) * (b - y)).sum();
-    let slope = over / xs.iter().map(|a| (a - x) * (a - x)).sum::<f64>();
-    let off = xs.iter().zip(ys).map(|(a, b)| (b - y - slope * (a - x)).abs());
-    off.fold(0.0, f64::max) / ys.iter().copied().fold(0.0, f64::max)
+    let covariance: f64 = xs.iter().zip(ys).map(|(a, b)| (a - x) * (b - y)).sum();
+    let slope = covariance / xs.iter().map(|a| (a - x) * (a - x)).sum::<f64>();
+    let residuals = xs.iter().zip(ys).map(|(a, b)| (b - y - slope * (a - x)).abs());
+    residuals.fold(0.0, f64::max) / ys.iter().copied().fold(0.0, f64::max)
 }
 
 #[test]
@@ -121,9 +121,9 @@ fn every_sweep_can_be_measured() {
                 let label = survey.label(plot.metric);
                 assert!(!label.is_empty(), "{context}: nobody measures {}", plot.metric);
                 let rows = survey.rows().filter_map(|row| row.samples.get(plot.metric));
-                for figure in rows.flat_map(|sample| &sample.figures) {
-                    let share = *figure == 0.0 || *figure == 1.0;
-                    assert!(share || plot.figures == MetricKind::Amounts, "{context}: {figure}");
+                for value in rows.flat_map(|sample| &sample.figures) {
+                    let share = *value == 0.0 || *value == 1.0;
+                    assert!(share || plot.figures == MetricKind::Amounts, "{context}: {value}");
                 }
             }
         }

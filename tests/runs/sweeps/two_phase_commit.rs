@@ -12,9 +12,9 @@ fn claim_11_costs_grow_linearly_with_the_participants() {
         [("no protocol", 2.0, 1.0), ("basic", 4.0, 2.0), ("three-phase", 6.0, 3.0)]
     {
         for (metric, each) in [("messages", messages), ("forced_writes", forced)] {
-            let seen = costs.means(line, metric);
-            assert!(nonlinearity(&PARTICIPANTS, &seen) < 1e-9, "{line}: {seen:?}");
-            assert!((seen[4] - seen[0] - 4.0 * each).abs() < 1e-9, "{line}: {seen:?}");
+            let means = costs.means(line, metric);
+            assert!(nonlinearity(&PARTICIPANTS, &means) < 1e-9, "{line}: {means:?}");
+            assert!((means[4] - means[0] - 4.0 * each).abs() < 1e-9, "{line}: {means:?}");
         }
     }
     assert_eq!(costs.assert_matches_theory("messages", 0.0), 15);
@@ -27,7 +27,7 @@ fn claim_11_time_grows_slowly() {
     let costs = measured("two-phase-commit", "time");
     assert_eq!(costs.assert_matches_theory("commit_ms", 0.0), 10);
     for line in ["two-phase", "three-phase"] {
-        let took = costs.means(line, "commit_ms");
-        assert!(rises(&took) && took[4] < 1.15 * took[0], "{line}: {took:?}");
+        let latency = costs.means(line, "commit_ms");
+        assert!(rises(&latency) && latency[4] < 1.15 * latency[0], "{line}: {latency:?}");
     }
 }

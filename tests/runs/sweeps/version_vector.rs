@@ -27,14 +27,18 @@ fn claim_9_vectors_grow_with_the_warehouses() {
 fn claim_9_pruning_brings_false_conflicts_back() {
     let pruned = measured("version-vector", "pruning");
     for line in ["dotted", "version vector"] {
-        let (bytes, wrong) =
+        let (bytes, conflicts) =
             (pruned.means(line, "vector_bytes"), pruned.means(line, "false_conflicts"));
         // With five warehouses, five entries suffice and nothing is pruned. But each prunable entry
         // carries an 8-byte age.
-        assert_eq!((wrong[3], wrong[4], bytes[3], bytes[4]), (0.0, 0.0, 100.0, 60.0), "{line}");
+        assert_eq!(
+            (conflicts[3], conflicts[4], bytes[3], bytes[4]),
+            (0.0, 0.0, 100.0, 60.0),
+            "{line}"
+        );
         assert!(bytes[..3].iter().all(|bytes| *bytes > 60.0), "{line}: {bytes:?}");
-        assert!(wrong[..3].iter().all(|wrong| *wrong > 1.0), "{line}: {wrong:?}");
-        assert!(falls(&wrong[..4]), "{line}: the shorter the vectors, the more: {wrong:?}");
+        assert!(conflicts[..3].iter().all(|conflicts| *conflicts > 1.0), "{line}: {conflicts:?}");
+        assert!(falls(&conflicts[..4]), "{line}: the shorter the vectors, the more: {conflicts:?}");
     }
 }
 
@@ -49,7 +53,7 @@ fn claim_10_sync_costs_grow_with_warehouses_and_fall_with_the_period() {
     let more = |a: &[f64], b: &[f64]| a.iter().zip(b).all(|(a, b)| a < b);
     assert!(more(&three, &four) && more(&four, &five), "{three:?} {four:?} {five:?}");
     for line in ["3 warehouses", "5 warehouses"] {
-        let took = synced.means(line, "converge_ms");
-        assert!(rises(&took), "{line}: {took:?}");
+        let times = synced.means(line, "converge_ms");
+        assert!(rises(&times), "{line}: {times:?}");
     }
 }

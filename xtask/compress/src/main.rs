@@ -42,8 +42,8 @@ fn compress_folder(folder: &Path) -> io::Result<()> {
     }
     // Start with the largest, so that the threads finish at about the same time.
     files.sort_by_key(|(size, _)| Reverse(*size));
-    let waiting = Mutex::new(files.iter());
-    let next = || waiting.lock().ok()?.next();
+    let queue = Mutex::new(files.iter());
+    let next = || queue.lock().ok()?.next();
     let work = || std::iter::from_fn(next).try_for_each(|(_, path)| compress_file(path));
     thread::scope(|scope| {
         let count = thread::available_parallelism().map_or(1, usize::from);

@@ -61,7 +61,7 @@ fn split(program: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
     // The splitter emits one piece (a wasm file) for every set of split points that share code.
     // There are dozens, most of them smaller than the overhead of an HTTP request, so they are
     // merged into a few modules.
-    let mut parts: BTreeMap<String, Vec<Vec<u8>>> = BTreeMap::new();
+    let mut modules: BTreeMap<String, Vec<Vec<u8>>> = BTreeMap::new();
     for file in files {
         let piece = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
         let users = needs.iter().filter(|(_, pieces)| pieces.contains(&piece));
@@ -69,11 +69,11 @@ fn split(program: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
         let bytes = fs::read(&file)?;
         let is_constant = data_ranges(&bytes)?.iter().all(|range| range.end <= constants_end);
         let own = piece.strip_prefix("split_").map(|own| vec![own]);
-        for part in own.unwrap_or_else(|| target_modules(&users, &patterns, is_constant)) {
-            parts.entry(part.to_owned()).or_default().push(bytes.clone());
+        for module in own.unwrap_or_else(|| target_modules(&users, &patterns, is_constant)) {
+            modules.entry(module.to_owned()).or_default().push(bytes.clone());
         }
     }
-    for (name, pieces) in parts {
+    for (name, pieces) in modules {
         fs::write(folder.join(name).with_extension("wasm"), merge::merge(&pieces)?)?;
     }
     fs::remove_dir_all(&pieces)?;
@@ -109,17 +109,18 @@ fn data_ranges(module: &[u8]) -> Result<Vec<Range<usize>>, Box<dyn Error>> {
 /// A piece with mutable data is never duplicated, because loading a second copy would reset that
 /// data. If several modules need such a piece, it goes into `COMMON`.
 fn target_modules<'n>(users: &[&'n str], patterns: &[&str], is_constant: bool) -> Vec<&'n str> {
-    let (mut parts, others): (Vec<&str>, Vec<&str>) =
+    let (mut modules, others): (Vec<&str>, Vec<&str>) =
         users.iter().partition(|it| patterns.contains(it));
-    if parts.len() == patterns.len() {
+    if modules.len() == patterns.len() {
         return vec![COMMON];
     }
     // A pattern's checks are loaded after the pattern itself.
-    let is_covered = |user: &&str| user.strip_suffix(CHECKS).is_some_and(|it| parts.contains(&it));
+    let is_covered =
+        |user: &&str| user.strip_suffix(CHECKS).is_some_and(|it| modules.contains(&it));
     if !others.iter().all(is_covered) {
-        parts.push(SEARCH);
+        modules.push(SEARCH);
     }
-    if parts.len() > 1 && !is_constant { vec![COMMON] } else { parts }
+    if modules.len() > 1 && !is_constant { vec![COMMON] } else { modules }
 }
 
 /// The module that is loaded after the main module and before all others.
@@ -135,7 +136,7 @@ const SEARCH: &str = "search";
 mod tests {
     #[test]
     fn a_shared_piece_goes_to_the_smallest_module_that_all_its_users_load() {
-        for (users, is_constant, parts) in [
+        for (users, is_constant, modules) in [
             (["later", "your_log"], true, "search"),
             (["lease_checks", "lease"], false, "lease"),
             (["lease_checks", "quorum_checks"], true, "search"),
@@ -146,13 +147,13 @@ mod tests {
             (["later", "lease"], true, "lease search"),
         ] {
             let found = super::target_modules(&users, &["lease", "quorum"], is_constant);
-            assert_eq!(found.join(" "), parts, "{users:?}");
+            assert_eq!(found.join(" "), modules, "{users:?}");
         }
     }
 
     #[test]
     fn a_pattern_loads_no_constant_piece_that_only_other_patterns_need() {
-        for (users, is_constant, parts) in [
+        for (users, is_constant, modules) in [
             (&["lease", "quorum"][..], true, "lease quorum"),
             (&["lease", "quorum", "quorum_checks"], true, "lease quorum"),
             (&["lease", "quorum", "sharding_checks"], true, "lease quorum search"),
@@ -161,7 +162,7 @@ mod tests {
             (&["later", "lease", "quorum", "sharding"], true, "common"),
         ] {
             let found = super::target_modules(users, &["lease", "quorum", "sharding"], is_constant);
-            assert_eq!(found.join(" "), parts, "{users:?}");
+            assert_eq!(found.join(" "), modules, "{users:?}");
         }
     }
 }

@@ -37,7 +37,7 @@ pub enum Message {
 /// A manager's spontaneous action. For a resource manager, `Proceed` means prepare.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Choice {
-    GoOn,
+    Proceed,
     Abort,
 }
 
@@ -127,11 +127,11 @@ impl TwoPhase {
             Input::Message { from, .. } if *state == Tm::Init => {
                 prepared.insert(from);
                 if prepared.len() == usize::from(self.managers) {
-                    io.arm(Choice::GoOn, AT_ONCE);
+                    io.arm(Choice::Proceed, AT_ONCE);
                 }
                 return;
             }
-            Input::Timer(Choice::GoOn) => {
+            Input::Timer(Choice::Proceed) => {
                 *state = Tm::Committed;
                 Message::Commit
             }
@@ -149,10 +149,10 @@ impl TwoPhase {
 fn resource(state: &mut Rm, input: Input<TwoPhase>, io: &mut Context<'_, TwoPhase>) {
     *state = match input {
         Input::Boot => {
-            io.arm(Choice::GoOn, AT_ONCE);
+            io.arm(Choice::Proceed, AT_ONCE);
             return io.arm(Choice::Abort, AT_ONCE);
         }
-        Input::Timer(Choice::GoOn) => {
+        Input::Timer(Choice::Proceed) => {
             io.send(TM, Message::Prepared);
             Rm::Prepared
         }
@@ -164,7 +164,7 @@ fn resource(state: &mut Rm, input: Input<TwoPhase>, io: &mut Context<'_, TwoPhas
 
 /// Cancels all spontaneous actions of a manager.
 fn cancel_timers(io: &mut Context<'_, TwoPhase>) {
-    io.disarm(Choice::GoOn);
+    io.disarm(Choice::Proceed);
     io.disarm(Choice::Abort);
 }
 

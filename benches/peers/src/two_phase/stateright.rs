@@ -51,16 +51,16 @@ impl Model for TwoPhase {
     fn actions(&self, state: &State, actions: &mut Vec<Action>) {
         let is_open = state.tm == Tm::Init;
         let is_sent = |message| state.messages.contains(&message);
-        let mut may = |action, is_enabled: bool| actions.extend(is_enabled.then_some(action));
-        may(Action::TmCommit, is_open && state.prepared.iter().all(|prepared| *prepared));
-        may(Action::TmAbort, is_open);
+        let mut add_if = |action, is_enabled: bool| actions.extend(is_enabled.then_some(action));
+        add_if(Action::TmCommit, is_open && state.prepared.iter().all(|prepared| *prepared));
+        add_if(Action::TmAbort, is_open);
         let (commit, abort) = (is_sent(Message::Commit), is_sent(Message::Abort));
         for (rm, now) in state.rms.iter().enumerate() {
-            may(Action::TmRcvPrepared(rm), is_open && is_sent(Message::Prepared(rm)));
-            may(Action::RmPrepare(rm), *now == Rm::Working);
-            may(Action::RmChooseToAbort(rm), *now == Rm::Working);
-            may(Action::RmRcvCommitMsg(rm), commit);
-            may(Action::RmRcvAbortMsg(rm), abort);
+            add_if(Action::TmRcvPrepared(rm), is_open && is_sent(Message::Prepared(rm)));
+            add_if(Action::RmPrepare(rm), *now == Rm::Working);
+            add_if(Action::RmChooseToAbort(rm), *now == Rm::Working);
+            add_if(Action::RmRcvCommitMsg(rm), commit);
+            add_if(Action::RmRcvAbortMsg(rm), abort);
         }
     }
 

@@ -72,7 +72,7 @@ fn row(form: &Form, index: usize, row: &BudgetRow) -> Html {
     html! {
         <li key={index}>
             <div class="row">
-                <Select label={format!("Allowed intervention {number}")} test="budget-verb"
+                <Select label={format!("Allowed intervention {number}")} test_id="budget-verb"
                     options={budget_verbs(session)} chosen={row.verb.clone()} choose={on_verb} />
                 <label class="tick">{ "at most" }
                     <input class="text amount" data-test="budget-count" inputmode="numeric"
@@ -93,8 +93,8 @@ fn nodes(form: &Form, index: usize, row: &BudgetRow) -> Html {
     };
     let mut codes: Vec<&str> = row.targets(session).iter().map(|it| it.code.as_str()).collect();
     // A chosen node that the run no longer has stays listed, so that it can be deselected.
-    let lost = row.nodes.iter().map(String::as_str).filter(|code| !codes.contains(code));
-    codes.extend(lost.collect::<Vec<_>>());
+    let missing = row.nodes.iter().map(String::as_str).filter(|code| !codes.contains(code));
+    codes.extend(missing.collect::<Vec<_>>());
     let chip = |code: &&str| {
         let own = code.to_string();
         let is_chosen = row.nodes.contains(&own);

@@ -66,7 +66,7 @@ pub(super) fn suggestion(
 #[derive(Properties, PartialEq)]
 pub(super) struct SelectProps {
     pub label: String,
-    pub test: &'static str,
+    pub test_id: &'static str,
     /// The value and the text of each option.
     pub options: Vec<(&'static str, String)>,
     pub chosen: String,
@@ -75,7 +75,9 @@ pub(super) struct SelectProps {
 
 /// A `<select>` that always shows `chosen`, even if that is not one of its options.
 #[component]
-pub(super) fn Select(SelectProps { label, test, options, chosen, choose }: &SelectProps) -> Html {
+pub(super) fn Select(
+    SelectProps { label, test_id: test, options, chosen, choose }: &SelectProps,
+) -> Html {
     let list = use_node_ref();
     {
         // Set the value after every render, because browsers ignore the `selected` attribute of an

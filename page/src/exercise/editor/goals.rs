@@ -79,7 +79,7 @@ fn row(form: &Form, index: usize, row: &GoalRow) -> Html {
     html! {
         <li key={index}>
             <div class="row">
-                <Select label={format!("Kind of goal {number}")} test="goal-kind" options={kinds}
+                <Select label={format!("Kind of goal {number}")} test_id="goal-kind" options={kinds}
                     chosen={row.kind.word().to_string()} choose={on_kind} />
                 if row.kind.has_amount() {
                     <input class="text amount" data-test="goal-amount" autocomplete="off"
@@ -90,7 +90,7 @@ fn row(form: &Form, index: usize, row: &GoalRow) -> Html {
                 { remove_button(format!("Remove goal {number}"), ADD, remove) }
             </div>
             <div class="row">
-                <Select label={format!("Subject of goal {number}")} test="goal-subject"
+                <Select label={format!("Subject of goal {number}")} test_id="goal-subject"
                     options={subjects} chosen={row.subject.clone()} choose={on_subject} />
             </div>
             { match goal {

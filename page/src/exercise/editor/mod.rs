@@ -42,7 +42,7 @@ pub struct Props {
 /// Whether the link defines its own exercise, as opposed to naming a built-in one. Its run is
 /// locked, so it has to be turned back into a draft (`Drafts::reopen`) before it can be edited.
 pub fn is_custom_exercise(session: &Session) -> bool {
-    session.exercise.as_ref().is_some_and(|exercise| exercise.is_own())
+    session.exercise.as_ref().is_some_and(|exercise| exercise.is_custom())
 }
 
 /// The panel. Closing it keeps the draft.
@@ -59,7 +59,7 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
         let (store, session) = (store.clone(), session.clone());
         use_effect_with((), move |()| {
             if is_custom_exercise(&session) {
-                store.change(|drafts| go(drafts.reopen(&session)));
+                store.change(|drafts| navigate(drafts.reopen(&session)));
             }
             focus("#prepare-title");
         });
@@ -123,7 +123,7 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
 
 /// Navigates to `link`, if there is one. This adds a history entry, so that Back returns to the
 /// current link.
-fn go(link: Option<Link>) {
+fn navigate(link: Option<Link>) {
     if let Some(link) = link {
         let _ = window().location().set_hash(&href(&link));
     }
@@ -138,7 +138,7 @@ fn draft_button(
 ) -> Html {
     let (store, session) = (store.clone(), panel.session.clone());
     let onclick = move |_: MouseEvent| {
-        store.change(|drafts| go(replace(drafts, &session)));
+        store.change(|drafts| navigate(replace(drafts, &session)));
         focus("#prepare-title");
     };
     html! { <button class="button small" data-test={test} {onclick}>{ label }</button> }

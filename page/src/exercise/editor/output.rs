@@ -39,7 +39,7 @@ pub(super) fn Output(Props { review }: &Props) -> Html {
     let onclick = {
         let (copied, url) = (copied.setter(), url.clone());
         move |_: MouseEvent| {
-            let (copied, own) = (copied.clone(), url.clone());
+            let (copied, copied_url) = (copied.clone(), url.clone());
             let notify = move |is_copied: bool| {
                 let status = if is_copied {
                     "The link is copied."
@@ -47,14 +47,14 @@ pub(super) fn Output(Props { review }: &Props) -> Html {
                     focus("#made-link");
                     "The browser does not let the page copy. The link is selected."
                 };
-                copied.set(Some((own.clone(), status)));
+                copied.set(Some((copied_url.clone(), status)));
             };
             copy(&url, Callback::from(notify));
         }
     };
     let address = link.address();
     let onfocus = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
-    let status = copied.as_ref().filter(|(own, _)| *own == url);
+    let status = copied.as_ref().filter(|(copied_url, _)| *copied_url == url);
     let status = status.map_or_else(|| summary(review, link), |(_, status)| status.to_string());
     html! {
         <div class="made">

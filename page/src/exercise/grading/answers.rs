@@ -39,7 +39,7 @@ impl Grading {
             <li key={at}>
                 <b>{ student.label() }</b>
                 <blockquote>{ &student.grades[index].answer }</blockquote>
-                { self.marks.field(link, book, at, index) }
+                { self.manual_points.field(link, book, at, index) }
             </li>
         }
     }

@@ -62,7 +62,7 @@ impl Grading {
                         <ProgressBar label="Grading" fraction={fraction(grader.progress())} />
                     }
                 </div>
-                if self.inputs.size() > 0 || !self.marks.0.is_empty() { { self.storage_notice(link) } }
+                if self.inputs.size() > 0 || !self.manual_points.0.is_empty() { { self.storage_notice(link) } }
                 if let Some(error) = &self.error {
                     <p class="notice bad" role="alert" data-test="mark-error">
                         <span>{ error }</span></p>
@@ -74,7 +74,7 @@ impl Grading {
     /// The note on how long the lecturer's work is kept, and a button that clears the work. The
     /// button asks for confirmation first.
     fn storage_notice(&self, link: &Scope<Grading>) -> Html {
-        let (class, note) = if self.are_inputs_stored && self.are_marks_stored {
+        let (class, note) = if self.are_inputs_stored && self.are_points_stored {
             ("hint", "This tab keeps the list and your points until you close it.")
         } else {
             (

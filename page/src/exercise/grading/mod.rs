@@ -10,7 +10,7 @@
 mod answers;
 mod form;
 mod storage;
-mod marks;
+mod manual_points;
 mod results;
 
 use crate::browser::read_file;
@@ -20,7 +20,7 @@ use crate::save::save_text;
 use crate::text::capitalize;
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
-use marks::Marks;
+use manual_points::ManualPoints;
 use patternscope::encoding::text_of;
 use patternscope::exercise::gradebook::{BYTES_MAX, Gradebook, Grader, Ids, Plan, Repeats};
 use patternscope::guide::Page;
@@ -75,7 +75,7 @@ pub enum Msg {
     /// Show other rows of the results.
     List(Listing),
     /// The lecturer entered points: the student's index, the item's index and the entered text.
-    Mark(usize, usize, String),
+    SetPoints(usize, usize, String),
     /// Save a file.
     Save(Export),
 }
@@ -109,17 +109,17 @@ pub struct Grading {
     pasted: NodeRef,
     files_chosen: usize,
     are_inputs_stored: bool,
-    are_marks_stored: bool,
+    are_points_stored: bool,
     is_asking_to_clear: bool,
     state: State,
     /// The number of the current grading pass. It increases on every start and cancel, so that late
     /// callbacks from an earlier pass can be ignored.
     pass: u32,
-    marks: Marks,
+    manual_points: ManualPoints,
     listing: Listing,
     error: Option<String>,
     /// The status message of the last download.
-    saved: String,
+    save_status: String,
 }
 
 impl Component for Grading {
@@ -128,7 +128,7 @@ impl Component for Grading {
 
     fn create(ctx: &Context<Self>) -> Grading {
         let Props { context, exercise } = ctx.props().clone();
-        let (mut inputs, marks) = (Inputs::load(), Marks::load());
+        let (mut inputs, manual_points) = (Inputs::load(), ManualPoints::load());
         // Prefill the form only if the address names a new exercise. The Back button returns to the
         // same address as before, and must not undo the lecturer's edits since then.
         if !exercise.is_empty() && exercise != inputs.opened_with {
@@ -140,15 +140,15 @@ impl Component for Grading {
             pasted: NodeRef::default(),
             files_chosen: inputs.files.last().map_or(0, |file| file.position + 1),
             are_inputs_stored: inputs.store(),
-            are_marks_stored: marks.store(),
+            are_points_stored: manual_points.store(),
             is_asking_to_clear: false,
             inputs,
             state: State::Idle,
             pass: 0,
-            marks,
+            manual_points,
             listing: Listing::default(),
             error: None,
-            saved: String::new(),
+            save_status: String::new(),
         }
     }
 
@@ -162,7 +162,7 @@ impl Component for Grading {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let is_frequent = matches!(msg, Msg::Slice | Msg::Mark(..) | Msg::List(_));
+        let is_frequent = matches!(msg, Msg::Slice | Msg::SetPoints(..) | Msg::List(_));
         if let Err(why) = self.handle(ctx, msg) {
             self.error = Some(format!("{}.", capitalize(&why).trim_end_matches('.')));
             if !matches!(self.state, State::Done(..)) {
@@ -234,14 +234,14 @@ impl Grading {
             Msg::Repeats(repeats) => {
                 self.inputs.repeats = repeats;
                 if let State::Done(grader, book) = &mut self.state {
-                    *book = self.marks.applied_to(grader.gradebook(repeats));
+                    *book = self.manual_points.applied_to(grader.gradebook(repeats));
                 }
             }
             Msg::List(listing) => self.listing = listing,
-            Msg::Mark(student, item, typed) => {
+            Msg::SetPoints(student, item, typed) => {
                 if let State::Done(_, book) = &mut self.state {
-                    self.marks.set(book, student, item, typed);
-                    self.are_marks_stored = self.marks.store();
+                    self.manual_points.set(book, student, item, typed);
+                    self.are_points_stored = self.manual_points.store();
                 }
             }
             Msg::Save(export) => self.save(export),
@@ -256,10 +256,10 @@ impl Grading {
     }
 
     fn clear(&mut self) {
-        (self.inputs, self.marks) = (Inputs::default(), Marks::default());
+        (self.inputs, self.manual_points) = (Inputs::default(), ManualPoints::default());
         (self.state, self.error, self.is_asking_to_clear) = (State::Idle, None, false);
         self.pass += 1;
-        self.are_marks_stored = self.marks.store();
+        self.are_points_stored = self.manual_points.store();
         self.show_pasted();
     }
 
@@ -282,7 +282,7 @@ impl Grading {
     fn start(&mut self, ctx: &Context<Self>, ids: Ids) -> Result<(), String> {
         (self.state, self.error, self.inputs.ids) = (State::Idle, None, ids);
         self.pass += 1;
-        self.saved.clear();
+        self.save_status.clear();
         if self.inputs.tasks.trim().is_empty() {
             return Err("first paste the link of an exercise, or choose a worksheet's file".into());
         }
@@ -320,7 +320,7 @@ impl Grading {
                 return Ok(());
             }
         }
-        let book = self.marks.applied_to(grader.gradebook(self.inputs.repeats));
+        let book = self.manual_points.applied_to(grader.gradebook(self.inputs.repeats));
         if book.students.is_empty() {
             return Err("there are no hand-ins. Paste them, or choose a file".to_string());
         }
@@ -333,7 +333,7 @@ impl Grading {
 
     fn save(&mut self, export: Export) {
         let State::Done(grader, book) = &self.state else { return };
-        self.saved = match export {
+        self.save_status = match export {
             Export::Students => save_text("grades.csv", "text/csv", &book.csv()),
             Export::HandIns => {
                 save_text("marks.csv", "text/csv", &grader.hand_ins_csv().unwrap_or_default())

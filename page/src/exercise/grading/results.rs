@@ -1,7 +1,7 @@
 //! The table of grades, with one row per student. A row expands to show why each item (an exercise
 //! or a question) got its points.
 
-use super::marks::Marks;
+use super::manual_points::ManualPoints;
 use super::{Export, Grading, Msg};
 use crate::widgets::icon::icon;
 use patternscope::exercise::gradebook::{
@@ -46,9 +46,9 @@ pub struct Listing {
 impl Listing {
     /// Returns the students on the current page, each with their index in the gradebook.
     pub(super) fn students(self, book: &Gradebook) -> impl Iterator<Item = (usize, &Student)> {
-        let admitted =
+        let matching =
             book.students.iter().enumerate().filter(move |(_, it)| self.filter.matches(it));
-        admitted.skip(self.page * PAGE_SIZE).take(PAGE_SIZE)
+        matching.skip(self.page * PAGE_SIZE).take(PAGE_SIZE)
     }
 
     /// The buttons for the previous and the next students, if there is more than one page.
@@ -109,7 +109,7 @@ impl Grading {
             <section class="card" data-test="grades">
                 <div class="row top-line">
                     <h2>{ "Grades" }</h2>
-                    <span class="hint" role="status">{ &self.saved }</span>
+                    <span class="hint" role="status">{ &self.save_status }</span>
                     if grader.has_hand_ins_csv() {
                         <button class="button" data-test="save-marks"
                             onclick={save(Export::HandIns)}>
@@ -249,7 +249,7 @@ impl Grading {
                         }
                     </td>
                 </tr>
-                if is_open { { details(link, &self.marks, book, at) } }
+                if is_open { { details(link, &self.manual_points, book, at) } }
             </>
         }
     }
@@ -285,7 +285,12 @@ fn points(grade: &Grade, number: usize) -> Html {
 }
 
 /// The row below a student, with the reason for each item and a field to change its points.
-fn details(link: &Scope<Grading>, marks: &Marks, book: &Gradebook, at: usize) -> Html {
+fn details(
+    link: &Scope<Grading>,
+    manual_points: &ManualPoints,
+    book: &Gradebook,
+    at: usize,
+) -> Html {
     let item = |(index, (number, item)): (usize, &(usize, Item))| {
         let grade = &book.students[at].grades[index];
         html! {
@@ -302,7 +307,7 @@ fn details(link: &Scope<Grading>, marks: &Marks, book: &Gradebook, at: usize) ->
                     }
                 </p>
                 if !grade.answer.is_empty() { <blockquote>{ &grade.answer }</blockquote> }
-                { marks.field(link, book, at, index) }
+                { manual_points.field(link, book, at, index) }
             </li>
         }
     };

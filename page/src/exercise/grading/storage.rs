@@ -4,7 +4,7 @@
 //! written to `sessionStorage` if they fit. They are never written to `localStorage`, because they
 //! are student data.
 
-use super::marks::Marks;
+use super::manual_points::ManualPoints;
 use crate::browser::window;
 use patternscope::exercise::gradebook::{Ids, Repeats};
 use serde_json::{Value, json};
@@ -13,13 +13,13 @@ use std::rc::Rc;
 use web_sys::Storage;
 
 const INPUTS_KEY: &str = "patternscope-grading-inputs";
-const MARKS_KEY: &str = "patternscope-grading-points";
+const POINTS_KEY: &str = "patternscope-grading-points";
 /// Maximum size of the inputs in `sessionStorage`, in bytes. It leaves room for the points.
 const STORED_MAX: usize = 2 << 20;
 
 thread_local! {
     static INPUTS: RefCell<Option<Inputs>> = const { RefCell::new(None) };
-    static MARKS: RefCell<Option<Marks>> = const { RefCell::new(None) };
+    static MARKS: RefCell<Option<ManualPoints>> = const { RefCell::new(None) };
 }
 
 /// A file of hand-ins.
@@ -81,9 +81,9 @@ impl Inputs {
     }
 
     fn from_json(json: &Value) -> Option<Inputs> {
-        let file = |(place, file): (usize, &Value)| {
+        let file = |(position, file): (usize, &Value)| {
             let (name, text) = (file[0].as_str()?.into(), file[1].as_str()?.into());
-            Some(Attachment { position: place, name, text })
+            Some(Attachment { position, name, text })
         };
         Some(Inputs {
             opened_with: json["opened_with"].as_str()?.into(),
@@ -97,17 +97,18 @@ impl Inputs {
     }
 }
 
-impl Marks {
+impl ManualPoints {
     /// Returns the points that this tab has kept.
-    pub(super) fn load() -> Marks {
+    pub(super) fn load() -> ManualPoints {
         MARKS.with_borrow(Clone::clone).unwrap_or_else(|| {
-            let (mut marks, json) = (Marks::default(), read(MARKS_KEY).unwrap_or_default());
+            let (mut points, json) =
+                (ManualPoints::default(), read(POINTS_KEY).unwrap_or_default());
             for pair in json.as_array().into_iter().flatten() {
                 if let (Some(key), Some(typed)) = (pair[0].as_str(), pair[1].as_str()) {
-                    marks.0.insert(key.to_string(), typed.to_string());
+                    points.0.insert(key.to_string(), typed.to_string());
                 }
             }
-            marks
+            points
         })
     }
 
@@ -115,7 +116,7 @@ impl Marks {
     pub(super) fn store(&self) -> bool {
         MARKS.set(Some(self.clone()));
         let pairs = || self.0.iter().map(|(key, typed)| json!([key, typed])).collect();
-        write(MARKS_KEY, (!self.0.is_empty()).then(pairs)) || self.0.is_empty()
+        write(POINTS_KEY, (!self.0.is_empty()).then(pairs)) || self.0.is_empty()
     }
 }
 

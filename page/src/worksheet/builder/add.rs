@@ -40,8 +40,8 @@ pub enum Msg {
 }
 
 /// The panel that adds items.
-pub struct Add {
-    listing: Catalog,
+pub struct AddPanel {
+    catalog: Catalog,
     pattern: String,
     /// The chapters of the pattern: `None` while its engine is loading, and an error if it failed.
     chapters: Option<Result<&'static [Chapter], ()>>,
@@ -49,11 +49,11 @@ pub struct Add {
     error: String,
 }
 
-impl Component for Add {
+impl Component for AddPanel {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(ctx: &Context<Self>) -> Add {
+    fn create(ctx: &Context<Self>) -> AddPanel {
         let (pattern, error) = Default::default();
         // The editor of notes and exercises may have left a link for the builder to add. Treat that
         // link as if it were pasted, so that it gets the same checks.
@@ -62,7 +62,7 @@ impl Component for Add {
         if !typed.is_empty() && !ctx.props().is_full {
             ctx.link().send_message(Msg::Submit);
         }
-        Add { listing: catalog_with_exercises(), pattern, chapters: None, typed, error }
+        AddPanel { catalog: catalog_with_exercises(), pattern, chapters: None, typed, error }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
@@ -82,7 +82,7 @@ impl Component for Add {
             }
             Msg::Type(text) => (self.typed, self.error) = (text, String::new()),
             Msg::Submit => {
-                let link = context.catalog.called_by_name(Link::parse(&self.typed));
+                let link = context.catalog.resolve_alias(Link::parse(&self.typed));
                 let pattern = link.pattern.clone();
                 when_loaded(&pattern, move |ok| {
                     scope.send_message(Msg::LinkLoaded(link.into(), ok))
@@ -108,8 +108,8 @@ impl Component for Add {
         });
         let question = |label, name, kind| button(ctx, label, name, Item::new("", kind));
         let options = vec![String::new(); 2];
-        let chosen = self.listing.listed().iter().find(|it| it.about.name == self.pattern);
-        let example = chosen.or(self.listing.listed().first());
+        let chosen = self.catalog.listed().iter().find(|it| it.about.name == self.pattern);
+        let example = chosen.or(self.catalog.listed().first());
         let run = Link::of(example.map_or("", |it| it.about.name));
         html! {
             <section class="card" aria-labelledby="add">
@@ -145,7 +145,7 @@ impl Component for Add {
 
 const NOT_LOADED: &str = "The pattern could not be loaded. Check your connection and try again.";
 
-fn button(ctx: &Context<Add>, label: &str, name: &'static str, item: Item) -> Html {
+fn button(ctx: &Context<AddPanel>, label: &str, name: &'static str, item: Item) -> Html {
     html! {
         <button class="button" data-test={name}
             onclick={ctx.props().add.reform(move |_: MouseEvent| item.clone())}>
@@ -153,13 +153,13 @@ fn button(ctx: &Context<Add>, label: &str, name: &'static str, item: Item) -> Ht
     }
 }
 
-impl Add {
+impl AddPanel {
     fn pattern_select(&self, ctx: &Context<Self>) -> Html {
         let onchange = ctx.link().callback(|event: Event| {
             Msg::Choose(event.target_unchecked_into::<HtmlSelectElement>().value())
         });
         let option = |name: &str| {
-            let about = self.listing.listed().iter().find(|it| it.about.name == name)?.about;
+            let about = self.catalog.listed().iter().find(|it| it.about.name == name)?.about;
             Some(html! {
                 <option value={about.name} selected={name == self.pattern}>{ about.title }</option>
             })

@@ -139,14 +139,14 @@ impl Component for Builder {
                                 <ol class="items">{ for (0..sheet.items.len()).map(row) }</ol>
                             }
                         </section>
-                        <add::Add context={ctx.props().clone()} add={link.callback(Msg::Add)}
+                        <add::AddPanel context={ctx.props().clone()} add={link.callback(Msg::Add)}
                             is_full={sheet.items.len() >= ITEMS_MAX} />
                     </div>
                     <div class="stack beside-list">
                         <hand_out::HandOut sheet={sheet.clone()} problems={problems.clone()}
                             is_checked={self.is_checked} handed_out={Slot::HandedOut.get()}
                             notify={link.callback(|()| Msg::HandOut)} />
-                        <open::Open open={link.callback(|(it, text)| Msg::Replace(it, text))} />
+                        <open::OpenPanel open={link.callback(|(it, text)| Msg::Replace(it, text))} />
                     </div>
                 </div>
             </article>

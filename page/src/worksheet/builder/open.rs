@@ -4,7 +4,7 @@
 use crate::browser::read_file;
 use crate::worksheet::controls::{sentence, text_field};
 use patternscope::encoding::text_of;
-use patternscope::patterns::ready_worksheets;
+use patternscope::patterns::builtin_worksheets;
 use patternscope::worksheet::Worksheet;
 use patternscope::worksheet::limits::check_file_size;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -28,20 +28,20 @@ pub enum Msg {
 }
 
 /// The panel that opens worksheets.
-pub struct Open {
+pub struct OpenPanel {
     ready: Vec<Worksheet>,
     selected: usize,
     typed: String,
     error: String,
 }
 
-impl Component for Open {
+impl Component for OpenPanel {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(_: &Context<Self>) -> Open {
-        let ready = ready_worksheets().filter_map(|it| Worksheet::from_draft(it).ok()).collect();
-        Open { ready, selected: 0, typed: String::new(), error: String::new() }
+    fn create(_: &Context<Self>) -> OpenPanel {
+        let ready = builtin_worksheets().filter_map(|it| Worksheet::from_draft(it).ok()).collect();
+        OpenPanel { ready, selected: 0, typed: String::new(), error: String::new() }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {

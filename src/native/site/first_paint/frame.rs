@@ -13,9 +13,9 @@ pub(super) fn page(session: &Session, part: &Part) -> Markup {
     let has_charts = !session.trace.charts.is_empty();
     let has_algorithm = !session.trace.algorithm.rows.is_empty();
     let hides_mechanism = session.chapter().is_some_and(|(_, chapter)| chapter.hides_mechanism);
-    let asks = session.question().is_some();
+    let has_question = session.question().is_some();
     let tabs = [
-        Some(("story", if asks { "Question" } else { "Story" })),
+        Some(("story", if has_question { "Question" } else { "Story" })),
         has_algorithm.then_some(("code", "Code")),
         Some(("diagram", "Diagram")),
         has_charts.then_some(("chart", "Chart")),
@@ -41,7 +41,7 @@ pub(super) fn page(session: &Session, part: &Part) -> Markup {
             aside.right aria-label="Algorithm and tools" { (menu(session)) }
             nav.tabs aria-label="Rooms" {
                 @for (name, label) in tabs.into_iter().flatten() {
-                    button.tab.asks[asks && name == "story"] aria-pressed=(name == "story")
+                    button.tab.asks[has_question && name == "story"] aria-pressed=(name == "story")
                         data-live=(live_selector(&format!("tab-{name}"))) { (label) }
                 }
             }
@@ -118,7 +118,8 @@ fn menu(session: &Session) -> Markup {
         Some(("inspect", "Inspect")),
         Some(("measure", "Measure")),
     ];
-    let is_broken = session.trace.verdicts.iter().any(|it| session.stands(it).sign == Sign::Broken);
+    let is_broken =
+        session.trace.verdicts.iter().any(|it| session.guarantee_status(it).sign == Sign::Broken);
     let (tone, sign) = if is_broken { ("tone-bad", "cross") } else { ("tone-good", "check") };
     html! {
         nav.menu aria-label="Tools" {
@@ -145,7 +146,7 @@ fn playback_controls(session: &Session) -> Markup {
                 data-live=(live_selector(name)) { (icon(name)) }
         }
     };
-    let times = |percent: u16| match percent {
+    let speed_label = |percent: u16| match percent {
         25 => "¼".to_string(),
         50 => "½".to_string(),
         _ => (percent / 100).to_string(),
@@ -163,7 +164,7 @@ fn playback_controls(session: &Session) -> Markup {
             }
             select.speed.mono inert {
                 @for speed in SPEEDS {
-                    option selected[speed == session.speed] { (times(speed)) "×" }
+                    option selected[speed == session.speed] { (speed_label(speed)) "×" }
                 }
             }
             div.scrub style={ "--done:" (done) "%" } inert {

@@ -32,10 +32,10 @@ pub(super) fn column(session: &Session, part: &Part) -> Markup {
 
 /// Renders the button that advances the story. `name` identifies its live counterpart.
 pub(super) fn next_button(session: &Session, name: &str) -> Markup {
-    let asks = session.question().is_some();
+    let has_question = session.question().is_some();
     html! {
-        button.button.next.primary[!asks] data-live=(live_selector(name)) {
-            @if asks { "Skip question" } @else { "Next part" (icon("right")) }
+        button.button.next.primary[!has_question] data-live=(live_selector(name)) {
+            @if has_question { "Skip question" } @else { "Next part" (icon("right")) }
         }
     }
 }

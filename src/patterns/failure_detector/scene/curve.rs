@@ -4,7 +4,7 @@
 //! gap at least that long.
 
 use super::fleet::Fleet;
-use super::monitor::threshold;
+use super::monitor::format_threshold;
 use super::row::MonitorView;
 use super::{caption, cue, label, seconds};
 use crate::draw::text::{self, MIN_SIZE};
@@ -106,10 +106,10 @@ pub(super) fn bare_plot(fleet: &Fleet<'_>, view: &MonitorView<'_>, frame: Rect) 
     let underline = Rect::new(start.x, start.y - 1.5, frame.right() - start.x, 3.0);
     let radius = (frame.height / 12.0).min(2.8);
     let older = gaps.iter().len().saturating_sub(DOTS);
-    let guesses = bootstrap_count(fleet.detector, gaps);
+    let bootstrapped = bootstrap_count(fleet.detector, gaps);
     let dots = gaps.iter().enumerate().skip(older).map(|(index, gap)| {
         let at = plot.on_axis(gap.0 as f64).offset(0.0, -2.0 * radius * (1 + index % 3) as f64);
-        let dot = if index < guesses {
+        let dot = if index < bootstrapped {
             bootstrap_dot(at, 1.2 * radius)
         } else {
             Shape::circle(at, radius).solid(Color::Request)
@@ -137,17 +137,18 @@ pub(super) fn curve(fleet: &Fleet<'_>, view: &MonitorView<'_>, space: Rect) -> I
     let frame = space.part(0.0, 16.0, space.width, space.height - 34.0);
     let plot = Plot::new(detector, view, frame);
     let (cut, color) = (plot.on_axis(view.silence.0 as f64), view.alarm().unwrap_or(Color::Answer));
-    let within = |x: f64, words: &str, right: f64| {
-        let half = text::width(words, MIN_SIZE) / 2.0;
+    let clamp_x = |x: f64, wording: &str, right: f64| {
+        let half = text::width(wording, MIN_SIZE) / 2.0;
         x.min(right - half).max(space.x + half)
     };
     let has_lens = view.suspicion >= LENS_PHI;
-    let words = format!("silent {}", seconds(view.silence));
-    let free = space.right() - if has_lens { 2.0 * LENS_RADIUS + 2.0 } else { 0.0 };
-    let silence = label(Point::new(within(cut.x, &words, free), space.y + 7.0), words, color);
-    let words = format!("{} at {}", fleet.action(), seconds(plot.limit));
-    let x = within(plot.on_axis(plot.limit.0 as f64).x + 20.0, &words, space.right());
-    let limit = Item::of_text("limit", label(Point::new(x, cut.y + 11.0), words, Color::Bad));
+    let wording = format!("silent {}", seconds(view.silence));
+    let right_edge = space.right() - if has_lens { 2.0 * LENS_RADIUS + 2.0 } else { 0.0 };
+    let silence =
+        label(Point::new(clamp_x(cut.x, &wording, right_edge), space.y + 7.0), wording, color);
+    let wording = format!("{} at {}", fleet.action(), seconds(plot.limit));
+    let x = clamp_x(plot.on_axis(plot.limit.0 as f64).x + 20.0, &wording, space.right());
+    let limit = Item::of_text("limit", label(Point::new(x, cut.y + 11.0), wording, Color::Bad));
     let below = plot.on_axis(detector.heartbeat.0 as f64).offset(0.0, 11.0);
     let period = caption(below, detector.heartbeat.to_string()).anchor(Anchor::Middle);
     let period = Item::of_text("period", period);
@@ -155,10 +156,10 @@ pub(super) fn curve(fleet: &Fleet<'_>, view: &MonitorView<'_>, space: Rect) -> I
         space.contains(period.bounds) && !period.bounds.grown(3.0).overlaps(limit.bounds);
     let shows_scale = fleet.shot.has_cue(cue::SCALE) && !has_lens;
     let scale = [(1.0, 40.0), (2.0, 24.0)].into_iter().filter(|_| shows_scale).map(|(phi, up)| {
-        let (span, words) = (detector.crossing(&view.watch.gaps, phi), threshold(phi));
+        let (span, wording) = (detector.crossing(&view.watch.gaps, phi), format_threshold(phi));
         let at = plot.on_axis(span.0 as f64).offset(4.0, 4.0 - up);
-        let text = label(at, format!("φ = {words}"), Color::Ink).anchor(Anchor::Start);
-        Item::of_text(format!("phi-{words}"), text).shape(plot.vertical_line(span, up)).backdrop()
+        let text = label(at, format!("φ = {wording}"), Color::Ink).anchor(Anchor::Start);
+        Item::of_text(format!("phi-{wording}"), text).shape(plot.vertical_line(span, up)).backdrop()
     });
     Item::new("curve", space)
         .shape(silence)
@@ -175,7 +176,7 @@ pub(super) fn curve(fleet: &Fleet<'_>, view: &MonitorView<'_>, space: Rect) -> I
 fn newest_gap(fleet: &Fleet<'_>, view: &MonitorView<'_>, plot: &Plot) -> Option<Item> {
     let gap = view.gap?;
     let at = plot.on_axis(gap.0 as f64);
-    let (words, anchor, mark) = if fleet.shot.has_cue(cue::WIDENED) {
+    let (prefix, anchor, mark) = if fleet.shot.has_cue(cue::WIDENED) {
         ("new gap", Anchor::Start, Shape::path(at, "M0-30v8").stroke(Color::Warn, 1.5))
     } else if fleet.shot.has_cue(cue::OUTAGE) {
         ("ignored", Anchor::End, Sign::Cross.shape(at.offset(-6.0, -12.0), Color::Warn, 0.9))
@@ -183,14 +184,14 @@ fn newest_gap(fleet: &Fleet<'_>, view: &MonitorView<'_>, plot: &Plot) -> Option<
         return None;
     };
     let above = if anchor == Anchor::End { at.offset(0.0, -30.0) } else { at.offset(-6.0, -38.0) };
-    let text = label(above, format!("{words}: {}", seconds(gap)), Color::Warn);
+    let text = label(above, format!("{prefix}: {}", seconds(gap)), Color::Warn);
     Some(Item::of_text("newest", text.anchor(anchor)).shape(mark).backdrop())
 }
 
 /// Returns the magnifying lens: a fixed, enlarged drawing of a tail, connected by a line to `cut`,
 /// the position of the current silence on the axis.
-fn lens(plot: Rect, cut: Point, color: Color) -> Item {
-    let center = plot.at(plot.width - LENS_RADIUS, LENS_RADIUS);
+fn lens(frame: Rect, cut: Point, color: Color) -> Item {
+    let center = frame.at(frame.width - LENS_RADIUS, LENS_RADIUS);
     let part = |d: &'static str| Shape::path(center, d);
     Item::new("lens", Rect::around(center, 2.0 * LENS_RADIUS, 2.0 * LENS_RADIUS))
         .shapes([

@@ -4,7 +4,7 @@
 
 use super::fleet::Fleet;
 use super::inset::{OTHER_THRESHOLDS, bar};
-use super::monitor::threshold;
+use super::monitor::format_threshold;
 use super::row::{MonitorView, Row};
 use super::{caption, cue, curve, label, seconds};
 use crate::draw::text::MIN_SIZE;
@@ -34,7 +34,7 @@ enum Body {
 
 enum Bullet {
     Plain,
-    Guessed,
+    Bootstrap,
     Measured,
     Limit,
     Sign(Sign, Color),
@@ -62,7 +62,7 @@ pub(super) fn from_cues(fleet: &Fleet<'_>, subject: &Row<'_>) -> Option<Explanat
         ("After a real crash, clients would wait up to", Body::Bars(bars, Color::Warn), None)
     } else if has(cue::LEARNING) {
         let lines = vec![
-            (Bullet::Guessed, "a guessed gap, to start with".to_string()),
+            (Bullet::Bootstrap, "a guessed gap, to start with".to_string()),
             (Bullet::Measured, "a measured gap".to_string()),
             (Bullet::Limit, "the silence that causes a failover".to_string()),
         ];
@@ -72,9 +72,9 @@ pub(super) fn from_cues(fleet: &Fleet<'_>, subject: &Row<'_>) -> Option<Explanat
     } else if has(cue::WIDENED) {
         ("Silence allowed before a failover", failover_time_bars(fleet, view), None)
     } else if has(cue::OUTAGE) {
-        let back = format!("Fail back: clients return to {}", name(subject.id));
+        let failback = format!("Fail back: clients return to {}", name(subject.id));
         let lines = vec![
-            (Bullet::Sign(Sign::Check, Color::Answer), back),
+            (Bullet::Sign(Sign::Check, Color::Answer), failback),
             (Bullet::Sign(Sign::Cross, Color::Warn), "The long gap stays out of the curve".into()),
         ];
         ("After the outage", Body::Lines(lines), None)
@@ -142,7 +142,7 @@ fn cost_of_waiting(fleet: &Fleet<'_>) -> Option<Explanation> {
     let limit = |phi: f64| fleet.detector.crossing(gaps, phi).0;
     let wait = |phi: f64| {
         let span = Span((row.past_downtime.0 + limit(phi)).saturating_sub(limit(own)));
-        (format!("with φ = {}", threshold(phi)), span)
+        (format!("with φ = {}", format_threshold(phi)), span)
     };
     let (service, bars) = (name(row.id), [own, OTHER_THRESHOLDS.1].map(wait));
     let brief = format!("Clients of {service} wait {} {}", seconds(bars[1].1), bars[1].0);
@@ -197,7 +197,7 @@ impl Bullet {
     fn shape(&self, at: Point) -> Option<Shape> {
         Some(match self {
             Bullet::Plain => return None,
-            Bullet::Guessed => curve::bootstrap_dot(at, 3.5),
+            Bullet::Bootstrap => curve::bootstrap_dot(at, 3.5),
             Bullet::Measured => Shape::circle(at, 3.5).solid(Color::Request),
             Bullet::Limit => Shape::path(at, "M0-8v16").stroke(Color::Bad, 1.5).dash(Dash::Dashed),
             Bullet::Sign(icon, color) => icon.shape(at, *color, 0.8),

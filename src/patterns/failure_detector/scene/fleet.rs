@@ -33,7 +33,7 @@ pub(super) fn draw(
     let subject = fleet.subject();
     let mut scene = Scene::new(room);
     scene.items.extend(fleet.rows.iter().filter_map(|row| monitor::highlight(&fleet, row)));
-    scene.add(machines::gateway_floor(&fleet));
+    scene.add(machines::gateway_background(&fleet));
     fleet.add_tracks(&mut scene);
     traffic::add(&fleet, &mut scene);
     machines::add(&fleet, &mut scene);
@@ -49,11 +49,11 @@ pub(super) fn draw(
             continue;
         }
         let track = fleet.layout.track(sent.from, sent.to);
-        let cargo = messages::cargo(&fleet.layout, sent.message);
+        let content = messages::capsule_content(&fleet.layout, sent.message);
         if matches!(sent.message, Message::Heartbeat { .. }) {
-            scene.deliver(flight, track, cargo);
+            scene.deliver(flight, track, content);
         } else {
-            scene.send(flight, track, cargo);
+            scene.send(flight, track, content);
         }
     }
     scene.summary = fleet.summary(subject);

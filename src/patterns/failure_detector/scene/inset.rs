@@ -5,7 +5,7 @@
 
 use super::fleet::Fleet;
 use super::layout::BRIEF_HEIGHT;
-use super::monitor::{reading, threshold};
+use super::monitor::{format_threshold, reading};
 use super::row::{MonitorView, Row};
 use super::{INSET, caption, cue, curve, label, seconds};
 use crate::draw::text::{MIN_SIZE, first_fitting};
@@ -33,14 +33,14 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> It
     let (picture, (wordings, color)) = match &row.view {
         None => (None, (vec!["Not being watched".to_string()], Color::Bad)),
         Some(view) => match expected_silence(fleet, row, view) {
-            Some(back) => {
+            Some(next_gap) => {
                 title = "Silence that each threshold allows".to_string();
-                let back_after = seconds(back);
+                let next_gap_text = seconds(next_gap);
                 let wordings = vec![
-                    format!("Next heartbeat: after {back_after}"),
-                    format!("Back after {back_after}"),
+                    format!("Next heartbeat: after {next_gap_text}"),
+                    format!("Back after {next_gap_text}"),
                 ];
-                (Some(threshold_bars(fleet, view, back, plot)), (wordings, Color::Request))
+                (Some(threshold_bars(fleet, view, next_gap, plot)), (wordings, Color::Request))
             }
             None if fleet.detector.model.is_graded() => {
                 (Some(curve::curve(fleet, view, plot)), phi_conclusion(fleet, view))
@@ -61,8 +61,8 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> It
         let view = row.view.as_ref().filter(|_| has_curve);
         let sketch =
             view.map(|view| curve::bare_plot(fleet, view, frame.part(7.0, 2.0, 84.0, 20.0)));
-        let taken = if sketch.is_some() { 92.0 } else { 0.0 };
-        let room = frame.part(taken, 0.0, frame.width - taken, frame.height);
+        let sketch_width = if sketch.is_some() { 92.0 } else { 0.0 };
+        let room = frame.part(sketch_width, 0.0, frame.width - sketch_width, frame.height);
         let named = |text: &String| {
             if text.starts_with(&service) { text.clone() } else { format!("{service}: {text}") }
         };
@@ -82,7 +82,7 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> It
 fn phi_conclusion(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Conclusion {
     let phi = reading(fleet.detector, view).replace("φ ", "φ = ").replace("= >", ">");
     let (gaps, has) = (&view.watch.gaps, |cue: &str| fleet.shot.has_cue(cue));
-    let guesses = curve::bootstrap_count(fleet.detector, gaps);
+    let bootstrapped = curve::bootstrap_count(fleet.detector, gaps);
     let wordings = match view.suspicion {
         _ if has(cue::SCALE) && view.alarm().is_none() => {
             vec!["A rarer silence has a higher φ".to_string(), "1 gap in 10 is φ = 1".to_string()]
@@ -93,7 +93,7 @@ fn phi_conclusion(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Conclusion {
         _ if has(cue::OUTAGE) => {
             vec!["An outage is not a normal gap".to_string(), "outage gap ignored".to_string()]
         }
-        ..0.3 if guesses > 0 && guesses == gaps.iter().len() => {
+        ..0.3 if bootstrapped > 0 && bootstrapped == gaps.iter().len() => {
             vec!["Only guesses, no gap measured".to_string(), "only guesses so far".to_string()]
         }
         _ if has(cue::LEARNING) => {
@@ -119,8 +119,8 @@ fn phi_conclusion(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Conclusion {
 /// same instance.
 fn last_gap(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>) -> Option<Span> {
     let latest = fleet.shot.notes().iter().rev().find_map(|(.., note)| match note {
-        Note::Heard { service, gap, learning, newest, .. } if *service == row.id => {
-            Some((*learning != GapHandling::Invents && newest.1 > 1).then_some(*gap))
+        Note::Heard { service, gap, learning: handling, newest, .. } if *service == row.id => {
+            Some((*handling != GapHandling::Invents && newest.1 > 1).then_some(*gap))
         }
         _ => None,
     });
@@ -201,24 +201,24 @@ fn expected_silence(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>) ->
 /// Returns three bars, each of which shows the silence that one threshold tolerates: a low
 /// threshold, the configured one and a high one. A line marks `next_gap`, the silence after which
 /// the service's next heartbeat would arrive.
-fn threshold_bars(fleet: &Fleet<'_>, view: &MonitorView<'_>, back: Span, plot: Rect) -> Item {
-    let own = fleet.detector.threshold();
+fn threshold_bars(fleet: &Fleet<'_>, view: &MonitorView<'_>, next_gap: Span, plot: Rect) -> Item {
+    let configured = fleet.detector.threshold();
     let limit = |phi: f64| fleet.detector.crossing(&view.watch.gaps, phi);
-    let longest = limit(OTHER_THRESHOLDS.1).max(back).0 as f64;
+    let longest = limit(OTHER_THRESHOLDS.1).max(next_gap).0 as f64;
     let width = |span: Span| span.0 as f64 / longest * (plot.width - 128.0);
     let left = plot.x + 48.0;
     let mut item = Item::new("thresholds", plot);
-    for (row, phi) in (0_u8..).zip([OTHER_THRESHOLDS.0, own, OTHER_THRESHOLDS.1]) {
+    for (row, phi) in (0_u8..).zip([OTHER_THRESHOLDS.0, configured, OTHER_THRESHOLDS.1]) {
         let (y, limit) = (plot.y + 13.0 + 25.0 * f64::from(row), limit(phi));
         let (result, color) =
-            if limit < back { ("too short", Color::Bad) } else { ("enough", Color::Answer) };
-        let name = caption(Point::new(plot.x, y), format!("φ = {}", threshold(phi)));
+            if limit < next_gap { ("too short", Color::Bad) } else { ("enough", Color::Answer) };
+        let name = caption(Point::new(plot.x, y), format!("φ = {}", format_threshold(phi)));
         let name = if row == 1 { name.bold().fill(Color::Ink) } else { name };
         item = item
             .shapes([name, label(Point::new(plot.right(), y), result, color).anchor(Anchor::End)])
             .child(bar(&format!("bar-{row}"), Point::new(left, y), width(limit), limit, color));
     }
-    let top = Point::new(left + width(back), plot.y + 14.0);
+    let top = Point::new(left + width(next_gap), plot.y + 14.0);
     let line = Shape::path(top, "M0 0v62").stroke(Color::Request, 2.0).dash(Dash::Dashed);
     let heart = Sign::Heart.shape(top.offset(0.0, -4.0), Color::Request, 1.0);
     item.child(Item::new("back", plot).shapes([line, heart]).backdrop())

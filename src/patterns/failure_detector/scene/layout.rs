@@ -39,7 +39,7 @@ struct Rows {
     full: (f64, u16),
     /// Like `full`, but for a brief inset, whose height is `BRIEF_HEIGHT`.
     brief: (f64, u16),
-    widest_pitch: f64,
+    max_pitch: f64,
     /// The gateway's (x of the left edge, width).
     gateway: (f64, f64),
     /// A service's (x of the left edge, width).
@@ -53,7 +53,7 @@ const WIDE: Rows = Rows {
     first_y: 100.0,
     full: (250.0, 8),
     brief: (354.0, 16),
-    widest_pitch: 48.0,
+    max_pitch: 48.0,
     gateway: (146.0, 80.0),
     service: (310.0, 170.0),
     monitor_x: 610.0,
@@ -65,7 +65,7 @@ const PRESENTING: Rows = Rows {
     first_y: 88.0,
     full: (190.0, 6),
     brief: (264.0, 11),
-    widest_pitch: 40.0,
+    max_pitch: 40.0,
     gateway: (126.0, 72.0),
     service: (280.0, 160.0),
     monitor_x: 536.0,
@@ -85,14 +85,14 @@ impl Layout {
         let (lowest, _) = [rows.full, rows.brief].into_iter().find(|it| services <= it.1)?;
         let is_brief = services > rows.full.1;
         let gaps = f64::from(services - 1);
-        let pitch = ((lowest - rows.first_y) / gaps.max(1.0)).min(rows.widest_pitch);
+        let pitch = ((lowest - rows.first_y) / gaps.max(1.0)).min(rows.max_pitch);
         let last_y = rows.first_y + gaps * pitch;
         let height = (pitch * 0.8).max(16.0);
         let (right, bottom) = (room.area().width - rows.top, room.area().height - rows.top);
         let blade =
             |x: f64, width: f64, y: f64, height: f64| Rect::new(x, y - height / 2.0, width, height);
         let (service_x, service_width) = rows.service;
-        let below = if is_brief { 28.0 } else { rows.widest_pitch + 6.0 };
+        let below = if is_brief { 28.0 } else { rows.max_pitch + 6.0 };
         let standby = blade(service_x, service_width, last_y + below, height.max(22.0));
         let monitor_bottom = last_y + (pitch / 2.0 + 3.0).max(14.0);
         let monitor_width = right - rows.monitor_x;

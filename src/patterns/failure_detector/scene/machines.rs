@@ -25,7 +25,7 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
     }
     let is_serving = rows.iter().any(|row| row.site == Site::Standby);
     let is_replacing = matches!(shot.world.node(ORCHESTRATOR),
-        Node::Orchestrator(it) if rows.iter().any(|row| !it.is_met(row.id)));
+        Node::Orchestrator(it) if rows.iter().any(|row| !it.is_reconciled(row.id)));
     for (id, key, frame, is_busy) in [
         (STANDBY, "standby", layout.standby, is_serving),
         (ORCHESTRATOR, "orchestrator", layout.orchestrator, is_replacing),
@@ -83,7 +83,7 @@ fn blade(key: &str, frame: Rect, name: &str, color: Color, outage: Option<Outage
 
 /// Returns the gateway's background. It is separate from the gateway's outline, so that the request
 /// pipes can be drawn on top of it.
-pub(super) fn gateway_floor(fleet: &Fleet<'_>) -> Item {
+pub(super) fn gateway_background(fleet: &Fleet<'_>) -> Item {
     let frame = fleet.layout.gateway;
     let outage = things::outage(fleet.shot.status(GATEWAY));
     let head = outage.map_or(Color::METAL, |it| it.1.tint());

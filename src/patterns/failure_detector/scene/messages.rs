@@ -9,7 +9,7 @@ use crate::patterns::failure_detector::text::{message_name, message_title};
 /// rows have no room for it.
 const CAPSULE_PITCH: f64 = 30.0;
 
-pub(super) fn cargo(layout: &Layout, message: &Message) -> CapsuleContent {
+pub(super) fn capsule_content(layout: &Layout, message: &Message) -> CapsuleContent {
     match message {
         Message::Heartbeat { .. } if layout.pitch >= CAPSULE_PITCH => CapsuleContent::new("♥", "♥"),
         Message::Heartbeat { .. } | Message::Routed { .. } | Message::Started { .. } => {

@@ -17,12 +17,12 @@ use crate::sim::Span;
 /// that changing a threshold visibly moves its mark.
 const PHI_MAX: f64 = 17.0;
 /// The position of the timeout mark, as a fraction of the gauge's length.
-const TIMEOUT_SHARE: f64 = 0.8;
+const TIMEOUT_FRACTION: f64 = 0.8;
 /// The distance that a heart slides in one heartbeat interval: (in the layout with rows, in the
 /// layout with columns).
-const PERIOD: (f64, f64) = (56.0, 34.0);
+const PERIOD_LENGTH: (f64, f64) = (56.0, 34.0);
 /// The thickness of a gauge, which is also the length of an empty one.
-const GAUGE: f64 = 12.0;
+const GAUGE_THICKNESS: f64 = 12.0;
 
 /// A threshold on the gauges.
 struct ThresholdMark {
@@ -33,7 +33,7 @@ struct ThresholdMark {
 }
 
 /// Formats a threshold without a trailing zero.
-pub(super) fn threshold(level: f64) -> String {
+pub(super) fn format_threshold(level: f64) -> String {
     format_level(level).trim_end_matches(".0").to_string()
 }
 
@@ -50,7 +50,7 @@ pub(super) fn reading(detector: &FailureDetector, view: &MonitorView<'_>) -> Str
 }
 
 fn gauge_fraction(detector: &FailureDetector, suspicion: f64) -> f64 {
-    let scale = if detector.model.is_graded() { 1.0 / PHI_MAX } else { TIMEOUT_SHARE };
+    let scale = if detector.model.is_graded() { 1.0 / PHI_MAX } else { TIMEOUT_FRACTION };
     (suspicion * scale).clamp(0.0, 1.0)
 }
 
@@ -63,7 +63,7 @@ fn marks(fleet: &Fleet<'_>) -> Vec<ThresholdMark> {
     let (name, value) = match detector.model {
         Model::Timeout => ("timeout", detector.timeout.to_string()),
         Model::Adaptive => ("timeout", "(learned)".to_string()),
-        _ => (fleet.action(), format!("φ = {}", threshold(detector.threshold()))),
+        _ => (fleet.action(), format!("φ = {}", format_threshold(detector.threshold()))),
     };
     let upper = ThresholdMark {
         name,
@@ -73,7 +73,7 @@ fn marks(fleet: &Fleet<'_>) -> Vec<ThresholdMark> {
     };
     let alert = detector.alert_threshold().map(|level| ThresholdMark {
         name: "alert",
-        value: format!("φ = {}", threshold(level)),
+        value: format!("φ = {}", format_threshold(level)),
         share: gauge_fraction(detector, level),
         color: Color::Warn,
     });
@@ -96,7 +96,7 @@ pub(super) fn highlight(fleet: &Fleet<'_>, row: &Row<'_>) -> Option<Item> {
 }
 
 pub(super) fn monitor(fleet: &Fleet<'_>) -> Item {
-    let item = if fleet.layout.is_narrow() { with_columns(fleet) } else { with_rows(fleet) };
+    let item = if fleet.layout.is_narrow() { column_monitor(fleet) } else { row_monitor(fleet) };
     item.node(MONITOR)
 }
 
@@ -131,28 +131,30 @@ fn band(frame: Rect, color: Color) -> Item {
 }
 
 fn gauge(frame: Rect, filled: Rect, view: &MonitorView<'_>) -> Item {
-    let bar = Shape::rect(filled, GAUGE / 2.0).solid(view.alarm().unwrap_or(Color::Answer));
-    Item::new("gauge", frame).shapes([Shape::rect(frame, GAUGE / 2.0).solid(Color::WALL), bar])
+    let bar =
+        Shape::rect(filled, GAUGE_THICKNESS / 2.0).solid(view.alarm().unwrap_or(Color::Answer));
+    Item::new("gauge", frame)
+        .shapes([Shape::rect(frame, GAUGE_THICKNESS / 2.0).solid(Color::WALL), bar])
 }
 
 fn reading_at(fleet: &Fleet<'_>, view: &MonitorView<'_>, at: Point, anchor: Anchor) -> Item {
     let hides_phi = fleet.shot.has_cue(cue::LEARNING) && view.alarm().is_none();
-    let words = if hides_phi { "alive".to_string() } else { reading(fleet.detector, view) };
+    let value = if hides_phi { "alive".to_string() } else { reading(fleet.detector, view) };
     let text = match view.alarm() {
-        Some(color) => label(at, words, color),
-        None => caption(at, words),
+        Some(color) => label(at, value, color),
+        None => caption(at, value),
     };
     Item::of_text("reading", text.anchor(anchor))
 }
 
-fn with_rows(fleet: &Fleet<'_>) -> Item {
+fn row_monitor(fleet: &Fleet<'_>) -> Item {
     let Fleet { layout, detector, .. } = fleet;
     let frame = layout.monitor;
     let shown: u32 = if layout.room == Room::Wide { 3 } else { 2 };
-    let (now_x, lane) = (frame.x + 18.0, PERIOD.0 * f64::from(shown));
+    let (now_x, lane) = (frame.x + 18.0, PERIOD_LENGTH.0 * f64::from(shown));
     let gauge_x = now_x + lane + 28.0;
     let gauge_width = frame.right() - 58.0 - gauge_x;
-    let along = |share: f64| GAUGE + share * (gauge_width - GAUGE);
+    let along = |share: f64| GAUGE_THICKNESS + share * (gauge_width - GAUGE_THICKNESS);
     let mut item =
         things::server("monitor", frame, "Monitor", Color::Ink, monitor_status(fleet.shot));
     for row in &fleet.rows {
@@ -160,14 +162,20 @@ fn with_rows(fleet: &Fleet<'_>) -> Item {
         let now = Point::new(now_x, layout.service(row.id).center().y);
         let bounds = Rect::around(Point::new(frame.center().x, now.y), frame.width, layout.pitch);
         let line = Shape::line(&[now.offset(-8.0, 0.0), now.offset(lane + 8.0, 0.0)]);
-        let track = Rect::new(gauge_x, now.y - GAUGE / 2.0, gauge_width, GAUGE);
+        let track = Rect::new(gauge_x, now.y - GAUGE_THICKNESS / 2.0, gauge_width, GAUGE_THICKNESS);
         let filled = Rect { width: along(gauge_fraction(detector, view.suspicion)), ..track };
         let end = Point::new(frame.right() - 8.0, now.y);
         let row = Item::new(row.key("row"), bounds)
             .shape(line.stroke(Color::WALL, 2.0))
             .children(view.alarm().map(|color| band(bounds.grown(-1.0), color)))
             .children(silence(fleet, view, now, lane))
-            .children(hearts(fleet, view, now, Point::new(PERIOD.0, 0.0), f64::from(shown) + 0.15))
+            .children(hearts(
+                fleet,
+                view,
+                now,
+                Point::new(PERIOD_LENGTH.0, 0.0),
+                f64::from(shown) + 0.15,
+            ))
             .child(gauge(track, filled, view))
             .child(reading_at(fleet, view, end, Anchor::End));
         item = item.child(row.backdrop());
@@ -175,25 +183,26 @@ fn with_rows(fleet: &Fleet<'_>) -> Item {
     let axis_y = frame.y + if layout.room == Room::Wide { 63.0 } else { 59.0 };
     for age in 0..=shown {
         let time = detector.heartbeat.times(age.into()).to_string();
-        let words = match age {
+        let text_label = match age {
             0 => "now".to_string(),
             _ if age == shown && time.chars().count() <= 3 => format!("{time} ago"),
             _ => time,
         };
-        let at = Point::new(now_x + PERIOD.0 * f64::from(age), axis_y);
-        item = item.shape(caption(at, words).anchor(Anchor::Middle));
+        let at = Point::new(now_x + PERIOD_LENGTH.0 * f64::from(age), axis_y);
+        item = item.shape(caption(at, text_label).anchor(Anchor::Middle));
     }
     let mut right = frame.right() - 8.0;
-    let joint = if detector.model.is_graded() { " at " } else { " " };
+    let separator = if detector.model.is_graded() { " at " } else { " " };
     for mark in marks(fleet) {
         let x = gauge_x + along(mark.share);
-        let words = format!("{}{joint}{}", mark.name, mark.value);
-        let width = text::width(&words, MIN_SIZE);
+        let text_label = format!("{}{separator}{}", mark.name, mark.value);
+        let width = text::width(&text_label, MIN_SIZE);
         let (top, height) = (Point::new(x, axis_y), frame.bottom() - 5.0 - axis_y);
         let line = Shape::path(top, format!("M0 0v{}", height as u32)).stroke(mark.color, 1.3);
-        let lean = if mark.color == Color::Bad { width - 14.0 } else { 14.0 };
-        right = right.min(x + lean);
-        let title = label(Point::new(right, axis_y - 16.0), words, mark.color).anchor(Anchor::End);
+        let overhang = if mark.color == Color::Bad { width - 14.0 } else { 14.0 };
+        right = right.min(x + overhang);
+        let title =
+            label(Point::new(right, axis_y - 16.0), text_label, mark.color).anchor(Anchor::End);
         right -= width + 8.0;
         let pointer = Shape::path(top, "M-6-6h12L0 3z").solid(mark.color);
         let mark = Item::new(mark.name, frame).shapes([line.dash(Dash::Dashed), pointer, title]);
@@ -207,20 +216,20 @@ fn with_rows(fleet: &Fleet<'_>) -> Item {
 /// timeline.
 fn silence(fleet: &Fleet<'_>, view: &MonitorView<'_>, now: Point, lane: f64) -> Option<Item> {
     let color = view.alarm()?;
-    let width = (periods(fleet, view.silence) * PERIOD.0 - 3.0).clamp(4.0, lane + 16.0);
+    let width = (periods(fleet, view.silence) * PERIOD_LENGTH.0 - 3.0).clamp(4.0, lane + 16.0);
     let height = (fleet.layout.pitch - 2.0).min(22.0);
     let frame = Rect::new(now.x - 8.0, now.y - height / 2.0, width, height);
     let length = (width >= 50.0).then(|| label(frame.center(), seconds(view.silence), color));
     Some(Item::new("silence", frame).shape(Shape::rect(frame, 5.0).tinted(color)).shapes(length))
 }
 
-fn with_columns(fleet: &Fleet<'_>) -> Item {
+fn column_monitor(fleet: &Fleet<'_>) -> Item {
     const LENGTH: f64 = 78.0;
     let frame = fleet.layout.monitor;
     let outage = things::outage(monitor_status(fleet.shot));
     let (ink, dash) = outage.map_or((Color::Ink, Dash::Solid), |it| (it.1, Dash::Dashed));
     let side = |y: f64| frame.at(frame.width - 37.0, y);
-    let along = |share: f64| GAUGE + share * (LENGTH - GAUGE);
+    let along = |share: f64| GAUGE_THICKNESS + share * (LENGTH - GAUGE_THICKNESS);
     let mut item = Item::new("monitor", frame)
         .shape(Shape::rect(frame, 12.0).tinted(ink).dash(dash))
         .shape(label(side(13.0), "Monitor", ink))
@@ -235,14 +244,14 @@ fn with_columns(fleet: &Fleet<'_>) -> Item {
         let Some(view) = &row.view else { continue };
         let x = fleet.layout.service(row.id).center().x;
         let bounds = Rect::new(x - 33.0, frame.y, 66.0, frame.height);
-        let (now, track) = (bounds.at(21.0, 14.0), bounds.part(39.0, 8.0, GAUGE, LENGTH));
+        let (now, track) = (bounds.at(21.0, 14.0), bounds.part(39.0, 8.0, GAUGE_THICKNESS, LENGTH));
         let level = along(gauge_fraction(fleet.detector, view.suspicion));
         let tick = |mark: &ThresholdMark| {
             let at = track.at(-4.0, LENGTH - along(mark.share));
             Shape::path(at, "M0 0h20").stroke(mark.color, 2.0)
         };
         let silence = view.alarm().map(|color| {
-            let length = (periods(fleet, view.silence) * PERIOD.1 - 3.0).clamp(4.0, LENGTH);
+            let length = (periods(fleet, view.silence) * PERIOD_LENGTH.1 - 3.0).clamp(4.0, LENGTH);
             let frame = Rect::new(now.x - 8.0, track.y, 16.0, length);
             Item::new("silence", frame).shape(Shape::rect(frame, 4.0).tinted(color))
         });
@@ -250,9 +259,9 @@ fn with_columns(fleet: &Fleet<'_>) -> Item {
             .shape(Shape::path(now, "M0-6v78").stroke(Color::WALL, 2.0))
             .children(view.alarm().map(|color| band(bounds.grown(-2.0), color)))
             .children(silence)
-            .children(hearts(fleet, view, now, Point::new(0.0, PERIOD.1), 2.05))
+            .children(hearts(fleet, view, now, Point::new(0.0, PERIOD_LENGTH.1), 2.05))
             .child(
-                gauge(track, track.part(0.0, LENGTH - level, GAUGE, level), view)
+                gauge(track, track.part(0.0, LENGTH - level, GAUGE_THICKNESS, level), view)
                     .shapes(marks.iter().map(tick)),
             )
             .child(reading_at(fleet, view, bounds.at(33.0, 97.0), Anchor::Middle));

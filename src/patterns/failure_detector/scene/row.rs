@@ -59,7 +59,7 @@ impl<'s> Row<'s> {
     ) -> Option<Row<'s>> {
         let service = shot.world.node(id).service()?;
         let service_history = shot.world.history().accounts.get(&id);
-        let of_process = match service.process {
+        let process_outage = match service.process {
             Process::Running => None,
             Process::Starting => Some(("starting", Color::Warn, Sign::Wait)),
             Process::Collecting => things::outage(Status::Paused),
@@ -67,7 +67,7 @@ impl<'s> Row<'s> {
         };
         Some(Row {
             id,
-            outage: things::outage(shot.status(id)).or(of_process),
+            outage: things::outage(shot.status(id)).or(process_outage),
             link_quality: service.weather,
             site: service_history.map_or(Site::Own, |it| it.site),
             current_downtime: service_history
@@ -113,17 +113,17 @@ impl<'s> MonitorView<'s> {
         // Scan only the recent notes. Older heartbeats have already slid out of sight.
         let recent = 8 * HEARTS * usize::from(detector.services);
         for (index, (.., note)) in shot.notes().iter().enumerate().rev().take(recent) {
-            if let Note::Heard { service, gap, learning, newest, was } = note
+            if let Note::Heard { service, gap, learning: handling, newest, was } = note
                 && *service == id
                 && watch.is_heard()
             {
-                if hearts.is_empty() && *learning != GapHandling::Invents {
+                if hearts.is_empty() && *handling != GapHandling::Invents {
                     newest_gap = Some(*gap);
                     was_late = *was == Level::Suspected && newest.1 > 1;
                 }
                 hearts.push((index, age));
                 age = Span(age.0.saturating_add(gap.0));
-                if *learning == GapHandling::Invents || hearts.len() == HEARTS {
+                if *handling == GapHandling::Invents || hearts.len() == HEARTS {
                     break;
                 }
             }

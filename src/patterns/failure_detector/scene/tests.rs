@@ -44,8 +44,8 @@ fn all_text(items: &[Item]) -> String {
 #[track_caller]
 fn assert_shows(scene: &Scene, expected: &[&str]) {
     let shown = all_text(&scene.layers());
-    for words in expected {
-        assert!(shown.contains(words), "“{words}” is not in: {shown}");
+    for text in expected {
+        assert!(shown.contains(text), "“{text}” is not in: {shown}");
     }
 }
 
@@ -182,16 +182,16 @@ fn a_monitor_that_is_not_running_measures_nothing() {
 }
 
 #[test]
-fn swim_shows_the_probe_and_the_spreading_news() {
+fn swim_shows_the_probe_and_the_spreading_update() {
     let trace = run("detector=swim");
     let suspicion = ["Ping: no ack", "Ping-req", "Suspects Member 8", "Ping + “8 is suspect”"];
     assert_shows(&scene_at(&trace, 90), &suspicion);
     for (event, beliefs) in [(49, (7, 0, 0)), (90, (6, 1, 0)), (203, (0, 6, 1)), (244, (0, 0, 7))] {
         let (alive, suspect, dead) = beliefs;
-        let words =
+        let expected =
             format!("alive by {alive}, as a suspect by {suspect}, and as dead or gone by {dead}");
         let summary = scene_at(&trace, event).summary;
-        assert!(summary.contains(&words), "{event}: {summary}");
+        assert!(summary.contains(&expected), "{event}: {summary}");
     }
     let trace = run("detector=swim&skip=all&do=0.cut.M1-M2");
     assert!(scene_at(&trace, 85).item("cut-0-1").is_some());
@@ -208,7 +208,7 @@ fn the_verdict_counts_the_messages_of_a_quiet_period() {
 }
 
 #[test]
-fn the_largest_casts_fit_even_when_all_are_down_and_only_crowds_have_no_scene() {
+fn scenes_fit_up_to_the_maximum_node_count() {
     for (setting, code, room, most) in [
         ("services", "S", Room::Wide, 16),
         ("services", "S", Room::Presenting, 11),
@@ -233,8 +233,9 @@ fn the_largest_casts_fit_even_when_all_are_down_and_only_crowds_have_no_scene() 
 
 #[test]
 fn durations_have_at_most_three_digits() {
-    for (ms, words) in [(0, "0.00 s"), (9_996, "10.0 s"), (99_960, "100 s"), (1_200_000, "20 min")]
+    for (ms, expected) in
+        [(0, "0.00 s"), (9_996, "10.0 s"), (99_960, "100 s"), (1_200_000, "20 min")]
     {
-        assert_eq!(seconds(Span::ms(ms)).replace('\u{a0}', " "), words);
+        assert_eq!(seconds(Span::ms(ms)).replace('\u{a0}', " "), expected);
     }
 }

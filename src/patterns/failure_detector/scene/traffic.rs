@@ -135,7 +135,7 @@ const MIN_SHOWN_DOWNTIME: Span = Span(100_000);
 /// Returns the label that says how long a service's clients have been waiting for answers, or how
 /// long they waited before the standby took over.
 fn downtime_label(layout: &Layout, row: &Row<'_>) -> Option<Item> {
-    let (words, span, color) = match row.current_downtime {
+    let (text, span, color) = match row.current_downtime {
         Some(span) if layout.is_narrow() => ("waits", span, Color::Bad),
         Some(span) => ("no answer", span, Color::Bad),
         None if row.site == Site::Standby && row.past_downtime >= MIN_SHOWN_DOWNTIME => {
@@ -147,7 +147,7 @@ fn downtime_label(layout: &Layout, row: &Row<'_>) -> Option<Item> {
     let item = |bounds: Rect| Item::new(row.key("wait"), bounds);
     let lines = |center: Point, apart: f64, time: String| {
         let (upper, lower) = (center.offset(0.0, -apart), center.offset(0.0, apart));
-        [label(upper, words, color), label(lower, time, color)]
+        [label(upper, text, color), label(lower, time, color)]
     };
     let has_just_begun = row.current_downtime == Some(Span(0));
     if layout.is_narrow() {
@@ -167,6 +167,6 @@ fn downtime_label(layout: &Layout, row: &Row<'_>) -> Option<Item> {
         46.0.. => item(bounds(46.0)).shapes(lines(center, 15.0, time)),
         32.0.. => item(bounds(31.0)).shape(plate(bounds(31.0))).shapes(lines(center, 7.0, time)),
         _ if row.current_downtime.is_none() => return None,
-        _ => item(bounds(16.0)).shapes([plate(bounds(16.0)), label(center, words, color)]),
+        _ => item(bounds(16.0)).shapes([plate(bounds(16.0)), label(center, text, color)]),
     })
 }

@@ -28,8 +28,8 @@ impl Handler<'_, '_> {
         if was_paused {
             // This member could not receive heartbeats while it was paused, so measure every peer's
             // silence from now on.
-            let attended = others.into_iter().map(|id| (id, now)).collect();
-            self.member.attended = Rc::new(attended);
+            let last_heard = others.into_iter().map(|id| (id, now)).collect();
+            self.member.attended = Rc::new(last_heard);
             return;
         }
         for about in others {

@@ -27,7 +27,7 @@ fn member_at(world: &Cluster, id: NodeId) -> Option<&Member> {
 }
 
 fn count(member: &Member, state: State) -> usize {
-    member.roster.values().filter(|standing| standing.state == state).count()
+    member.roster.values().filter(|status| status.state == state).count()
 }
 
 /// Returns a badge with the number of members that this member considers alive, including itself.
@@ -72,7 +72,7 @@ fn cell(id: NodeId, entry: MemberStatus) -> Cell {
         State::Suspect => format!("{}?", entry.incarnation.number),
         State::Dead | State::Left => entry.state.to_string(),
     };
-    let about = words::is(id, entry);
+    let about = words::member_status(id, entry);
     Cell { about, tone: tone(entry.state), ..Cell::new(code(id), value) }
 }
 
@@ -157,26 +157,26 @@ fn pending_rows(member: &Member) -> Vec<Row> {
 }
 
 fn gossip_row(protocol: &FailureDetector, member: &Member) -> Row {
-    let retransmit_limit = retransmit_limit(protocol.swim.gossip, member.group());
+    let retransmit_limit = retransmit_limit(protocol.swim.gossip, member.group_size());
     let cells: Vec<Cell> = member
         .gossip
-        .waiting()
+        .queued()
         .filter(|(sent, _)| *sent < retransmit_limit)
-        .map(|(sent, news)| Cell {
-            about: words::transmit_count(news, sent, retransmit_limit),
-            tone: tone(news.standing.state),
-            ..Cell::new(code(news.about), format!("{sent}/{retransmit_limit}"))
+        .map(|(sent, update)| Cell {
+            about: words::transmit_count(update, sent, retransmit_limit),
+            tone: tone(update.standing.state),
+            ..Cell::new(code(update.about), format!("{sent}/{retransmit_limit}"))
         })
         .collect();
     Row::volatile(words::NEWS, words::update_count(cells.len())).cells(cells)
 }
 
 fn next_targets_row(member: &Member) -> Row {
-    let ahead: Vec<String> =
+    let remaining: Vec<String> =
         member.round.ahead().iter().take(MAX_CELLS).map(|id| code(*id)).collect();
-    let text = match ahead.len() {
+    let text = match remaining.len() {
         0 => words::NEW_ROUND.to_string(),
-        _ => ahead.join(", "),
+        _ => remaining.join(", "),
     };
     Row::volatile(words::NEXT, text)
 }

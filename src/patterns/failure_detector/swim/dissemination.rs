@@ -22,8 +22,8 @@ use std::rc::Rc;
 impl Handler<'_, '_> {
     /// Applies first-hand evidence that `who` is alive in the given incarnation.
     pub(super) fn mark_alive(&mut self, who: NodeId, incarnation: Incarnation) {
-        let standing = MemberStatus::alive(incarnation);
-        self.apply_update(Update { about: who, standing, by: who }, Source::Itself);
+        let status = MemberStatus::alive(incarnation);
+        self.apply_update(Update { about: who, standing: status, by: who }, Source::Itself);
         self.bump_foreign_incarnation(who);
     }
 
@@ -35,15 +35,18 @@ impl Handler<'_, '_> {
         let Some(known) = self.member.roster.get(&who).copied() else { return };
         if known.state == State::Suspect && !self.line(Line::OwnIncarnation) {
             let number = known.incarnation.number + 1;
-            let standing = MemberStatus::alive(Incarnation { number, ..known.incarnation });
-            self.accept_update(Update { about: who, standing, by: self.io.me() }, Source::Raised);
+            let status = MemberStatus::alive(Incarnation { number, ..known.incarnation });
+            self.accept_update(
+                Update { about: who, standing: status, by: self.io.me() },
+                Source::Raised,
+            );
         }
     }
 
     /// Applies the updates that were piggybacked on a message.
-    pub(super) fn apply_piggybacked(&mut self, from: NodeId, update: &[Update]) {
-        for one in update {
-            self.apply_update(*one, Source::Told(from));
+    pub(super) fn apply_piggybacked(&mut self, from: NodeId, updates: &[Update]) {
+        for piggybacked in updates {
+            self.apply_update(*piggybacked, Source::Told(from));
         }
     }
 
@@ -87,12 +90,12 @@ impl Handler<'_, '_> {
             return;
         }
         let has_time = self.detector.is_enabled(Line::TimeToRefute);
-        let standing = if has_time {
+        let status = if has_time {
             MemberStatus::suspect(incarnation)
         } else {
             MemberStatus::dead(incarnation)
         };
-        let update = Update { about: target, standing, by };
+        let update = Update { about: target, standing: status, by };
         match known.state {
             State::Suspect if has_time => self.confirm_suspicion(update),
             _ => self.accept_update(update, Source::Silence),
@@ -101,19 +104,19 @@ impl Handler<'_, '_> {
 
     /// Writes `update` to the membership list and queues it for gossip.
     pub(super) fn accept_update(&mut self, update: Update, source: Source) {
-        let Update { about, standing, by } = update;
-        let was = Rc::make_mut(&mut self.member.roster).insert(about, standing);
-        self.note(Note::Learns { about, was, is: standing, from: source });
-        self.member.gossip.hear(update);
+        let Update { about, standing: status, by } = update;
+        let was = Rc::make_mut(&mut self.member.roster).insert(about, status);
+        self.note(Note::Learns { about, was, is: status, from: source });
+        self.member.gossip.enqueue(update);
         if self.member.suspicions.remove(&about).is_some() {
             self.disarm(Timer::Suspicion(about));
         }
-        match standing.state {
+        match status.state {
             State::Alive => {}
             State::Suspect => self.start_suspicion(about, by),
             State::Dead | State::Left => self.stop_probing(about),
         }
-        if standing.is_living() && !was.is_some_and(MemberStatus::is_living) {
+        if status.is_living() && !was.is_some_and(MemberStatus::is_living) {
             let now = self.member.periods;
             Rc::make_mut(&mut self.member.attended).insert(about, now);
             let io = &mut *self.io;
@@ -125,13 +128,13 @@ impl Handler<'_, '_> {
     pub(super) fn start_suspicion(&mut self, about: NodeId, by: NodeId) {
         self.line(Line::TimeToRefute);
         let (multiplier, period) = (self.config().suspicion, self.config().period);
-        let group = self.member.group();
+        let group_size = self.member.group_size();
         let suspicion = Suspicion {
-            began: self.io.stopwatch(),
+            began: self.io.monotonic_now(),
             accusers: SortedSet::from([by]),
-            wanted: confirmations(multiplier, group),
-            least: min_timeout(multiplier, group, period),
-            most: max_timeout(multiplier, group, period),
+            wanted: confirmations(multiplier, group_size),
+            least: min_timeout(multiplier, group_size, period),
+            most: max_timeout(multiplier, group_size, period),
             forgiven: Span(0),
         };
         self.arm(Timer::Suspicion(about), suspicion.timeout());
@@ -150,7 +153,7 @@ impl Handler<'_, '_> {
     /// gossiped.
     fn confirm_suspicion(&mut self, update: Update) {
         let Update { about, by, .. } = update;
-        let (now, tolerance) = (self.io.stopwatch(), self.config().asleep());
+        let (now, tolerance) = (self.io.monotonic_now(), self.config().pause_tolerance());
         let Some(suspicion) = self.member.suspicions.get_mut(&about) else { return };
         let due = suspicion.timeout().min(now.since(suspicion.began));
         if suspicion.confirmations() >= suspicion.wanted || !suspicion.accusers.insert(by) {
@@ -165,7 +168,7 @@ impl Handler<'_, '_> {
         }
         let (confirmations, left) = (suspicion.confirmations(), suspicion.left(now));
         self.line(Line::TimeToRefute);
-        self.member.gossip.hear(update);
+        self.member.gossip.enqueue(update);
         self.arm(Timer::Suspicion(about), left);
         self.note(Note::Confirmed { about, by, confirmations, left });
     }
@@ -173,7 +176,7 @@ impl Handler<'_, '_> {
     /// Declares a suspect dead when its suspicion timeout expires. If this member was paused, it
     /// gives the suspect one more period instead.
     pub(super) fn on_suspicion_timeout(&mut self, about: NodeId) {
-        let (now, period) = (self.io.stopwatch(), self.config().period);
+        let (now, period) = (self.io.monotonic_now(), self.config().period);
         let Some(suspicion) = self.member.suspicions.get(&about) else { return };
         let after = now.since(suspicion.began);
         let late = Span(after.0.saturating_sub(suspicion.timeout().0));
@@ -232,7 +235,7 @@ impl Handler<'_, '_> {
     /// Queues an alive update with this member's current incarnation for gossip.
     pub(super) fn gossip_alive(&mut self) {
         let me = self.io.me();
-        let standing = MemberStatus::alive(self.member.incarnation);
-        self.member.gossip.hear(Update { about: me, standing, by: me });
+        let status = MemberStatus::alive(self.member.incarnation);
+        self.member.gossip.enqueue(Update { about: me, standing: status, by: me });
     }
 }

@@ -41,27 +41,27 @@ pub struct Gossip {
 
 impl Gossip {
     /// Queues `update`, replacing any queued update about the same member.
-    pub fn hear(&mut self, news: Update) {
-        self.queue.insert(news.about, (0, news));
+    pub fn enqueue(&mut self, update: Update) {
+        self.queue.insert(update.about, (0, update));
     }
 
     /// Returns the updates to piggyback on the next message, and counts them as transmitted. The
     /// list starts with the argument `first`, if it is given. The queued updates follow, ordered by
     /// ascending transmit count and then by member id. An update leaves the queue after `limit`
     /// transmissions.
-    pub fn ride(&mut self, first: Option<Update>, limit: u32) -> Vec<Update> {
+    pub fn take_piggyback(&mut self, first: Option<Update>, limit: u32) -> Vec<Update> {
         self.queue.retain(|_, (transmits, _)| *transmits < limit);
         let mut order: Vec<(u32, NodeId)> =
             self.queue.iter().map(|(about, (transmits, _))| (*transmits, *about)).collect();
         sort_by_key(&mut order, |key| *key);
         let mut piggybacked: Vec<Update> = first.into_iter().collect();
         for (_, about) in order {
-            let (transmits, news) = self.queue.get_mut(&about).expect("listed just above");
+            let (transmits, update) = self.queue.get_mut(&about).expect("listed just above");
             if first.is_some_and(|first| first.about == about) {
                 *transmits += 1;
             } else if piggybacked.len() < MAX_PIGGYBACKED {
                 *transmits += 1;
-                piggybacked.push(*news);
+                piggybacked.push(*update);
             }
         }
         self.queue.retain(|_, (transmits, _)| *transmits < limit);
@@ -69,8 +69,8 @@ impl Gossip {
     }
 
     /// Returns the queued updates with their transmit counts.
-    pub fn waiting(&self) -> impl Iterator<Item = (u32, &Update)> {
-        self.queue.values().map(|(transmits, news)| (*transmits, news))
+    pub fn queued(&self) -> impl Iterator<Item = (u32, &Update)> {
+        self.queue.values().map(|(transmits, update)| (*transmits, update))
     }
 }
 
@@ -79,13 +79,13 @@ mod tests {
     use super::*;
     use crate::patterns::failure_detector::swim::member_status::Incarnation;
 
-    fn news(about: u16) -> Update {
-        let standing = MemberStatus::alive(Incarnation::FIRST);
-        Update { about: NodeId(about), standing, by: NodeId(about) }
+    fn alive_update(about: u16) -> Update {
+        let status = MemberStatus::alive(Incarnation::FIRST);
+        Update { about: NodeId(about), standing: status, by: NodeId(about) }
     }
 
-    fn ride(gossip: &mut Gossip, limit: u32) -> Vec<u16> {
-        gossip.ride(None, limit).iter().map(|news| news.about.0).collect()
+    fn piggybacked_ids(gossip: &mut Gossip, limit: u32) -> Vec<u16> {
+        gossip.take_piggyback(None, limit).iter().map(|update| update.about.0).collect()
     }
 
     /// The first three cases come from memberlist's tests.
@@ -103,29 +103,33 @@ mod tests {
     #[test]
     fn least_transmitted_updates_go_first_until_the_limit() {
         let mut gossip = Gossip::default();
-        (0..8).for_each(|about| gossip.hear(news(about)));
-        assert_eq!(ride(&mut gossip, 2), [0, 1, 2, 3, 4, 5]);
-        assert_eq!(ride(&mut gossip, 2), [6, 7, 0, 1, 2, 3]);
-        gossip.hear(news(0));
-        assert_eq!(ride(&mut gossip, 2), [0, 4, 5, 6, 7], "0 is requeued, 1 to 3 have expired");
-        assert_eq!(ride(&mut gossip, 2), [0]);
-        assert_eq!(ride(&mut gossip, 2), [0; 0]);
-        assert_eq!(gossip.waiting().count(), 0);
+        (0..8).for_each(|about| gossip.enqueue(alive_update(about)));
+        assert_eq!(piggybacked_ids(&mut gossip, 2), [0, 1, 2, 3, 4, 5]);
+        assert_eq!(piggybacked_ids(&mut gossip, 2), [6, 7, 0, 1, 2, 3]);
+        gossip.enqueue(alive_update(0));
+        assert_eq!(
+            piggybacked_ids(&mut gossip, 2),
+            [0, 4, 5, 6, 7],
+            "0 is requeued, 1 to 3 have expired"
+        );
+        assert_eq!(piggybacked_ids(&mut gossip, 2), [0]);
+        assert_eq!(piggybacked_ids(&mut gossip, 2), [0; 0]);
+        assert_eq!(gossip.queued().count(), 0);
     }
 
     #[test]
     fn the_update_about_the_receiver_goes_first_and_only_once() {
         let mut gossip = Gossip::default();
-        (0..8).for_each(|about| gossip.hear(news(about)));
-        let piggybacked = gossip.ride(Some(news(7)), 9);
+        (0..8).for_each(|about| gossip.enqueue(alive_update(about)));
+        let piggybacked = gossip.take_piggyback(Some(alive_update(7)), 9);
         assert_eq!(
-            piggybacked.iter().map(|news| news.about.0).collect::<Vec<_>>(),
+            piggybacked.iter().map(|update| update.about.0).collect::<Vec<_>>(),
             [7, 0, 1, 2, 3, 4]
         );
         assert!(
-            gossip.waiting().any(|(transmits, news)| transmits == 1 && news.about == NodeId(7))
+            gossip.queued().any(|(transmits, update)| transmits == 1 && update.about == NodeId(7))
         );
-        let none = Gossip::default().ride(Some(news(3)), 0);
-        assert_eq!(none, [news(3)], "it needs no queue");
+        let none = Gossip::default().take_piggyback(Some(alive_update(3)), 0);
+        assert_eq!(none, [alive_update(3)], "it needs no queue");
     }
 }

@@ -49,26 +49,30 @@ type Cluster = World<FailureDetector>;
 pub(in crate::patterns::failure_detector) fn all() -> Vec<Property<FailureDetector>> {
     vec![
         guarantee(OWNER, Always, |_, world| {
-            no_violation(violations(world).raised.as_ref().map(broken::owner))
+            no_violation(violations(world).foreign_increment.as_ref().map(broken::owner))
         })
         .of_history(),
         guarantee(SUICIDE, Always, |_, world| {
-            no_violation(violations(world).suicide.map(broken::suicide))
+            no_violation(violations(world).declared_self_dead.map(broken::suicide))
         })
         .of_history(),
         guarantee(FORWARD, Always, |_, world| {
-            no_violation(violations(world).backwards.as_ref().map(broken::forward))
+            no_violation(violations(world).stale_update.as_ref().map(broken::forward))
         })
         .of_history(),
         guarantee(REFUTES, Always, refutes).of_history(),
         guarantee(LIVES, Always, |_, world| {
-            no_violation(violations(world).relived.map(|(who, life)| broken::lives(who, life)))
+            no_violation(
+                violations(world).reused_instance.map(|(who, life)| broken::lives(who, life)),
+            )
         })
         .of_history(),
         guarantee(TIME, Always, time_to_refute).of_history().given(requires_suspicion),
         guarantee(WAIT, Always, probe_wait_is_bounded).of_history().given(requires_round_robin),
         guarantee(HASTY, Always, |_, world| {
-            no_violation(violations(world).hasty.map(|(who, about)| broken::hasty(who, about)))
+            no_violation(
+                violations(world).blamed_after_pause.map(|(who, about)| broken::hasty(who, about)),
+            )
         })
         .of_history(),
         guarantee(LEARN, Finally, all_know_of_crashes)
@@ -78,7 +82,7 @@ pub(in crate::patterns::failure_detector) fn all() -> Vec<Property<FailureDetect
             .given(|_| Err(unless::BY_CHANCE.to_string())),
         guarantee(REUNITED, Finally, reunited).given(|_| Err(unless::BY_CHANCE.to_string())),
         guarantee(LIVE, Always, |_, world| {
-            no_violation(violations(world).mistaken.map(|(who, about)| broken::live(who, about)))
+            no_violation(violations(world).false_death.map(|(who, about)| broken::live(who, about)))
         })
         .of_history()
         .given(|_| Err(unless::IMPOSSIBLE.to_string())),
@@ -186,9 +190,14 @@ fn crashed(world: &Cluster) -> impl Iterator<Item = NodeId> {
 }
 
 /// Returns whether `watcher` has had enough time to detect that `who` is down.
-fn had_time(protocol: &FailureDetector, world: &Cluster, watcher: NodeId, who: NodeId) -> bool {
+fn had_time_to_notice(
+    protocol: &FailureDetector,
+    world: &Cluster,
+    watcher: NodeId,
+    who: NodeId,
+) -> bool {
     let history = &world.history().swim;
-    let since = history.could_tell_since(watcher, who);
+    let since = history.detectable_since(watcher, who);
     since.is_some_and(|since| history.now.since(since) > bound(&protocol.swim))
 }
 
@@ -199,7 +208,7 @@ fn lists_as_living(member: &Member, who: NodeId) -> bool {
 fn all_know_of_crashes(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     for who in crashed(world) {
         for (watcher, member) in watchers(world) {
-            if lists_as_living(member, who) && had_time(protocol, world, watcher, who) {
+            if lists_as_living(member, who) && had_time_to_notice(protocol, world, watcher, who) {
                 return Err(broken::learn(watcher, who, member.roster[&who]));
             }
         }
@@ -210,7 +219,7 @@ fn all_know_of_crashes(protocol: &FailureDetector, world: &Cluster) -> CheckResu
 fn had_time_to_detect(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     for who in crashed(world) {
         for (watcher, member) in watchers(world) {
-            if lists_as_living(member, who) && !had_time(protocol, world, watcher, who) {
+            if lists_as_living(member, who) && !had_time_to_notice(protocol, world, watcher, who) {
                 return Err(unless::too_early(watcher, who, bound(&protocol.swim)));
             }
         }
@@ -225,7 +234,7 @@ fn death_spreads_in_time(protocol: &FailureDetector, world: &Cluster) -> CheckRe
     let Some(crash) = &history.crash else { return Ok(()) };
     let Some(declared) = crash.declared else { return Ok(()) };
     let periods = u64::from(config.members.next_power_of_two().trailing_zeros());
-    let known = crash.known(config.members);
+    let known = crash.known_to_all_at(config.members);
     match known.unwrap_or(history.now).since(declared) <= config.period.times(periods) {
         true => Ok(()),
         false => Err(broken::soon(crash.who, periods)),

@@ -12,18 +12,18 @@ use crate::sim::{Fault, NodeId, Span, Time};
 pub struct Violations {
     /// One member listed a peer with an incarnation that the peer had not reached. The last two
     /// elements are the membership list entry and the peer's real incarnation.
-    pub raised: Option<(NodeId, NodeId, MemberStatus, Incarnation)>,
+    pub foreign_increment: Option<(NodeId, NodeId, MemberStatus, Incarnation)>,
     /// A member declared itself dead.
-    pub suicide: Option<NodeId>,
+    pub declared_self_dead: Option<NodeId>,
     /// A member replaced an entry of its membership list with an older update. The last two
     /// elements are the entry before and after.
-    pub backwards: Option<(NodeId, NodeId, MemberStatus, MemberStatus)>,
+    pub stale_update: Option<(NodeId, NodeId, MemberStatus, MemberStatus)>,
     /// A member used an instance number twice: (the member, the instance number).
-    pub relived: Option<(NodeId, u32)>,
+    pub reused_instance: Option<(NodeId, u32)>,
     /// A live member was declared dead.
-    pub mistaken: Option<(NodeId, NodeId)>,
+    pub false_death: Option<(NodeId, NodeId)>,
     /// A member was suspected because the prober was paused.
-    pub hasty: Option<(NodeId, NodeId)>,
+    pub blamed_after_pause: Option<(NodeId, NodeId)>,
 }
 
 /// A crash and the timeline of its detection.
@@ -42,7 +42,7 @@ pub struct Crash {
     /// Time at which it was first declared dead.
     pub declared: Option<Time>,
     /// The time at which each member marked the crashed member as dead.
-    pub heard: SortedMap<NodeId, Time>,
+    pub learned_at: SortedMap<NodeId, Time>,
     /// The members that crashed later and may never learn of this crash.
     pub crashed_later: SortedSet<NodeId>,
 }
@@ -117,7 +117,7 @@ impl History {
                 self.record_update(now, who, *about, *previous, *entry, *from);
             }
             Note::Misses { about, .. } => {
-                let of = self.own(*about);
+                let of = self.own_incarnation(*about);
                 self.record_death(now, who, *about, of);
             }
             Note::Accused { is: entry, .. } if entry.state == State::Suspect => {
@@ -129,17 +129,17 @@ impl History {
                 self.own_incarnations.insert(who, *of);
             }
             Note::Believes => {
-                self.offences.suicide.get_or_insert(who);
+                self.offences.declared_self_dead.get_or_insert(who);
             }
             Note::Leaves { .. } => {
                 self.left.insert(who);
             }
             Note::Begins { of } => {
                 self.left.remove(&who);
-                if of.life <= self.own(who).life {
-                    self.offences.relived.get_or_insert((who, of.life));
+                if of.life <= self.own_incarnation(who).life {
+                    self.offences.reused_instance.get_or_insert((who, of.life));
                 }
-                let own = self.own(who).max(*of);
+                let own = self.own_incarnation(who).max(*of);
                 self.own_incarnations.insert(who, own);
             }
             Note::Overlooks { .. } => self.ignored_pause = Some((who, now)),
@@ -164,7 +164,7 @@ impl History {
                     Some(crash) => {
                         crash.crashed_later.insert(who);
                     }
-                    None => self.crash = Some(Crash::new(who, self.own(who).life, now)),
+                    None => self.crash = Some(Crash::new(who, self.own_incarnation(who).life, now)),
                 }
             }
             Fault::Restart(_) => {
@@ -175,7 +175,7 @@ impl History {
     }
 
     /// Returns the highest incarnation that `who` has announced for itself.
-    pub fn own(&self, who: NodeId) -> Incarnation {
+    pub fn own_incarnation(&self, who: NodeId) -> Incarnation {
         self.own_incarnations.get(&who).copied().unwrap_or(Incarnation::FIRST)
     }
 
@@ -190,7 +190,7 @@ impl History {
     /// - when `who` crashed,
     /// - when any member last learned a higher incarnation of `who`, and
     /// - when `watcher` was last disturbed by a fault, a detected pause or a rejoin.
-    pub fn could_tell_since(&self, watcher: NodeId, who: NodeId) -> Option<Time> {
+    pub fn detectable_since(&self, watcher: NodeId, who: NodeId) -> Option<Time> {
         let down = self.down_since(who)?;
         let incarnation_raised_at =
             self.incarnation_raised_at.get(&who).copied().unwrap_or(Time(0));
@@ -212,15 +212,15 @@ impl History {
         previous: Option<MemberStatus>,
         entry: MemberStatus,
     ) {
-        let own = self.own(about);
+        let own = self.own_incarnation(about);
         if entry.incarnation > own {
-            self.offences.raised.get_or_insert((who, about, entry, own));
+            self.offences.foreign_increment.get_or_insert((who, about, entry, own));
         }
         if let Some(previous) = previous.filter(|previous| !entry.overrides(Some(*previous))) {
-            self.offences.backwards.get_or_insert((who, about, previous, entry));
+            self.offences.stale_update.get_or_insert((who, about, previous, entry));
         }
         if who == about && entry.state == State::Dead {
-            self.offences.suicide.get_or_insert(who);
+            self.offences.declared_self_dead.get_or_insert(who);
         }
     }
 
@@ -238,7 +238,7 @@ impl History {
         }
         let is_own_decision = matches!(from, Source::Silence | Source::Unrefuted(_));
         if is_own_decision && self.ignored_pause == Some((who, now)) {
-            self.offences.hasty.get_or_insert((who, about));
+            self.offences.blamed_after_pause.get_or_insert((who, about));
         }
         match (entry.state, from) {
             (State::Suspect, Source::Silence) => {
@@ -265,28 +265,28 @@ impl History {
     }
 
     /// Records that `who` marked the given incarnation of `about` as dead.
-    fn record_death(&mut self, now: Time, who: NodeId, about: NodeId, of: Incarnation) {
+    fn record_death(&mut self, now: Time, who: NodeId, about: NodeId, incarnation: Incarnation) {
         let gone = self.down.contains_key(&about) || self.left.contains(&about);
-        let is_alive = !gone && self.own(about).life == of.life;
-        if self.dead.insert((about, of.life)) && is_alive {
+        let is_alive = !gone && self.own_incarnation(about).life == incarnation.life;
+        if self.dead.insert((about, incarnation.life)) && is_alive {
             self.false_deaths += 1;
-            self.offences.mistaken.get_or_insert((who, about));
+            self.offences.false_death.get_or_insert((who, about));
         }
         if let Some(crash) = &mut self.crash
-            && (crash.who, crash.life) == (about, of.life)
+            && (crash.who, crash.life) == (about, incarnation.life)
         {
             if is_alive {
                 return;
             }
             crash.declared.get_or_insert(now);
-            crash.heard.entry(who).or_insert(now);
+            crash.learned_at.entry(who).or_insert(now);
         }
     }
 }
 
 impl Crash {
     fn new(who: NodeId, life: u32, at: Time) -> Crash {
-        let (heard, gone) = (SortedMap::new(), SortedSet::new());
+        let (heard, crashed_later) = (SortedMap::new(), SortedSet::new());
         Crash {
             who,
             life,
@@ -294,17 +294,17 @@ impl Crash {
             probed: None,
             suspected: None,
             declared: None,
-            heard,
-            crashed_later: gone,
+            learned_at: heard,
+            crashed_later,
         }
     }
 
     /// Returns the time by which all other members of a group of size `members` had learned of the
     /// crash. Members that crashed before learning of it are ignored.
-    pub fn known(&self, members: u16) -> Option<Time> {
+    pub fn known_to_all_at(&self, members: u16) -> Option<Time> {
         let mut last = self.declared?;
         for id in (0..members).map(NodeId).filter(|id| *id != self.who) {
-            match self.heard.get(&id) {
+            match self.learned_at.get(&id) {
                 Some(time) => last = last.max(*time),
                 None if self.crashed_later.contains(&id) => {}
                 None => return None,

@@ -83,12 +83,12 @@ impl Handler<'_, '_> {
             return self.note(Note::Idle);
         }
         let me = self.io.me();
-        let (life, writing) = (self.member.life_on_disk, self.member.life_in_writing);
+        let (life, pending_life) = (self.member.life_on_disk, self.member.life_in_writing);
         let mut member = match self.config().probe {
             Order::Everybody => Member::founder(me, self.config().members),
-            Order::RoundRobin | Order::Random => Member::returner(life),
+            Order::RoundRobin | Order::Random => Member::restarted(life),
         };
-        member.life_in_writing = writing;
+        member.life_in_writing = pending_life;
         *self.member = member;
         self.boot();
     }
@@ -126,14 +126,14 @@ impl Handler<'_, '_> {
 
     /// Sends a join request to the next seed. `attempts` is the number of requests sent so far.
     /// After trying every seed twice, the member starts a new group.
-    pub(super) fn contact_seed(&mut self, asked: u32) {
+    pub(super) fn contact_seed(&mut self, attempts: u32) {
         let seeds = self.seeds();
-        if asked >= 2 * seeds.len() as u32 {
+        if attempts >= 2 * seeds.len() as u32 {
             self.note(Note::Founds);
             return self.start_probing();
         }
-        self.member.phase = Phase::Joining(asked + 1);
-        let seed = seeds[asked as usize % seeds.len()];
+        self.member.phase = Phase::Joining(attempts + 1);
+        let seed = seeds[attempts as usize % seeds.len()];
         self.note(Note::Seeks { seed });
         let of = self.member.incarnation;
         self.send(seed, Message::Join { of });
@@ -154,24 +154,24 @@ impl Handler<'_, '_> {
             Source::Joins,
         );
         let me = (self.io.me(), MemberStatus::alive(self.member.incarnation));
-        let others = self.member.roster.iter().map(|(id, standing)| (*id, *standing));
+        let others = self.member.roster.iter().map(|(id, status)| (*id, *status));
         let others = others.filter(|(id, _)| *id != who);
         let roster = std::iter::once(me).chain(others).collect();
         self.send(who, Message::Welcome { roster });
     }
 
-    pub(super) fn on_welcome(&mut self, by: NodeId, all: &[(NodeId, MemberStatus)]) {
+    pub(super) fn on_welcome(&mut self, by: NodeId, entries: &[(NodeId, MemberStatus)]) {
         self.line(Line::JoinAgain);
         self.disarm(Timer::Join);
         let now = self.member.periods;
-        for (id, standing) in all {
-            Rc::make_mut(&mut self.member.roster).insert(*id, *standing);
-            if standing.is_living() {
+        for (id, status) in entries {
+            Rc::make_mut(&mut self.member.roster).insert(*id, *status);
+            if status.is_living() {
                 Rc::make_mut(&mut self.member.attended).insert(*id, now);
             }
         }
-        self.note(Note::Joined { known: all.len() as u32 });
-        for (id, _) in all.iter().filter(|(_, standing)| standing.state == State::Suspect) {
+        self.note(Note::Joined { known: entries.len() as u32 });
+        for (id, _) in entries.iter().filter(|(_, status)| status.state == State::Suspect) {
             self.start_suspicion(*id, by);
         }
         self.gossip_alive();

@@ -17,10 +17,10 @@ pub fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>) -> Ve
         Some(crash.periods_until(time(crash)?, config.period) as f64)
     };
     let known = crash.and_then(|crash| {
-        Some(crash.periods_until(crash.known(config.members)?, config.period) as f64)
+        Some(crash.periods_until(crash.known_to_all_at(config.members)?, config.period) as f64)
     });
     let sent = run.flights.iter().filter(|flight| flight.copy_of.is_none()).count();
-    let (judged, silent) = (history.judged as f64, history.unanswered as f64);
+    let (completed, silent) = (history.judged as f64, history.unanswered as f64);
     let number = |value: u32| Some(f64::from(value));
     let values = [
         until(|crash| crash.probed),
@@ -28,7 +28,7 @@ pub fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>) -> Ve
         until(|crash| crash.declared),
         known,
         (history.periods > 0).then(|| sent as f64 / history.periods as f64),
-        (judged > 0.0).then(|| 100.0 * silent / judged),
+        (completed > 0.0).then(|| 100.0 * silent / completed),
         number(history.false_deaths),
         number(history.suspicions),
         number(history.refutations),
@@ -68,13 +68,13 @@ fn expected_probe_failures(protocol: &FailureDetector) -> Option<Theory> {
         Latency::Uniform => Span(protocol.delay.0 * 3 / 2),
         Latency::Exponential | Latency::Pareto => return None,
     };
-    let late = config.answer().0 + slowest.times(4).0 > config.period.0;
+    let late = config.ping_timeout().0 + slowest.times(4).0 > config.period.0;
     let is_broken = protocol.mistake != Mistake::None || !protocol.off.is_empty();
     if late || config.copies > 0 || is_broken {
         return None;
     }
     let delivered = 1.0 - f64::from(config.loss) / 1_000.0;
-    let others = config.k.min(u32::from(config.members) - 2);
-    let mean = 100.0 * unanswered(delivered, 1.0, others);
+    let relays = config.k.min(u32::from(config.members) - 2);
+    let mean = 100.0 * unanswered(delivered, 1.0, relays);
     Some(Theory { metric: "unanswered", mean, source: text::LOSS_FORMULA })
 }

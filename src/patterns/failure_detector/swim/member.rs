@@ -168,7 +168,7 @@ impl Member {
     }
 
     /// Creates a restarted member, which knows only its last instance number.
-    pub fn returner(life_on_disk: u32) -> Member {
+    pub fn restarted(life_on_disk: u32) -> Member {
         let incarnation = Incarnation { life: life_on_disk, number: 0 };
         Member {
             incarnation,
@@ -180,13 +180,13 @@ impl Member {
 
     /// Returns the members that are listed as alive or suspect, sorted by id.
     pub fn living(&self) -> Vec<NodeId> {
-        let living = self.roster.iter().filter(|(_, standing)| standing.is_living());
+        let living = self.roster.iter().filter(|(_, status)| status.is_living());
         living.map(|(id, _)| *id).collect()
     }
 
     /// Returns the group size: the members listed as alive or suspect, plus this member.
-    pub fn group(&self) -> u32 {
-        1 + self.roster.values().filter(|standing| standing.is_living()).count() as u32
+    pub fn group_size(&self) -> u32 {
+        1 + self.roster.values().filter(|status| status.is_living()).count() as u32
     }
 
     /// Returns the peer that has waited longest for a probe from this member, and the length of

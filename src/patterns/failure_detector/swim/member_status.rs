@@ -172,7 +172,7 @@ mod tests {
             |number| MemberStatus::suspect(of(1, number)),
             |number| MemberStatus::dead(of(1, number)),
         );
-        for (test, known, heard, then) in [
+        for (test, known, update, expected) in [
             ("AliveNode_NewNode", None, alive(1), alive(1)),
             ("AliveNode_SuspectNode", Some(suspect(1)), alive(1), suspect(1)),
             ("AliveNode_SuspectNode", Some(suspect(1)), alive(2), alive(2)),
@@ -186,8 +186,8 @@ mod tests {
             ("DeadNode_OldDead, where it stays alive", Some(alive(10)), dead(1), dead(1)),
             ("DeadNode, where it comes back", Some(dead(1)), alive(2), dead(1)),
         ] {
-            let found = known.filter(|known| !heard.overrides(Some(*known))).unwrap_or(heard);
-            assert_eq!(found, then, "{test}");
+            let found = known.filter(|known| !update.overrides(Some(*known))).unwrap_or(update);
+            assert_eq!(found, expected, "{test}");
         }
     }
 
@@ -206,9 +206,9 @@ mod tests {
             for b in &all {
                 assert_eq!(a == b, a.cmp(b) == Ordering::Equal, "{a} {b}");
                 for c in &all {
-                    let merged = |news: [&MemberStatus; 3]| {
-                        news.iter().fold(None, |known: Option<MemberStatus>, news| {
-                            if news.overrides(known) { Some(**news) } else { known }
+                    let merged = |updates: [&MemberStatus; 3]| {
+                        updates.iter().fold(None, |known: Option<MemberStatus>, updates| {
+                            if updates.overrides(known) { Some(**updates) } else { known }
                         })
                     };
                     assert_eq!(merged([a, b, c]), merged([c, a, b]));

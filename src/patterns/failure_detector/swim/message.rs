@@ -26,7 +26,7 @@ pub enum Message {
 
 impl Message {
     /// Returns the piggybacked updates.
-    pub fn news(&self) -> &[Update] {
+    pub fn updates(&self) -> &[Update] {
         match self {
             Message::Ping { news, .. }
             | Message::Ack { news, .. }

@@ -51,7 +51,7 @@ pub use message::{Message, Note, ProbeOutcome, Source, Timer};
 
 pub(super) use cards::{badge, card, glance, lasting};
 pub(super) use measures::{expected, metrics};
-pub(super) use story::{ELSEWHERE, parts, script, tell};
+pub(super) use story::{ELSEWHERE, describe_step, parts, script};
 
 #[doc(hidden)]
 pub use compat::*;
@@ -142,13 +142,13 @@ pub(super) fn read(values: &Values) -> Config {
 impl Config {
     /// Returns the ping timeout, after which indirect probes start. It is a third of the period,
     /// since the SWIM paper requires a period of at least three round trips.
-    pub fn answer(&self) -> Span {
+    pub fn ping_timeout(&self) -> Span {
         Span(self.period.0 / 3)
     }
 
     /// Returns how late a timer may fire before the member concludes that it was paused.
-    pub fn asleep(&self) -> Span {
-        self.answer()
+    pub fn pause_tolerance(&self) -> Span {
+        self.ping_timeout()
     }
 }
 
@@ -179,7 +179,7 @@ pub(super) fn cast(protocol: &FailureDetector) -> Vec<Role> {
 /// list, which comes from its configuration.
 pub(super) fn boot(protocol: &FailureDetector, me: NodeId, before: Option<&Member>) -> Member {
     match (before, protocol.swim.probe) {
-        (Some(before), Order::RoundRobin | Order::Random) => Member::returner(before.life_on_disk),
+        (Some(before), Order::RoundRobin | Order::Random) => Member::restarted(before.life_on_disk),
         _ => Member::founder(me, protocol.swim.members),
     }
 }
@@ -198,8 +198,8 @@ pub(super) fn step(
         Input::Timer(Timer::Answer) => handler.on_ping_timeout(),
         Input::Timer(Timer::Suspicion(about)) => handler.on_suspicion_timeout(about),
         Input::Timer(Timer::Join) => {
-            if let Phase::Joining(asked) = handler.member.phase {
-                handler.contact_seed(asked);
+            if let Phase::Joining(attempts) = handler.member.phase {
+                handler.contact_seed(attempts);
             }
         }
         Input::Forced(life) => {
@@ -246,7 +246,7 @@ pub(super) fn is_corrected(now: &Moment<'_, FailureDetector>) -> bool {
 
 /// Returns the time to keep running after the last intervention, so that every member can detect a
 /// crash.
-pub(super) fn settle(protocol: &FailureDetector) -> Span {
+pub(super) fn settling_time(protocol: &FailureDetector) -> Span {
     let slack = protocol.swim.period.times(5);
     Span(guarantees::bound(&protocol.swim).0 + slack.0)
 }
@@ -259,7 +259,7 @@ pub(super) fn commands() -> Vec<CommandSpec> {
 }
 
 /// Returns the display style of a message.
-pub(super) fn look(message: &Message) -> MessageRole {
+pub(super) fn message_role(message: &Message) -> MessageRole {
     match message {
         Message::Ping { .. } | Message::Heartbeat { .. } => MessageRole::Question,
         Message::Ack { .. } | Message::Welcome { .. } => MessageRole::Answer,
@@ -273,7 +273,7 @@ pub(super) fn look(message: &Message) -> MessageRole {
 /// per incarnation, 2 per member id, and 13 per update or membership list entry (two ids, a state
 /// and an incarnation).
 pub(super) fn bytes(message: &Message) -> u64 {
-    let own = match message {
+    let payload = match message {
         Message::Ping { .. }
         | Message::Join { .. }
         | Message::Leave { .. }
@@ -282,7 +282,7 @@ pub(super) fn bytes(message: &Message) -> u64 {
         Message::PingReq { .. } => 2,
         Message::Welcome { roster } => 13 * roster.len() as u64,
     };
-    24 + own + 13 * message.news().len() as u64
+    24 + payload + 13 * message.updates().len() as u64
 }
 
 /// Returns the stable id of a note.

@@ -57,7 +57,7 @@ impl Handler<'_, '_> {
     pub(super) fn start_probing(&mut self) {
         let period = self.config().period;
         self.member.phase = Phase::In;
-        self.member.due = later(self.io.stopwatch(), period);
+        self.member.due = deadline(self.io.monotonic_now(), period);
         self.io.arm_between(message::Timer::Swim(Timer::Period), Span(0), period);
     }
 
@@ -66,7 +66,7 @@ impl Handler<'_, '_> {
         if self.member.phase != Phase::In {
             return;
         }
-        let late = self.io.stopwatch().since(self.member.due);
+        let late = self.io.monotonic_now().since(self.member.due);
         let was_paused = self.was_paused(late);
         let unanswered = self.member.probe.take();
         // If the member was paused when the ack was due, it does not know whether the target
@@ -83,7 +83,7 @@ impl Handler<'_, '_> {
             return;
         }
         self.member.periods += 1;
-        self.member.due = later(self.io.stopwatch(), period);
+        self.member.due = deadline(self.io.monotonic_now(), period);
         self.arm(Timer::Period, period);
         self.line(Line::ProbePeriod);
         if self.config().probe == Order::Everybody {
@@ -98,7 +98,7 @@ impl Handler<'_, '_> {
     /// Returns whether this member concludes that it was paused. `late` is how long after its
     /// deadline a timer fired. Always returns false if the `blame-no-other` rule is switched off.
     pub(super) fn was_paused(&mut self, late: Span) -> bool {
-        if late <= self.config().asleep() {
+        if late <= self.config().pause_tolerance() {
             return false;
         }
         let blames_no_other = self.line(Line::BlameNoOther);
@@ -141,8 +141,8 @@ impl Handler<'_, '_> {
         let life = self.member.roster[&target].incarnation.life;
         self.member.probe = Some(Probe { target, life, number, route: Route::Straight });
         if self.detector.is_enabled(Line::AskOthers) {
-            let answer = self.config().answer();
-            self.arm(Timer::Answer, answer);
+            let timeout = self.config().ping_timeout();
+            self.arm(Timer::Answer, timeout);
         }
     }
 
@@ -155,14 +155,14 @@ impl Handler<'_, '_> {
         if !self.member.periods.is_multiple_of(others) {
             return;
         }
-        let gone = self.member.roster.iter().filter(|(_, entry)| entry.state == State::Dead);
-        let mut gone: Vec<NodeId> = gone.map(|(id, _)| *id).collect();
+        let candidates = self.member.roster.iter().filter(|(_, entry)| entry.state == State::Dead);
+        let mut candidates: Vec<NodeId> = candidates.map(|(id, _)| *id).collect();
         let unknown = self.seeds().into_iter().filter(|id| !self.member.roster.contains_key(id));
-        gone.extend(unknown);
-        if gone.is_empty() || !self.line(Line::LookAgain) {
+        candidates.extend(unknown);
+        if candidates.is_empty() || !self.line(Line::LookAgain) {
             return;
         }
-        let target = gone[self.io.roll(gone.len() as u32) as usize];
+        let target = candidates[self.io.roll(candidates.len() as u32) as usize];
         self.note(Note::LooksAgain { target });
         self.ping(target);
     }
@@ -181,16 +181,16 @@ impl Handler<'_, '_> {
     /// (Lifeguard's buddy system).
     pub(super) fn piggyback_for(&mut self, to: NodeId) -> Vec<Update> {
         let by = self.io.me();
-        let standing = self.member.roster.get(&to).copied();
-        let first = standing.filter(|standing| standing.state != State::Alive);
+        let status = self.member.roster.get(&to).copied();
+        let first = status.filter(|status| status.state != State::Alive);
         let first = first.filter(|_| self.line(Line::TellSuspect));
-        let first = first.map(|standing| Update { about: to, standing, by });
-        let has_news = self.member.gossip.waiting().next().is_some();
-        let limit = match has_news && self.line(Line::SpreadNews) {
-            true => retransmit_limit(self.config().gossip, self.member.group()),
+        let first = first.map(|status| Update { about: to, standing: status, by });
+        let has_updates = self.member.gossip.queued().next().is_some();
+        let limit = match has_updates && self.line(Line::SpreadNews) {
+            true => retransmit_limit(self.config().gossip, self.member.group_size()),
             false => 0,
         };
-        self.member.gossip.ride(first, limit)
+        self.member.gossip.take_piggyback(first, limit)
     }
 
     /// Sends ping-reqs to `k` other members after the direct ping has timed out.
@@ -239,8 +239,8 @@ impl Handler<'_, '_> {
         self.line(Line::OnPingReq);
         self.apply_piggybacked(asker, news);
         let period = self.member.periods;
-        let own = self.ping(target);
-        self.member.errands.insert(own, IndirectProbe { asker, number, period });
+        let own_number = self.ping(target);
+        self.member.errands.insert(own_number, IndirectProbe { asker, number, period });
     }
 
     pub(super) fn on_ack(
@@ -271,6 +271,6 @@ impl Handler<'_, '_> {
     }
 }
 
-pub(super) fn later(now: crate::sim::LocalTime, span: Span) -> crate::sim::LocalTime {
+pub(super) fn deadline(now: crate::sim::LocalTime, span: Span) -> crate::sim::LocalTime {
     crate::sim::LocalTime(now.0.saturating_add_unsigned(span.0))
 }

@@ -37,10 +37,10 @@ fn victim(protocol: &FailureDetector) -> NodeId {
 pub fn script(protocol: &FailureDetector) -> Vec<Cue<FailureDetector>> {
     let (period, victim) = (protocol.swim.period, victim(protocol));
     let fault = |fault| Intervention::Fault(fault);
-    let known = move |now: &Now| {
+    let all_know = move |now: &Now| {
         notes(now).any(|(_, note)| marked_dead(note) == Some(victim)) && is_dead_to_all(now, victim)
     };
-    let back = move |now: &Now| {
+    let has_rejoined = move |now: &Now| {
         notes(now).any(|(who, note)| {
             let joined = matches!(note, Note::Joined { .. } | Note::Founds);
             let heard = matches!(note, Note::HearsAgain { about } if *about == victim);
@@ -55,8 +55,8 @@ pub fn script(protocol: &FailureDetector) -> Vec<Cue<FailureDetector>> {
     }
     vec![
         crash,
-        Cue::once(known, period, fault(Fault::Restart(victim))),
-        Cue::once(back, period.times(3), fault(Fault::Pause(SLOW))),
+        Cue::once(all_know, period, fault(Fault::Restart(victim))),
+        Cue::once(has_rejoined, period.times(3), fault(Fault::Pause(SLOW))),
         Cue::once(
             |now| !now.world.is_up(SLOW) && is_newly_suspected(now, SLOW),
             Span(period.0 / 2),
@@ -262,11 +262,11 @@ fn joins(now: &Now) -> Option<String> {
     let mut welcomes = sent
         .filter(|flight| matches!(flight.message, message::Message::Swim(Message::Welcome { .. })));
     let name = welcomes.next()?.name;
-    let is_news = find(now, |_, note| match note {
+    let join_update = find(now, |_, note| match note {
         Note::Learns { from: Source::Joins, .. } => Some(()),
         _ => None,
     });
-    let spreads = is_news.is_some() && now.protocol.is_enabled(Line::SpreadNews);
+    let spreads = join_update.is_some() && now.protocol.is_enabled(Line::SpreadNews);
     Some(text::joins(name.from, name.to, spreads))
 }
 
@@ -289,7 +289,7 @@ fn refutes(now: &Now) -> Option<String> {
 }
 
 fn false_death(now: &Now) -> Option<String> {
-    let (who, about) = now.world.history().swim.offences.mistaken?;
+    let (who, about) = now.world.history().swim.offences.false_death?;
     Some(text::false_death(who, about))
 }
 
@@ -379,7 +379,7 @@ fn pause_reaction_answer(now: &Now) -> Option<usize> {
 
 /// Returns a specific description for steps that the generic one does not fit: a completed fsync,
 /// and a command that has an effect.
-pub fn tell(now: &Now) -> Option<String> {
+pub fn describe_step(now: &Now) -> Option<String> {
     if now.step.applied.outcome != Outcome::Done {
         return None;
     }

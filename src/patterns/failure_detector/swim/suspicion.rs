@@ -83,7 +83,7 @@ mod tests {
     /// memberlist's `TestSuspicion_remainingSuspicionTime`. Elapsed and remaining times are in ms.
     #[test]
     fn confirmations_shorten_the_timeout() {
-        let (least, most) = (Span::seconds(2), Span::seconds(30));
+        let (min, max) = (Span::seconds(2), Span::seconds(30));
         for (confirmed, elapsed, left) in [
             (0, 0, 30_000),
             (1, 2_000, 14_000),
@@ -92,17 +92,17 @@ mod tests {
             (4, 5_000, -3_000),
             (5, 10_000, -8_000),
         ] {
-            let timeout = timeout(confirmed, 3, least, most).0 as i64;
+            let timeout = timeout(confirmed, 3, min, max).0 as i64;
             assert_eq!(timeout - elapsed * 1_000, left * 1_000, "{confirmed}");
         }
         // The cases of memberlist's `TestSuspicion_Timer`, which uses a real clock and therefore a
         // tolerance of 25 ms.
-        let (least, most) = (Span::ms(500), Span::seconds(2));
+        let (min, max) = (Span::ms(500), Span::seconds(2));
         for (confirmed, ms) in [(0, 2_000), (1, 1_250), (2, 810), (3, 500)] {
-            let found = timeout(confirmed, 3, least, most);
+            let found = timeout(confirmed, 3, min, max);
             assert!(found.0.abs_diff(ms * 1_000) < 25_000, "{confirmed}: {found}");
         }
-        assert_eq!(timeout(0, 0, least, most), least, "nobody can confirm");
+        assert_eq!(timeout(0, 0, min, max), min, "nobody can confirm");
     }
 
     #[test]

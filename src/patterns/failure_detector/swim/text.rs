@@ -245,14 +245,14 @@ pub enum Audience {
 
 pub fn suspect(who: NodeId, about: NodeId, time: Span, audience: Audience) -> String {
     let (who, about) = (member(who), member(about));
-    let news = match audience {
+    let dissemination = match audience {
         Audience::Everybody => "The news rides on pings and acks.",
         Audience::Suspect => "The news rides only on messages to the suspect itself.",
         Audience::Nobody => "No other member is told.",
     };
     format!(
         "{who} got no answer from {about}, so it suspects a crash. But {about} may only be slow: \
-         it has {time} to refute the suspicion. {news}"
+         it has {time} to refute the suspicion. {dissemination}"
     )
 }
 
@@ -322,14 +322,18 @@ pub fn new_instance(who: NodeId, life: u32) -> String {
     )
 }
 
-pub fn joins(who: NodeId, about: NodeId, is_news: bool) -> String {
-    let news = match is_news {
+pub fn joins(who: NodeId, about: NodeId, is_gossiped: bool) -> String {
+    let dissemination = match is_gossiped {
         true => {
             " The news rides on pings and acks, and a member that hears it adds it to its round."
         }
         false => "",
     };
-    format!("{} lets {} in and sends it its list of members.{news}", member(who), member(about))
+    format!(
+        "{} lets {} in and sends it its list of members.{dissemination}",
+        member(who),
+        member(about)
+    )
 }
 
 pub fn pause(who: NodeId) -> String {
@@ -341,8 +345,8 @@ pub fn pause(who: NodeId) -> String {
 }
 
 /// Describes a refutation. `ack_clears_suspicion` is true only if a rule is switched off.
-pub fn refutes(who: NodeId, of: Incarnation, answers_clear: bool) -> String {
-    let why = match answers_clear {
+pub fn refutes(who: NodeId, of: Incarnation, ack_clears_suspicion: bool) -> String {
+    let why = match ack_clears_suspicion {
         true => "",
         false => " An ack alone would not clear it: only a higher incarnation does.",
     };
@@ -482,7 +486,7 @@ pub fn message_name(message: &Message) -> &'static str {
 /// Returns the name of a message on the page, with its first piggybacked update.
 pub fn message_title(message: &Message) -> String {
     let name = message_name(message);
-    let [first, rest @ ..] = message.news() else { return name.to_string() };
+    let [first, rest @ ..] = message.updates() else { return name.to_string() };
     let verb = if first.standing.state == State::Left { "has" } else { "is" };
     let more = if rest.is_empty() { String::new() } else { format!(" + {} more", rest.len()) };
     format!("{name} + “{} {verb} {}”{more}", first.about.0 + 1, first.standing.state)
@@ -490,7 +494,7 @@ pub fn message_title(message: &Message) -> String {
 
 /// Returns a member's state in words, followed by its instance or incarnation number. The number is
 /// omitted for the first incarnation of the first instance.
-fn standing(is: MemberStatus) -> String {
+fn describe_status(is: MemberStatus) -> String {
     let state = match is.state {
         State::Alive => "alive",
         State::Suspect => "a suspect",
@@ -517,7 +521,7 @@ impl fmt::Display for Message {
             Message::Leave { .. } => f.write_str("LEAVE")?,
             Message::Heartbeat { .. } => f.write_str("HEARTBEAT")?,
         }
-        match self.news() {
+        match self.updates() {
             [] => Ok(()),
             [only] => write!(f, " +{only}"),
             [first, rest @ ..] => write!(f, " +{first} +{}", rest.len()),
@@ -617,8 +621,8 @@ fn describe_update(
             write!(f, "{about} answers, so it raises the incarnation of {about} to {of}.")
         }
         (_, Source::Joins) => write!(f, "It lets {about} in as instance {}.", is.incarnation.life),
-        (_, Source::Told(_)) => write!(f, "It hears that {about} is {}.", standing(is)),
-        _ => write!(f, "{about} says that it is {}.", standing(is)),
+        (_, Source::Told(_)) => write!(f, "It hears that {about} is {}.", describe_status(is)),
+        _ => write!(f, "{about} says that it is {}.", describe_status(is)),
     }
 }
 
@@ -756,14 +760,14 @@ pub mod broken {
         format!("{} starts as instance {life} again", member(who))
     }
 
-    pub fn time(who: NodeId, about: NodeId, after: Span, least: Span) -> String {
+    pub fn time(who: NodeId, about: NodeId, after: Span, min_timeout: Span) -> String {
         let (who, about) = (member(who), member(about));
-        format!("{who} declares {about} dead after {after}, but it had {least} at least")
+        format!("{who} declares {about} dead after {after}, but it had {min_timeout} at least")
     }
 
-    pub fn wait(by: NodeId, who: NodeId, waited: u32, most: u32) -> String {
+    pub fn wait(by: NodeId, who: NodeId, waited: u32, limit: u32) -> String {
         let (by, who) = (member(by), member(who));
-        format!("{who} has waited for {waited} periods to be pinged by {by}; {most} are allowed")
+        format!("{who} has waited for {waited} periods to be pinged by {by}; {limit} are allowed")
     }
 
     pub fn hasty(who: NodeId, about: NodeId) -> String {
@@ -900,7 +904,7 @@ pub mod card {
         format!("Suspects {}", pluralize(count as u64, "member"))
     }
 
-    pub fn is(id: NodeId, is: MemberStatus) -> String {
+    pub fn member_status(id: NodeId, is: MemberStatus) -> String {
         format!("{} is {is}.", member(id))
     }
 
@@ -918,20 +922,20 @@ pub mod card {
         )
     }
 
-    pub fn waits(target: NodeId, others_try: bool) -> String {
-        let how = if others_try { "others ping it, too" } else { "pinged, no ack yet" };
+    pub fn waits(target: NodeId, is_indirect: bool) -> String {
+        let how = if is_indirect { "others ping it, too" } else { "pinged, no ack yet" };
         format!("{}: {how}", member(target))
     }
 
-    pub fn to_refute(time: Span, has: u32, wanted: u32) -> String {
+    pub fn to_refute(time: Span, confirmations: u32, wanted: u32) -> String {
         match wanted {
             0 => format!("{time} to refute"),
-            _ => format!("{time} to refute, confirmations: {has} of {wanted}"),
+            _ => format!("{time} to refute, confirmations: {confirmations} of {wanted}"),
         }
     }
 
-    pub fn transmit_count(news: impl std::fmt::Display, told: u32, most: u32) -> String {
-        format!("{news}: told {told} of {most} times.")
+    pub fn transmit_count(update: impl std::fmt::Display, sent: u32, limit: u32) -> String {
+        format!("{update}: told {sent} of {limit} times.")
     }
 
     pub fn update_count(count: usize) -> String {

@@ -33,10 +33,12 @@ pub fn first_probe_random(members: u32) -> f64 {
 /// Returns the expected periods until a crashed member is first probed, with shuffled round-robin
 /// targets. The crash occurs `elapsed` whole periods after all members started a round. Only
 /// `elapsed` modulo the length of a round matters, and a round lasts `members` − 1 periods.
-pub fn first_probe_round_robin(members: u32, passed: u32) -> f64 {
+pub fn first_probe_round_robin(members: u32, elapsed: u32) -> f64 {
     let others = members.saturating_sub(1).max(1);
-    let passed = passed % others;
-    (0..2 * others).map(|j| libm::pow(miss_probability(others, passed, j), f64::from(others))).sum()
+    let elapsed = elapsed % others;
+    (0..2 * others)
+        .map(|j| libm::pow(miss_probability(others, elapsed, j), f64::from(others)))
+        .sum()
 }
 
 /// Returns the expected periods until a crashed member is first probed, in a large group of which
@@ -62,16 +64,16 @@ pub fn false_detection(delivered: f64, up: f64, k: u32) -> f64 {
 /// Returns the probability that one prober does not probe a given member within the next `j`
 /// periods. The prober is `elapsed` periods into a round of `others` periods, in which the member's
 /// position is uniformly random.
-fn miss_probability(others: u32, passed: u32, j: u32) -> f64 {
+fn miss_probability(others: u32, elapsed: u32, j: u32) -> f64 {
     let m = f64::from(others);
-    let left = others - passed;
+    let left = others - elapsed;
     if j <= left {
         return 1.0 - f64::from(j) / m;
     }
     // `j` reaches into the next round. The member is missed only if its turn in the current round
     // came before the crash, and its turn in the next round has not come yet.
     let into = (j - left).min(others);
-    f64::from(passed) / m * (1.0 - f64::from(into) / m)
+    f64::from(elapsed) / m * (1.0 - f64::from(into) / m)
 }
 
 #[cfg(test)]
@@ -127,7 +129,7 @@ mod tests {
     #[test]
     fn the_formula_matches_simulated_rounds() {
         let mut random = Random::Seeded(Random::stream(11, Tag::Test, [0; 3]));
-        for (members, passed) in [(3, 0), (3, 1), (5, 2), (8, 0), (8, 5)] {
+        for (members, elapsed) in [(3, 0), (3, 1), (5, 2), (8, 0), (8, 5)] {
             let living: Vec<NodeId> = (0..members as u16 - 1).map(NodeId).collect();
             let runs = 20_000;
             let mut total = 0;
@@ -135,16 +137,16 @@ mod tests {
                 let first = |_| {
                     let mut round = Round::default();
                     let mut probe = || round.next(&living, |sides| random.roll(sides));
-                    (0..passed).for_each(|_| assert!(probe().is_some()));
+                    (0..elapsed).for_each(|_| assert!(probe().is_some()));
                     1 + (0..).take_while(|_| probe() != Some(NodeId(0))).count()
                 };
                 total += (0..members - 1).map(first).min().expect("at least one prober");
             }
             let mean = total as f64 / f64::from(runs);
-            let expected = first_probe_round_robin(members, passed);
+            let expected = first_probe_round_robin(members, elapsed);
             // The standard deviation of one run is below 1, so five standard errors over 20,000
             // runs are at most 5 / √20,000 ≈ 0.035.
-            assert!((mean - expected).abs() < 0.035, "{members} {passed}: {mean} {expected}");
+            assert!((mean - expected).abs() < 0.035, "{members} {elapsed}: {mean} {expected}");
         }
     }
 }

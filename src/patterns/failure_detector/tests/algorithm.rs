@@ -38,8 +38,9 @@ fn the_shortest_run_without_a_rule_is_found() {
 #[test]
 fn a_mistake_is_a_line_that_is_off() {
     let more = ["latency=exponential&delay=200ms&dup=20%", "model=logistic&do=5s.freeze.M.4000"];
-    let of_members = RULES.iter().position(|rule| rule.line == "shuffled-round").expect("a rule");
-    let (monitor, members) = RULES.split_at(of_members);
+    let first_swim_rule =
+        RULES.iter().position(|rule| rule.line == "shuffled-round").expect("a rule");
+    let (monitor, members) = RULES.split_at(first_swim_rule);
     rules::check_legacy_links::<FailureDetector>(monitor, &more);
     let more = ["detector=swim", "detector=swim&members=5&loss=20%&do=6s.crash.M1"];
     rules::check_legacy_links::<FailureDetector>(members, &more);
@@ -52,11 +53,11 @@ fn monitor_events_run_several_lines_and_highlight_one() {
     assert_eq!(at("heard"), (vec!["on-heartbeat", "learn-gap", "trust-again"], "trust-again"));
     let alerts = ["while-silent", "sigma-floor", "true-tail", "alert"];
     assert_eq!(at("alerts"), (alerts.to_vec(), "alert"));
-    let (lines, present) = at("suspects");
-    assert_eq!(present, "replace");
+    let (lines, highlighted) = at("suspects");
+    assert_eq!(highlighted, "replace");
     assert!(lines.contains(&"suspect") && lines.contains(&"fail-over"), "{lines:?}");
-    let (lines, present) = at("heard-after-outage");
-    assert_eq!(present, "fail-back");
+    let (lines, highlighted) = at("heard-after-outage");
+    assert_eq!(highlighted, "fail-back");
     assert!(lines.contains(&"skip-outage") && !lines.contains(&"learn-gap"), "{lines:?}");
     assert_eq!(at("standby-ready").1, "ask-standby");
     assert_eq!(at("failover").1, "ready-first");
@@ -71,9 +72,9 @@ fn swim_events_run_several_lines_and_highlight_one() {
     let at = |fact: &str| rules::highlighted_lines(&trace, events(&trace, fact)[0]);
     assert_eq!(at("pings"), (vec!["probe-period", "shuffled-round"], "probe-period"));
     assert_eq!(at("asks-others"), (vec!["no-ack", "ask-others"], "ask-others"));
-    let (lines, present) = at("suspects");
+    let (lines, highlighted) = at("suspects");
     assert!(lines.starts_with(&["probe-period", "suspect-silent"]), "{lines:?}");
-    assert_eq!(present, "time-to-refute");
+    assert_eq!(highlighted, "time-to-refute");
     assert_eq!(at("declares-dead").1, "declare-dead");
     assert_eq!(at("new-instance").1, "join-again");
     assert_eq!(at("was-paused").1, "blame-no-other");
@@ -92,10 +93,10 @@ fn the_listing_follows_the_settings() {
     assert!(!listing("").has("limit"));
     assert!(!text("action=restart").contains("Gateway") && text("").contains("Gateway"));
     assert!(!text("action=alert").contains("Replace"));
-    assert_eq!(switch("", "true-tail"), Some(true));
-    assert_eq!(switch("off=true-tail", "true-tail"), Some(false));
-    assert_eq!(switch("model=logistic", "true-tail"), None, "no rule of this model");
-    assert_eq!(switch("sigma_min=1ms", "sigma-floor"), Some(false));
+    assert_eq!(is_switched_on("", "true-tail"), Some(true));
+    assert_eq!(is_switched_on("off=true-tail", "true-tail"), Some(false));
+    assert_eq!(is_switched_on("model=logistic", "true-tail"), None, "no rule of this model");
+    assert_eq!(is_switched_on("sigma_min=1ms", "sigma-floor"), Some(false));
     let names: Vec<&str> = RULES.iter().map(|rule| rule.line).collect();
     let listed = ["", "detector=swim"].map(|query| run(query).algorithm);
     let lines = listed.iter().flat_map(|listed| listed.lines());
@@ -114,8 +115,8 @@ fn members_have_a_listing_of_their_own() {
         ("probe=random", "shuffled-round"),
         ("gossip=0", "spread-news"),
     ] {
-        assert_eq!(switch("detector=swim", id), Some(true));
-        assert_eq!(switch(&format!("detector=swim&{query}"), id), Some(false));
+        assert_eq!(is_switched_on("detector=swim", id), Some(true));
+        assert_eq!(is_switched_on(&format!("detector=swim&{query}"), id), Some(false));
     }
     assert!(text("suspicion=0").contains("view[target] = dead"));
     assert!(text("off=time-to-refute").contains("view[target] = dead"));
@@ -124,7 +125,7 @@ fn members_have_a_listing_of_their_own() {
 }
 
 /// Returns whether a listed line is switched on, or `None` if it has no switch.
-fn switch(query: &str, id: &str) -> Option<bool> {
+fn is_switched_on(query: &str, id: &str) -> Option<bool> {
     let link = Link::parse(&format!("failure-detector?{query}"));
     let values = FailureDetector::params().resolve(&link.params).0;
     let algorithm = FailureDetector::new(&values).algorithm();
@@ -134,23 +135,23 @@ fn switch(query: &str, id: &str) -> Option<bool> {
 
 #[test]
 fn every_variant_lists_its_own_lines_within_the_column() {
-    let hear = "every-period send-heartbeat first-heartbeat on-heartbeat newer-only skip-outage \
+    let heartbeat_lines = "every-period send-heartbeat first-heartbeat on-heartbeat newer-only skip-outage \
                 learn-gap trust-again while-silent";
     let failover = "two-thresholds fail-over replace repeat-orders fail-back latest-order \
                     ask-standby ready-first move-back start-instance";
-    for (model, judge) in [
+    for (model, model_lines) in [
         ("normal", "sigma-floor true-tail alert"),
         ("logistic", "sigma-floor true-tail alert"),
         ("exponential", "true-tail alert"),
         ("timeout", "limit"),
         ("adaptive", "limit"),
     ] {
-        for (action, act) in [
+        for (action, action_lines) in [
             ("failover", failover),
             ("restart", "two-thresholds replace repeat-orders start-instance"),
             ("alert", ""),
         ] {
-            let ids = format!("{hear} {judge} suspect own-pause {act}");
+            let ids = format!("{heartbeat_lines} {model_lines} suspect own-pause {action_lines}");
             rules::assert_lines::<FailureDetector>(&format!("model={model}&action={action}"), &ids);
         }
     }

@@ -35,13 +35,16 @@ fn yearly_nines(downtime_s: f64) -> f64 {
 
 #[test]
 fn claim_13_failover_lowers_downtime() {
-    let alone = downtime_s("action=alert");
+    let alerts_only = downtime_s("action=alert");
     let restarts = downtime_s("action=restart&start=30s");
     let failover = downtime_s("action=failover&start=30s");
-    assert!(failover < restarts && restarts < alone, "{failover} s, {restarts} s, {alone} s");
+    assert!(
+        failover < restarts && restarts < alerts_only,
+        "{failover} s, {restarts} s, {alerts_only} s"
+    );
     // With alerts only, each of the 26 process crashes lasts until an operator acts after 600 s,
     // and each of the 4 reboots takes 120 s. That is 16,080 s a year, or 3.3 nines.
-    assert!((3.25..3.35).contains(&yearly_nines(alone)), "{alone}");
+    assert!((3.25..3.35).contains(&yearly_nines(alerts_only)), "{alerts_only}");
     assert!((4.0..4.1).contains(&yearly_nines(restarts)), "{restarts}");
     // With failover, clients wait about 1 s for the detection of each of the 30 crashes. They also
     // wait during the garbage collection pauses, which trigger no failover.
@@ -77,11 +80,11 @@ fn claim_13_each_detector_has_its_nines() {
 
 #[test]
 fn the_experiments_have_the_stated_downtimes() {
-    let two = |action: &str| {
+    let downtime = |action: &str| {
         let query = format!("services=1&workload=empty&start=30s&action={action}&do=20s.stop.S1");
         metric(&run(&query), "downtime_ms").expect("downtime")
     };
-    let (failover, restarts) = (two("failover"), two("restart"));
+    let (failover, restarts) = (downtime("failover"), downtime("restart"));
     assert!(failover < 1_500.0 && restarts > 31_000.0, "{failover} {restarts}");
     // Five nines leave 5.26 minutes a year.
     assert!((nines(1.0 - 315.36 / YEAR_S) - 5.0).abs() < 1e-9);

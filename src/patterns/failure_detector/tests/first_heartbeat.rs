@@ -165,9 +165,9 @@ fn the_pause_guard_covers_external_and_gc_pauses() {
             for act in [pause, freeze] {
                 let guarded = run(&format!("{base}&{act}"));
                 assert_eq!(metric(&guarded, "false_alarms"), Some(0.0), "{model} {act}");
-                let trusting = run(&format!("mistake=no-pause-guard&{base}&{act}"));
-                assert_eq!(metric(&trusting, "false_alarms"), Some(4.0), "{model} {act}");
-                let at = first_time_of(&trusting, "suspects");
+                let unguarded = run(&format!("mistake=no-pause-guard&{base}&{act}"));
+                assert_eq!(metric(&unguarded, "false_alarms"), Some(4.0), "{model} {act}");
+                let at = first_time_of(&unguarded, "suspects");
                 assert_eq!(at, Time((from + ms) * 1_000), "{model} {act}");
             }
         }

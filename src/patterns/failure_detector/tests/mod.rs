@@ -41,8 +41,8 @@ fn run_experiment(id: &str) -> Trace {
 
 /// Returns the indices of the events that have a note with the id `fact`, in order.
 pub(super) fn events(trace: &Trace, fact: &str) -> Vec<u32> {
-    let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
-    (0..=trace.last()).filter(is_it).collect()
+    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+    (0..=trace.last()).filter(has_fact).collect()
 }
 
 /// Returns the time at which `fact` is first reported.
@@ -86,16 +86,17 @@ fn claim_1_a_crash_is_found_at_the_closed_form_time() {
 /// Covers several heartbeat intervals and models, including runs in which σ is far above its floor.
 #[test]
 fn every_model_suspects_at_its_closed_form_time() {
-    for (heartbeat, beats) in [(50_000_u64, 100_u64), (250_000, 12), (1_000_000, 5), (5_000_000, 3)]
+    for (heartbeat, heartbeats) in
+        [(50_000_u64, 100_u64), (250_000, 12), (1_000_000, 5), (5_000_000, 3)]
     {
         for phi in [0.5, 1.0, 8.0, 16.0] {
-            let stop = heartbeat * beats + heartbeat / 2 + 40_000;
+            let stop = heartbeat * heartbeats + heartbeat / 2 + 40_000;
             let base = format!(
                 "services=1&latency=constant&delay=20ms&workload=empty&heartbeat={heartbeat}us&\
                  phi={phi}&sigma_min=10ms&timeout=7s"
             );
             let mut gaps = Gaps::around(Span(heartbeat));
-            (0..beats).for_each(|_| gaps.push(Span(heartbeat), 100));
+            (0..heartbeats).for_each(|_| gaps.push(Span(heartbeat), 100));
             let (mean, sigma) = (gaps.mean_us(), gaps.variance_us2().sqrt().max(10_000.0));
             for (model, us) in [
                 ("normal", mean + sigma * phi::normal_at(phi)),
@@ -109,7 +110,7 @@ fn every_model_suspects_at_its_closed_form_time() {
                     continue;
                 }
                 let trace = run(&format!("{base}&model={model}&do={stop}us.stop.S1"));
-                let last = heartbeat * beats + heartbeat / 2 + 20_000;
+                let last = heartbeat * heartbeats + heartbeat / 2 + 20_000;
                 let found = first_time_of(&trace, "suspects").0 - last;
                 assert_eq!(found, us.ceil() as u64, "{model} {heartbeat} {phi}");
             }
@@ -165,11 +166,11 @@ fn claim_3_between_the_thresholds_there_is_an_alert_but_no_failover() {
 #[test]
 fn claim_6_lost_heartbeats_slow_down_detection() {
     let probe = "services=1&workload=probe&action=alert&pause=3s";
-    let theirs: Vec<f64> = [0, 10, 25, 40]
+    let detection_ms: Vec<f64> = [0, 10, 25, 40]
         .iter()
         .map(|loss| mean(&format!("{probe}&loss={loss}%"), "detection_ms", 80))
         .collect();
-    assert!(theirs.is_sorted_by(|a, b| a + 300.0 < *b), "{theirs:?}");
+    assert!(detection_ms.is_sorted_by(|a, b| a + 300.0 < *b), "{detection_ms:?}");
     let trace = run_experiment("lost-heartbeats");
     assert!(metric(&trace, "detection_ms") > Some(6_000.0), "4 s without loss");
 }
@@ -189,8 +190,8 @@ fn claim_8_a_paused_monitor_suspects_no_service() {
     assert_eq!(count(&trace, "was-paused"), 1);
     assert_eq!(metric(&trace, "false_alarms"), Some(0.0));
     assert_holds(&trace, AWAKE);
-    let blames = run_experiment("own-pause");
-    assert_eq!(metric(&blames, "false_alarms"), Some(4.0), "everybody");
+    let unguarded = run_experiment("own-pause");
+    assert_eq!(metric(&unguarded, "false_alarms"), Some(4.0), "everybody");
     // An external pause or a forward clock jump causes no false alarm either.
     for act in ["5200ms.pause.M~10200ms.resume.M", "5200ms.clock.M.5s,100%"] {
         let trace = run(&format!("workload=empty&do={act}"));
@@ -221,8 +222,8 @@ fn every_broken_rule_breaks_a_guarantee() {
         assert_violated(&trace, property);
         assert_eq!(promised(&trace, property), Ok(()), "{id}");
         let link = experiment::<FailureDetector>(id);
-        let word = link.split('&').find(|part| part.starts_with("mistake=")).expect("a rule");
-        assert_no_violations(&run(&link.replace(word, "mistake=none")));
+        let mistake = link.split('&').find(|part| part.starts_with("mistake=")).expect("a rule");
+        assert_no_violations(&run(&link.replace(mistake, "mistake=none")));
     }
 }
 
@@ -249,7 +250,7 @@ fn a_machine_that_crashes_comes_back() {
     assert_eq!(metric(&trace, "detected"), Some(1.0));
     assert_eq!(metric(&trace, "needless"), Some(0.0));
     assert_eq!(count(&trace, "failback"), 1);
-    let progress = crate::patterns::testing::standing(&trace, PROGRESS);
+    let progress = crate::patterns::testing::property_status(&trace, PROGRESS);
     assert!(matches!(progress, crate::run::trace::PropertyStatus::Reached(_)), "{progress:?}");
     assert_holds(&trace, SERVED);
 }

@@ -67,11 +67,11 @@ fn timeouts(network: fn(u64) -> String) -> Vec<(f64, f64)> {
 
 /// Linearly interpolates y at x = `at` between the (x, y) pairs in `points`.
 #[track_caller]
-fn interpolate(tried: impl Iterator<Item = (f64, f64)>, at: f64) -> f64 {
-    let tried: Vec<(f64, f64)> = tried.collect();
+fn interpolate(points: impl Iterator<Item = (f64, f64)>, at: f64) -> f64 {
+    let points: Vec<(f64, f64)> = points.collect();
     let holds = |pair: &&[(f64, f64)]| (pair[0].0 - at) * (pair[1].0 - at) <= 0.0;
-    let pair = tried.windows(2).find(holds);
-    let [a, b] = pair.unwrap_or_else(|| panic!("{at} is not in {tried:?}")) else {
+    let pair = points.windows(2).find(holds);
+    let [a, b] = pair.unwrap_or_else(|| panic!("{at} is not in {points:?}")) else {
         unreachable!("windows of two");
     };
     let share = (at - a.0) / (b.0 - a.0);
@@ -91,15 +91,18 @@ fn claim_5_learning_helps_where_links_differ() {
         [("model=normal&phi=4", 0.3, 0.85), ("model=adaptive&margin=30", 0.6, 0.95)]
     {
         let (alarms, detection) = quality(model, mixed_links, 24);
-        let theirs = interpolate(fixed.iter().map(|(alarms, took)| (*took, *alarms)), detection);
-        assert!(alarms < fewer * theirs, "{model}: {alarms} of {theirs} at {detection} ms");
-        let theirs = interpolate(fixed.iter().copied(), alarms);
-        assert!(detection < faster * theirs, "{model}: {detection} ms, not {theirs}, at {alarms}");
+        let baseline = interpolate(fixed.iter().map(|(alarms, took)| (*took, *alarms)), detection);
+        assert!(alarms < fewer * baseline, "{model}: {alarms} of {baseline} at {detection} ms");
+        let baseline = interpolate(fixed.iter().copied(), alarms);
+        assert!(
+            detection < faster * baseline,
+            "{model}: {detection} ms, not {baseline}, at {alarms}"
+        );
     }
     let fixed = timeouts(uniform_links);
     let (alarms, detection) = quality("model=normal&phi=3", uniform_links, 24);
-    let theirs = interpolate(fixed.iter().map(|(alarms, took)| (*took, *alarms)), detection);
-    assert!(alarms > theirs, "alike: {alarms}, and a timeout {theirs}, at {detection} ms");
-    let theirs = interpolate(fixed.iter().copied(), alarms);
-    assert!(detection > theirs, "alike: {detection} ms, and a timeout {theirs}, at {alarms}");
+    let baseline = interpolate(fixed.iter().map(|(alarms, took)| (*took, *alarms)), detection);
+    assert!(alarms > baseline, "alike: {alarms}, and a timeout {baseline}, at {detection} ms");
+    let baseline = interpolate(fixed.iter().copied(), alarms);
+    assert!(detection > baseline, "alike: {detection} ms, and a timeout {baseline}, at {alarms}");
 }

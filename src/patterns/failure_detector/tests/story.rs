@@ -97,13 +97,13 @@ fn members_have_a_story_of_their_own() {
 /// The story explains each threshold that is reached, using the configured value.
 #[test]
 fn the_story_says_what_phi_is() {
-    for (query, part, says) in [
+    for (query, part, expected) in [
         ("", "alert", "φ reaches 3.0: only about 1 gap in 1,000 "),
         ("alert=2.5", "alert", "in 316 "),
         ("", "suspected", "φ reaches 8.0: only about 1 gap in 100,000,000 "),
     ] {
         let text = part_text(&run(query), part).expect("it came");
-        assert!(text.contains(says), "{text}");
+        assert!(text.contains(expected), "{text}");
     }
     assert_eq!([0.5, 1.0, 3.5, 8.0].map(text::odds), ["3", "10", "3,160", "100,000,000"]);
     let trace = run("");
@@ -207,17 +207,17 @@ fn guarantees_hold_under_random_interventions() {
             _ => random_link(&detector, Rules::AllOn, &mut rng),
         };
         let base = base.with_param("mistake", None).with_param("detector", None);
-        let calm = detector.run_within(&base, 600);
-        let link = with_random_acts(&detector, &base, &calm, 10, &mut rng);
+        let baseline = detector.run_within(&base, 600);
+        let link = with_random_acts(&detector, &base, &baseline, 10, &mut rng);
         let trace = detector.run_within(&link, 2_000);
         assert_eq!(violated_guarantee(&trace), None, "{link}");
-        let occurred = calm.beats.iter().chain(&trace.beats).filter(|part| part.at.is_some());
+        let occurred = baseline.beats.iter().chain(&trace.beats).filter(|part| part.at.is_some());
         seen.extend(occurred.map(|part| part.name));
     }
     let parts = FailureDetector::default().beats();
-    let idle: Vec<&str> =
+    let missing: Vec<&str> =
         parts.iter().map(|part| part.title).filter(|id| !seen.contains(id)).collect();
-    assert!(idle.is_empty(), "parts that never occurred: {idle:?}");
+    assert!(missing.is_empty(), "parts that never occurred: {missing:?}");
 }
 
 /// All text stays within the lengths that fit the page.

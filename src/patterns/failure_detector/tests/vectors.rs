@@ -52,7 +52,7 @@ impl Fixture {
 
     fn is_available(&mut self) -> bool {
         let now = self.tick();
-        self.detector.judge(&self.service, now) != Level::Suspected
+        self.detector.classify(&self.service, now) != Level::Suspected
     }
 }
 

@@ -14,7 +14,7 @@ pub mod chart {
     pub const ALERT: &str = "alert";
     pub const FAILOVER: &str = "failover";
     pub const TIMEOUT: &str = "timeout";
-    pub const LEARNT: &str = "learned timeout";
+    pub const LEARNED_TIMEOUT: &str = "learned timeout";
 
     pub fn gaps(service: NodeId) -> String {
         format!("Gaps between heartbeats of {}", name(service))
@@ -73,7 +73,7 @@ pub mod card {
     use crate::patterns::kit::words::pluralize;
     use crate::sim::{NodeId, Span};
 
-    pub const THREAD: &str = "garbage collection";
+    pub const GC_PAUSE: &str = "garbage collection";
     pub const ORDERS: &str = "orders given";
     pub const PROCESS: &str = "process";
     pub const INSTANCE: &str = "instance";
@@ -174,16 +174,16 @@ pub mod card {
         }
     }
 
-    pub fn connection(weather: LinkQuality) -> &'static str {
-        match weather {
+    pub fn connection(quality: LinkQuality) -> &'static str {
+        match quality {
             LinkQuality::Calm => "normal",
             LinkQuality::Slow => "slow",
             LinkQuality::Jittery => "jittery",
         }
     }
 
-    pub fn instance(life: u32, is: Process) -> String {
-        format!("Instance {life}, {}", process(is))
+    pub fn instance(life: u32, state: Process) -> String {
+        format!("Instance {life}, {}", process(state))
     }
 
     pub fn inbox(waiting: usize) -> String {
@@ -204,8 +204,8 @@ pub mod card {
 
     /// Describes the progress of a suspected service's recovery, such as "failover done; waits for
     /// instance 2".
-    pub fn incident(case: &Incident) -> String {
-        let gateway = case.order.as_ref().map(|order| {
+    pub fn incident(incident_state: &Incident) -> String {
+        let gateway = incident_state.order.as_ref().map(|order| {
             let to = match order.to {
                 Site::Standby => "failover",
                 Site::Own => "failback",
@@ -216,11 +216,11 @@ pub mod card {
             };
             format!("{to} {done}")
         });
-        let back = match case.back {
-            Recovered::No => format!("waits for instance {}", case.life + 1),
+        let recovery = match incident_state.back {
+            Recovered::No => format!("waits for instance {}", incident_state.life + 1),
             Recovered::Yes => "a new instance is running".to_string(),
         };
-        gateway.into_iter().chain([back]).collect::<Vec<String>>().join("; ")
+        gateway.into_iter().chain([recovery]).collect::<Vec<String>>().join("; ")
     }
 
     pub fn sigma(measured: Span, floor: Option<Span>) -> String {

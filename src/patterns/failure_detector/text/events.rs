@@ -181,7 +181,7 @@ impl fmt::Display for Note {
             }
             Note::Idle => f.write_str("That changes nothing."),
             Note::Heard { service, gap, learning, was, .. } => {
-                heard(f, &name(*service), *gap, *learning, *was)
+                describe_heartbeat(f, &name(*service), *gap, *learning, *was)
             }
             Note::Alerted { service, silence, since } => {
                 let silent = no_heartbeat(*service, *silence, *since);
@@ -242,11 +242,11 @@ fn no_heartbeat(service: NodeId, silence: Span, since: SilenceStart) -> String {
     }
 }
 
-fn heard(
+fn describe_heartbeat(
     f: &mut fmt::Formatter<'_>,
     service: &str,
     gap: Span,
-    learning: GapHandling,
+    handling: GapHandling,
     was: Level,
 ) -> fmt::Result {
     let ends = match was {
@@ -254,7 +254,7 @@ fn heard(
         Level::Alerted => ", so the alert ends",
         Level::Suspected => ", so the monitor trusts the service again",
     };
-    match (learning, was) {
+    match (handling, was) {
         (GapHandling::Invents, Level::Trusted) => write!(
             f,
             "The monitor knows no gaps of {service} yet, so it assumes two to start with."

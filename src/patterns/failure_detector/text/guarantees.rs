@@ -150,8 +150,8 @@ pub mod broken {
         )
     }
 
-    pub fn breach(breach: &Violation) -> String {
-        match breach {
+    pub fn violation(kind: &Violation) -> String {
+        match kind {
             Violation::Learnt { service, gap } => {
                 format!("the gap of {gap} was an outage of {}, and it is learnt", name(*service))
             }
@@ -165,11 +165,11 @@ pub mod broken {
     }
 
     pub fn latest(service: NodeId, site: Site) -> String {
-        let goes = match site {
+        let destination = match site {
             Site::Own => "to the service itself",
             Site::Standby => "to the standby",
         };
-        format!("the traffic of {} goes {goes}, against the latest order", name(service))
+        format!("the traffic of {} goes {destination}, against the latest order", name(service))
     }
 
     pub fn complete(service: NodeId) -> String {

@@ -392,15 +392,16 @@ pub const SWEEPS: &[Phrase] = &[
 /// Concatenates a table of the φ monitor and the corresponding table of SWIM at compile time.
 macro_rules! both {
     ($monitor:expr, $members:expr) => {
-        &$crate::patterns::failure_detector::text::joined::<_, { $monitor.len() + $members.len() }>(
-            $monitor, $members,
-        )
+        &$crate::patterns::failure_detector::text::concat_tables::<
+            _,
+            { $monitor.len() + $members.len() },
+        >($monitor, $members)
     };
 }
 
 pub(super) use both;
 
-pub const fn joined<T: Copy, const N: usize>(monitor: &[T], members: &[T]) -> [T; N] {
+pub const fn concat_tables<T: Copy, const N: usize>(monitor: &[T], members: &[T]) -> [T; N] {
     let mut all = [monitor[0]; N];
     let mut at = 0;
     while at < N {

@@ -66,8 +66,8 @@ pub fn format_level(level: f64) -> String {
 /// Formats 10^φ, rounded to three significant digits: "1,000" for φ = 3. One in that many gaps is
 /// expected to be so long that the suspicion level reaches `phi`.
 pub fn odds(phi: f64) -> String {
-    let last = libm::pow(10.0, libm::floor(phi) - 2.0).max(1.0);
-    let odds = libm::round(libm::pow(10.0, phi) / last) * last;
+    let precision = libm::pow(10.0, libm::floor(phi) - 2.0).max(1.0);
+    let odds = libm::round(libm::pow(10.0, phi) / precision) * precision;
     dollars(odds as i64).replace('$', "")
 }
 
@@ -146,16 +146,16 @@ pub fn jitters(service: NodeId, jitter: Span) -> String {
 /// Returns the end of the sentence about an alert, which says what happens at the failover
 /// threshold.
 fn failover_clause(detector: &FailureDetector) -> String {
-    let act = match detector.action {
+    let action = match detector.action {
         Action::Failover => "moves traffic",
         Action::Restart => "has the service restarted",
         Action::Alert => "suspects a crash",
     };
     let (alert, phi) = (detector.alert_threshold().unwrap_or_default(), detector.threshold());
     match detector.is_enabled(Line::TwoThresholds) || detector.action == Action::Alert {
-        false => format!(", and {act} at once. It should wait for φ = {}.", format_level(phi)),
-        true if alert >= phi => format!(", and {act} at the same level."),
-        true => format!(", but {act} only at φ = {}.", format_level(phi)),
+        false => format!(", and {action} at once. It should wait for φ = {}.", format_level(phi)),
+        true if alert >= phi => format!(", and {action} at the same level."),
+        true => format!(", but {action} only at φ = {}.", format_level(phi)),
     }
 }
 
@@ -255,7 +255,7 @@ pub fn failover(service: NodeId, waited: Span, is_served: bool) -> String {
 
 /// Describes the start of a new instance. `was_heard` is whether the monitor had heard from the
 /// suspected instance.
-pub fn start(service: NodeId, takes: Span, was_heard: bool) -> String {
+pub fn start(service: NodeId, startup_time: Span, was_heard: bool) -> String {
     let service = name(service);
     let starts = match was_heard {
         true => format!(
@@ -267,13 +267,15 @@ pub fn start(service: NodeId, takes: Span, was_heard: bool) -> String {
              {service}."
         ),
     };
-    format!("{starts} The start takes {takes}, and until then the new instance answers no clients.")
+    format!(
+        "{starts} The start takes {startup_time}, and until then the new instance answers no clients."
+    )
 }
 
 /// Describes a heartbeat from a restarted service.
-pub fn instance(service: NodeId, gap: Span, learning: GapHandling) -> String {
+pub fn instance(service: NodeId, gap: Span, handling: GapHandling) -> String {
     let heard = format!("The monitor hears from {}", name(service));
-    match learning {
+    match handling {
         GapHandling::Invents => format!(
             "{heard} for the first time since its own start, so there is no gap to learn from."
         ),

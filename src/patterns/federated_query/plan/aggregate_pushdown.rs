@@ -53,7 +53,7 @@ impl Placer<'_> {
             return Ok(Placement::Remote(branches, plan.schema()?));
         }
         if aggregates.iter().any(|aggregates| aggregates.function == Function::Different) {
-            self.record_decision(Rule::Aggregate, words::DIFFERENT_VALUES.to_string());
+            self.record_decision(Rule::Aggregate, words::COUNT_DISTINCT.to_string());
             return self.place_in_engine(plan, vec![Placement::Remote(branches, schema)]);
         }
         self.place_two_phase(plan, (branches, schema), keys, aggregates)
@@ -75,20 +75,22 @@ impl Placer<'_> {
             let plan = Plan::Aggregate(below, keys.into(), partials.clone().into());
             Branch { plan, ..branch }
         };
-        let shared: Vec<Branch> = branches.iter().cloned().map(partial).collect();
-        let (sent, fetched) = (self.estimate_bytes(&shared)?, self.estimate_bytes(&branches)?);
+        let partial_branches: Vec<Branch> = branches.iter().cloned().map(partial).collect();
+        let (sent, fetched) =
+            (self.estimate_bytes(&partial_branches)?, self.estimate_bytes(&branches)?);
         if sent >= fetched {
             self.record_decision(Rule::Aggregate, words::engine_groups(sent, fetched));
             return self.place_in_engine(plan, vec![Placement::Remote(branches, schema)]);
         }
-        let averages = aggregates.iter().any(|aggregates| aggregates.function == Function::Average);
-        self.explain_aggregation(&branches, if averages { Some(is_rule_off) } else { None });
-        let branches = shared;
+        let has_average =
+            aggregates.iter().any(|aggregates| aggregates.function == Function::Average);
+        self.explain_aggregation(&branches, if has_average { Some(is_rule_off) } else { None });
+        let branches = partial_branches;
         let schema = branches.first().ok_or(Error::Empty)?.plan.schema()?;
         let union = self.to_local(Placement::Remote(branches, schema))?;
         let keys = keys.iter().map(|key| key.reference().named(&key.name)).collect();
         let merged = Plan::Aggregate(Rc::new(union), keys, finals.into());
-        Ok(Placement::Local(match averages && !is_rule_off {
+        Ok(Placement::Local(match has_average && !is_rule_off {
             true => Plan::Project(Rc::new(merged), columns.into()),
             false => merged,
         }))

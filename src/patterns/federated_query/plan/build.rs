@@ -82,7 +82,7 @@ impl Query {
     fn joined(self, kind: JoinKind, other: Query, on: Expr) -> Query {
         self.step(|left, schema| {
             let right = other.0?;
-            let on = on.resolved(&schema.beside(&right.schema()?)?)?;
+            let on = on.resolved(&schema.concat(&right.schema()?)?)?;
             Ok(Plan::Join(Join { kind, left, right: Rc::new(right), on }))
         })
     }

@@ -280,7 +280,7 @@ impl Estimator<'_> {
             Expr::Column(label) => stats.column(label),
             _ => None,
         };
-        let one =
+        let equality =
             |expr: &Expr| ALL_ROWS / statistics(expr).map_or(10, |column| column.distinct).max(1);
         match predicate {
             Expr::And(parts) => parts
@@ -297,17 +297,17 @@ impl Estimator<'_> {
                     comparison_selectivity(*comparison, statistics(column), value)
                 }
                 (Expr::Literal(value), column) => {
-                    comparison_selectivity(comparison.turned(), statistics(column), value)
+                    comparison_selectivity(comparison.flipped(), statistics(column), value)
                 }
-                _ if *comparison == Comparison::Equal => one(a).min(one(b)),
+                _ if *comparison == Comparison::Equal => equality(a).min(equality(b)),
                 _ => ALL_ROWS / 3,
             },
             Expr::In(operand, members) => match &**members {
-                [Expr::Parameter(_)] => one(operand).saturating_mul(self.keys).min(ALL_ROWS),
-                _ => one(operand).saturating_mul(members.len() as u64).min(ALL_ROWS),
+                [Expr::Parameter(_)] => equality(operand).saturating_mul(self.keys).min(ALL_ROWS),
+                _ => equality(operand).saturating_mul(members.len() as u64).min(ALL_ROWS),
             },
             Expr::Among(operand, set, _) => {
-                one(operand).saturating_mul(set.len() as u64).min(ALL_ROWS)
+                equality(operand).saturating_mul(set.len() as u64).min(ALL_ROWS)
             }
             Expr::Literal(value) if value.is_true() => ALL_ROWS,
             Expr::Literal(_) => 0,
@@ -347,7 +347,7 @@ fn comparison_selectivity(
     if value.is_null() {
         return 0;
     }
-    let one = ALL_ROWS / column.map_or(10, |column| column.distinct).max(1);
+    let equality = ALL_ROWS / column.map_or(10, |column| column.distinct).max(1);
     let below = column.and_then(|column| {
         let (low, high) = (position(&column.least)?, position(&column.greatest)?);
         let at = match (&column.least, value) {
@@ -358,10 +358,10 @@ fn comparison_selectivity(
         let at = at.clamp(low, high);
         Some(ratio(at.abs_diff(low), high.abs_diff(low)))
     });
-    let one = column.and_then(|column| frequency(&column.common, value)).unwrap_or(one);
+    let equality = column.and_then(|column| frequency(&column.common, value)).unwrap_or(equality);
     match c {
-        Comparison::Equal => one,
-        Comparison::Unequal => ALL_ROWS - one.min(ALL_ROWS),
+        Comparison::Equal => equality,
+        Comparison::Unequal => ALL_ROWS - equality.min(ALL_ROWS),
         Comparison::Less | Comparison::AtMost => below.unwrap_or(ALL_ROWS / 3),
         Comparison::Greater | Comparison::AtLeast => {
             below.map_or(ALL_ROWS / 3, |below| ALL_ROWS - below.min(ALL_ROWS))
@@ -372,8 +372,9 @@ fn comparison_selectivity(
 /// Returns the relative frequency of a value, if frequencies were recorded.
 fn frequency(common: &[(Value, u64)], value: &Value) -> Option<Selectivity> {
     let all: u64 = common.iter().map(|(_, count)| count).sum();
-    let of = common.iter().find(|(other, _)| other == value).map_or(0, |(_, count)| *count);
-    (all > 0).then(|| ratio(of, all))
+    let occurrences =
+        common.iter().find(|(other, _)| other == value).map_or(0, |(_, count)| *count);
+    (all > 0).then(|| ratio(occurrences, all))
 }
 
 /// Returns `some / all` in millionths.

@@ -219,10 +219,10 @@ impl Statistics {
         let rows = table.rows().len() as u64;
         let column = |at: usize| {
             let values = || table.rows().iter().map(|row| &row[at]);
-            let known = || values().filter(|value| !value.is_null());
+            let non_null = || values().filter(|value| !value.is_null());
             let mut seen = Index::default();
             let mut common: Vec<(Value, u64)> = Vec::new();
-            for value in known() {
+            for value in non_null() {
                 let number = seen.intern(std::slice::from_ref(value));
                 match common.get_mut(number) {
                     Some((_, count)) => *count += 1,
@@ -236,9 +236,9 @@ impl Statistics {
             let bytes: u64 = values().map(Value::bytes).sum();
             ColumnStatistics {
                 distinct: seen.len() as u64,
-                nulls: rows - known().count() as u64,
-                least: known().min().cloned().unwrap_or(Value::Null),
-                greatest: known().max().cloned().unwrap_or(Value::Null),
+                nulls: rows - non_null().count() as u64,
+                least: non_null().min().cloned().unwrap_or(Value::Null),
+                greatest: non_null().max().cloned().unwrap_or(Value::Null),
                 bytes: bytes.div_ceil(rows.max(1)),
                 common,
             }

@@ -83,7 +83,7 @@ impl CostModel<'_> {
             matches!(fragment.abilities.filters, Filters::Key(_) | Filters::KeyOnly(_))
         });
         let filtered = part.plan.operators().iter().any(|plan| matches!(plan, Plan::Filter(..)));
-        let work = match by_key && filtered {
+        let rows_read = match by_key && filtered {
             true => stats.rows,
             false => part
                 .fragments
@@ -93,9 +93,10 @@ impl CostModel<'_> {
                 .sum(),
         };
         let bytes = stats.bytes().saturating_add(keys.saturating_mul(8));
-        let sent = bytes.saturating_mul(1_000) / source.bytes_per_ms.max(1);
-        let time_us =
-            latency.saturating_add(work.saturating_mul(source.row_us)).saturating_add(sent);
+        let transfer_us = bytes.saturating_mul(1_000) / source.bytes_per_ms.max(1);
+        let time_us = latency
+            .saturating_add(rows_read.saturating_mul(source.row_us))
+            .saturating_add(transfer_us);
         Ok(Estimate { rows: stats.rows, bytes, time_us, messages: 2 })
     }
 

@@ -114,13 +114,13 @@ impl Query {
     pub fn where_not_in(self, operand: Expr, members: Query) -> Query {
         self.combine(members, |sides| {
             let (key, rows) = (sides.fresh_label("member"), sides.fresh_label("members"));
-            let known = sides.fresh_label("members_known");
+            let non_null_count = sides.fresh_label("members_known");
             let columns = all_columns(&sides.a);
             let member = only_column(&sides.b)?.named(&key);
             let members = || Query::from(sides.right.clone()).select([member.clone()]);
-            let counted = [count_rows().named(&rows), count(col(&key)).named(&known)];
+            let counted = [count_rows().named(&rows), count(col(&key)).named(&non_null_count)];
             let operand = operand.resolved(&sides.a)?;
-            let none = col(&key).is_null().and(col(&rows).eq(col(&known)));
+            let none = col(&key).is_null().and(col(&rows).eq(col(&non_null_count)));
             let absent = none.and(operand.clone().is_not_null());
             let joined = Query::from(sides.left)
                 .cross_join(members().aggregate(counted))
@@ -153,9 +153,9 @@ impl Query {
                 // Here NULL must equal NULL. Express that as two plain equalities, which a hash
                 // join can use as keys: both sides agree on `IS NULL`, and they are equal once NULL
                 // is replaced by a placeholder.
-                let known = |it: Expr| it.or_else(placeholder(column.kind));
+                let coalesced = |it: Expr| it.or_else(placeholder(column.kind));
                 same.push(original.clone().is_null().eq(col(&name).is_null()));
-                same.push(known(original).eq(known(col(&name))));
+                same.push(coalesced(original).eq(coalesced(col(&name))));
             }
             let found = Query::from(sides.left.clone()).join(Query::from(sides.right), on);
             let joined =

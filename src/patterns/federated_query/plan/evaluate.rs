@@ -65,8 +65,8 @@ impl Cursor {
         for input in plan.inputs() {
             inputs.push(self.compile(input, tables)?);
         }
-        let (work, rows) = Operator::new(plan, tables)?;
-        self.steps.push(Step { operator: work, inputs, rows });
+        let (operator, rows) = Operator::new(plan, tables)?;
+        self.steps.push(Step { operator, inputs, rows });
         self.step_indices[number] = self.steps.len() - 1;
         Ok(self.step_indices[number])
     }

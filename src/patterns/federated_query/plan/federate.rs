@@ -57,7 +57,7 @@ fn plan_with(
     query: &Plan,
     catalog: &Catalog,
     options: &Options,
-    sources: PushdownMode,
+    pushdown_mode: PushdownMode,
 ) -> Result<Federated, Error> {
     let schema = query.schema()?;
     let mut decisions = Vec::new();
@@ -67,7 +67,7 @@ fn plan_with(
         plan = prune_columns(&plan, &labels(&schema))?;
     }
     let mut placer =
-        Placer { catalog, options: *options, mode: sources, parts: Vec::new(), decisions };
+        Placer { catalog, options: *options, mode: pushdown_mode, parts: Vec::new(), decisions };
     let placed = placer.place(&plan)?;
     let finish = placer.to_local(placed)?;
     let Placer { parts, decisions, .. } = placer;

@@ -40,7 +40,7 @@ impl HashJoin {
                 None => rest.push(part),
             }
         }
-        let both = left.beside(&right)?;
+        let both = left.concat(&right)?;
         let residual = match rest.is_empty() {
             true => None,
             false => Some(Expr::all(rest).bind(&both)?.0),

@@ -147,8 +147,8 @@ impl Placer<'_> {
         let tables = [&a, &b].map(|side| &side[0].fragments[0].0);
         self.record_decision(Rule::Join, words::colocated_join(&self.names(&a), tables));
         let pair = |(a, b): (Branch, Branch)| {
-            let able = |operation: &Operation| b.abilities.can(*operation);
-            let operations = a.abilities.operations.iter().copied().filter(able).collect();
+            let is_supported = |operation: &Operation| b.abilities.can(*operation);
+            let operations = a.abilities.operations.iter().copied().filter(is_supported).collect();
             let any =
                 (&a.abilities.filters, &b.abilities.filters) == (&Filters::Any, &Filters::Any);
             let filters = if any { Filters::Any } else { Filters::None };
@@ -239,8 +239,8 @@ impl Placer<'_> {
         }
         let wanted = Plan::Distinct(Rc::new(wanted));
         let key_predicate = key_predicate(&binding.probed);
-        let mut none = Vec::new();
-        let mut pass = PredicatePushdown { mistake: Mistake::None, decisions: &mut none };
+        let mut decisions = Vec::new();
+        let mut pass = PredicatePushdown { mistake: Mistake::None, decisions: &mut decisions };
         let plan = pass.push_down(&branch.plan, vec![key_predicate])?;
         let after = part_numbers(keys, &self.parts);
         Ok(Branch { plan, bind: Some(Bind { after, keys: wanted, parameter: 0 }), ..branch })

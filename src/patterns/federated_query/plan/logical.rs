@@ -176,7 +176,7 @@ impl Plan {
                 typed_columns(columns, &input.schema()?).and_then(nonempty_schema)
             }
             Plan::Join(join) => {
-                let schema = join.left.schema()?.beside(&join.right.schema()?)?;
+                let schema = join.left.schema()?.concat(&join.right.schema()?)?;
                 check_predicate(&join.on, &schema)?;
                 Ok(schema)
             }

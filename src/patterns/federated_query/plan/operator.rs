@@ -43,7 +43,7 @@ pub(super) enum Operator {
     Aggregate(Box<HashAggregate>),
     Sort(MergeSort),
     Limit(Window),
-    Union { wider: Vec<Option<Vec<Expr>>>, branch: usize, at: usize },
+    Union { casts: Vec<Option<Vec<Expr>>>, branch: usize, at: usize },
     Distinct { seen: Index, at: usize },
 }
 
@@ -52,7 +52,7 @@ impl Operator {
     pub(super) fn new(plan: &Plan, tables: &dyn Tables) -> Result<(Operator, Rows), Error> {
         let own = Rows::Own(Vec::new());
         let bind = |input: &Plan, expr: &Expr| Ok(expr.bind(&input.schema()?)?.0);
-        let work = match plan {
+        let operator = match plan {
             Plan::Scan(scan) => {
                 let table = tables.table(&scan.table);
                 let table = table.ok_or_else(|| Error::NoTable(scan.table.clone()))?;
@@ -90,13 +90,13 @@ impl Operator {
             Plan::Limit(_, window) => Operator::Limit(*window),
             Plan::Union(branches) => {
                 let schema = plan.schema()?;
-                let wider =
+                let casts =
                     branches.iter().map(|branch| Ok(union_casts(&branch.schema()?, &schema)));
-                Operator::Union { wider: wider.collect::<Result<_, Error>>()?, branch: 0, at: 0 }
+                Operator::Union { casts: casts.collect::<Result<_, Error>>()?, branch: 0, at: 0 }
             }
             Plan::Distinct(_) => Operator::Distinct { seen: Index::default(), at: 0 },
         };
-        Ok((work, own))
+        Ok((operator, own))
     }
 
     /// Processes about `budget` rows and subtracts them from `budget`. Returns whether the operator
@@ -124,10 +124,10 @@ impl Operator {
                 }
                 return Ok(*at == input.len());
             }
-            Operator::Join(joining) => return joining.advance(inputs, out, budget),
-            Operator::Aggregate(grouping) => return grouping.advance(input, out, budget),
-            Operator::Sort(sorting) => {
-                let Some(order) = sorting.advance(input, budget)? else { return Ok(false) };
+            Operator::Join(join) => return join.advance(inputs, out, budget),
+            Operator::Aggregate(aggregate) => return aggregate.advance(input, out, budget),
+            Operator::Sort(sort) => {
+                let Some(order) = sort.advance(input, budget)? else { return Ok(false) };
                 order.iter().for_each(|at| out.push(input[*at as usize].clone()));
             }
             Operator::Limit(window) => {
@@ -135,10 +135,10 @@ impl Operator {
                 let kept = input.iter().skip(to_usize(window.skip)).take(to_usize(window.take));
                 kept.for_each(|row| out.push(row.clone()));
             }
-            Operator::Union { wider, branch, at } => {
+            Operator::Union { casts, branch, at } => {
                 while let Some(input) = inputs.get(*branch) {
                     for row in take_rows(input, at, budget) {
-                        out.push(match &wider[*branch] {
+                        out.push(match &casts[*branch] {
                             Some(columns) => project(columns, row)?,
                             None => row.clone(),
                         });
@@ -165,9 +165,9 @@ impl Operator {
 
 /// Returns the rows from `at` on that fit in the budget. Advances `at` and reduces the budget.
 pub(super) fn take_rows<'r>(rows: &'r [Row], at: &mut usize, budget: &mut u64) -> &'r [Row] {
-    let most = usize::try_from(*budget).unwrap_or(usize::MAX);
+    let max_rows = usize::try_from(*budget).unwrap_or(usize::MAX);
     let from = *at;
-    *at += most.min(rows.len() - from);
+    *at += max_rows.min(rows.len() - from);
     *budget -= (*at - from) as u64;
     &rows[from..*at]
 }

@@ -85,10 +85,10 @@ impl Placer<'_> {
     }
 
     pub(super) fn can_push(&self, branches: &[Branch], operation: Operation) -> bool {
-        let able = |branch: &Branch| {
+        let is_supported = |branch: &Branch| {
             branch.deferred_projection.is_none() && branch.abilities.can(operation)
         };
-        self.is_pushdown_on() && branches.iter().all(able)
+        self.is_pushdown_on() && branches.iter().all(is_supported)
     }
 
     /// Decides where each operator of this plan runs.
@@ -202,34 +202,34 @@ impl Placer<'_> {
             Placement::Remote(branches, schema) => (branches, schema),
         };
         let conditions = predicate.conjuncts();
-        let mut asked = self.pruned(branches, &conditions);
-        let able = |part: &Expr| asked.iter().all(|branch| branch.can_filter(part));
+        let mut queried = self.pruned(branches, &conditions);
+        let is_pushable = |part: &Expr| queried.iter().all(|branch| branch.can_filter(part));
         let (below, stay) = match self.is_pushdown_on() {
-            true => partition(conditions, able),
+            true => partition(conditions, is_pushable),
             false => (Vec::new(), conditions),
         };
         if !below.is_empty() {
             let all = Expr::all(below);
-            for branch in &mut asked {
+            for branch in &mut queried {
                 branch.plan = Plan::Filter(Rc::new(branch.plan.clone()), all.clone());
             }
-            if !asked.is_empty() {
-                let text = words::filter(&self.names(&asked), &all);
+            if !queried.is_empty() {
+                let text = words::filter(&self.names(&queried), &all);
                 self.record_decision(Rule::Filter, text);
             }
         }
         if stay.is_empty() {
-            return Ok(Placement::Remote(asked, schema));
+            return Ok(Placement::Remote(queried, schema));
         }
         let all = Expr::all(stay);
-        if !asked.is_empty() {
+        if !queried.is_empty() {
             let text = match self.is_pushdown_on() {
-                true => words::cannot_filter(&self.names(&asked), &all),
+                true => words::cannot_filter(&self.names(&queried), &all),
                 false => words::engine_filters(&all),
             };
             self.record_decision(Rule::Filter, text);
         }
-        let plan = self.to_local(Placement::Remote(asked, schema))?;
+        let plan = self.to_local(Placement::Remote(queried, schema))?;
         Ok(Placement::Local(Plan::Filter(Rc::new(plan), all)))
     }
 
@@ -272,8 +272,9 @@ impl Placer<'_> {
 
 /// Returns whether a projection only selects columns, without renaming or computing any.
 fn is_column_subset(columns: &[Named]) -> bool {
-    let own = |named: &Named| matches!(&named.expr, Expr::Column(label) if *label == named.name);
-    columns.iter().all(own)
+    let is_identity =
+        |named: &Named| matches!(&named.expr, Expr::Column(label) if *label == named.name);
+    columns.iter().all(is_identity)
 }
 
 /// Returns whether the branches have pairwise disjoint ranges on a column for which `holds` is
@@ -297,8 +298,8 @@ impl Branch {
             matches!(plan, Plan::Filter(_, predicate)
             if predicate.conjuncts().iter().any(|part| self.can_filter(part)))
         };
-        let only = matches!(self.abilities.filters, Filters::KeyOnly(_));
-        only && !self.plan.operators().iter().any(keyed)
+        let is_key_only = matches!(self.abilities.filters, Filters::KeyOnly(_));
+        is_key_only && !self.plan.operators().iter().any(keyed)
     }
 
     /// Returns whether the source can evaluate this condition.

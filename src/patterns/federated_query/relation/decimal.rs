@@ -80,15 +80,15 @@ impl Decimal {
 
 /// Computes `whole + rest / divisor` as a decimal by long division.
 fn long_division(whole: i64, mut rest: i64, divisor: i64) -> Option<Decimal> {
-    let mut found = whole;
+    let mut quotient = whole;
     for _ in 0..6 {
         rest = rest.checked_mul(10)?;
-        found = found.checked_mul(10)?.checked_add(rest / divisor)?;
+        quotient = quotient.checked_mul(10)?.checked_add(rest / divisor)?;
         rest %= divisor;
     }
     let up = rest.unsigned_abs() >= divisor.unsigned_abs() - rest.unsigned_abs();
     let away = if (rest < 0) == (divisor < 0) { 1 } else { -1 };
-    found.checked_add(if up { away } else { 0 }).map(Decimal)
+    quotient.checked_add(if up { away } else { 0 }).map(Decimal)
 }
 
 /// Returns `number / divisor` for a positive divisor, rounded half away from zero.

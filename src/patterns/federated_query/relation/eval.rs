@@ -151,7 +151,7 @@ pub(crate) fn average(sum: &Value, count: i64) -> Result<Value, Error> {
 }
 
 fn arithmetic(operation: Arithmetic, a: &Value, b: &Value) -> Result<Value, Error> {
-    let found = match (a, b) {
+    let result = match (a, b) {
         (Value::Null, _) | (_, Value::Null) => return Ok(Value::Null),
         (Value::Integer(a), Value::Integer(b)) => return integer_arithmetic(operation, *a, *b),
         (Value::Time(a), Value::Time(b)) => a.checked_sub(*b).map(Value::Integer),
@@ -167,11 +167,11 @@ fn arithmetic(operation: Arithmetic, a: &Value, b: &Value) -> Result<Value, Erro
         }
         _ => return decimal_arithmetic(operation, a, b),
     };
-    found.ok_or(Error::Overflow)
+    result.ok_or(Error::Overflow)
 }
 
 fn integer_arithmetic(operation: Arithmetic, a: i64, b: i64) -> Result<Value, Error> {
-    let found = match operation {
+    let result = match operation {
         Arithmetic::Add => a.checked_add(b),
         Arithmetic::Subtract => a.checked_sub(b),
         Arithmetic::Multiply => a.checked_mul(b),
@@ -179,13 +179,13 @@ fn integer_arithmetic(operation: Arithmetic, a: i64, b: i64) -> Result<Value, Er
         Arithmetic::Divide => a.checked_div(b),
         Arithmetic::Remainder => Some(a.checked_rem(b).unwrap_or(0)),
     };
-    found.map(Value::Integer).ok_or(Error::Overflow)
+    result.map(Value::Integer).ok_or(Error::Overflow)
 }
 
 fn decimal_arithmetic(operation: Arithmetic, a: &Value, b: &Value) -> Result<Value, Error> {
     let (a, b) = (cast(a, Type::Decimal)?, cast(b, Type::Decimal)?);
     let (Value::Decimal(a), Value::Decimal(b)) = (a, b) else { return Ok(Value::Null) };
-    let found = match operation {
+    let result = match operation {
         Arithmetic::Add => a.0.checked_add(b.0).map(Decimal),
         Arithmetic::Subtract => a.0.checked_sub(b.0).map(Decimal),
         Arithmetic::Multiply => a.times(b),
@@ -193,5 +193,5 @@ fn decimal_arithmetic(operation: Arithmetic, a: &Value, b: &Value) -> Result<Val
         Arithmetic::Divide => a.over(b),
         Arithmetic::Remainder => a.0.checked_rem(b.0).map(Decimal),
     };
-    found.map(Value::Decimal).ok_or(Error::Overflow)
+    result.map(Value::Decimal).ok_or(Error::Overflow)
 }

@@ -79,7 +79,7 @@ pub enum Comparison {
 
 impl Comparison {
     /// Returns the operator for swapped operands: `a < b` is `b > a`.
-    pub fn turned(self) -> Comparison {
+    pub fn flipped(self) -> Comparison {
         match self {
             Comparison::Less => Comparison::Greater,
             Comparison::AtMost => Comparison::AtLeast,

@@ -112,7 +112,7 @@ impl Schema {
     }
 
     /// Returns these columns followed by those of `other`.
-    pub fn beside(&self, other: &Schema) -> Result<Schema, Error> {
+    pub fn concat(&self, other: &Schema) -> Result<Schema, Error> {
         Schema::of(self.columns().iter().chain(other.columns()).cloned().collect())
     }
 }

@@ -136,7 +136,7 @@ impl Expr {
         let all: Vec<&Expr> = std::iter::once(operand).chain(members).collect();
         let (mut bound, kind) = self.bind_common(&all, schema)?;
         let operand = Rc::new(bound.remove(0));
-        let known = |member: &Expr| match member {
+        let constant = |member: &Expr| match member {
             Expr::Literal(value) => Some(value.clone()),
             Expr::Cast(inner, to) => match &**inner {
                 Expr::Literal(value) if *to == kind => super::eval::cast(value, *to).ok(),
@@ -144,7 +144,7 @@ impl Expr {
             },
             _ => None,
         };
-        let Some(mut set) = bound.iter().map(known).collect::<Option<Vec<Value>>>() else {
+        let Some(mut set) = bound.iter().map(constant).collect::<Option<Vec<Value>>>() else {
             return Ok(Expr::In(operand, bound.into()));
         };
         let all = set.len();

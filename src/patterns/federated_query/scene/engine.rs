@@ -9,7 +9,7 @@ use crate::lesson::Switch;
 use crate::patterns::federated_query::answer::Answer;
 use crate::patterns::federated_query::cast::ENGINE;
 use crate::patterns::federated_query::engine::{Stage, SubQueryRun};
-use crate::patterns::federated_query::text::{self, short};
+use crate::patterns::federated_query::text::{self, short_duration};
 use crate::patterns::federated_query::{Asked, Moment};
 use crate::patterns::kit::words::pluralize;
 
@@ -191,13 +191,13 @@ fn copy_cylinder(ctx: &SceneContext<'_>, source: u8) -> Item {
     let content = sources::content(ctx, source, copy.version as usize);
     let age = format::age(ctx.clock(ENGINE).since(copy.as_of));
     let is_stale = ctx.has_jumped(source, copy.version);
-    let (paint, lines) = if is_stale {
+    let (style, lines) = if is_stale {
         (CylinderStyle::stale(), [Line::bold(content, Color::Bad), Line::bold(age, Color::Bad)])
     } else {
-        let paint = CylinderStyle::new(ctx.color(source), Color::Ink);
-        (paint, [Line::plain(content, Color::Ink), Line::bold(age, Color::Soft)])
+        let style = CylinderStyle::new(ctx.color(source), Color::Ink);
+        (style, [Line::plain(content, Color::Ink), Line::bold(age, Color::Soft)])
     };
-    shapes::cylinder(&key, frame, 0.0, paint, &lines)
+    shapes::cylinder(&key, frame, 0.0, style, &lines)
         .children(is_stale.then(|| shapes::warning(frame)))
 }
 
@@ -242,14 +242,14 @@ fn tags(ctx: &SceneContext<'_>) -> Vec<Item> {
     if lesson.cut == Moment::Common {
         tags.push((
             ["Prices as of", "As of", ""],
-            format!("{} ago", short(lesson.snapshot_lag())),
+            format!("{} ago", short_duration(lesson.snapshot_lag())),
             Color::Warn,
         ));
     } else if let Some(bound) = lesson.freshness {
-        tags.push((["Freshness", "Bound", "bound: "], short(bound), Color::Warn));
+        tags.push((["Freshness", "Bound", "bound: "], short_duration(bound), Color::Warn));
     }
     if let Some(time) = lesson.cache.filter(|_| !ctx.is_central()) {
-        tags.push((["Cache for", "Cache", ""], short(time), Color::Request));
+        tags.push((["Cache for", "Cache", ""], short_duration(time), Color::Request));
     }
     if let Some(engine) = ctx.engine().filter(|it| !it.queue.is_empty()) {
         tags.push((["In the queue", "Queue", ""], engine.queue.len().to_string(), Color::Warn));

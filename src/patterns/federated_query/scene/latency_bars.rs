@@ -8,7 +8,7 @@ use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, things};
 use crate::patterns::federated_query::Execution;
 use crate::patterns::federated_query::message::Why;
-use crate::patterns::federated_query::text::short;
+use crate::patterns::federated_query::text::short_duration;
 use crate::sim::Span;
 
 /// The area of the bars, and the time span that its width represents.
@@ -37,14 +37,14 @@ fn sequential_total(timeline: &Timeline<'_>) -> Option<Span> {
 
 /// Returns the label of the line that marks the current time or the end of the query.
 fn time_label(ctx: &SceneContext<'_>, timeline: &Timeline<'_>) -> (String, Color) {
-    let time = short(timeline.elapsed);
+    let time = short_duration(timeline.elapsed);
     let timed_out = |it: &Attempt| it.outcome == Outcome::TimedOut && it.end == timeline.elapsed;
     if timeline.answer.is_none() {
         (format!("now: {time}"), Color::Request)
     } else if timeline.attempts.is_empty() {
         ("no source was asked".to_string(), Color::Answer)
-    } else if let Some(request) = timeline.attempts.iter().rfind(|it| timed_out(it)) {
-        (format!("{} timeout", short(request.latency())), Color::Bad)
+    } else if let Some(attempt) = timeline.attempts.iter().rfind(|it| timed_out(it)) {
+        (format!("{} timeout", short_duration(attempt.latency())), Color::Bad)
     } else if ctx.lesson.execution == Execution::Sequential {
         (format!("one by one: {time}"), Color::Warn)
     } else if sequential_total(timeline).is_some() {
@@ -63,9 +63,9 @@ pub(super) fn summary(ctx: &SceneContext<'_>) -> (String, Color) {
     let (label_text, color) = time_label(ctx, timeline);
     match sequential_total(timeline) {
         _ if timeline.attempts.is_empty() => ("No source was asked".to_string(), color),
-        Some(total) => (format!("Sub-queries {label_text}, not {}", short(total)), color),
+        Some(total) => (format!("Sub-queries {label_text}, not {}", short_duration(total)), color),
         None if timeline.answer.is_none() => {
-            (format!("Waiting for rows: {}", short(timeline.elapsed)), color)
+            (format!("Waiting for rows: {}", short_duration(timeline.elapsed)), color)
         }
         None => (format!("Sub-queries, {label_text}"), color),
     }
@@ -111,14 +111,14 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
         inset = inset.shape(plain(at, name, Anchor::End, ink).bold());
     }
     let Some(timeline) = &ctx.timeline else { return inset };
-    let lane = |request: &Attempt| lanes[usize::from(request.id.sub_query)];
+    let lane = |attempt: &Attempt| lanes[usize::from(attempt.id.sub_query)];
     let mut before = Span(0);
-    for request in timeline.attempts.iter().filter(|_| sequential_total(timeline).is_some()) {
-        let after = Span(before.0 + request.latency().0);
-        let sequential = plot.bar(lane(request), before, after);
+    for attempt in timeline.attempts.iter().filter(|_| sequential_total(timeline).is_some()) {
+        let after = Span(before.0 + attempt.latency().0);
+        let sequential = plot.bar(lane(attempt), before, after);
         let outline =
             Shape::rect(sequential, 3.0).hollow().stroke(Color::Soft, 1.0).dash(Dash::Dashed);
-        let key = format!("ghost-{}", request.id.sub_query);
+        let key = format!("ghost-{}", attempt.id.sub_query);
         inset = inset.child(Item::new(key, sequential).shape(outline).backdrop());
         before = after;
     }
@@ -129,13 +129,13 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     inset.children(bars).children(time_markers(ctx, timeline, plot))
 }
 
-fn bar(ctx: &SceneContext<'_>, timeline: &Timeline<'_>, request: &Attempt, frame: Rect) -> Item {
-    let (id, time) = (request.id, short(request.latency()));
-    let color = ctx.color(ctx.lesson.source_of(request.to));
-    let role = if ctx.lesson.replica_of(request.to) == 0 { "primary" } else { "replica" };
+fn bar(ctx: &SceneContext<'_>, timeline: &Timeline<'_>, attempt: &Attempt, frame: Rect) -> Item {
+    let (id, time) = (attempt.id, short_duration(attempt.latency()));
+    let color = ctx.color(ctx.lesson.source_of(attempt.to));
+    let role = if ctx.lesson.replica_of(attempt.to) == 0 { "primary" } else { "replica" };
     let outline = Shape::rect(frame, 3.0);
-    let (outline, ink, wordings) = match request.outcome {
-        Outcome::Rows if request.why == Why::First => (outline.fill(color), Color::On, vec![time]),
+    let (outline, ink, wordings) = match attempt.outcome {
+        Outcome::Rows if attempt.why == Why::First => (outline.fill(color), Color::On, vec![time]),
         Outcome::Rows => (outline.fill(color), Color::On, vec![format!("{role}: {time}"), time]),
         Outcome::Running | Outcome::Overtaken => (outline.tinted(color), color, Vec::new()),
         Outcome::TooOld => (outline.tinted(Color::Bad), Color::Bad, vec!["too old".to_string()]),
@@ -146,7 +146,7 @@ fn bar(ctx: &SceneContext<'_>, timeline: &Timeline<'_>, request: &Attempt, frame
     };
     let outline = outline.stroke(if ink == Color::Bad { ink } else { color }, 1.0);
     let overlaps = |it: &Attempt| {
-        it.id.sub_query == id.sub_query && it.id.attempt > id.attempt && it.start < request.end
+        it.id.sub_query == id.sub_query && it.id.attempt > id.attempt && it.start < attempt.end
     };
     let fits = |label_text: &&String| text::width(label_text, MIN_SIZE) + 2.0 <= frame.width;
     let is_legible = frame.height >= MIN_SIZE && !timeline.attempts.iter().any(overlaps);
@@ -177,8 +177,8 @@ fn time_markers(ctx: &SceneContext<'_>, timeline: &Timeline<'_>, plot: Plot) -> 
         let label = if color == Color::Soft { label } else { label.bold() };
         Item::new(key, frame).shapes([Shape::rect(line, 0.0).solid(color), label]).backdrop()
     };
-    let slow = sequential_total(timeline).map(|total| {
-        item("one-by-one", total, (format!("one by one: {}", short(total)), Color::Soft))
+    let sequential = sequential_total(timeline).map(|total| {
+        item("one-by-one", total, (format!("one by one: {}", short_duration(total)), Color::Soft))
     });
-    slow.into_iter().chain([item("now", timeline.elapsed, now)]).collect()
+    sequential.into_iter().chain([item("now", timeline.elapsed, now)]).collect()
 }

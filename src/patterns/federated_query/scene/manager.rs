@@ -7,7 +7,7 @@ use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Shape};
 use crate::patterns::federated_query::cast::MANAGER;
 use crate::patterns::federated_query::message::Note;
-use crate::patterns::federated_query::text::short;
+use crate::patterns::federated_query::text::short_duration;
 
 const COLOR: Color = Color::Id(3);
 
@@ -46,11 +46,11 @@ pub(super) fn speech<'s>(
     let open = ctx.manager()?.open.len();
     let (.., note) = ctx.shot.notes().iter().rev().find(|(_, node, _)| *node == MANAGER)?;
     Some(match note {
-        Note::Sells { shares, symbol, seen } => {
-            let order = format!("Sell {shares} {symbol} at {}", price(*seen));
+        Note::Sells { shares, symbol, expected } => {
+            let order = format!("Sell {shares} {symbol} at {}", price(*expected));
             Speech::new(format!("{order}!"), Color::Ink, Mood::Plain).with_summary(order)
         }
-        Note::Sold { shares, seen, paid, .. } => sale_speech((seen - paid) * shares, *paid),
+        Note::Sold { shares, expected, paid, .. } => sale_speech((expected - paid) * shares, *paid),
         Note::NothingToSell => Speech::new("I have no price to sell at.", Color::Warn, Mood::Plain),
         _ if open > 1 => Speech::new(format!("{open} queries are open."), Color::Ink, Mood::Plain),
         _ => result_speech(ctx, shown?)?,
@@ -73,19 +73,19 @@ fn sale_speech(loss: i64, paid: i64) -> Speech {
 }
 
 fn result_speech<'s>(ctx: &SceneContext<'s>, shown: &ShownResult<'s>) -> Option<Speech> {
-    let took = short(*ctx.shot.world.history().stats.latencies.last()?);
+    let latency = short_duration(*ctx.shot.world.history().stats.latencies.last()?);
     Some(if !shown.answer.missing.is_empty() {
         Speech::new("At least I can see\nwhat is missing.", Color::Warn, Mood::Plain)
     } else if !shown.answer.stale.is_empty() {
         Speech::new("The result says that\nits data is too old.", Color::Warn, Mood::Plain)
     } else if shown.is_wrong || shown.is_behind(ctx) {
         Speech::new(
-            format!("The result took {took}.\nIt looks fine to me."),
+            format!("The result took {latency}.\nIt looks fine to me."),
             Color::Ink,
             Mood::Glad,
         )
     } else {
-        Speech::new(format!("I got my result\n{took} after I asked."), Color::Ink, Mood::Glad)
+        Speech::new(format!("I got my result\n{latency} after I asked."), Color::Ink, Mood::Glad)
     })
 }
 

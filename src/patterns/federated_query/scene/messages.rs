@@ -13,19 +13,19 @@ use crate::sim::{NodeId, Span};
 
 pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let (lesson, layout) = (ctx.lesson, &ctx.layout);
-    let requests = ctx.timeline.as_ref().map_or(&[][..], |timeline| &timeline.attempts);
+    let attempts = ctx.timeline.as_ref().map_or(&[][..], |timeline| &timeline.attempts);
     // Adds the track from `from` to `to`. It is always drawn if `to` is the `usual` receiver. Any
     // other track is drawn only if it is cut, carries a message, or was used by the current query.
     let mut add = |from: NodeId, to: NodeId, usual: Option<NodeId>| {
         let key = format!("track-{}-{}", from.0, to.0);
         let mut ends = ctx.flights.iter().map(|(_, sent)| [sent.from, sent.to]);
         let is_busy = ends.any(|ends| ends == [from, to] || ends == [to, from]);
-        let request = requests.iter().rfind(|it| from == ENGINE && it.to == to);
+        let attempt = attempts.iter().rfind(|it| from == ENGINE && it.to == to);
         if ctx.shot.is_cut(from, to) {
             scene.add_cut(&key, &layout.track(lesson, from, to));
-        } else if request.is_some_and(|it| it.why != Why::First && it.outcome == Outcome::Rows) {
+        } else if attempt.is_some_and(|it| it.why != Why::First && it.outcome == Outcome::Rows) {
             scene.add(layout.track(lesson, from, to).used(key, Color::Answer));
-        } else if usual == Some(to) || is_busy || request.is_some() {
+        } else if usual == Some(to) || is_busy || attempt.is_some() {
             scene.add(layout.track(lesson, from, to).idle(key));
         }
     };
@@ -58,8 +58,8 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
 /// countdown until the central database next copies the tables. Skips any label that would overlap
 /// another item.
 pub(super) fn add_outcomes(ctx: &SceneContext<'_>, scene: &mut Scene) {
-    let requests = ctx.timeline.as_ref().map_or(&[][..], |timeline| &timeline.attempts);
-    let outcomes = requests.iter().rev().filter_map(|request| outcome(ctx, request));
+    let attempts = ctx.timeline.as_ref().map_or(&[][..], |timeline| &timeline.attempts);
+    let outcomes = attempts.iter().rev().filter_map(|attempt| outcome(ctx, attempt));
     for item in outcomes.chain(next_copy(ctx)) {
         let covers =
             |it: &Item| it.key == item.key || (!it.is_backdrop && it.bounds.overlaps(item.bounds));
@@ -69,14 +69,14 @@ pub(super) fn add_outcomes(ctx: &SceneContext<'_>, scene: &mut Scene) {
     }
 }
 
-fn outcome(ctx: &SceneContext<'_>, request: &Attempt) -> Option<Item> {
-    let (label, color, icon) = match (request.outcome, request.why) {
+fn outcome(ctx: &SceneContext<'_>, attempt: &Attempt) -> Option<Item> {
+    let (label, color, icon) = match (attempt.outcome, attempt.why) {
         (Outcome::TooOld, _) => ("too old", Color::Bad, Sign::Cross),
         (Outcome::TimedOut, _) => ("no reply", Color::Bad, Sign::Cross),
         (Outcome::Rows, Why::Rejected) => ("fresh", Color::Answer, Sign::Check),
         _ => return None,
     };
-    let to = request.to;
+    let to = attempt.to;
     if ctx.flights.iter().any(|(it, sent)| sent.from == ENGINE && sent.to == to && !it.is_reply) {
         return None;
     }
@@ -104,20 +104,22 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
     for (flight, sent) in &ctx.flights {
         let track = ctx.layout.track(ctx.lesson, sent.from, sent.to);
         let (label, short) = text::capsule(ctx.lesson, sent.message);
-        let cargo = CapsuleContent::new(format::reworded(&label), format::reworded(&short));
+        let content = CapsuleContent::new(format::reworded(&label), format::reworded(&short));
         match sent.message {
-            Message::Sold { .. } => scene.send(*flight, track, cargo),
+            Message::Sold { .. } => scene.send(*flight, track, content),
             // Do not draw an update on a cut connection if it would cover the cross on the arrow.
             // The cross already shows that the update is lost.
             Message::Replicate { .. }
                 if ctx.shot.is_cut(sent.from, sent.to)
                     && (flight.progress == Progress::Lost || !ctx.layout.is_stacked()) => {}
-            Message::Replicate { .. } => scene.deliver(*flight, track, cargo.colored(Color::Soft)),
-            Message::TooOld { .. } => scene.deliver(*flight, track, cargo.colored(Color::Bad)),
-            Message::Answer(answer) if !answer.missing.is_empty() => {
-                scene.deliver(*flight, track, cargo.colored(Color::Warn));
+            Message::Replicate { .. } => {
+                scene.deliver(*flight, track, content.colored(Color::Soft))
             }
-            _ => scene.deliver(*flight, track, cargo),
+            Message::TooOld { .. } => scene.deliver(*flight, track, content.colored(Color::Bad)),
+            Message::Answer(answer) if !answer.missing.is_empty() => {
+                scene.deliver(*flight, track, content.colored(Color::Warn));
+            }
+            _ => scene.deliver(*flight, track, content),
         }
     }
 }

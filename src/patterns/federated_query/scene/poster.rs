@@ -11,12 +11,12 @@ use crate::patterns::federated_query::message::Note;
 /// Draws the last sale, or nothing if there was none.
 pub(in super::super) fn poster(shot: &Shot<'_, Federation>) -> Vec<Item> {
     let sale = shot.notes().iter().rev().find_map(|(.., note)| match note {
-        Note::Sold { seen, paid, answer, .. } => Some((*seen, *paid, answer.age())),
+        Note::Sold { expected, paid, answer, .. } => Some((*expected, *paid, answer.age())),
         _ => None,
     });
-    let Some((seen, paid, age)) = sale else { return Vec::new() };
+    let Some((expected, paid, age)) = sale else { return Vec::new() };
     let screen = shapes::laptop("screen", Rect::new(26.0, 22.0, 130.0, 84.0)).shapes([
-        Shape::label(Point::new(91.0, 54.0), price(seen), 22.0).fill(Color::Bad),
+        Shape::label(Point::new(91.0, 54.0), price(expected), 22.0).fill(Color::Bad),
         Shape::label(Point::new(91.0, 80.0), format!("{} old", seconds(age)), 14.0)
             .fill(Color::Bad),
     ]);

@@ -8,7 +8,7 @@ use crate::patterns::federated_query::algorithm::broken_rules;
 use crate::patterns::federated_query::answer::{Answer, Read};
 use crate::patterns::federated_query::relation::Value;
 use crate::patterns::federated_query::tables::cents;
-use crate::patterns::federated_query::text::short;
+use crate::patterns::federated_query::text::short_duration;
 use crate::patterns::federated_query::{Asked, Moment, Workload};
 use crate::patterns::kit::words::dollars;
 use crate::sim::Span;
@@ -146,7 +146,7 @@ pub(super) fn verdict<'s>(
         let label = if is_waiting { "Waiting for the result" } else { "No result yet" };
         return (label.to_string(), Color::Soft);
     };
-    let (answer, age) = (shown.answer, short(shown.answer.age()));
+    let (answer, age) = (shown.answer, short_duration(shown.answer.age()));
     match answer.names_of(&answer.missing)[..] {
         _ if shown.is_wrong => ("Wrong result, with no warning".to_string(), Color::Bad),
         [] if !answer.stale.is_empty() => (format!("Over the bound: {age} old"), Color::Warn),

@@ -104,7 +104,7 @@ pub(super) fn cylinder(
     key: &str,
     frame: Rect,
     tuck: f64,
-    paint: CylinderStyle,
+    style: CylinderStyle,
     content: &[Line],
 ) -> Item {
     let spare = frame.height - 16.0 * content.len() as f64;
@@ -114,11 +114,11 @@ pub(super) fn cylinder(
     let arc = format!("a{radius} {bulge} 0 0 0");
     let body = Shape::path(top, format!("M0 0v{side}{arc} {across} 0v-{side}z"));
     let lid = Shape::path(top, format!("M0 0{arc} {across} 0{arc} -{across} 0z"));
-    let outlined = |shape: Shape| shape.stroke(paint.edge, 1.5).dash(paint.dash);
+    let outlined = |shape: Shape| shape.stroke(style.edge, 1.5).dash(style.dash);
     let below = 2.0 * f64::from(bulge) - 1.0;
     let face = frame.part(2.0, below, frame.width - 4.0, frame.height - below - 2.0);
     Item::new(key, frame)
-        .shapes([outlined(body.fill(paint.edge.tint())), outlined(lid.fill(paint.lid.tint()))])
+        .shapes([outlined(body.fill(style.edge.tint())), outlined(lid.fill(style.lid.tint()))])
         .shapes(lines(face, content))
 }
 

@@ -57,7 +57,7 @@ fn primary(ctx: &SceneContext<'_>, source: u8) -> Item {
     let (node, frame) = (ctx.lesson.replica(source, 0), ctx.layout.primary(source));
     let (name, color) = (ctx.lesson.source_name(source), ctx.color(source));
     let names = vec![name.clone(), name.replace(" DB", "")];
-    let (paint, mut lines) = match things::outage(ctx.shot.status(node)) {
+    let (style, mut lines) = match things::outage(ctx.shot.status(node)) {
         Some((word, ink, icon)) => {
             (CylinderStyle::dashed(ink), vec![Line::bold(names, ink), Line::state(word, ink, icon)])
         }
@@ -73,7 +73,7 @@ fn primary(ctx: &SceneContext<'_>, source: u8) -> Item {
         }
     };
     lines.truncate(shapes::capacity(frame));
-    let item = shapes::cylinder(&format!("primary-{source}"), frame, 0.0, paint, &lines);
+    let item = shapes::cylinder(&format!("primary-{source}"), frame, 0.0, style, &lines);
     item.children(cut_marks(ctx, source)).node(node)
 }
 
@@ -106,7 +106,7 @@ fn replica(ctx: &SceneContext<'_>, source: u8, number: u16) -> Item {
     content.drain(..usize::from(symbol.is_some()));
     let outage = things::outage(ctx.shot.status(node));
     let is_stale = outage.is_none() && ctx.has_missed_update(node);
-    let (paint, mut lines) = if let Some((word, ink, icon)) = outage {
+    let (style, mut lines) = if let Some((word, ink, icon)) = outage {
         (CylinderStyle::dashed(ink), vec![Line::state(word, ink, icon)])
     } else if is_stale {
         let stale = symbol.map_or(vec!["stale".into()], |it| vec![format!("stale {it}"), it]);
@@ -123,7 +123,7 @@ fn replica(ctx: &SceneContext<'_>, source: u8, number: u16) -> Item {
     };
     lines.drain(..lines.len().saturating_sub(shapes::capacity(frame)));
     let tuck = if ctx.layout.is_stacked() { 12.0 } else { 0.0 };
-    shapes::cylinder(&format!("replica-{source}-{number}"), frame, tuck, paint, &lines)
+    shapes::cylinder(&format!("replica-{source}-{number}"), frame, tuck, style, &lines)
         .children(is_stale.then(|| shapes::warning(frame)))
         .node(node)
 }

@@ -19,15 +19,15 @@ fn part_scene(id: &str, room: Room) -> Scene {
     stage::scene(&run::<Federation>(chapter.query), part.event, room, &direction).expect("a scene")
 }
 
-fn at(trace: &Trace, event: u32) -> Scene {
+fn scene_at(trace: &Trace, event: u32) -> Scene {
     stage::scene(trace, event, Room::Wide, &Direction::default()).expect("a scene")
 }
 
 /// Returns the scene at the last event that emits the note `fact`.
-fn at_last(query: &str, fact: &str) -> Scene {
+fn scene_at_last(query: &str, fact: &str) -> Scene {
     let trace = run::<Federation>(query);
     let announces = |event: &u32| trace.record(*event).notes.iter().any(|note| note.fact == fact);
-    at(&trace, (0..=trace.last()).rfind(announces).expect("such an event"))
+    scene_at(&trace, (0..=trace.last()).rfind(announces).expect("such an event"))
 }
 
 /// Returns the text of the items whose keys start with `prefix`, messages included.
@@ -100,7 +100,7 @@ fn each_chapter_begins_where_its_link_opens() {
 }
 
 #[test]
-fn a_phone_shows_the_price_and_the_harm() {
+fn the_narrow_layout_shows_the_key_figures() {
     for (id, claim) in [
         ("costly-sale", "$1,976.40 less"),
         ("slowest", "34 ms, not 130 ms"),
@@ -121,9 +121,9 @@ fn the_part_after_each_question_shows_its_answer() {
         ("A result marked as partial", "screen", "Partial total"),
     ];
     let pairs = STORYBOARD.chapters.iter().flat_map(|chapter| chapter.parts.windows(2));
-    let asked: Vec<_> = pairs.filter_map(|two| Some((two[0].quiz?, two[1].id))).collect();
-    assert_eq!(asked.len(), expected.len());
-    for ((quiz, next), (answer, key, claim)) in asked.into_iter().zip(expected) {
+    let quizzes: Vec<_> = pairs.filter_map(|two| Some((two[0].quiz?, two[1].id))).collect();
+    assert_eq!(quizzes.len(), expected.len());
+    for ((quiz, next), (answer, key, claim)) in quizzes.into_iter().zip(expected) {
         assert_eq!(quiz.options[quiz.answer], answer);
         assert!(item_text(&part_scene(next, Room::Wide), key).contains(claim), "{next}");
     }
@@ -139,11 +139,11 @@ fn the_screen_never_shows_a_total_that_the_engine_has_replaced() {
     let totals: Vec<String> = notes::<Federation>("").into_iter().filter_map(total).collect();
     assert_eq!(totals.len(), 3);
     for event in 0..=trace.last() {
-        let scene = at(&trace, event);
+        let scene = scene_at(&trace, event);
         let shown = |key| totals.iter().find(|total| item_text(&scene, key).contains(*total));
         assert!(shown("screen").is_none() || shown("screen") == shown("engine"), "{event}");
     }
-    assert!(item_text(&at(&trace, 57), "engine").contains(&totals[1]));
+    assert!(item_text(&scene_at(&trace, 57), "engine").contains(&totals[1]));
 }
 
 #[test]
@@ -162,7 +162,7 @@ fn the_verdict_describes_the_last_result() {
 #[test]
 fn the_runs_at_the_end_give_a_complete_and_a_wrong_result() {
     let runs = STORYBOARD.chapters[2].parts.last().expect("a part").runs;
-    let color = |query| at_last(query, "receives-result").verdict.expect("a verdict").1;
+    let color = |query| scene_at_last(query, "receives-result").verdict.expect("a verdict").1;
     assert_eq!([color(runs[0].1), color(runs[1].1)], [Color::Answer, Color::Bad]);
     let is_missing = |(.., note): &(_, _, Note)| matches!(note, Note::Missing { .. });
     assert!(!notes::<Federation>(runs[0].1).iter().any(is_missing));
@@ -185,7 +185,7 @@ fn each_variant_shows_its_own_state() {
         ("skip=all&do=1s.crash.FB2~2s.ask.M", "outcome", "no reply"),
         ("mistake=limit-once&query=largest&sources=5", "screen", "Wrong result 10 rows"),
     ] {
-        let shown = item_text(&at_last(query, "receives-result"), key);
+        let shown = item_text(&scene_at_last(query, "receives-result"), key);
         assert!(shown.contains(claim), "{query}: {shown}");
     }
 }
@@ -193,6 +193,6 @@ fn each_variant_shows_its_own_state() {
 #[test]
 fn a_replica_is_stale_only_after_it_has_missed_an_update() {
     let trace = run::<Federation>("");
-    let is_stale = |event| item_text(&at(&trace, event), "replica-2").contains("stale");
+    let is_stale = |event| item_text(&scene_at(&trace, event), "replica-2").contains("stale");
     assert_eq!([29, 30, 68, 69].map(is_stale), [false, true, true, false]);
 }

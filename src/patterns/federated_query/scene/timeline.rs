@@ -59,12 +59,12 @@ impl<'s> Timeline<'s> {
         let is_start =
             |note: &Note| matches!(note, Note::Planned { number: it, .. } if *it == number);
         let notes = &notes[notes.iter().rposition(|(.., note)| is_start(note))?..];
-        let begun = shot.trace.record(notes[0].0).time;
-        let elapsed = shot.now().since(begun);
+        let started_at = shot.trace.record(notes[0].0).time;
+        let elapsed = shot.now().since(started_at);
         let mut timeline =
             Timeline { sub_queries: &running.sub_queries, answer, attempts: Vec::new(), elapsed };
         for (event, _, note) in notes {
-            let time = shot.trace.record(*event).time.since(begun);
+            let time = shot.trace.record(*event).time.since(started_at);
             match note {
                 Note::Answered { answer } if answer.number == number => {
                     timeline.elapsed = time;
@@ -86,23 +86,23 @@ impl<'s> Timeline<'s> {
 
     fn apply(&mut self, id: SubId, note: &Note, time: Span) {
         let mut has_closed_one = false;
-        for request in self.attempts.iter_mut().filter(|it| it.id.sub_query == id.sub_query) {
+        for attempt in self.attempts.iter_mut().filter(|it| it.id.sub_query == id.sub_query) {
             let outcome = match note {
                 Note::TooOld { .. } => {
-                    request.is_rejected |= request.id == id;
+                    attempt.is_rejected |= attempt.id == id;
                     continue;
                 }
-                Note::RowsReceived { .. } if request.id == id => Outcome::Rows,
-                _ if request.outcome != Outcome::Running => continue,
+                Note::RowsReceived { .. } if attempt.id == id => Outcome::Rows,
+                _ if attempt.outcome != Outcome::Running => continue,
                 Note::RowsReceived { .. } => Outcome::Overtaken,
-                Note::Missing { .. } if request.is_rejected => Outcome::TooOld,
+                Note::Missing { .. } if attempt.is_rejected => Outcome::TooOld,
                 Note::Missing { .. } => Outcome::TimedOut,
                 _ if has_closed_one => continue,
-                Note::Sent { why: Why::Rejected, .. } if request.is_rejected => Outcome::TooOld,
+                Note::Sent { why: Why::Rejected, .. } if attempt.is_rejected => Outcome::TooOld,
                 Note::Sent { why: Why::TimedOut, .. } => Outcome::TimedOut,
                 _ => continue,
             };
-            (request.outcome, request.end, has_closed_one) = (outcome, time, true);
+            (attempt.outcome, attempt.end, has_closed_one) = (outcome, time, true);
         }
         if let Note::Sent { to, why, .. } = *note {
             let (end, outcome) = (self.elapsed, Outcome::Running);

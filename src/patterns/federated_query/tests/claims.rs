@@ -1,7 +1,7 @@
 //! Tests of the pattern's claims, which are numbered statements about its behavior. Each claim has
 //! one test. Most tests run the same experiments that the page offers for that claim.
 
-use super::{emitters, link, metric, results, run, run_experiment};
+use super::{emitters, experiment_link, metric, results, run, run_experiment};
 use crate::lesson::{AnyLesson, Entry, Lesson};
 use crate::link::Link;
 use crate::patterns::federated_query::Federation;
@@ -20,17 +20,17 @@ fn rows(trace: &Trace) -> Vec<Vec<String>> {
     if table.rows.is_empty() {
         return Vec::new();
     }
-    let own = table.head.len() - 2;
-    assert_eq!(table.head[own..], ["from", "age"]);
-    table.rows.into_iter().map(|row| row[..own].to_vec()).collect()
+    let data_columns = table.head.len() - 2;
+    assert_eq!(table.head[data_columns..], ["from", "age"]);
+    table.rows.into_iter().map(|row| row[..data_columns].to_vec()).collect()
 }
 
 /// Rows from Feed A are up to date, while rows from Feed B, whose replica is cut off, are stale.
 #[test]
 fn every_row_reports_its_source_and_age() {
     let trace = run_experiment("stale-replica");
-    let (asked, _) = results(link("stale-replica"))[1];
-    let table = trace.operator(trace.event_at(asked), 0).table;
+    let (answered_at, _) = results(experiment_link("stale-replica"))[1];
+    let table = trace.operator(trace.event_at(answered_at), 0).table;
     let ages = |feed: &str| -> Vec<String> {
         let is_from_feed = |row: &&Vec<String>| row[row.len() - 2].contains(feed);
         table.rows.iter().filter(is_from_feed).map(|row| row[row.len() - 1].clone()).collect()
@@ -44,16 +44,17 @@ fn every_row_reports_its_source_and_age() {
 #[test]
 fn claim_1_a_stale_feed_costs_money_and_a_bound_rejects_it() {
     let stale = run_experiment("stale-replica");
-    let age = results(link("stale-replica"))[1].1.age();
+    let age = results(experiment_link("stale-replica"))[1].1.age();
     assert!((Span::ms(5_200)..Span::ms(5_250)).contains(&age), "{age}");
     assert!(metric(&stale, "lost_dollars") > 1_000.0);
     assert_no_violations(&stale);
 
     let bounded = run_experiment("bound");
-    let rejected = notes::<Federation>(link("bound")).into_iter().filter_map(|(_, who, note)| {
-        let Note::TooOld { age, .. } = note else { return None };
-        Some((bounded.cast[who.index()].code.clone(), age.0 / 100_000))
-    });
+    let rejected =
+        notes::<Federation>(experiment_link("bound")).into_iter().filter_map(|(_, who, note)| {
+            let Note::TooOld { age, .. } = note else { return None };
+            Some((bounded.cast[who.index()].code.clone(), age.0 / 100_000))
+        });
     assert_eq!(rejected.collect::<Vec<_>>(), [("FB2".to_string(), 52)]);
     assert_eq!(metric(&bounded, "lost_dollars"), 0.0, "the original knows the price");
     assert_eq!((metric(&bounded, "partial"), metric(&bounded, "stale")), (0.0, 0.0));
@@ -61,8 +62,9 @@ fn claim_1_a_stale_feed_costs_money_and_a_bound_rejects_it() {
     assert_holds(&bounded, FRESH);
 
     let none = run_experiment("bound-missing");
-    assert_eq!(results(link("bound-missing"))[1].1.missing.len(), 1);
-    let nothing = emitters(link("bound-missing"), |note| matches!(note, Note::NothingToSell));
+    assert_eq!(results(experiment_link("bound-missing"))[1].1.missing.len(), 1);
+    let nothing =
+        emitters(experiment_link("bound-missing"), |note| matches!(note, Note::NothingToSell));
     assert_eq!(nothing.len(), 1);
     assert_holds(&none, BOUND);
     assert_holds(&none, MISSING_REPORTED);
@@ -114,12 +116,12 @@ fn claim_5_cached_rows_are_faster_and_staler_and_the_bound_limits_how_stale() {
         4.0,
         "the second query goes to no source"
     );
-    let (time, result) = &results(link("cache"))[1];
+    let (time, result) = &results(experiment_link("cache"))[1];
     assert_eq!(*time, Time(7_010_000), "as soon as it has the query");
     assert!((Span::ms(6_600)..Span::ms(6_650)).contains(&result.age()), "{}", result.age());
     let bounded = run_experiment("cache-bound");
     assert_eq!(metric(&bounded, "remembered"), 0.0);
-    assert!(results(link("cache-bound"))[1].0 > Time(7_040_000));
+    assert!(results(experiment_link("cache-bound"))[1].0 > Time(7_040_000));
     assert_holds(&bounded, BOUND);
 }
 
@@ -127,12 +129,12 @@ fn claim_5_cached_rows_are_faster_and_staler_and_the_bound_limits_how_stale() {
 fn claim_6_a_replica_takes_over_or_the_result_says_what_is_missing() {
     let replica = run_experiment("fail-over");
     assert_eq!((metric(&replica, "failed_over"), metric(&replica, "partial")), (1.0, 0.0));
-    let took = metric(&replica, "latency_ms");
-    assert!((550.0..560.0).contains(&took), "the timeout, and then 30 ms: {took}");
+    let latency = metric(&replica, "latency_ms");
+    assert!((550.0..560.0).contains(&latency), "the timeout, and then 30 ms: {latency}");
     assert_no_violations(&replica);
     let none = run_experiment("partial");
     assert_eq!(metric(&none, "partial"), 1.0);
-    let result = &results(link("partial"))[0].1;
+    let result = &results(experiment_link("partial"))[0].1;
     assert_eq!(result.names_of(&result.missing), ["Feed B"]);
     assert_no_violations(&none);
     assert_holds(&none, EQUAL);
@@ -143,7 +145,7 @@ fn claim_7_only_relevant_sources_are_queried() {
     let fresh = run_experiment("only-needed");
     assert_eq!(metric(&fresh, "sub_queries"), 4.0);
     let skips_two = |note: &Note| matches!(note, Note::Planned { pruned, .. } if pruned.len() == 2);
-    assert_eq!(emitters(link("only-needed"), skips_two).len(), 1);
+    assert_eq!(emitters(experiment_link("only-needed"), skips_two).len(), 1);
     assert_holds(&fresh, NEEDED);
     let stale = run_experiment("stale-catalog");
     assert_eq!(metric(&stale, "sub_queries"), 6.0);
@@ -177,7 +179,7 @@ fn claim_9_workers_help_until_a_source_saturates() {
 #[test]
 fn claim_10_the_plan_changes_with_statistics_the_rows_do_not() {
     let sends_keys = |id: &str| {
-        let link = Link::parse(&format!("federated-query?{}", link(id)));
+        let link = Link::parse(&format!("federated-query?{}", experiment_link(id)));
         let it = Federation::new(&Federation::params().resolve(&link.params).0);
         it.split.parts.iter().any(|part| !part.depends_on.is_empty())
     };
@@ -197,10 +199,10 @@ fn claim_10_the_plan_changes_with_statistics_the_rows_do_not() {
 
 #[test]
 fn claim_11_prices_are_of_one_moment_or_the_result_says_they_are_not() {
-    let of = |id: &str| results(link(id))[0].1.clone();
+    let of = |id: &str| results(experiment_link(id))[0].1.clone();
     let (latest, common) = (of("apart"), of("common-moment"));
-    assert_eq!(latest.moments, Consistency::Skewed(Span::ms(400)));
-    assert_eq!(common.moments, Consistency::Consistent);
+    assert_eq!(latest.consistency, Consistency::Skewed(Span::ms(400)));
+    assert_eq!(common.consistency, Consistency::Consistent);
     assert_eq!(metric(&run_experiment("common-moment"), "one_moment"), 1.0);
     assert_ne!(latest.total, common.total);
     for id in ["apart", "common-moment"] {

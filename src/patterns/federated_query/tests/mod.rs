@@ -18,13 +18,13 @@ fn run(query: &str) -> Trace {
 }
 
 /// Returns the query string of the experiment with this id.
-fn link(id: &str) -> &'static str {
+fn experiment_link(id: &str) -> &'static str {
     experiment::<Federation>(id)
 }
 
 /// Runs the experiment with this id.
 fn run_experiment(id: &str) -> Trace {
-    run(link(id))
+    run(experiment_link(id))
 }
 
 #[track_caller]

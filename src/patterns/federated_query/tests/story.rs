@@ -8,7 +8,7 @@ use crate::patterns::federated_query::guarantees::{BOUND, EQUAL, MISSING_REPORTE
 use crate::patterns::federated_query::message::{Command, Note};
 use crate::patterns::federated_query::text::{self, broken};
 use crate::patterns::testing::wording::common_prefix;
-use crate::patterns::testing::{assert_no_violations, assert_violated, notes, standing};
+use crate::patterns::testing::{assert_no_violations, assert_violated, notes, property_status};
 use crate::run::trace::{PropertyStatus, Trace};
 use crate::sim::NodeId;
 
@@ -56,18 +56,19 @@ fn questions_are_answered_by_the_run() {
 /// story part. That part's caption must state the latency that a sequential run really has.
 #[test]
 fn the_result_caption_states_the_sequential_latency() {
-    let at_once = run("latency=constant");
-    let in_turn = run("latency=constant&execution=sequential");
-    for trace in [&at_once, &in_turn] {
+    let parallel = run("latency=constant");
+    let sequential = run("latency=constant&execution=sequential");
+    for trace in [&parallel, &sequential] {
         let split = trace.beats.iter().find(|part| part.name == "split").expect("the part occurs");
         let answer = split.predict.as_ref().and_then(|question| question.answer);
         assert_eq!(answer.map(|(_, event)| event), part_event(trace, "result"));
     }
-    let time = |id: &str| in_turn.record(part_event(&in_turn, id).expect("the part occurs")).time;
-    let took = text::short(time("result").since(time("query")));
-    let narrated = narrated(&at_once);
+    let time =
+        |id: &str| sequential.record(part_event(&sequential, id).expect("the part occurs")).time;
+    let latency = text::short_duration(time("result").since(time("query")));
+    let narrated = narrated(&parallel);
     assert!(
-        narrated.iter().any(|(id, text)| *id == "result" && text.contains(&took)),
+        narrated.iter().any(|(id, text)| *id == "result" && text.contains(&latency)),
         "{narrated:?}"
     );
 }
@@ -99,7 +100,7 @@ fn a_stale_replica_shows_the_age_of_its_prices() {
     assert_eq!([of("M"), of("E")].map(|card| card.picture.clone()), [None, None]);
     // The manager expects the price that the stale replica's card shows.
     let expected = notes::<Federation>("latency=constant").into_iter().find_map(|it| match it.2 {
-        Note::Sells { seen, .. } => Some(text::money(seen)),
+        Note::Sells { expected: expected_price, .. } => Some(text::money(expected_price)),
         _ => None,
     });
     assert_eq!(Some(then), expected);
@@ -198,7 +199,7 @@ fn a_source_is_dropped_silently() {
 /// In a burst, one step of the engine can finish one query and start the next. The guarantee must
 /// therefore examine all notes of a step.
 #[test]
-fn every_result_of_a_burst_is_judged() {
+fn every_result_of_a_burst_is_checked() {
     let link = "workload=burst&latency=constant&join=hash&workers=1&mistake=silent&replicas=1&\
                 do=1.9s.crash.FB1";
     assert_eq!(
@@ -218,7 +219,7 @@ fn counting_age_from_arrival_breaks_the_bound() {
 }
 
 #[test]
-fn a_limit_is_applied_once() {
+fn applying_a_limit_only_at_the_sources_returns_too_many_rows() {
     assert_eq!(
         assert_violated(&run_experiment("limit-again"), EQUAL),
         broken::equal(1, (10, None), (5, None))
@@ -226,7 +227,7 @@ fn a_limit_is_applied_once() {
 }
 
 #[test]
-fn averages_are_averaged() {
+fn averaging_averages_gives_a_wrong_result() {
     assert_violated(&run_experiment("sum-and-count"), EQUAL);
 }
 
@@ -267,9 +268,9 @@ fn the_story_parts_follow_the_settings() {
         let market = ["update-lost", "jump", "old-prices", "sells", "pays", "again"];
         assert!(market.iter().all(|id| !all.contains(id)), "{all:?}");
     }
-    let missing = |query: &str, says_so| {
+    let missing = |query: &str, is_reported| {
         let trace = run(query);
-        narrated(&trace).contains(&("missing", text::missing("Feed B", says_so).as_str()))
+        narrated(&trace).contains(&("missing", text::missing("Feed B", is_reported).as_str()))
     };
     assert!(missing("replicas=1&do=1.9s.crash.FB1", true));
     assert!(missing("mistake=silent&replicas=1&do=1.9s.crash.FB1", false));
@@ -283,8 +284,8 @@ fn updates_and_orders_may_come_late_and_twice() {
     for seed in 0..12 {
         let trace = run(&format!("dup=50%&loss=10%&latency=exponential&replicas=3&seed={seed}"));
         assert_no_violations(&trace);
-        let judged = |id| *standing(&trace, id) == PropertyStatus::Held;
-        assert!(["tried", "forward", "order", "traced"].into_iter().all(judged), "seed {seed}");
+        let holds = |id| *property_status(&trace, id) == PropertyStatus::Held;
+        assert!(["tried", "forward", "order", "traced"].into_iter().all(holds), "seed {seed}");
     }
 }
 
@@ -313,8 +314,8 @@ fn command_captions_describe_their_effect() {
     );
     let manager = trace.name(trace.node("M").expect("the manager"));
     let [one, other] = ["a", "b"].map(|why| command_issued(manager, &Command::Ask, Some(why)));
-    let void = |text: &&&str| text.starts_with(common_prefix(&one, &other));
-    assert_eq!(all.iter().filter(void).count(), 1, "{all:?}");
+    let has_no_effect = |text: &&&str| text.starts_with(common_prefix(&one, &other));
+    assert_eq!(all.iter().filter(has_no_effect).count(), 1, "{all:?}");
 }
 
 /// Nodes have the expected names, both as labels and within sentences, and the commands declare the

@@ -1,6 +1,6 @@
 //! Labels and values for the nodes' badges and inspector cards.
 
-use super::{money, short};
+use super::{money, short_duration};
 use crate::lesson::Picture;
 use crate::patterns::federated_query::answer::Answer;
 use crate::patterns::federated_query::message::SubId;
@@ -43,7 +43,7 @@ pub fn queries(numbers: impl Iterator<Item = u32>) -> String {
 pub fn result(result: &Answer) -> String {
     match result.reads.is_empty() {
         true => "no data".to_string(),
-        false => format!("data up to {} old", short(result.age())),
+        false => format!("data up to {} old", short_duration(result.age())),
     }
 }
 
@@ -148,7 +148,7 @@ pub fn percent(speed: i32) -> String {
 pub fn picture(value: String, age_behind: Option<Span>) -> Picture {
     let about = match age_behind {
         None => "up to date".to_string(),
-        Some(age) => format!("{} old", short(age)),
+        Some(age) => format!("{} old", short_duration(age)),
     };
     Picture::Data { value, about }
 }

@@ -1,6 +1,6 @@
 //! Text for messages, timers, commands and notes in the event list.
 
-use super::{are, bytes, money, short};
+use super::{are, bytes, money, short_duration};
 use crate::lesson::Switch;
 use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::answer::{Answer, Consistency};
@@ -94,9 +94,9 @@ impl fmt::Display for Answer {
         }
         f.write_str(".")?;
         if !self.reads.is_empty() {
-            write!(f, " Its data is up to {} old", short(self.age()))?;
-            if let Consistency::Skewed(span) = self.moments {
-                write!(f, ", with prices {} apart at most", short(span.max(Span::ms(1))))?;
+            write!(f, " Its data is up to {} old", short_duration(self.age()))?;
+            if let Consistency::Skewed(span) = self.consistency {
+                write!(f, ", with prices {} apart at most", short_duration(span.max(Span::ms(1))))?;
             }
             f.write_str(".")?;
         }
@@ -116,8 +116,8 @@ impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Note::Asked { op } => write!(f, "This is query {}.", op.number),
-            Note::Planned { number, asked, pruned } => {
-                let needs = pluralize(asked.len() as u64, "source");
+            Note::Planned { number, queried, pruned } => {
+                let needs = pluralize(queried.len() as u64, "source");
                 write!(f, "Query {number} needs {needs}.")?;
                 match pruned.len() {
                     0 => Ok(()),
@@ -133,9 +133,9 @@ impl fmt::Display for Note {
             },
             Note::RowsReceived { id, age, rows, .. } => {
                 let rows = pluralize(*rows, "row");
-                write!(f, "Sub-query {id} returns {rows}, {} old.", short(*age))
+                write!(f, "Sub-query {id} returns {rows}, {} old.", short_duration(*age))
             }
-            Note::Ignored { id, had: true, .. } => {
+            Note::Ignored { id, had_rows: true, .. } => {
                 write!(f, "Sub-query {id} already has its rows, so these are ignored.")
             }
             Note::Ignored { id, .. } => {
@@ -145,7 +145,11 @@ impl fmt::Display for Note {
                 write!(f, "Sub-query {id} already has its rows, but these are counted as well.")
             }
             Note::CacheHit { id, age, .. } => {
-                write!(f, "Sub-query {id} finds its rows in the engine, {} old.", short(*age))
+                write!(
+                    f,
+                    "Sub-query {id} finds its rows in the engine, {} old.",
+                    short_duration(*age)
+                )
             }
             Note::Missing { id, .. } => write!(f, "No replica has sent rows for sub-query {id}."),
             Note::Answered { answer } => write!(f, "{answer}"),
@@ -156,25 +160,29 @@ impl fmt::Display for Note {
                 "It rejects the sub-query, because it has no data from the requested moment yet.",
             ),
             Note::TooOld { age, .. } => {
-                write!(f, "It rejects the sub-query, because its data is {} old.", short(*age))
+                write!(
+                    f,
+                    "It rejects the sub-query, because its data is {} old.",
+                    short_duration(*age)
+                )
             }
             Note::Ticked { version, .. } => write!(f, "It has new prices, update {version}."),
-            Note::Sells { shares, symbol, seen } => {
+            Note::Sells { shares, symbol, expected } => {
                 let shares = pluralize(shares.unsigned_abs(), "share");
-                write!(f, "It sells {shares} of {symbol}, expecting {} each.", money(*seen))
+                write!(f, "It sells {shares} of {symbol}, expecting {} each.", money(*expected))
             }
-            Note::Sold { shares, symbol, seen, paid, .. } => {
-                let off = (seen - paid) * shares;
+            Note::Sold { shares, symbol, expected, paid, .. } => {
+                let loss = (expected - paid) * shares;
                 match shares {
                     1 => write!(f, "1 share of {symbol} is sold at {}", money(*paid))?,
                     _ => {
                         write!(f, "{shares} shares of {symbol} are sold at {} each", money(*paid))?
                     }
                 }
-                match off {
+                match loss {
                     0 => f.write_str(", as expected."),
-                    1.. => write!(f, ", {} less in all than expected.", money(off)),
-                    _ => write!(f, ", {} more in all than expected.", money(-off)),
+                    1.. => write!(f, ", {} less in all than expected.", money(loss)),
+                    _ => write!(f, ", {} more in all than expected.", money(-loss)),
                 }
             }
             Note::NothingToSell => {
@@ -183,9 +191,9 @@ impl fmt::Display for Note {
             Note::NoFeed => {
                 f.write_str("Only the primary of a feed has new prices, so nothing changes.")
             }
-            Note::QueryLimitReached { most } => write!(
+            Note::QueryLimitReached { limit } => write!(
                 f,
-                "With this many rows the limit for queries is {most}, so this one is not sent."
+                "With this many rows the limit for queries is {limit}, so this one is not sent."
             ),
             Note::CopyLimitReached => f.write_str(
                 "The limit for copied rows is reached, so this copy is not updated any more.",
@@ -199,7 +207,11 @@ impl fmt::Display for Note {
                 }
             }
             Note::ServedStale { age, .. } => {
-                write!(f, "Its data is {} old, and it works on the sub-query anyway.", short(*age))
+                write!(
+                    f,
+                    "Its data is {} old, and it works on the sub-query anyway.",
+                    short_duration(*age)
+                )
             }
             Note::Regressed { from, to } => {
                 write!(f, "It had the data of {from} and goes back to that of {to}.")
@@ -225,8 +237,8 @@ pub fn note(lesson: &Federation, note: &Note) -> String {
             format!("It asks {} as well.", lesson.node_in_sentence(*to))
         }
         Note::Sent { to, .. } => format!("It retries at {}.", lesson.node_in_sentence(*to)),
-        Note::RowsReceived { age, .. } => format!("The data is {} old.", short(*age)),
-        Note::Ignored { had: true, .. } => {
+        Note::RowsReceived { age, .. } => format!("The data is {} old.", short_duration(*age)),
+        Note::Ignored { had_rows: true, .. } => {
             "The sub-query already has its rows, so these are ignored.".to_string()
         }
         Note::Ignored { .. } => {
@@ -237,7 +249,11 @@ pub fn note(lesson: &Federation, note: &Note) -> String {
         }
         Note::CacheHit { source, age, .. } => {
             let store = if lesson.centralised == Switch::On { "copy" } else { "cache" };
-            format!("{}: from the {store}, {} old.", lesson.source_name(*source), short(*age))
+            format!(
+                "{}: from the {store}, {} old.",
+                lesson.source_name(*source),
+                short_duration(*age)
+            )
         }
         Note::Missing { source, .. } => {
             format!("No node of {} has sent rows.", lesson.source_name(*source))
@@ -270,7 +286,7 @@ pub fn flag(note: &Note) -> Option<String> {
         Note::TooOld { .. } => Some("too old".to_string()),
         Note::Missing { .. } => Some("missing".to_string()),
         Note::CountedTwice { .. } => Some("counted twice".to_string()),
-        Note::Sold { shares, seen, paid, .. } => Some(money((paid - seen) * shares)),
+        Note::Sold { shares, expected, paid, .. } => Some(money((paid - expected) * shares)),
         Note::Regressed { .. } => Some("goes back".to_string()),
         Note::SoldAgain { .. } => Some("sold twice".to_string()),
         _ => None,

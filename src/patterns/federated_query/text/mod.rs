@@ -15,7 +15,7 @@ mod story;
 
 pub use events::{command_caption, flag, note, timer};
 pub use messages::{capsule, message_title, table};
-pub use plan::choice;
+pub use plan::alternative_label;
 pub use story::*;
 
 use crate::lesson::phrase::phrase_by_id;
@@ -447,7 +447,7 @@ pub fn money(cents: i64) -> String {
 
 /// Formats a duration in seconds with at most one decimal, or in milliseconds if it is below a
 /// second.
-pub fn short(span: Span) -> String {
+pub fn short_duration(span: Span) -> String {
     let ms = (span.0 + 500) / 1_000;
     match ms {
         0..1_000 => format!("{ms}\u{a0}ms"),
@@ -572,7 +572,7 @@ pub mod unless {
 
 /// Descriptions of guarantee violations.
 pub mod broken {
-    use super::{money, short};
+    use super::{money, short_duration};
     use crate::patterns::federated_query::relation::{Error, Value};
     use crate::patterns::kit::words::pluralize;
     use crate::sim::{LocalTime, Span};
@@ -580,7 +580,7 @@ pub mod broken {
     /// A row count and, if there is one, the total in cents.
     pub type Sum = (u64, Option<i64>);
 
-    fn summed((rows, total): Sum) -> String {
+    fn describe_sum((rows, total): Sum) -> String {
         let rows = pluralize(rows, "row");
         total.map_or(rows.clone(), |cents| format!("{rows} worth {}", money(cents)))
     }
@@ -590,7 +590,7 @@ pub mod broken {
     }
 
     pub fn equal(number: u32, got: Sum, expected: Sum) -> String {
-        let (got, expected) = (summed(got), summed(expected));
+        let (got, expected) = (describe_sum(got), describe_sum(expected));
         format!("the result of query {number} has {got}, but a single database gives {expected}")
     }
 
@@ -626,7 +626,11 @@ pub mod broken {
     }
 
     pub fn bound(source: &str, age: Span, bound: Span) -> String {
-        format!("rows of {source} are {} old, and the bound is {}", short(age), short(bound))
+        format!(
+            "rows of {source} are {} old, and the bound is {}",
+            short_duration(age),
+            short_duration(bound)
+        )
     }
 
     pub fn once(number: u32, rows: u64) -> String {
@@ -655,7 +659,7 @@ pub mod broken {
     }
 
     pub fn served_stale(node: &str, age: Span) -> String {
-        format!("{node} reads data that is {} old", short(age))
+        format!("{node} reads data that is {} old", short_duration(age))
     }
 
     pub fn forward(node: &str) -> String {

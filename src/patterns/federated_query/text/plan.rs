@@ -61,7 +61,7 @@ pub fn groups_whole(names: &[Name]) -> String {
     }
 }
 
-pub const DIFFERENT_VALUES: &str =
+pub const COUNT_DISTINCT: &str =
     "The engine counts the different values itself, because two sources may have the same one.";
 
 pub fn engine_groups(partials: u64, rows: u64) -> String {
@@ -250,7 +250,7 @@ pub fn result(rows: usize, total: Option<i64>, missing: &[&str]) -> String {
 }
 
 /// Returns the label of an alternative plan, such as "bind join, pushdown".
-pub fn choice(join: Join, pushdown: Switch) -> String {
+pub fn alternative_label(join: Join, pushdown: Switch) -> String {
     let join = match join {
         Join::Bind => "bind join",
         Join::Hash => "hash join",
@@ -287,8 +287,8 @@ pub enum SubQueryStatus<'s> {
     Done(&'s str, &'s str),
 }
 
-pub fn status_text(source: &str, stands: SubQueryStatus<'_>) -> String {
-    match stands {
+pub fn status_text(source: &str, status: SubQueryStatus<'_>) -> String {
+    match status {
         SubQueryStatus::NotSent => format!("This sub-query will go to {source}."),
         SubQueryStatus::WillReadCopy => {
             format!("The engine will read it from its copy of the tables of {source}.")

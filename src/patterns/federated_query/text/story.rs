@@ -1,7 +1,7 @@
 //! Provides the text for the story that accompanies a run. It has the titles and captions of the
 //! story's parts, and the questions that ask the learner to predict what happens next.
 
-use super::{are, bytes, money, short};
+use super::{are, bytes, money, short_duration};
 use crate::lesson::{Phrase, phrase};
 use crate::patterns::federated_query::queries::Question;
 use crate::patterns::kit::story::Question as StoryQuestion;
@@ -138,7 +138,7 @@ pub struct SplitFacts<'s> {
     /// Number of sub-queries.
     pub count: usize,
     /// The sources that are queried.
-    pub asked: &'s [String],
+    pub queried: &'s [String],
     /// The sources that are pruned.
     pub pruned: &'s [String],
     /// Whether pushdown is on.
@@ -148,17 +148,17 @@ pub struct SplitFacts<'s> {
 }
 
 pub fn split(
-    SplitFacts { count, asked, pruned, has_pushdown: pushes, catalog }: &SplitFacts<'_>,
+    SplitFacts { count, queried, pruned, has_pushdown, catalog }: &SplitFacts<'_>,
 ) -> String {
     let count = match count {
         1 => "1 sub-query".to_string(),
         count => format!("{count} sub-queries"),
     };
-    let mut text = match asked {
+    let mut text = match queried {
         [] => "The query needs no sub-query.".to_string(),
-        _ => format!("The query becomes {count}, for {}.", listed(asked)),
+        _ => format!("The query becomes {count}, for {}.", listed(queried)),
     };
-    if !pushes {
+    if !has_pushdown {
         text += " Without pushdown, sources send whole tables unless asked for certain keys.";
     }
     text += match catalog {
@@ -203,10 +203,10 @@ pub fn queue(workers: u32, waiting: usize) -> String {
 
 /// Describes cache hits for these sources. If `is_data_age` is true, `age` counts from the data's
 /// timestamp. Otherwise it counts from when the rows arrived at the engine.
-pub fn cache(sources: &[String], age: Span, by_data: bool) -> String {
+pub fn cache(sources: &[String], age: Span, is_data_age: bool) -> String {
     let is = if sources.len() == 1 { "this source is" } else { "these sources are" };
-    let (sources, age) = (listed(sources), short(age));
-    let old = match by_data {
+    let (sources, age) = (listed(sources), short_duration(age));
+    let old = match is_data_age {
         true => format!("These rows are up to {age} old."),
         false => {
             format!("These rows came up to {age} ago, and the engine takes that for their age.")
@@ -223,8 +223,8 @@ pub fn rejects(who: &str, age: Span, bound: Option<Span>) -> String {
         Some(bound) => format!(
             "{who} has data that is {} old, but the freshness bound is {}. So it rejects the \
              sub-query.",
-            short(age),
-            short(bound)
+            short_duration(age),
+            short_duration(bound)
         ),
         None => format!(
             "The query asks every source for its data from the same moment. {who} has none from \
@@ -234,7 +234,7 @@ pub fn rejects(who: &str, age: Span, bound: Option<Span>) -> String {
 }
 
 pub fn times_out(timeout: Span, next: &str) -> String {
-    format!("No rows have come within {}, so the engine asks {next}.", short(timeout))
+    format!("No rows have come within {}, so the engine asks {next}.", short_duration(timeout))
 }
 
 pub fn asks_for_newer(next: &str) -> String {
@@ -247,9 +247,9 @@ pub fn hedges(source: &str, next: &str) -> String {
 
 /// Describes a late reply from node `who`. `had_rows` is true if the sub-query already had its
 /// rows, and false if the engine had given up on it.
-pub fn late(who: &str, had: bool) -> String {
+pub fn late_reply(who: &str, had_rows: bool) -> String {
     let who = capitalize(who);
-    match had {
+    match had_rows {
         true => format!(
             "{who} sends rows for a sub-query that already has its rows, so the engine ignores \
              them."
@@ -261,7 +261,7 @@ pub fn late(who: &str, had: bool) -> String {
     }
 }
 
-pub fn doubled(who: &str) -> String {
+pub fn counted_twice(who: &str) -> String {
     format!(
         "{} sends rows, too, and they are added to those of another replica. The rule that counts \
          each source only once is off.",
@@ -269,8 +269,8 @@ pub fn doubled(who: &str) -> String {
     )
 }
 
-pub fn missing(source: &str, says_so: bool) -> String {
-    match says_so {
+pub fn missing(source: &str, is_reported: bool) -> String {
+    match is_reported {
         true => format!(
             "The engine gets no rows from {source}, so it goes on without them and marks that \
              source as missing."
@@ -333,19 +333,21 @@ pub struct ResultFacts {
 pub fn result(it: &ResultFacts) -> String {
     let rows = if it.rows == 0 { "no rows".to_string() } else { pluralize(it.rows, "row") };
     let total = it.total.map_or_else(String::new, |total| format!(", {} in all", money(total)));
-    let mut text =
-        format!("The result arrives {} after the query: {rows}{total}.", short(it.latency));
+    let mut text = format!(
+        "The result arrives {} after the query: {rows}{total}.",
+        short_duration(it.latency)
+    );
     match it.parallelism {
         Parallelism::NoRemark => {}
         Parallelism::Sequential => text += " The sources were asked one after another.",
         Parallelism::Parallel(parts, whole) => {
-            let (parts, whole) = (short(parts), short(whole));
+            let (parts, whole) = (short_duration(parts), short_duration(whole));
             text +=
                 &format!(" One by one, the sub-queries would take {parts} and the result {whole}.");
         }
     }
     if let Some(age) = it.age {
-        text += &format!(" The data in it is up to {} old", short(age));
+        text += &format!(" The data in it is up to {} old", short_duration(age));
         text += &match it.prices {
             PriceConsistency::AtMostOneFeed => ".".to_string(),
             PriceConsistency::Consistent => {
@@ -355,7 +357,7 @@ pub fn result(it: &ResultFacts) -> String {
                 ". The result claims prices from the same moment, which is false.".to_string()
             }
             PriceConsistency::Skewed(span) => {
-                let span = short(span.max(Span::ms(1)));
+                let span = short_duration(span.max(Span::ms(1)));
                 format!(", and its prices are from moments up to {span} apart.")
             }
         };
@@ -390,16 +392,14 @@ pub struct LatencyStats {
     pub longest: Span,
 }
 
-pub fn all_results(
-    LatencyStats { count, duration: whole, rate, mean, longest }: &LatencyStats,
-) -> String {
+pub fn all_results(LatencyStats { count, duration, rate, mean, longest }: &LatencyStats) -> String {
     let rate = rate.map_or_else(String::new, |rate| format!(", {rate} in a second"));
     format!(
         "{} in {}{rate}. A result takes {} on average, and the slowest takes {}.",
         pluralize(*count, "result"),
-        short(*whole),
-        short(*mean),
-        short(*longest)
+        short_duration(*duration),
+        short_duration(*mean),
+        short_duration(*longest)
     )
 }
 
@@ -420,8 +420,8 @@ pub fn jump(feed: &str, percent: i32) -> String {
 /// Describes prices of `feed` that predate a price jump. `total` holds the result's total and the
 /// total at current prices, in cents. `is_reported` is whether the result reports those prices as
 /// older than the freshness bound.
-pub fn old_prices(feed: &str, age: Span, total: Option<(i64, i64)>, says_so: bool) -> String {
-    let age = short(age);
+pub fn old_prices(feed: &str, age: Span, total: Option<(i64, i64)>, is_reported: bool) -> String {
+    let age = short_duration(age);
     let mut text = format!("The prices from {feed} are {age} old, from before the sudden change.");
     text += &match total {
         Some((reported, current)) if reported == current => {
@@ -434,7 +434,7 @@ pub fn old_prices(feed: &str, age: Span, total: Option<(i64, i64)>, says_so: boo
         ),
         None => String::new(),
     };
-    if says_so {
+    if is_reported {
         text += " The result says that they are older than the bound.";
     }
     text
@@ -456,24 +456,24 @@ The manager has no result that shows a price for shares of this feed, so nothing
 /// Describes the proceeds of a sale. `expected` and `paid` are the expected and the actual price
 /// per share, in cents. `bound` is a freshness bound that would have prevented the sale at a stale
 /// price, if there is one.
-pub fn pays(shares: i64, seen: i64, paid: i64, bound: Option<Span>) -> String {
-    let loss = (seen - paid) * shares;
-    let (seen, paid) = (money(seen), money(paid));
+pub fn pays(shares: i64, expected: i64, paid: i64, bound: Option<Span>) -> String {
+    let loss = (expected - paid) * shares;
+    let (expected, paid) = (money(expected), money(paid));
     match loss {
         0 => format!("The exchange pays {paid} per share, as the result said."),
         1.. => {
             let hint = bound.map_or_else(String::new, |age| {
-                let age = short(age);
+                let age = short_duration(age);
                 format!(" A freshness bound below {age} would have kept this replica out.")
             });
             format!(
-                "The exchange pays {paid} per share, not {seen}. Trusting the old price has cost \
+                "The exchange pays {paid} per share, not {expected}. Trusting the old price has cost \
                  {}.{hint}",
                 money(loss)
             )
         }
         _ => format!(
-            "The exchange pays {paid} per share, not {seen}. The old price was too low, so the \
+            "The exchange pays {paid} per share, not {expected}. The old price was too low, so the \
              sale brings {} more.",
             money(-loss)
         ),
@@ -493,7 +493,7 @@ pub fn catches_up(feed: &str) -> String {
 pub const IS_IT_FASTER: StoryQuestion =
     ("Will this be faster than asking one source after another?", &["Yes", "No"]);
 
-pub const WHAT_WILL_IT_BE: StoryQuestion = (
+pub const NEXT_RESULT_QUESTION: StoryQuestion = (
     "Prices keep changing, and the engine asks replicas before the primary. What will the next \
      result be?",
     &[
@@ -503,7 +503,7 @@ pub const WHAT_WILL_IT_BE: StoryQuestion = (
     ],
 );
 
-pub const WHAT_WILL_IT_PAY: StoryQuestion =
+pub const SALE_QUESTION: StoryQuestion =
     ("What will the manager be paid for each share?", &["The expected price", "Less", "More"]);
 
 pub const WHOSE_ROWS: StoryQuestion = (

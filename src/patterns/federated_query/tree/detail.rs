@@ -10,7 +10,7 @@ use crate::patterns::federated_query::plan::{Lineage, Site};
 use crate::patterns::federated_query::relation::{Row, Schema, Value};
 use crate::patterns::federated_query::sql::sql;
 use crate::patterns::federated_query::text::plan::{self as words, SubQueryStatus};
-use crate::patterns::federated_query::text::{NO_NAME, short};
+use crate::patterns::federated_query::text::{NO_NAME, short_duration};
 use crate::patterns::kit::words::listed;
 use crate::sim::{Time, World};
 
@@ -28,11 +28,11 @@ pub(in super::super) fn operator(
     let Some(op) = layout.operators.get(at) else { return Detail::default() };
     let (schema, rows) = (op.node.plan.schema(), view.rows(op));
     let rows = rows.as_ref().and_then(|all| all.get(op.node.operator as usize));
-    let unknown = rows.is_none();
+    let has_no_output = rows.is_none();
     let rows = rows.map_or(&[][..], |rows| &rows.all);
     Detail {
         code: view.code(op, at),
-        remarks: [view.remarks(op, unknown), vec![op.node.plan.to_string()]].concat(),
+        remarks: [view.remarks(op, has_no_output), vec![op.node.plan.to_string()]].concat(),
         table: schema.map(|schema| view.table(op, &schema, rows)).unwrap_or_default(),
     }
 }
@@ -87,7 +87,7 @@ impl View<'_> {
             let as_of = sub.reply().map(|reply| reply.as_of);
             oldest = oldest.into_iter().chain(as_of).min();
         }
-        let age = oldest.map(|as_of| short(self.now.since(as_of)));
+        let age = oldest.map(|as_of| short_duration(self.now.since(as_of)));
         [listed(&sources), age.unwrap_or_else(|| NO_NAME.to_string())]
     }
 
@@ -103,7 +103,7 @@ impl View<'_> {
         }
     }
 
-    fn remarks(&self, op: &FlatOperator, unknown: bool) -> Vec<String> {
+    fn remarks(&self, op: &FlatOperator, has_no_output: bool) -> Vec<String> {
         let mut all = Vec::new();
         if let Site::Part(part) = op.node.site {
             let name = self.protocol.source_name(self.source(part));
@@ -118,7 +118,7 @@ impl View<'_> {
                 Some(Stage::Skipped) => SubQueryStatus::Skipped,
                 Some(Stage::Done(reply)) => {
                     from = self.origin_label(part, Some(reply));
-                    age = short(reply.received_at.since(reply.as_of));
+                    age = short_duration(reply.received_at.since(reply.as_of));
                     SubQueryStatus::Done(&from, &age)
                 }
             };
@@ -127,7 +127,7 @@ impl View<'_> {
             all.extend(attempts.map(words::attempts));
             all.extend(sub.and_then(|sub| sub.query.keys).map(words::keys));
         }
-        if unknown && self.sub_queries.is_empty() {
+        if has_no_output && self.sub_queries.is_empty() {
             all.push(words::NO_ROWS_YET.to_string());
         }
         all

@@ -22,7 +22,7 @@ pub(super) struct TreeLayout {
 struct EngineOutputs {
     split: Rc<SplitQuery>,
     inputs: Vec<Vec<Relation>>,
-    rows: Operators,
+    rows: OperatorOutputs,
 }
 
 /// The output of an operator.
@@ -32,25 +32,25 @@ pub(super) struct Rows {
 }
 
 /// The output of every operator of a plan, indexed by operator number.
-pub(super) type Operators = Rc<[Rows]>;
+pub(super) type OperatorOutputs = Rc<[Rows]>;
 
 /// Maximum number of sub-query replies whose operator outputs are cached.
 const SOURCE_OUTPUTS_MAX: usize = 16;
 
 /// A source's reply, and the output of every operator that produced it.
-type SourceOutputs = (Relation, Operators);
+type SourceOutputs = (Relation, OperatorOutputs);
 
 thread_local! {
-    static DRAWN: RefCell<Option<Rc<TreeLayout>>> = const { RefCell::new(None) };
+    static TREE_LAYOUT: RefCell<Option<Rc<TreeLayout>>> = const { RefCell::new(None) };
     static ENGINE_OUTPUTS: RefCell<Option<EngineOutputs>> = const { RefCell::new(None) };
     static SOURCE_OUTPUTS: RefCell<Vec<SourceOutputs>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Returns the flattened operators and the alternative plans for the pattern's query.
 pub(super) fn tree_layout(protocol: &Federation) -> Rc<TreeLayout> {
-    let known = DRAWN.with_borrow(|last| last.clone());
-    if let Some(known) = known.filter(|known| Rc::ptr_eq(&known.split, &protocol.split)) {
-        return known;
+    let cached = TREE_LAYOUT.with_borrow(|last| last.clone());
+    if let Some(cached) = cached.filter(|cached| Rc::ptr_eq(&cached.split, &protocol.split)) {
+        return cached;
     }
     let mut operators = Vec::new();
     if let Ok(root) = protocol.split.plan.tree(&protocol.known)
@@ -60,7 +60,7 @@ pub(super) fn tree_layout(protocol: &Federation) -> Rc<TreeLayout> {
     }
     let split = protocol.split.clone();
     let layout = Rc::new(TreeLayout { split, operators, alternatives: alternatives(protocol) });
-    DRAWN.set(Some(layout.clone()));
+    TREE_LAYOUT.set(Some(layout.clone()));
     layout
 }
 
@@ -88,17 +88,20 @@ fn alternatives(protocol: &Federation) -> Vec<Alternative> {
 }
 
 /// Returns the output of each of the engine's operators for these sub-query results.
-pub(super) fn engine_outputs(split: &Rc<SplitQuery>, inputs: Vec<Vec<Relation>>) -> Operators {
+pub(super) fn engine_outputs(
+    split: &Rc<SplitQuery>,
+    inputs: Vec<Vec<Relation>>,
+) -> OperatorOutputs {
     let same = |a: &Vec<Relation>, b: &Vec<Relation>| {
         a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.shares_rows_with(b))
     };
-    let known = ENGINE_OUTPUTS.with_borrow(|last| {
+    let cached = ENGINE_OUTPUTS.with_borrow(|last| {
         let last = last.as_ref().filter(|last| Rc::ptr_eq(&last.split, split))?;
         let pairs = last.inputs.iter().zip(&inputs);
         let all = last.inputs.len() == inputs.len() && pairs.into_iter().all(|(a, b)| same(a, b));
         all.then(|| last.rows.clone())
     });
-    known.unwrap_or_else(|| {
+    cached.unwrap_or_else(|| {
         let rows = with_sizes(split.operator_outputs(&inputs));
         ENGINE_OUTPUTS.set(Some(EngineOutputs {
             split: split.clone(),
@@ -114,14 +117,14 @@ pub(super) fn engine_outputs(split: &Rc<SplitQuery>, inputs: Vec<Vec<Relation>>)
 pub(super) fn source_outputs(
     answer: &Relation,
     compute: impl FnOnce() -> Vec<Vec<Row>>,
-) -> Operators {
+) -> OperatorOutputs {
     let find = |all: &Vec<SourceOutputs>| {
         all.iter().find(|it| it.0.shares_rows_with(answer)).map(|it| it.1.clone())
     };
     SOURCE_OUTPUTS.with_borrow(find).unwrap_or_else(|| {
         let mut rows = compute();
-        if let Some(last) = rows.first_mut() {
-            *last = answer.rows().to_vec();
+        if let Some(root) = rows.first_mut() {
+            *root = answer.rows().to_vec();
         }
         let rows = with_sizes(rows);
         SOURCE_OUTPUTS.with_borrow_mut(|all| {
@@ -132,7 +135,7 @@ pub(super) fn source_outputs(
     })
 }
 
-fn with_sizes(rows: Vec<Vec<Row>>) -> Operators {
+fn with_sizes(rows: Vec<Vec<Row>>) -> OperatorOutputs {
     let bytes = |all: &[Row]| all.iter().flat_map(|row| row.iter()).map(Value::bytes).sum();
     rows.into_iter().map(|all| Rows { bytes: bytes(&all), all }).collect()
 }

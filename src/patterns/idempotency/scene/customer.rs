@@ -14,19 +14,20 @@ use crate::sim::NodeId;
 
 pub(super) fn items(view: &View<'_>) -> Vec<Item> {
     let below = if view.settings.has_crowd() { crowd(view) } else { card(view, view.layout.card) };
-    let [ana, bubble] = speaker(view, view.layout.feet, view.layout.bubble);
+    let [ana, bubble] = person_with_bubble(view, view.layout.feet, view.layout.bubble);
     vec![ana.part_of(ANA), bubble, phone(view), below]
 }
 
 /// Returns the picture for the home page: Ana, and what her card was charged.
 pub(super) fn poster(view: &View<'_>) -> Vec<Item> {
     let mut items =
-        speaker(view, Point::new(40.0, 88.0), Rect::new(78.0, 28.0, 94.0, 52.0)).to_vec();
+        person_with_bubble(view, Point::new(40.0, 88.0), Rect::new(78.0, 28.0, 94.0, 52.0))
+            .to_vec();
     items.push(card(view, Rect::new(180.0, 28.0, 124.0, 78.0)));
     items
 }
 
-fn speaker(view: &View<'_>, feet: Point, slot: Rect) -> [Item; 2] {
+fn person_with_bubble(view: &View<'_>, feet: Point, slot: Rect) -> [Item; 2] {
     let (text, mood) = speech(view);
     let color = if mood == Mood::Sad { Color::Bad } else { Color::Ink };
     [
@@ -96,12 +97,12 @@ fn status_entry(view: &View<'_>) -> Entry {
     if let Some((word, color, sign)) = things::outage(view.shot.status(ANA)) {
         return Entry::new(Icon::Sign(sign), &[word], color);
     }
-    let countdown = view.shot.trace.wait(ANA, view.shot.event);
-    let dial = Icon::Countdown(countdown.map_or(0.0, |wait| wait.left(view.shot.now())));
+    let countdown = view.shot.trace.countdown(ANA, view.shot.event);
+    let countdown_icon = Icon::Countdown(countdown.map_or(0.0, |wait| wait.left(view.shot.now())));
     match view.purchase.map(|purchase| purchase.phase) {
         None => Entry::new(Icon::Blank, &["Pay"], Color::Request),
         Some(Phase::Waiting) => Entry::new(Icon::Sign(Sign::Wait), &["Paying"], Color::Warn),
-        Some(Phase::Sleeping) => Entry::new(dial, &["Timed out", "Waits"], Color::Warn),
+        Some(Phase::Sleeping) => Entry::new(countdown_icon, &["Timed out", "Waits"], Color::Warn),
         Some(Phase::Unknown) => Entry::new(Icon::Blank, &["Result unknown", "Unknown"], Color::Bad),
         Some(Phase::Paid) => Entry::new(Icon::Sign(Sign::Check), &["Paid"], Color::Answer),
     }

@@ -91,9 +91,9 @@ impl Count {
     fn value_item(&self, frame: Rect, at: Point, size: f64, gap: f64) -> Item {
         let color =
             self.is_correct.map_or(Color::Ink, |it| if it { Color::Answer } else { Color::Bad });
-        let mark = self.is_correct.map(|is_right| {
+        let mark = self.is_correct.map(|is_correct| {
             let (sign, center) =
-                (if is_right { Sign::Check } else { Sign::Cross }, at.offset(gap, 0.0));
+                (if is_correct { Sign::Check } else { Sign::Cross }, at.offset(gap, 0.0));
             Item::new(format!("{sign:?}"), Rect::around(center, 12.0, 12.0))
                 .shape(sign.shape(center, color, 0.9))
         });

@@ -64,7 +64,7 @@ fn add_traffic(view: &View<'_>, scene: &mut Scene, pair: TrackPair, [a, b]: [Nod
         let here = || flights.iter().filter(|(_, sent)| (sent.from, sent.to) == (from, to));
         let mut labeled = Vec::new();
         for (flight, sent) in here() {
-            let (title, mut cargo) = (sent.message.title(), cargo(sent.message));
+            let (title, mut content) = (sent.message.title(), capsule_content(sent.message));
             if is_grouped(flight) {
                 if labeled.contains(&title) {
                     continue;
@@ -72,10 +72,10 @@ fn add_traffic(view: &View<'_>, scene: &mut Scene, pair: TrackPair, [a, b]: [Nod
                 labeled.push(title);
                 let same = here().filter(|it| is_grouped(&it.0) && it.1.message.title() == title);
                 if let count @ 2.. = same.count() {
-                    cargo.label = format!("{count} × {}", cargo.short);
+                    content.label = format!("{count} × {}", content.short);
                 }
             }
-            scene.deliver(*flight, track.clone(), cargo);
+            scene.deliver(*flight, track.clone(), content);
         }
     }
 }
@@ -85,7 +85,7 @@ fn is_grouped(flight: &Flight) -> bool {
     matches!(flight.progress, Progress::Moving(_) | Progress::Waiting)
 }
 
-fn cargo(message: &Message) -> CapsuleContent {
+fn capsule_content(message: &Message) -> CapsuleContent {
     let short = match message {
         Message::Charge(_) => "Charge",
         Message::Reply(_, Answer::InProgress) => "Running",
@@ -203,25 +203,25 @@ fn add_capsule(
     flight: Flight,
     (message, count): (&Message, usize),
 ) {
-    let ([outward, back], mut cargo) = (view.layout.lane(lane), cargo(message));
+    let ([outward, back], mut content) = (view.layout.lane(lane), capsule_content(message));
     if count > 1 {
-        let short = if cargo.short.starts_with("Paid") { "Paid" } else { &cargo.short };
-        cargo.short = format!("{count} × {short}");
-        cargo.label = format!("{count} × {}", cargo.label);
+        let short = if content.short.starts_with("Paid") { "Paid" } else { &content.short };
+        content.short = format!("{count} × {short}");
+        content.label = format!("{count} × {}", content.label);
     }
     let Message::Charge(request) = message else {
-        scene.send(flight, back, cargo);
+        scene.send(flight, back, content);
         if let (Progress::Lost, Some(capsule)) = (flight.progress, scene.capsules.last_mut()) {
-            capsule.share = 0.45;
+            capsule.fraction = 0.45;
         }
         return;
     };
     if view.settings.keys {
-        cargo.cells.push((format!("key {}", request.key), Color::Warn));
+        content.cells.push((format!("key {}", request.key), Color::Warn));
         if count == 1 {
-            cargo.short = format!("${PRICE} key {}", request.key);
+            content.short = format!("${PRICE} key {}", request.key);
         }
     }
-    cargo.color = (flight.progress == Progress::Arrived).then_some(Color::Soft);
-    scene.send(flight, outward, cargo);
+    content.color = (flight.progress == Progress::Arrived).then_some(Color::Soft);
+    scene.send(flight, outward, content);
 }

@@ -128,13 +128,13 @@ impl<'s> View<'s> {
             view.service.to_mut().charges.extend(view.purchase.map(|it| it.request.key));
         } else if !settings.is_on(Line::Outbox) {
             let flights = shot.flights();
-            let is_under_way = |charge: ChargeId| {
+            let is_in_flight = |charge: ChargeId| {
                 let mut all = flights.iter().filter(|(flight, _)| flight.is_in_transit());
                 all.any(|(_, sent)| *sent.message == Message::OrderPaid(charge))
             };
             let is_kept = |charge| !view.is_down(SERVICE) && view.service.outbox.contains(&charge);
             let is_lost =
-                |id: &ChargeId| view.parcels(*id) == 0 && !is_kept(*id) && !is_under_way(*id);
+                |id: &ChargeId| view.parcels(*id) == 0 && !is_kept(*id) && !is_in_flight(*id);
             view.lost_orders = view.service.charges().map(|(id, _)| id).filter(is_lost).collect();
         }
         view

@@ -197,9 +197,12 @@ fn memory(view: &View<'_>) -> Option<Entry> {
         _ if view.settings.has_crowd() => return None,
         [] => Entry::empty(&["nothing running"]),
         [job] if view.settings.keys => {
-            let saved = ["{}\nnot saved yet", "not saved"];
-            let wordings =
-                if job.charge.is_some() { saved } else { ["{}\ncharge running", "{} running"] };
+            let unsaved_wordings = ["{}\nnot saved yet", "not saved"];
+            let wordings = if job.charge.is_some() {
+                unsaved_wordings
+            } else {
+                ["{}\ncharge running", "{} running"]
+            };
             dashed_entry(Icon::Key, &job.request.key.to_string(), wordings, Color::Warn)
         }
         _ => Entry::new(Icon::Sign(Sign::Wait), &[&format!("{} running", jobs.len())], Color::Warn)

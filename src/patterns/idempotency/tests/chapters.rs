@@ -33,7 +33,7 @@ const SHOWN: &[(&[&str], &[&str])] = &[
 
 #[test]
 fn every_part_shows_what_it_says_and_nothing_ahead() {
-    let parts = scenes::of_parts::<Idempotency>();
+    let parts = scenes::part_scenes::<Idempotency>();
     assert_eq!(parts.len(), SHOWN.len());
     for ((part, scene), (present, absent)) in parts.iter().zip(SHOWN) {
         let texts = scenes::texts(scene);

@@ -5,13 +5,13 @@ use crate::lesson::Lesson;
 use crate::patterns::testing::{experiment, metric, times_of};
 use crate::run::trace::{PropertyStatus, Trace};
 
-fn open(id: &str) -> Trace {
+fn run_experiment(id: &str) -> Trace {
     run(experiment::<Idempotency>(id))
 }
 
 #[test]
 fn every_experiment_ends_with_its_tally_and_breaks_only_its_guarantee() {
-    let jitter = tally(&open("jitter"))[0];
+    let jitter = tally(&run_experiment("jitter"))[0];
     assert!((90..130).contains(&jitter), "{jitter} requests are not about half of 220");
     let all: [(&str, [u32; 3], &[&str]); 13] = [
         ("at-most-once", [1, 0, 0], &["paid"]),
@@ -30,7 +30,7 @@ fn every_experiment_ends_with_its_tally_and_breaks_only_its_guarantee() {
     ];
     assert_eq!(all.len(), Idempotency::presets().len());
     for (id, expected, guarantees) in all {
-        let trace = open(id);
+        let trace = run_experiment(id);
         let broken =
             trace.verdicts.iter().filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
         let broken: Vec<&str> = broken.map(|verdict| verdict.name).collect();
@@ -50,10 +50,11 @@ fn experiments_name_the_right_times() {
         ("outbox-crash", "charged", &[450]),
         ("outbox-crash", "ships", &[850]),
     ] {
-        let ms: Vec<u64> = times_of(&open(id), fact).iter().map(|time| time.0 / 1_000).collect();
+        let ms: Vec<u64> =
+            times_of(&run_experiment(id), fact).iter().map(|time| time.0 / 1_000).collect();
         assert_eq!(ms, expected, "{id}");
     }
-    let finish = ["storm", "waves"].map(|id| metric(&open(id), "finish_ms"));
+    let finish = ["storm", "waves"].map(|id| metric(&run_experiment(id), "finish_ms"));
     assert_eq!(finish, [Some(9_400.0), Some(64_400.0)]);
 }
 
@@ -68,7 +69,7 @@ fn every_button_of_a_part_opens_an_experiment() {
 
 #[test]
 fn the_saved_order_is_narrated_between_the_crash_and_the_retry() {
-    let trace = open("outbox-crash");
+    let trace = run_experiment("outbox-crash");
     let narrated: Vec<_> =
         trace.beats.iter().filter(|it| it.at.is_some()).map(|it| it.name).collect();
     assert!(narrated.windows(3).any(|names| names == ["crash", "relay", "retry"]), "{narrated:?}");

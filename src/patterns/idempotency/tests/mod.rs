@@ -66,7 +66,7 @@ fn the_pseudocode_lists_only_what_the_settings_use() {
 }
 
 #[test]
-fn two_thousand_runs_with_random_faults_keep_every_promise() {
+fn two_thousand_runs_with_random_faults_keep_every_guarantee() {
     let lesson = Entry::<Idempotency>::new();
     let mut held = [0; 4];
     for number in 0..2_000 {
@@ -124,7 +124,7 @@ fn two_purchases_are_both_charged() {
 }
 
 #[test]
-fn the_relay_outlasts_a_long_outage_and_only_a_lasting_one_excuses_it() {
+fn the_relay_survives_a_long_outage_and_a_permanent_one_is_excused() {
     let back = run("workload=probe&do=1ms.crash.W~100s.restart.W");
     assert_eq!(tally(&back), [1, 1, 1]);
     for fault in ["crash.W", "pause.W", "cut.S-W"] {

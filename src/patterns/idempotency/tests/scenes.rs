@@ -18,7 +18,7 @@ fn labels(scene: &Scene) -> Vec<&str> {
     let mut capsules: Vec<_> = scene.visible_capsules().collect();
     assert!(capsules.iter().all(|it| it.form != Form::Dot), "{:?}", scene.room);
     crate::sim::sorted::sort_by_key(&mut capsules, |it| it.track.at(0.0).y as u32);
-    capsules.iter().map(|it| it.cargo.label.as_str()).collect()
+    capsules.iter().map(|it| it.content.label.as_str()).collect()
 }
 
 #[test]
@@ -49,7 +49,7 @@ fn the_first_request_stays_in_view_with_its_late_reply() {
 }
 
 #[test]
-fn the_verdict_names_the_lifetime_of_keys_and_turns_when_one_expires() {
+fn the_verdict_names_the_key_ttl_and_changes_when_a_key_expires() {
     let query = experiment::<Idempotency>("key-expires");
     let verdict = |event| scene(query, event, Room::Wide).verdict.expect("a verdict");
     assert!(verdict(0).0.contains("60\u{a0}s"));

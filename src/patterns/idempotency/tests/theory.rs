@@ -14,14 +14,14 @@ fn every_mean_with_a_closed_form_is_within_its_interval() {
         for (row, plot) in survey.rows().flat_map(|row| sweep.plots.iter().map(move |it| (row, it)))
         {
             let Some(theory) = row.expected(plot.metric) else { continue };
-            let seen = row.summary(plot).expect("measured");
+            let measured = row.summary(plot).expect("measured");
             // The test compares dozens of means, so it allows twice the 95% confidence interval. If
             // an outcome never occurred in n runs, that interval has no width. The test then uses
             // the bound 3 / n, from the statistical rule of three.
-            let tolerance = seen.margin().max(3.0 / f64::from(sweep.seeds));
+            let tolerance = measured.margin().max(3.0 / f64::from(sweep.seeds));
             assert!(
-                seen.holds(theory.mean, tolerance),
-                "{} {}: {seen:?}, {theory:?}",
+                measured.contains(theory.mean, tolerance),
+                "{} {}: {measured:?}, {theory:?}",
                 sweep.name,
                 row.value
             );

@@ -45,18 +45,19 @@ fn partition(frame: Rect) -> Item {
 
 /// Draws one choice. Its consequence is left out if the frame is not tall enough for a third line.
 fn choice(index: usize, frame: Rect) -> Item {
-    let (title, reply, price, color, sign) = CHOICES[index];
-    let has_price = frame.height > 70.0;
-    let chip = frame.center().offset(0.0, if has_price { 0.0 } else { 9.0 });
-    let price = Shape::label(chip.offset(0.0, 26.0), price, MIN_SIZE).fill(Color::Soft);
+    let (title, reply, consequence, color, sign) = CHOICES[index];
+    let has_consequence = frame.height > 70.0;
+    let chip = frame.center().offset(0.0, if has_consequence { 0.0 } else { 9.0 });
+    let consequence = Shape::label(chip.offset(0.0, 26.0), consequence, MIN_SIZE).fill(Color::Soft);
     Item::new(title, frame)
         .shape(Shape::label(chip.offset(0.0, -23.0), title, 14.0))
-        .shapes(has_price.then_some(price))
+        .shapes(has_consequence.then_some(consequence))
         .child(things::chip("reply", chip, reply, color, Some(sign)))
 }
 
 /// Describes the sketch for a screen reader.
 pub(super) fn summary() -> String {
-    let choices = CHOICES.map(|(title, reply, price, ..)| format!("{title}: “{reply}”, {price}."));
+    let choices = CHOICES
+        .map(|(title, reply, consequence, ..)| format!("{title}: “{reply}”, {consequence}."));
     format!("A leader that is cut off has two choices. {}", choices.join(" "))
 }

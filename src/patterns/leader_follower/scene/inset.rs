@@ -142,13 +142,13 @@ fn lag(view: &View<'_>) -> Finding {
             let fact = format!("Every node has {}", street(view));
             return Finding::new(fact, ("copies match", Color::Answer, Sign::Check));
         }
-        [(id, replica)] => format!("{} is {}behind", letter(id), delay(view, replica)),
+        [(id, replica)] => format!("{} is {}behind", letter(id), lag_text(view, replica)),
         [(first, _), (second, _)] => {
             format!("{} are behind", listed(&[first, second].map(|id| letter(id).to_string())))
         }
         _ => format!("{} nodes are behind", behind.len()),
     };
-    let latest = view.shot.notes().iter().rfind(|(_, who, _)| USERS.contains(who));
+    let latest = view.shot.notes().iter().rfind(|(_, node, _)| USERS.contains(node));
     let has_loaded = matches!(latest, Some((.., Note::Shown { .. })));
     let page = world.history().pages.last().filter(|_| has_loaded);
     if page.is_some_and(|page| page.went_back_from.is_some()) {
@@ -162,7 +162,7 @@ fn lag(view: &View<'_>) -> Finding {
 
 /// Returns how long ago the leader appended the first entry that `replica` lacks, such as "330 ms "
 /// with its trailing space. The text is empty if that entry is from another epoch.
-fn delay(view: &View<'_>, replica: &Replica) -> String {
+fn lag_text(view: &View<'_>, replica: &Replica) -> String {
     let appended = view.shot.notes().iter().find(|(.., note)| {
         matches!(note, Note::Appended { position, .. }
             if position.epoch == replica.end.epoch && position.length == replica.end.length + 1)
@@ -220,9 +220,9 @@ fn fact_line(pieces: &[(String, Option<u32>)], center: Point, max_width: f64) ->
 /// Describes the finding for a screen reader.
 pub(super) fn summary(view: &View<'_>) -> String {
     let Finding { fact, chip: (consequence, ..) } = finding(view);
-    let spell = |(content, coin): &(String, Option<u32>)| match coin {
+    let describe = |(content, coin): &(String, Option<u32>)| match coin {
         Some(number) => format!("{content} position {number}"),
         None => content.clone(),
     };
-    format!("{}: {consequence}.", fact.iter().map(spell).collect::<Vec<_>>().join(", "))
+    format!("{}: {consequence}.", fact.iter().map(describe).collect::<Vec<_>>().join(", "))
 }

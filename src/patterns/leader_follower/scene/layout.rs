@@ -104,7 +104,7 @@ impl Layout {
 
     /// Returns the path of a `Replicate` message to a follower. In the narrow layout, all such
     /// paths share one row. To keep the messages apart, each is drawn just before its receiver.
-    pub(super) fn copy_track(&self, from: NodeId, to: NodeId) -> Track {
+    pub(super) fn replication_track(&self, from: NodeId, to: NodeId) -> Track {
         let track = self.track(from, to);
         if !self.is_narrow() {
             return track;

@@ -15,8 +15,8 @@ use crate::sim::NodeId;
 /// to another replica, or if it belongs to the user who acted last.
 pub(super) fn add_tracks(view: &View<'_>, scene: &mut Scene) {
     let (shot, world) = (view.shot, view.shot.world);
-    let mut actors = shot.notes().iter().map(|(_, who, _)| *who);
-    let active_user = actors.rfind(|who| USERS.contains(who)).unwrap_or(ANA);
+    let mut actors = shot.notes().iter().map(|(_, actor, _)| *actor);
+    let active_user = actors.rfind(|actor| USERS.contains(actor)).unwrap_or(ANA);
     let leads = |id| replicas(world).any(|(it, node)| it == id && node.is_leader);
     let is_replica = |id| view.config.replicas().any(|it| it == id);
     for replica in view.config.replicas() {
@@ -60,15 +60,15 @@ pub(super) fn add_capsules(view: &View<'_>, scene: &mut Scene) {
             {
                 view.layout.passing_track(sent.from, sent.to)
             }
-            Message::Replicate { .. } => view.layout.copy_track(sent.from, sent.to),
+            Message::Replicate { .. } => view.layout.replication_track(sent.from, sent.to),
             _ => view.layout.track(sent.from, sent.to),
         };
-        let cargo = cargo(view, flight, &sent);
+        let content = capsule_content(view, flight, &sent);
         // A reply stays visible as it arrives, to show which node the user heard from.
         if matches!(sent.message, Message::Value { .. } | Message::Saved { .. }) {
-            scene.send(flight, track, cargo);
+            scene.send(flight, track, content);
         } else {
-            scene.deliver(flight, track, cargo);
+            scene.deliver(flight, track, content);
         }
     }
 }
@@ -78,8 +78,9 @@ fn held_reads<'s>(view: &View<'s>) -> Vec<(Flight, SentMessage<'s, LeaderFollowe
     let shot = view.shot;
     let find = |replica: NodeId, user: NodeId, number: u32| {
         let (event, sent) = shot.deliveries().rfind(|(_, sent)| {
-            let is_it = matches!(sent.message, Message::Read { request, .. } if *request == number);
-            is_it && (sent.from, sent.to) == (user, replica)
+            let is_match =
+                matches!(sent.message, Message::Read { request, .. } if *request == number);
+            is_match && (sent.from, sent.to) == (user, replica)
         })?;
         let id = shot.trace.record(event).message?;
         Some((Flight { id, is_reply: false, progress: Progress::Waiting }, sent))
@@ -103,16 +104,16 @@ fn has_loaded_stale_page(view: &View<'_>) -> bool {
     page.is_some_and(|page| page.missed.is_some() || page.went_back_from.is_some())
 }
 
-fn cargo(
+fn capsule_content(
     view: &View<'_>,
     flight: Flight,
     sent: &SentMessage<'_, LeaderFollower>,
 ) -> CapsuleContent {
     let street = |address| icons::label(address, 52.0);
     let plain = |label: &str| CapsuleContent::new(label, label);
-    let with_position = |cargo: CapsuleContent, position: &Position| {
+    let with_position = |content: CapsuleContent, position: &Position| {
         let cell = view.shows_positions().then(|| (position.length.to_string(), Color::Warn));
-        CapsuleContent { cells: cell.into_iter().collect(), ..cargo }
+        CapsuleContent { cells: cell.into_iter().collect(), ..content }
     };
     match sent.message {
         Message::Write { address, .. } => {

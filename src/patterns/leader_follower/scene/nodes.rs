@@ -147,7 +147,8 @@ fn placeholder(replica: &Replica, slot: Rect) -> Item {
         (&[("not", -7.5), ("yet", 7.5)], 8.0, 0.8)
     };
     let center = slot.center().offset(0.0, if has_hourglass { drop } else { 0.0 });
-    let label = |(words, y): &(&str, f64)| Shape::label(center.offset(0.0, *y), *words, MIN_SIZE);
+    let label =
+        |(content, y): &(&str, f64)| Shape::label(center.offset(0.0, *y), *content, MIN_SIZE);
     Item::new(if is_awaited { "awaited" } else { "missing" }, slot)
         .shape(Shape::rect(slot, 8.0).hollow().stroke(border, 1.5).dash(Dash::Dashed))
         .shapes(lines.iter().map(|line| label(line).fill(ink)))

@@ -59,7 +59,8 @@ pub(super) fn timeline(view: &View<'_>, frame: Rect) -> Item {
 
 fn marks(view: &View<'_>) -> Vec<Mark> {
     let shot = view.shot;
-    let latest = |is_it: fn(&Note) -> bool| shot.notes().iter().rfind(|(.., note)| is_it(note));
+    let latest =
+        |predicate: fn(&Note) -> bool| shot.notes().iter().rfind(|(.., note)| predicate(note));
     let saved = latest(|note| matches!(note, Note::Saved { .. })).map(|(event, ..)| Mark {
         label: "saved",
         event: *event,
@@ -103,7 +104,7 @@ impl Chart<'_> {
     fn changes(&self, id: NodeId) -> Vec<(u32, Option<Address>)> {
         let shot = self.view.shot;
         let mut changes = vec![(0, Some(Address::Oak))];
-        for (event, _, note) in shot.notes().iter().filter(|(_, who, _)| *who == id) {
+        for (event, _, note) in shot.notes().iter().filter(|(_, node, _)| *node == id) {
             if let Note::Appended { address, .. } | Note::Applied { address, .. } = note {
                 changes.push((*event, Some(address.clone())));
             }

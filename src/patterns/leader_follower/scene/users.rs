@@ -49,7 +49,7 @@ impl SessionRow {
 
 /// Returns the notes of one user, newest first.
 fn notes<'s>(view: &View<'s>, id: NodeId) -> impl Iterator<Item = &'s Note> {
-    view.shot.notes().iter().rev().filter(move |(_, who, _)| *who == id).map(|(.., note)| note)
+    view.shot.notes().iter().rev().filter(move |(_, node, _)| *node == id).map(|(.., note)| note)
 }
 
 /// Returns the page that the user has just loaded, unless they have done something else since.
@@ -145,10 +145,10 @@ fn speech(view: &View<'_>, id: NodeId) -> Option<(String, Mood)> {
 }
 
 pub(super) fn items(view: &View<'_>, id: NodeId, user: &User) -> Vec<Item> {
-    let (places, name, speech) = (view.layout.user(id), name(id), speech(view, id));
+    let (layout, name, speech) = (view.layout.user(id), name(id), speech(view, id));
     let mood = speech.as_ref().map_or(Mood::Plain, |(_, mood)| *mood);
-    let person = things::person(&name, places.feet, &name, (color(id), Outfit::Casual), mood);
-    let bubble = places.bubble.zip(speech).map(|(slot, (text, mood))| {
+    let person = things::person(&name, layout.feet, &name, (color(id), Outfit::Casual), mood);
+    let bubble = layout.bubble.zip(speech).map(|(slot, (text, mood))| {
         let color = if mood == Mood::Sad { Color::Bad } else { Color::Ink };
         things::bubble(&format!("speech-{name}"), slot, &text, color, Tail::Left)
     });
@@ -157,7 +157,7 @@ pub(super) fn items(view: &View<'_>, id: NodeId, user: &User) -> Vec<Item> {
     let epoch = (epoch.max(view.leader().1.epoch) > 1).then_some(epoch);
     let session = has_session.then_some(SessionRow { length, epoch });
     let key = format!("phone-{name}");
-    let phone = phone(&key, places.phone, &screen(view, id, user), banner(view, id, user), session);
+    let phone = phone(&key, layout.phone, &screen(view, id, user), banner(view, id, user), session);
     [person.part_of(id), phone.node(id)].into_iter().chain(bubble).collect()
 }
 

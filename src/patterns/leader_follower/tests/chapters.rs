@@ -46,7 +46,7 @@ const SHOWN: &[(&str, &[(&str, &str)])] = &[
 
 #[test]
 fn every_part_shows_what_its_text_says() {
-    for (part, scene) in scenes::of_parts::<LeaderFollower>() {
+    for (part, scene) in scenes::part_scenes::<LeaderFollower>() {
         let (_, expected) = SHOWN.iter().find(|(id, _)| *id == part).expect(part);
         for (key, words) in *expected {
             let texts = scene.item(key).expect(key).texts();

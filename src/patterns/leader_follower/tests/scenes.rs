@@ -32,7 +32,7 @@ fn the_verdict_follows_the_settings_and_rules_and_never_looks_like_a_failure() {
 fn a_reply_has_the_color_of_its_address_until_it_arrives_stale() {
     let color = |query, event| {
         let capsules = scene(query, event, Room::Wide).capsules;
-        capsules.iter().find_map(|capsule| capsule.cargo.color)
+        capsules.iter().find_map(|capsule| capsule.content.color)
     };
     assert_eq!(color("reads=any", 8), Some(OAK));
     assert_eq!(color("reads=any", 9), Some(Color::Bad));
@@ -43,7 +43,8 @@ fn a_reply_has_the_color_of_its_address_until_it_arrives_stale() {
 fn on_a_phone_the_copies_name_their_receivers_and_stay_apart() {
     for query in ["reads=any", ""] {
         let scene = scene(query, 4, Room::Narrow);
-        let copy = |end| scene.capsules.iter().find(|it| it.cargo.label.ends_with(end)).expect(end);
+        let copy =
+            |end| scene.capsules.iter().find(|it| it.content.label.ends_with(end)).expect(end);
         let (b, c) = (copy("to B"), copy("to C"));
         assert_eq!((b.form, c.form), (Form::Full, Form::Full));
         assert!(b.bounds().right() + 8.0 < c.bounds().x);
@@ -52,7 +53,7 @@ fn on_a_phone_the_copies_name_their_receivers_and_stay_apart() {
 
 #[test]
 fn only_the_two_sketches_are_marked_as_what_if() {
-    let parts = scenes::of_parts::<LeaderFollower>().into_iter();
+    let parts = scenes::part_scenes::<LeaderFollower>().into_iter();
     let marked = parts.filter(|(_, it)| it.items.iter().any(|it| it.key.starts_with("what-if")));
     let marked: Vec<_> = marked.map(|(id, _)| id).collect();
     assert_eq!(marked, ["second-copy", "consistent-or-available"]);
@@ -62,7 +63,7 @@ fn only_the_two_sketches_are_marked_as_what_if() {
 fn a_held_read_stays_in_place_while_another_read_and_its_reply_are_under_way() {
     let held = |event| {
         let capsules = scene("", event, Room::Wide).capsules;
-        capsules.iter().find(|it| it.flight.progress == Progress::Waiting).expect("a read").share
+        capsules.iter().find(|it| it.flight.progress == Progress::Waiting).expect("a read").fraction
     };
     assert_eq!([9, 10].map(held), [held(8); 2]);
 }

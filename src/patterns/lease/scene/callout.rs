@@ -14,7 +14,7 @@ struct Callout {
 }
 
 pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
-    let callout = cued(ctx)?;
+    let callout = cued_callout(ctx)?;
     if ctx.layout.room == Room::Narrow {
         let above = ctx.layout.coordinators.first()?;
         let center = above.at(above.width / 2.0, above.height + 16.0);
@@ -23,7 +23,7 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     Some(panel(callout, ctx.layout.panel?))
 }
 
-fn cued(ctx: &SceneContext<'_>) -> Option<Callout> {
+fn cued_callout(ctx: &SceneContext<'_>) -> Option<Callout> {
     let yes = |label: &str| (Sign::Check, Color::Answer, label.to_string());
     let no = |label: &str| (Sign::Cross, Color::Bad, label.to_string());
     let timed = |label: String| (Sign::Wait, Color::Ink, label);

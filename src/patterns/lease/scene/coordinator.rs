@@ -12,30 +12,30 @@ use crate::patterns::lease::text::node;
 use crate::sim::{NodeId, Span, Status};
 
 /// A coordinator's record of the lease, prepared for display.
-pub(super) struct Record {
+pub(super) struct RecordView {
     /// Alternative texts for the record, longest first. The first one that fits is drawn.
     pub(super) wordings: Vec<String>,
     color: Color,
     left: Option<Span>,
 }
 
-pub(super) fn record(ctx: &SceneContext<'_>, id: NodeId) -> Record {
+pub(super) fn record_view(ctx: &SceneContext<'_>, id: NodeId) -> RecordView {
     let slot = ctx.shot.world.slot(id);
-    let now = slot.clock.stopwatch(ctx.last_awake(id));
-    let plain = |long: &str, short: &str, color, left| Record {
+    let now = slot.clock.monotonic(ctx.last_awake(id));
+    let plain = |long: &str, short: &str, color, left| RecordView {
         wordings: vec![long.to_string(), short.to_string()],
         color,
         left,
     };
     match slot.node.coordinator().map(|it| &it.table) {
         _ if slot.status == Status::Down => plain("Grants nothing", "No grants", Color::Bad, None),
-        Some(LeaseRecord::Kept(kept)) => {
-            let holder = node(kept.holder);
-            let long = match kept.token {
+        Some(LeaseRecord::Kept(reservation)) => {
+            let holder = node(reservation.holder);
+            let long = match reservation.token {
                 Some(token) => format!("{holder} has token {token}"),
                 None => format!("Promised to {holder}"),
             };
-            plain(&long, &holder, color(kept.holder), Some(kept.window.left(now)))
+            plain(&long, &holder, color(reservation.holder), Some(reservation.window.left(now)))
         }
         Some(LeaseRecord::Waiting(window)) => {
             plain("Waits out old leases", "Waits", Color::Warn, Some(window.left(now)))
@@ -50,7 +50,7 @@ pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> impl Iterator<Item = 
     let index = id.index() - ctx.layout.nodes.len();
     let (frame, slot) = (ctx.layout.coordinators[index], ctx.shot.world.slot(id));
     let key = if index == 0 { "coordinator".to_string() } else { format!("coordinator-{index}") };
-    let (name, record) = (ctx.shot.trace.name(id), record(ctx, id));
+    let (name, record) = (ctx.shot.trace.name(id), record_view(ctx, id));
     let share = record.left.map_or(0.0, |left| left.0 as f64 / ctx.lease.lease.0 as f64);
     let item = if frame.height > 80.0 {
         large(things::server(&key, frame, name, Color::Ink, slot.status), &record, share)
@@ -99,7 +99,7 @@ fn countdown(rail: Rect, share: f64, color: Color) -> [Shape; 2] {
         .map(|(rect, color)| Shape::rect(rect, rail.height / 2.0).solid(color))
 }
 
-fn large(server: Item, record: &Record, share: f64) -> Item {
+fn large(server: Item, record: &RecordView, share: f64) -> Item {
     let frame = server.bounds;
     let top = frame.height / 2.0 + 14.0;
     let label = fitting(&record.wordings, frame.width - 24.0);
@@ -114,7 +114,7 @@ fn large(server: Item, record: &Record, share: f64) -> Item {
     server.child(Item::of_text(label, line)).children(timer)
 }
 
-fn small(item: Item, (name, status): (&str, Status), record: &Record, share: f64) -> Item {
+fn small(item: Item, (name, status): (&str, Status), record: &RecordView, share: f64) -> Item {
     let (frame, outage) = (item.bounds, things::outage(status));
     let outline = match outage {
         Some((_, color, _)) => Shape::rect(frame, 10.0).tinted(color).dash(Dash::Dashed),
@@ -126,12 +126,15 @@ fn small(item: Item, (name, status): (&str, Status), record: &Record, share: f64
     };
     // Put the remaining time (or "crashed" or "paused") on the upper line, beside the name. If it
     // does not fit there, put it on the lower line, beside the record.
-    let (room, needed) = (frame.width - 16.0, width(&note, MIN_SIZE) + 4.0);
+    let (available, needed) = (frame.width - 16.0, width(&note, MIN_SIZE) + 4.0);
     let (upper, lower) = (frame.height * 0.38, frame.height * 0.74);
-    let (y, rest) =
-        if width(name, MIN_SIZE) + needed <= room { (upper, room) } else { (lower, room - needed) };
+    let (y, rest) = if width(name, MIN_SIZE) + needed <= available {
+        (upper, available)
+    } else {
+        (lower, available - needed)
+    };
     let label = fitting(&record.wordings, rest);
-    let rail = frame.part(8.0, frame.height - 8.0, room, 4.0);
+    let rail = frame.part(8.0, frame.height - 8.0, available, 4.0);
     item.shape(outline).shapes(countdown(rail, share, record.color)).shapes([
         bold(frame.at(8.0, upper), name, Color::Ink, Anchor::Start),
         bold(frame.at(frame.width - 8.0, y), &note, ink, Anchor::End),

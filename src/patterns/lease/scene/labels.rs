@@ -47,7 +47,7 @@ pub(super) struct Remark {
     /// Alternative texts, longest first. The first one that fits is drawn.
     pub(super) wordings: Vec<String>,
     pub(super) color: Color,
-    pub(super) icon: Option<Sign>,
+    pub(super) sign: Option<Sign>,
 }
 
 impl Remark {
@@ -55,7 +55,7 @@ impl Remark {
         Remark {
             wordings: wordings.iter().map(|it| it.to_string()).collect(),
             color,
-            icon: Some(sign),
+            sign: Some(sign),
         }
     }
 
@@ -79,7 +79,7 @@ impl Remark {
     /// Returns the chip with the longest wording that fits into `max_width`, or `None` if none
     /// fits. Tries each wording first with the icon, then without it.
     pub(super) fn chip(&self, key: &str, center: Point, max_width: f64) -> Option<Item> {
-        let mut forms = self.wordings.iter().flat_map(|it| [(it, self.icon), (it, None)]);
+        let mut forms = self.wordings.iter().flat_map(|it| [(it, self.sign), (it, None)]);
         let (label, sign) =
             forms.find(|(label, sign)| things::chip_width(label, *sign) <= max_width)?;
         Some(things::chip(key, center, label, self.color, sign))

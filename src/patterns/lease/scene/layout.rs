@@ -36,7 +36,7 @@ pub(super) struct TraderLayout {
     pub(super) bubble: Rect,
     /// The area for the chip that says how much the trader overpaid or underpaid because of an
     /// outdated price. `None` if there is no room for it.
-    pub(super) harm: Option<Rect>,
+    pub(super) loss_chip: Option<Rect>,
 }
 
 impl Layout {
@@ -57,7 +57,7 @@ impl Layout {
             Room::Presenting => Some(Rect::new(556.0, 2.0, 304.0, 136.0)),
             Room::Narrow => is_pair.then_some(Rect::new(4.0, 268.0, 352.0, 50.0)),
         };
-        let bill = match (room, lease.coordinators()) {
+        let panel = match (room, lease.coordinators()) {
             (Room::Narrow, 0) => Some(Rect::new(4.0, 2.0, 352.0, 76.0)),
             (_, 0) => timeline.map(|it| Rect { height: 132.0, ..it }),
             (Room::Wide, 1) => Some(Rect::new(8.0, 8.0, 344.0, 132.0)),
@@ -68,7 +68,7 @@ impl Layout {
         let right = TraderLayout {
             feet: Point::new(area.width - left.feet.x, left.feet.y),
             bubble: mirrored(left.bubble, area),
-            harm: left.harm.map(|slot| mirrored(slot, area)),
+            loss_chip: left.loss_chip.map(|slot| mirrored(slot, area)),
         };
         Layout {
             room,
@@ -84,7 +84,7 @@ impl Layout {
             },
             traders: [left, right],
             timeline: timeline.filter(|_| lease.is_leased()),
-            panel: bill,
+            panel,
         }
     }
 
@@ -233,7 +233,7 @@ fn coordinators(room: Room, count: u16) -> Vec<Rect> {
 
 /// Returns the layout of the left trader: beside a pair of nodes, or below a row.
 fn left_trader(room: Room, arrangement: Arrangement) -> TraderLayout {
-    let ((x, y), bubble, harm) = match (room, arrangement) {
+    let ((x, y), bubble, loss_chip) = match (room, arrangement) {
         (Room::Wide, Arrangement::Pair) => {
             ((56.0, 300.0), (8.0, 176.0, 96.0, 56.0), Some((4.0, 330.0)))
         }
@@ -252,6 +252,6 @@ fn left_trader(room: Room, arrangement: Arrangement) -> TraderLayout {
     TraderLayout {
         feet: Point::new(x, y),
         bubble: Rect::new(bubble.0, bubble.1, bubble.2, bubble.3),
-        harm: harm.map(|(x, y)| Rect::new(x, y, 158.0, 26.0)),
+        loss_chip: loss_chip.map(|(x, y)| Rect::new(x, y, 158.0, 26.0)),
     }
 }

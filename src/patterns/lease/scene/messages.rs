@@ -3,7 +3,7 @@
 use super::{SceneContext, cue};
 use crate::draw::{CapsuleContent, Color, Progress, Room, Scene};
 use crate::patterns::lease::message::{Message, Note};
-use crate::patterns::lease::names;
+use crate::patterns::lease::message_names;
 use crate::patterns::lease::text::price;
 use crate::sim::NodeId;
 
@@ -25,7 +25,7 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let mut labels = Vec::new();
     for (mut flight, sent) in flights {
         let track = ctx.layout.track(sent.from, sent.to);
-        let mut cargo = cargo(sent.message, ctx.layout.room);
+        let mut content = capsule_content(sent.message, ctx.layout.room);
         let is_write = matches!(sent.message, Message::Write { .. });
         if is_write && is_rejected && flight.progress == Progress::Arrived {
             flight.progress = Progress::Lost;
@@ -40,16 +40,16 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
         if is_distraction && ctx.shot.has_cue(cue::ONLY_WRITE) {
             continue;
         }
-        let label = (sent.from.min(sent.to), cargo.label.clone());
+        let label = (sent.from.min(sent.to), content.label.clone());
         if matches!(flight.progress, Progress::Moving(_)) {
             if is_distraction || labels.contains(&label) {
-                cargo = CapsuleContent::default();
+                content = CapsuleContent::default();
             }
             labels.push(label);
         }
         match sent.message {
             Message::Grant { .. } | Message::Refuse { .. } if ctx.lease.coordinators() == 1 => {
-                scene.deliver(flight, track, cargo);
+                scene.deliver(flight, track, content);
             }
             Message::Acquire { .. }
             | Message::Renew { .. }
@@ -58,8 +58,8 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
             | Message::Fetch { .. }
             | Message::Fetched { .. }
             | Message::Price { .. }
-            | Message::Loaded { .. } => scene.deliver(flight, track, cargo),
-            _ => scene.send(flight, track, cargo),
+            | Message::Loaded { .. } => scene.deliver(flight, track, content),
+            _ => scene.send(flight, track, content),
         }
     }
 }
@@ -127,11 +127,11 @@ fn add_source(ctx: &SceneContext<'_>, scene: &mut Scene, trader: NodeId, trade: 
     }
 }
 
-fn cargo(message: &Message, room: Room) -> CapsuleContent {
-    let name = names::name(message);
-    let mut cargo = match message {
+fn capsule_content(message: &Message, room: Room) -> CapsuleContent {
+    let name = message_names::name(message);
+    let mut content = match message {
         Message::Reject { .. } => {
-            CapsuleContent::new(names::title(message), name).colored(Color::Bad)
+            CapsuleContent::new(message_names::title(message), name).colored(Color::Bad)
         }
         Message::Refuse { .. } => CapsuleContent::new(&name, &name).colored(Color::Warn),
         Message::Load { .. } => CapsuleContent::new(format!("{name} price"), name),
@@ -142,12 +142,12 @@ fn cargo(message: &Message, room: Room) -> CapsuleContent {
         | Message::Price { price: it, .. } => CapsuleContent::new(name, price(*it)),
         _ => CapsuleContent::new(&name, &name),
     };
-    if let Some(token) = names::token(message) {
+    if let Some(token) = message_names::token(message) {
         let text = if room == Room::Wide { format!("token {token}") } else { token.to_string() };
-        cargo.cells.push((text, Color::Warn));
+        content.cells.push((text, Color::Warn));
         if room == Room::Narrow {
-            cargo.label = cargo.short.clone();
+            content.label = content.short.clone();
         }
     }
-    cargo
+    content
 }

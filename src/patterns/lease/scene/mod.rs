@@ -55,7 +55,7 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
     let holds = |id: &NodeId| {
         let slot = shot.world.slot(*id);
         let client = slot.node.client().filter(|_| slot.status != Status::Down);
-        client.is_some_and(|it| lease.valid_lease(it, slot.clock.stopwatch(shot.now())).is_some())
+        client.is_some_and(|it| lease.valid_lease(it, slot.clock.monotonic(shot.now())).is_some())
     };
     let ctx = SceneContext {
         lease,

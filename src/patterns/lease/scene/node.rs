@@ -23,12 +23,12 @@ struct NodeContent {
 
 pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let (frame, key) = (ctx.layout.nodes[id.index()], format!("node-{}", letter(id.0)));
-    let face = face(ctx, id, ctx.client(id));
+    let content = node_content(ctx, id, ctx.client(id));
     let mut item = if frame.height > 80.0 {
         let server = things::server(&key, frame, &text::node(id), color(id), ctx.shot.status(id));
-        large(ctx, id, server, &face)
+        large(ctx, id, server, &content)
     } else {
-        small(ctx, id, Item::new(key, frame), &face)
+        small(ctx, id, Item::new(key, frame), &content)
     };
     // This red outline marks the sender of a harmful late write. Add the shape even when it is
     // invisible, so that the item's list of shapes never changes. The other shapes then keep their
@@ -39,8 +39,8 @@ pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     item.node(id)
 }
 
-fn face(ctx: &SceneContext<'_>, id: NodeId, client: &Client) -> NodeContent {
-    let now = ctx.shot.world.slot(id).clock.stopwatch(ctx.last_awake(id));
+fn node_content(ctx: &SceneContext<'_>, id: NodeId, client: &Client) -> NodeContent {
+    let now = ctx.shot.world.slot(id).clock.monotonic(ctx.last_awake(id));
     let word = |word: &str, color| (word.to_string(), word.to_string(), color);
     let phrase = |long: &str, short: &str, color| (long.to_string(), short.to_string(), color);
     let expired = |token| (Key::Expired { token }, word("expired", Color::Bad));
@@ -86,47 +86,47 @@ fn face(ctx: &SceneContext<'_>, id: NodeId, client: &Client) -> NodeContent {
     NodeContent { key, state, price: copy.or(writing.map(|it| ("writing", it.price, Color::Ink))) }
 }
 
-fn large(ctx: &SceneContext<'_>, id: NodeId, server: Item, face: &NodeContent) -> Item {
+fn large(ctx: &SceneContext<'_>, id: NodeId, server: Item, content: &NodeContent) -> Item {
     let frame = server.bounds;
     let body = frame.part(0.0, 32.0, frame.width, frame.height - 32.0);
     if ctx.shot.status(id) == Status::Down {
-        let words = if ctx.lease.is_leased() { "no more renewals" } else { "no answers" };
-        let label = Shape::label(body.center(), words, 14.0).fill(Color::Bad);
+        let message = if ctx.lease.is_leased() { "no more renewals" } else { "no answers" };
+        let label = Shape::label(body.center(), message, 14.0).fill(Color::Bad);
         return server.child(Item::of_text("silent", label));
     }
     if !ctx.lease.is_leased() {
-        return server.child(price(face, body, 30.0));
+        return server.child(price(content, body, 30.0));
     }
     let scale = body.height / 84.0;
     let bow = body.at(40.0, body.height / 2.0);
-    let (long, short, ink) = &face.state;
+    let (long, short, ink) = &content.state;
     let at = body.at(40.0 + 30.0 * scale, body.height - 8.0);
     let wordings = [long, short];
     let state = first_fitting(&wordings, MIN_SIZE, frame.right() - at.x - 4.0);
     server
-        .child(face.key.item(bow, scale, color(id)))
+        .child(content.key.item(bow, scale, color(id)))
         .child(Item::of_text("state", bold(at, state, *ink, Anchor::Start)))
-        .child(price(face, body.part(body.width - 90.0, 0.0, 86.0, body.height - 16.0), 24.0))
+        .child(price(content, body.part(body.width - 90.0, 0.0, 86.0, body.height - 16.0), 24.0))
 }
 
-fn price(face: &NodeContent, slot: Rect, size: f64) -> Item {
-    let line = |dy: f64, words: &str, color| {
+fn price(content: &NodeContent, slot: Rect, size: f64) -> Item {
+    let line = |dy: f64, text: &str, color| {
         let at = slot.center().offset(0.0, dy);
-        Shape::text(at, words, MIN_SIZE).anchor(Anchor::Middle).fill(color)
+        Shape::text(at, text, MIN_SIZE).anchor(Anchor::Middle).fill(color)
     };
     let bounds = Rect::around(slot.center(), slot.width, size + 20.0);
-    let Some((caption, dollars, color)) = face.price else {
+    let Some((caption, dollars, color)) = content.price else {
         let lines = [line(-3.0, "reads from", Color::Soft), line(13.0, "the store", Color::Soft)];
         return Item::new("no-copy", bounds).shapes(lines);
     };
-    let words = amount(dollars, slot.width);
-    let value = Shape::label(slot.center().offset(0.0, 9.0), words, size).fit(slot.width);
-    let pale = if color == Color::Ink { Color::Soft } else { color };
+    let text = amount(dollars, slot.width);
+    let value = Shape::label(slot.center().offset(0.0, 9.0), text, size).fit(slot.width);
+    let caption_color = if color == Color::Ink { Color::Soft } else { color };
     Item::new("copy", bounds)
-        .shapes([line(3.0 - size / 2.0, caption, pale), value.fill(color).counting()])
+        .shapes([line(3.0 - size / 2.0, caption, caption_color), value.fill(color).counting()])
 }
 
-fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, face: &NodeContent) -> Item {
+fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, content: &NodeContent) -> Item {
     let (frame, status) = (item.bounds, ctx.shot.status(id));
     let outage = things::outage(status);
     let (edge, dash) = outage.map_or((Color::Ink, Dash::Solid), |it| (it.1, Dash::Dashed));
@@ -142,16 +142,19 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, face: &NodeContent) -> 
     let center = |y: f64| frame.at(frame.width / 2.0, y);
     let state = match outage {
         Some((word, color, _)) => (word, color),
-        None if ctx.lease.is_leased() => (face.state.1.as_str(), face.state.2),
+        None if ctx.lease.is_leased() => (content.state.1.as_str(), content.state.2),
         None => ("own copy", Color::Soft),
     };
-    let below = |(words, ink): (&str, Color)| {
-        let words = fitting(&[words, "copy"], frame.width - 4.0).to_string();
-        Item::of_text("state", bold(center(66.0), &words, ink, Anchor::Middle))
+    let below = |(wording, ink): (&str, Color)| {
+        let wording = fitting(&[wording, "copy"], frame.width - 4.0).to_string();
+        Item::of_text("state", bold(center(66.0), &wording, ink, Anchor::Middle))
     };
-    let room = if ctx.lease.is_leased() { frame.width - 60.0 } else { frame.width - 8.0 };
-    let value = face.price.map(|(_, dollars, ink)| {
-        Shape::label(center(38.0), amount(dollars, room), 20.0).fit(room).fill(ink).counting()
+    let max_width = if ctx.lease.is_leased() { frame.width - 60.0 } else { frame.width - 8.0 };
+    let value = content.price.map(|(_, dollars, ink)| {
+        Shape::label(center(38.0), amount(dollars, max_width), 20.0)
+            .fit(max_width)
+            .fill(ink)
+            .counting()
     });
     if let Some((.., sign)) = outage.filter(|_| status == Status::Down) {
         return item.child(below(state)).child(
@@ -166,7 +169,7 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, face: &NodeContent) -> 
         return item.child(below(state)).children(value.map(|it| Item::of_text("copy", it)));
     }
     if frame.width < 100.0 {
-        let key = face.key.item(center(39.0).offset(-8.0, 0.0), 0.54, color(id));
+        let key = content.key.item(center(39.0).offset(-8.0, 0.0), 0.54, color(id));
         return item.child(key).child(below(state));
     }
     let right = |y: f64| frame.at(frame.width - 6.0, y);
@@ -176,6 +179,6 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, face: &NodeContent) -> 
         }
         Item::of_text("copy", value)
     }));
-    item.child(face.key.item(frame.at(23.0, 45.0), 0.6, color(id)))
+    item.child(content.key.item(frame.at(23.0, 45.0), 0.6, color(id)))
         .child(Item::of_text("state", bold(right(64.0), state.0, state.1, Anchor::End)))
 }

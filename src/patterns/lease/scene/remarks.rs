@@ -65,7 +65,7 @@ fn activity(ctx: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
     {
         let long = format!("Resumed after {}", seconds(to.since(from)));
         let wordings = vec![long, "Resumed".to_string()];
-        return Some(Remark { wordings, color: Color::Warn, icon: None });
+        return Some(Remark { wordings, color: Color::Warn, sign: None });
     }
     let mut own_notes = ctx.current_notes().filter(|(_, by, _)| *by == id);
     if let Some(remark) = own_notes.find_map(|(.., note)| of_note(note)) {

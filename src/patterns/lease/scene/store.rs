@@ -6,7 +6,7 @@ use super::{SceneContext, cue};
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::patterns::lease::algorithm::Line;
 use crate::patterns::lease::message::Note;
-use crate::patterns::lease::names::comparison;
+use crate::patterns::lease::message_names::comparison;
 use crate::patterns::lease::text::role;
 
 /// The store's decision about a write that arrives with the current event.
@@ -68,16 +68,16 @@ fn cylinder(ctx: &SceneContext<'_>) -> Item {
         Some(_) => (frame.height / 2.0 + 3.5, 14.0),
         None => (frame.height / 2.0 + 14.0, frame.height * 0.4),
     };
-    let room = frame.width / 2.0;
+    let max_width = frame.width / 2.0;
     let ink = if ctx.late_write.is_some() { Color::Bad } else { Color::Ink };
-    let price = Shape::text(top.offset(-4.0, y), amount(ctx.store().price, room), size);
+    let price = Shape::text(top.offset(-4.0, y), amount(ctx.store().price, max_width), size);
     let word = outage.map(|(word, color, _)| {
         Item::of_text(word, bold(top.offset(0.0, y + 14.5), word, color, Anchor::Middle))
     });
     Item::new("store", frame)
         .shapes(outline)
         .shape(bold(top.offset(-10.0, y - 1.0), role::STORE, Color::Ink, Anchor::End))
-        .shape(price.bold().fit(room).fill(ink).counting())
+        .shape(price.bold().fit(max_width).fill(ink).counting())
         .children(word)
 }
 
@@ -113,8 +113,9 @@ fn gate(ctx: &SceneContext<'_>, decision: Option<Decision>) -> [Item; 2] {
     let size = if highest > 0 && !is_small { 18.0 } else { 13.5 };
     let number = Shape::text(plate.at(plate.width - 6.0, 14.0 + 0.36 * size), number, size);
     let number = number.bold().anchor(Anchor::End).fill(color);
-    let room = plate.width - 12.0 - number.as_text().map_or(0.0, |it| it.bounds().width);
-    let caption = fitting(&["highest token seen:", "highest seen:", "highest:", "seen:"], room);
+    let max_width = plate.width - 12.0 - number.as_text().map_or(0.0, |it| it.bounds().width);
+    let caption =
+        fitting(&["highest token seen:", "highest seen:", "highest:", "seen:"], max_width);
     let texts = match decision {
         Some(Decision::Rejected { token, highest }) if ctx.layout.decision.is_none() => {
             vec![Shape::label(center, comparison(token, highest), 15.0).fill(color)]

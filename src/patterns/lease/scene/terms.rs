@@ -31,9 +31,9 @@ pub(super) struct Term {
     /// The token, or 0 if there is none yet.
     pub(super) token: u32,
     /// The event that started the term.
-    pub(super) began: u32,
+    pub(super) start_event: u32,
     /// The event of the term's last renewal, or of its start if it has not been renewed.
-    event: u32,
+    renewal_event: u32,
 }
 
 impl Term {
@@ -78,24 +78,42 @@ pub(super) fn recent(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Term> {
         if let Some(last) = terms.iter_mut().rfind(|it| it.by == by) {
             let is_same = last.holder == holder && (last.token == token || last.token == 0);
             if is_same && last.to >= from && crash(shot, last).is_none_or(|(at, _)| at > event) {
-                *last = Term { to, token, event, ..*last };
+                *last = Term { to, token, renewal_event: event, ..*last };
                 continue;
             }
             last.to = last.to.min(from);
         }
-        terms.push(Term { by, holder, from, to, crash: None, token, began: event, event });
+        terms.push(Term {
+            by,
+            holder,
+            from,
+            to,
+            crash: None,
+            token,
+            start_event: event,
+            renewal_event: event,
+        });
     }
     // A holder that does not stop in time may still use a lease that it acquired before `horizon`.
     // The loop above saw no note for that lease, so add its term here.
     for by in lease.clients().filter(|id| shot.status(*id) != Status::Down) {
         let slot = shot.world.slot(by);
-        let now = slot.clock.stopwatch(shot.now());
+        let now = slot.clock.monotonic(shot.now());
         let held = slot.node.client().and_then(|client| lease.valid_lease(client, now));
         if let Some(held) = held.filter(|_| terms.iter().all(|it| it.by != by)) {
             let to =
                 if lease.steps_down() { held.window.until(&slot.clock) } else { Time(u64::MAX) };
             let (holder, token, event) = (Some(by), held.token, shot.event);
-            let term = Term { by, holder, from: horizon, to, crash: None, token, began: 0, event };
+            let term = Term {
+                by,
+                holder,
+                from: horizon,
+                to,
+                crash: None,
+                token,
+                start_event: 0,
+                renewal_event: event,
+            };
             terms.insert(0, term);
         }
     }
@@ -109,7 +127,8 @@ pub(super) fn recent(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Term> {
 /// moment of that crash.
 fn crash(shot: &Shot<'_, Lease>, term: &Term) -> Option<(u32, Time)> {
     let crashes = shot.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(term.by));
-    let event = crashes.map(|it| it.from).find(|at| (term.event..=shot.event).contains(at))?;
+    let event =
+        crashes.map(|it| it.from).find(|at| (term.renewal_event..=shot.event).contains(at))?;
     Some((event, shot.trace.record(event).time)).filter(|(_, time)| *time < term.to)
 }
 
@@ -118,10 +137,10 @@ fn crash(shot: &Shot<'_, Lease>, term: &Term) -> Option<(u32, Time)> {
 fn end_time(shot: &Shot<'_, Lease>, (node, event): (NodeId, u32), span: Span) -> Time {
     let dials = &shot.trace.dials;
     let mut clock = dials.after(node, event);
-    let start = clock.stopwatch(shot.trace.record(event).time);
+    let start = clock.monotonic(shot.trace.record(event).time);
     let end = LocalTime(start.0.saturating_add_unsigned(span.0));
     for piece in dials.of(node) {
-        if (event..=shot.event).contains(&piece.from) && piece.clock.stopwatch(piece.since) < end {
+        if (event..=shot.event).contains(&piece.from) && piece.clock.monotonic(piece.since) < end {
             clock = piece.clock;
         }
     }

@@ -22,7 +22,7 @@ fn part(id: &str, room: Room) -> Scene {
 }
 
 /// Returns the last event that announces `fact`.
-fn last(trace: &Trace, fact: &str) -> u32 {
+fn last_event_with(trace: &Trace, fact: &str) -> u32 {
     let has_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
     (0..=trace.last()).rfind(has_it).expect(fact)
 }
@@ -117,7 +117,7 @@ fn every_part_shows_what_its_text_states() {
     for room in Room::ALL {
         let more = if room == Room::Narrow { &[] } else { IN_LARGE_ROOMS };
         let is_missing =
-            |(id, key, words): &&Claim| !item_text(&part(id, room), key).contains(words);
+            |(id, key, expected): &&Claim| !item_text(&part(id, room), key).contains(expected);
         missing.extend(IN_EVERY_ROOM.iter().chain(more).filter(is_missing).map(|it| (room, it)));
     }
     assert_eq!(missing, []);
@@ -125,28 +125,28 @@ fn every_part_shows_what_its_text_states() {
 
 #[test]
 fn each_question_is_answered_by_its_run_and_not_before() {
-    let right = |chapter: usize| {
+    let correct_answer = |chapter: usize| {
         let quiz = STORYBOARD.chapters[chapter].parts.iter().find_map(|part| part.quiz);
         quiz.map(|quiz| quiz.options[quiz.answer]).expect("a question")
     };
     let asked = part("first-trader", Room::Wide);
     assert!(asked.item("bubble-2").is_none() && !is_red(&asked, "node-B"));
-    assert!(item_text(&part("second-trader", Room::Wide), "bubble-2").ends_with(right(0)));
+    assert!(item_text(&part("second-trader", Room::Wide), "bubble-2").ends_with(correct_answer(0)));
 
     let wait = metric(&run::<Lease>(""), "unavailable_ms").expect("a crash") / 1_000.0;
-    assert_eq!(right(1), format!("In about {}\u{a0}s", wait.round()));
+    assert_eq!(correct_answer(1), format!("In about {}\u{a0}s", wait.round()));
 
     let decided = part("late-write-arrives", Room::Wide);
     assert!(!is_red(&part("old-holder", Room::Wide), "gate") && is_red(&decided, "gate"));
     assert!(decided.capsules.iter().any(|it| it.flight.progress == Progress::Lost));
-    assert_eq!(right(2), "Reject it");
+    assert_eq!(correct_answer(2), "Reject it");
 }
 
 #[test]
 fn a_late_write_marks_its_sender_and_the_trader_but_not_the_holder() {
     for id in ["paused", "reject-lower", "growing-token"] {
         let trace = run::<Lease>(experiment::<Lease>(id));
-        let trade = last(&trace, "trades");
+        let trade = last_event_with(&trace, "trades");
         for room in Room::ALL {
             let scene = scene(&trace, trade, room);
             let red = ["node-A", "node-B", "bubble-1"].map(|key| is_red(&scene, key));
@@ -164,8 +164,8 @@ fn a_late_write_that_the_next_holder_loads_marks_no_node() {
     // The write arrives after Node B has the lease, but before its Load.
     let interventions = "do=1s.update.A.95~1.01s.pause.A~5.07s.resume.A";
     let trace = run::<Lease>(&format!("latency=constant&skip=all&{interventions}"));
-    let accepted = last(&trace, "accepts");
-    assert!(accepted > last(&trace, "holds"));
+    let accepted = last_event_with(&trace, "accepts");
+    assert!(accepted > last_event_with(&trace, "holds"));
     assert!((accepted..=trace.last()).all(|at| !is_red(&scene(&trace, at, Room::Wide), "store")));
 }
 
@@ -187,7 +187,7 @@ fn the_verdict_shows_the_margin_that_the_engine_measures() {
 fn the_inset_shows_an_overlap_exactly_when_two_nodes_have_held_the_lease() {
     for id in ["slow-clock", "fast-coordinator", "within-ratio", "offset", "own-clock", "paused"] {
         let trace = run::<Lease>(experiment::<Lease>(id));
-        let takeover = last(&trace, "holds");
+        let takeover = last_event_with(&trace, "holds");
         let has_overlap = |at: u32| {
             let scene = scene(&trace, at, Room::Wide);
             let inset = scene.item("inset").expect("the inset");
@@ -217,7 +217,7 @@ fn each_variant_shows_its_own_state() {
     ] {
         let trace = run::<Lease>(query);
         for room in Room::ALL {
-            let found = item_text(&scene(&trace, last(&trace, fact), room), key);
+            let found = item_text(&scene(&trace, last_event_with(&trace, fact), room), key);
             assert!(found.contains(expected), "{query} {room:?}: {found}");
         }
     }

@@ -38,10 +38,10 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let to = Time(latest.clamp(now.0 + length / 25, now.0 + 2 * length));
     let from = Time(to.0.saturating_sub(length * 5 / 2));
     terms.retain(|term| term.to > from);
-    // `began` is part of a bar's item key, which must stay stable between scenes. For a long term,
-    // `began` keeps changing, because `terms::recent` looks back only a limited distance. So set
-    // `began` to 0 for every term that began before the visible range.
-    terms.iter_mut().filter(|term| term.from < from).for_each(|term| term.began = 0);
+    // `start_event` is part of a bar's item key, which must stay stable between scenes. For a long term,
+    // `start_event` keeps changing, because `terms::recent` looks back only a limited distance. So set
+    // `start_event` to 0 for every term that began before the visible range.
+    terms.iter_mut().filter(|term| term.from < from).for_each(|term| term.start_event = 0);
     let terms = &terms[terms.len().saturating_sub(TERMS_MAX)..];
 
     let is_low = frame.height < 100.0;
@@ -65,7 +65,7 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
         inset = inset
             .children(timeline.axis())
             .children(needs_legend.then(|| legend(frame)))
-            .children(timeline.heading())
+            .children(timeline.annotations())
             .child(Item::of_text("result", line.fit(frame.width - 22.0)));
     }
     let needle = Rect::new(timeline.x(now) - 1.0, row.y - 2.0, 2.0, PITCH + 24.0);
@@ -106,7 +106,7 @@ impl Timeline<'_> {
             let end = terms::reserved_until(self.ctx.lease, self.terms, held);
             let Some(end) = end.filter(|end| *end > held.to) else { continue };
             let rect = self.rect_between(held.to, end);
-            let bar = layer(format!("margin-{}-{}", held.by.0, held.began), rect);
+            let bar = layer(format!("margin-{}-{}", held.by.0, held.start_event), rect);
             let outline = Shape::rect(rect, 4.0).tinted(Color::Warn).stroke(Color::Warn, 0.8);
             let word = fitting(&["margin"], rect.width - 2.0);
             let word = Shape::label(rect.center(), word, MIN_SIZE).fill(Color::Warn);
@@ -148,13 +148,13 @@ impl Timeline<'_> {
         // Put the name before or after the needle, so that the needle never crosses it.
         let needle = self.x(self.ctx.shot.now()).clamp(used.x, used.right());
         let (before, after) = (needle - used.x, used.right() - needle);
-        let (left, room) =
+        let (left, max_width) =
             if before >= after.min(60.0) { (used.x, before) } else { (needle, after) };
-        let name = if rect.height < 20.0 { "" } else { fitting(&names, room - 7.0) };
+        let name = if rect.height < 20.0 { "" } else { fitting(&names, max_width - 7.0) };
         let planned = Shape::rect(rect, 4.0).hollow().stroke(ink, 1.0).dash(Dash::Dashed);
         let bolt = term.crash.map(|_| used.at(used.width + 7.0, used.height / 2.0));
         let bolt = bolt.map(|at| Sign::Bolt.shape(at, Color::Bad, 0.04 * rect.height));
-        layer(format!("term-{}-{}", term.by.0, term.began), rect)
+        layer(format!("term-{}-{}", term.by.0, term.start_event), rect)
             .shapes([planned, Shape::rect(used, 4.0).tinted(ink).stroke(ink, 1.3)])
             .shape(bold(Point::new(left + 5.0, used.y + 15.0), name, ink, Anchor::Start))
             .shapes(bolt)
@@ -222,7 +222,7 @@ impl Timeline<'_> {
 
     /// Returns the labels above the bars, which mark a holder's pause or, if there is none, its
     /// crash.
-    fn heading(&self) -> Vec<Item> {
+    fn annotations(&self) -> Vec<Item> {
         let Some((who, from, to, _)) = self.pause().filter(|it| it.2 > self.from) else {
             let crashed = self.held.iter().rfind(|it| it.crash.is_some() && it.end() > self.from);
             let label = |term: &&Term| {

@@ -36,7 +36,7 @@ pub(super) fn items(ctx: &SceneContext<'_>, number: u16) -> Vec<Item> {
         _ if is_unanswered => Some(("no", "answer".to_string(), Color::Warn)),
         (None, Some(trade)) => {
             let paid = amount(trade.paid, layout.bubble.width - 8.0);
-            Some(match layout.harm {
+            Some(match layout.loss_chip {
                 None if trade.is_stale() => ("stale", paid, Color::Bad),
                 _ if trade.is_stale() => ("sees", paid, Color::Bad),
                 _ if trade.paid == ctx.price() => ("sees", paid, Color::Answer),
@@ -47,13 +47,14 @@ pub(super) fn items(ctx: &SceneContext<'_>, number: u16) -> Vec<Item> {
     };
     let bubble =
         speech.map(|speech| bubble(&format!("bubble-{number}"), layout, speech).part_of(id));
-    let harm = trade.filter(|it| it.is_stale()).zip(layout.harm).and_then(|(trade, slot)| {
-        let (off, direction) = trade.error();
-        let text = format!("{} {direction}", amount(off, 60.0));
-        let remark = Remark::new(&[&text], Color::Bad, Sign::Cross);
-        remark.chip(&format!("harm-{number}"), slot.center(), slot.width)
-    });
-    [person.node(id)].into_iter().chain(bubble).chain(harm).collect()
+    let loss_chip =
+        trade.filter(|it| it.is_stale()).zip(layout.loss_chip).and_then(|(trade, slot)| {
+            let (error, direction) = trade.error();
+            let text = format!("{} {direction}", amount(error, 60.0));
+            let remark = Remark::new(&[&text], Color::Bad, Sign::Cross);
+            remark.chip(&format!("harm-{number}"), slot.center(), slot.width)
+        });
+    [person.node(id)].into_iter().chain(bubble).chain(loss_chip).collect()
 }
 
 fn bubble(key: &str, layout: TraderLayout, (caption, text, color): (&str, String, Color)) -> Item {
@@ -94,8 +95,8 @@ pub(super) fn bill(ctx: &SceneContext<'_>) -> Option<Item> {
         inset.children.push(bill_row(number, row, trade, max_price));
     }
     Some(inset.children(stale.map(|trade| {
-        let (off, direction) = trade.error();
-        let text = format!("{} {direction}", amount(off, 70.0));
+        let (error, direction) = trade.error();
+        let text = format!("{} {direction}", amount(error, 70.0));
         if is_low {
             let end = frame.at(frame.width - 12.0, 22.0);
             return Item::of_text("result", bold(end, &text, Color::Bad, Anchor::End));

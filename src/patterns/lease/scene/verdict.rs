@@ -17,9 +17,9 @@ pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
     let lease = ctx.lease;
     let mut trades = (1..).zip(ctx.trades).filter_map(|(number, it)| Some((number, it?)));
     if let Some((number, trade)) = trades.find(|(_, trade)| trade.is_stale()) {
-        let (off, direction) = trade.error();
+        let (error, direction) = trade.error();
         return (
-            format!("{} paid {} {direction}", role::trader(number), amount(off, 50.0)),
+            format!("{} paid {} {direction}", role::trader(number), amount(error, 50.0)),
             Color::Bad,
         );
     }
@@ -70,7 +70,7 @@ pub(super) fn summary(ctx: &SceneContext<'_>) -> String {
         }
     }
     if let Some(id) = lease.coordinator_ids().next().filter(|_| ctx.holders.is_empty()) {
-        let record = &coordinator::record(ctx, id).wordings[0];
+        let record = &coordinator::record_view(ctx, id).wordings[0];
         sentences.push(format!("No node uses the lease. {}: {record}.", trace.name(id)));
     }
     sentences.push(format!("The store has {}.", price(ctx.store().price)));

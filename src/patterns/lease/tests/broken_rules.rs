@@ -17,10 +17,10 @@ fn every_broken_rule_breaks_a_guarantee() {
         ("reject-lower", &[ORDER, HIGHEST, FRESH]),
         ("growing-token", &[TOKENS, FRESH]),
     ] {
-        let seen = observe_experiment(id);
+        let observed = observe_experiment(id);
         for guarantee in broken {
-            assert_violated(&seen, guarantee);
-            assert_eq!(promised(&seen, guarantee), Ok(()), "{id}");
+            assert_violated(&observed, guarantee);
+            assert_eq!(promised(&observed, guarantee), Ok(()), "{id}");
         }
         let link = experiment::<Lease>(id);
         let word = link.split('&').find(|part| part.starts_with("mistake=")).expect("a rule");

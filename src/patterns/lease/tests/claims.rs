@@ -10,7 +10,7 @@ use crate::patterns::lease::roles::{A, B};
 use crate::patterns::lease::text::{self, broken, card};
 use crate::patterns::testing::wording::common_suffix;
 use crate::patterns::testing::{
-    assert_holds, assert_no_violations, assert_violated, metric, moments, promised, standing,
+    assert_holds, assert_no_violations, assert_violated, metric, moments, promised, property_status,
 };
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
@@ -25,24 +25,24 @@ fn assert_metrics(trace: &Trace, expected: &[(&str, f64)]) {
 
 #[test]
 fn the_default_link_runs_the_scenario() {
-    let seen = observe("");
-    assert_no_violations(&seen);
+    let observed = observe("");
+    assert_no_violations(&observed);
     let order = [
-        first!(seen, "L", Note::Granted { to: A, token: 33 }),
-        first!(seen, "S", Note::Accepted { price: 95, token: 33, .. }),
-        first!(seen, "T2", Note::Traded { at: B, price: 95, .. }),
-        first!(seen, "A", Note::Holds { token: 33, tenure: Tenure::Renewed, .. }),
-        first!(seen, "B", Note::NotHolder { price: 97, .. }),
-        first!(seen, "L", Note::RanOut { of: A }),
-        first!(seen, "L", Note::Granted { to: B, token: 34 }),
-        first!(seen, "S", Note::Accepted { price: 96, token: 34, .. }),
-        first!(seen, "T1", Note::Traded { at: B, price: 96, .. }),
+        first!(observed, "L", Note::Granted { to: A, token: 33 }),
+        first!(observed, "S", Note::Accepted { price: 95, token: 33, .. }),
+        first!(observed, "T2", Note::Traded { at: B, price: 95, .. }),
+        first!(observed, "A", Note::Holds { token: 33, tenure: Tenure::Renewed, .. }),
+        first!(observed, "B", Note::NotHolder { price: 97, .. }),
+        first!(observed, "L", Note::RanOut { of: A }),
+        first!(observed, "L", Note::Granted { to: B, token: 34 }),
+        first!(observed, "S", Note::Accepted { price: 96, token: 34, .. }),
+        first!(observed, "T1", Note::Traded { at: B, price: 96, .. }),
     ];
     assert!(order.is_sorted(), "{order:?}");
-    assert_metrics(&seen, &[("stale_trades", 0.0), ("accepted", 2.0), ("price", 96.0)]);
-    assert!(matches!(standing(&seen, TAKEOVER), PropertyStatus::Reached(_)));
-    assert_eq!(seen.end, End::Settled);
-    let asked = seen.beats.iter().filter(|part| part.at.is_some());
+    assert_metrics(&observed, &[("stale_trades", 0.0), ("accepted", 2.0), ("price", 96.0)]);
+    assert!(matches!(property_status(&observed, TAKEOVER), PropertyStatus::Reached(_)));
+    assert_eq!(observed.end, End::Settled);
+    let asked = observed.beats.iter().filter(|part| part.at.is_some());
     let open = asked.filter_map(|part| part.predict.as_ref());
     let answers: Vec<usize> =
         open.filter_map(|question| question.answer).map(|(at, _)| at).collect();
@@ -62,39 +62,39 @@ fn the_next_holder_sets_the_price() {
 
 #[test]
 fn claim_1_only_the_holder_sets_the_price() {
-    let seen = observe_experiment("one-sets");
-    assert_eq!(first!(seen, "L", Note::Granted { to: A, .. }), 20_000);
+    let observed = observe_experiment("one-sets");
+    assert_eq!(first!(observed, "L", Note::Granted { to: A, .. }), 20_000);
     let left = Span::ms(3_260);
     let holds = |note: &Note| *note == Note::Holds { token: 33, tenure: Tenure::New, left };
-    assert_eq!(seen.times("A", holds), [40_000]);
-    assert_eq!(first!(seen, "B", Note::NotHolder { price: 97, .. }), 2_500_000);
+    assert_eq!(observed.times("A", holds), [40_000]);
+    assert_eq!(first!(observed, "B", Note::NotHolder { price: 97, .. }), 2_500_000);
     // Node A answers from its own copy, and Node B from the store.
-    assert_eq!(first!(seen, "T1", Note::Traded { at: A, price: 95, .. }), 1_540_000);
-    assert_eq!(first!(seen, "T2", Note::Traded { at: B, price: 95, .. }), 1_830_000);
-    assert_metrics(&seen, &[("accepted", 1.0), ("trades", 2.0), ("stale_trades", 0.0)]);
-    assert_no_violations(&seen);
+    assert_eq!(first!(observed, "T1", Note::Traded { at: A, price: 95, .. }), 1_540_000);
+    assert_eq!(first!(observed, "T2", Note::Traded { at: B, price: 95, .. }), 1_830_000);
+    assert_metrics(&observed, &[("accepted", 1.0), ("trades", 2.0), ("stale_trades", 0.0)]);
+    assert_no_violations(&observed);
 }
 
 #[test]
 fn claim_2_renewal_extends() {
-    let seen = observe_experiment("renews");
-    let renewed = times!(seen, "A", Note::Holds { token: 33, tenure: Tenure::Renewed, .. });
+    let observed = observe_experiment("renews");
+    let renewed = times!(observed, "A", Note::Holds { token: 33, tenure: Tenure::Renewed, .. });
     assert_eq!(renewed[..5], [2_040_000, 4_040_000, 6_040_000, 8_040_000, 10_040_000]);
-    assert_eq!(times!(seen, "L", Note::RanOut { .. }), [0_u64; 0]);
+    assert_eq!(times!(observed, "L", Note::RanOut { .. }), [0_u64; 0]);
     // The write is accepted long after the five-second lease would have expired without renewals.
-    assert_eq!(first!(seen, "S", Note::Accepted { price: 95, token: 33, .. }), 11_040_000);
-    let held = bars(&seen, "A");
+    assert_eq!(first!(observed, "S", Note::Accepted { price: 95, token: 33, .. }), 11_040_000);
+    let held = bars(&observed, "A");
     assert_eq!((held.len(), held[0].1), (1, 40_000), "one bar, however often it is renewed");
 }
 
 #[test]
 fn claim_3_waiting_is_enough() {
-    let seen = observe_experiment("crashes");
+    let observed = observe_experiment("crashes");
     // The last renewal was sent at 4 s and granted at 4.02 s.
-    assert_eq!(first!(seen, "L", Note::RanOut { of: A }), 9_020_000);
-    assert_eq!(first!(seen, "B", Note::Holds { token: 34, .. }), 9_080_000);
-    assert_metrics(&seen, &[("unavailable_ms", 4_080.0), ("margin_ms", 1_700.0)]);
-    assert_no_violations(&seen);
+    assert_eq!(first!(observed, "L", Note::RanOut { of: A }), 9_020_000);
+    assert_eq!(first!(observed, "B", Note::Holds { token: 34, .. }), 9_080_000);
+    assert_metrics(&observed, &[("unavailable_ms", 4_080.0), ("margin_ms", 1_700.0)]);
+    assert_no_violations(&observed);
     // No matter when the holder crashes, the time without a holder is at most 5,080 ms. That is the
     // 5 s lease plus four message delays of 20 ms. One delay is for a renewal in flight, and three
     // are for the takeover.
@@ -117,13 +117,16 @@ fn price(price: &str, time: Option<&str>) -> Option<Picture> {
 
 #[test]
 fn claim_4_two_prices_without_leases() {
-    let seen = observe_experiment("no-leases");
-    first!(seen, "T1", Note::Traded { at: A, price: 95, .. });
-    first!(seen, "T2", Note::Traded { at: B, price: 100, .. });
-    assert_eq!(assert_violated(&seen, FRESH), broken::fresh(100, B, 95));
-    assert!(promised(&seen, FRESH).is_err());
-    assert_metrics(&seen, &[("accepted", 1.0), ("stale_trades", 1.0), ("stale_dollars", 500.0)]);
-    assert_eq!(pictures(&seen, seen.last()), [price("$95", None), price("$100", None)]);
+    let observed = observe_experiment("no-leases");
+    first!(observed, "T1", Note::Traded { at: A, price: 95, .. });
+    first!(observed, "T2", Note::Traded { at: B, price: 100, .. });
+    assert_eq!(assert_violated(&observed, FRESH), broken::fresh(100, B, 95));
+    assert!(promised(&observed, FRESH).is_err());
+    assert_metrics(
+        &observed,
+        &[("accepted", 1.0), ("stale_trades", 1.0), ("stale_dollars", 500.0)],
+    );
+    assert_eq!(pictures(&observed, observed.last()), [price("$95", None), price("$100", None)]);
     let leased = run("latency=constant&skip=4~5~6");
     assert_metrics(&leased, &[("stale_trades", 0.0), ("stale_dollars", 0.0)]);
     let known = [price("$95", Some("lease")), price("?", Some("no lease"))];
@@ -135,15 +138,15 @@ fn claim_4_two_prices_without_leases() {
 /// asked the store.
 #[test]
 fn a_node_without_the_lease_has_to_ask_for_the_price() {
-    let seen = observe("");
-    let part = seen.beats.iter().find(|part| part.name == "update").expect("a part");
+    let observed = observe("");
+    let part = observed.beats.iter().find(|part| part.name == "update").expect("a part");
     let known = [price("$95", Some("lease")), price("?", Some("no lease"))];
-    assert_eq!(pictures(&seen, part.at.expect("it comes")), known);
+    assert_eq!(pictures(&observed, part.at.expect("it comes")), known);
     let answer = part.predict.as_ref().and_then(|question| question.answer);
     let (_, from_b) = answer.expect("a trader asks Node B");
-    let from_a = seen.event_at(Time(first!(seen, "T1", Note::Traded { at: A, .. })));
+    let from_a = observed.event_at(Time(first!(observed, "T1", Note::Traded { at: A, .. })));
     let [at_a, at_b] = [A, B].map(|node| text::fetched(1, 95, node));
-    let has_asked = |event: u32| seen.record(event).text.contains(common_suffix(&at_a, &at_b));
+    let has_asked = |event: u32| observed.record(event).text.contains(common_suffix(&at_a, &at_b));
     assert!(has_asked(from_b) && !has_asked(from_a), "a holder shows its own copy");
 }
 
@@ -198,15 +201,15 @@ fn claim_10_a_coordinator_that_forgot_waits() {
 
 #[test]
 fn claim_11_the_holder_stops_first() {
-    let seen = observe_experiment("stops-first");
-    assert_eq!(first!(seen, "A", Note::Lost { token: 33, .. }), 3_300_000);
-    assert_eq!(first!(seen, "A", Note::NotHolder { price: 95, .. }), 4_000_000);
-    assert_eq!(first!(seen, "L", Note::RanOut { of: A }), 5_020_000);
-    assert_eq!(first!(seen, "B", Note::Holds { token: 34, .. }), 5_080_000);
-    assert_eq!(bars(&seen, "A"), [(card::holds(33), 40_000, 3_300_000)]);
-    let kept = bars(&seen, "L").swap_remove(0);
+    let observed = observe_experiment("stops-first");
+    assert_eq!(first!(observed, "A", Note::Lost { token: 33, .. }), 3_300_000);
+    assert_eq!(first!(observed, "A", Note::NotHolder { price: 95, .. }), 4_000_000);
+    assert_eq!(first!(observed, "L", Note::RanOut { of: A }), 5_020_000);
+    assert_eq!(first!(observed, "B", Note::Holds { token: 34, .. }), 5_080_000);
+    assert_eq!(bars(&observed, "A"), [(card::holds(33), 40_000, 3_300_000)]);
+    let kept = bars(&observed, "L").swap_remove(0);
     assert_eq!(kept, (card::reserved_for(A, Some(33)), 20_000, 5_020_000));
-    assert_no_violations(&seen);
+    assert_no_violations(&observed);
 }
 
 /// A node must display a countdown exactly while it holds a lease. The countdown must end when that
@@ -225,7 +228,7 @@ fn the_countdown_matches_the_remaining_lease() {
                 let end = held.map(|held| held.window.until(&slot.clock));
                 // Skip a lease that has already expired. A node still has one only if it is paused,
                 // with the expiry timer waiting in its queue.
-                let due = trace.wait(id, at).map(|wait| wait.due);
+                let due = trace.countdown(id, at).map(|wait| wait.due);
                 if end.is_none_or(|end| end > time) {
                     assert_eq!(due, end, "{query}: event {at}");
                     compared += u32::from(end.is_some());

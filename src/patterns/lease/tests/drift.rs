@@ -8,7 +8,7 @@ use crate::patterns::lease::message::Note;
 use crate::patterns::lease::roles::{A, B};
 use crate::patterns::lease::text::{broken, unless};
 use crate::patterns::testing::{
-    assert_holds, assert_no_violations, assert_violated, metric, promised, standing,
+    assert_holds, assert_no_violations, assert_violated, metric, promised, property_status,
 };
 use crate::run::trace::PropertyStatus;
 use crate::sim::Span;
@@ -48,10 +48,10 @@ fn claim_6_offsets_never_matter() {
     for offset in ["-10s", "-0.5s", "3s", "10s"] {
         for jump in ["-9s", "0ms", "20s"] {
             let cut = format!("do=1s.cut.A-L~2s.clock.A.{jump},100%~2.5s.clock.L.{jump},100%");
-            let seen = observe(&format!("offset={offset}&latency=constant&skip=all&{cut}"));
-            assert_eq!(first!(seen, "A", Note::Lost { .. }), 3_300_000, "{offset} {jump}");
-            assert_eq!(first!(seen, "L", Note::RanOut { .. }), 5_020_000, "{offset} {jump}");
-            assert_no_violations(&seen);
+            let observed = observe(&format!("offset={offset}&latency=constant&skip=all&{cut}"));
+            assert_eq!(first!(observed, "A", Note::Lost { .. }), 3_300_000, "{offset} {jump}");
+            assert_eq!(first!(observed, "L", Note::RanOut { .. }), 5_020_000, "{offset} {jump}");
+            assert_no_violations(&observed);
         }
     }
 }
@@ -142,7 +142,7 @@ fn a_clock_that_was_set_back_within_the_bound_keeps_its_promise() {
     // s / 3.3 s = 1.515, so the guarantee still applies.
     let trace = run("latency=constant&skip=all&do=0.clock.L.0,130%~1s.cut.A-L");
     assert_eq!(promised(&trace, ONE), Ok(()));
-    assert_eq!(*standing(&trace, ONE), PropertyStatus::Held);
+    assert_eq!(*property_status(&trace, ONE), PropertyStatus::Held);
 }
 
 /// Setting a paused node's clock after its lease has expired must not extend the lease.

@@ -41,7 +41,7 @@ fn measurements_match_the_theory() {
         let theory = lesson.theory();
         assert_eq!(theory.len(), 2, "{query}");
         for expected in theory {
-            let seen = mean::<Lease>(query, expected.metric, 4 * SEEDS);
+            let measured = mean::<Lease>(query, expected.metric, 4 * SEEDS);
             // The standard error of the mean time without a holder, in ms. The moment of the crash
             // is uniform over one renewal interval, so its standard deviation is that interval /
             // √12.
@@ -50,8 +50,13 @@ fn measurements_match_the_theory() {
                 "unavailable_ms" => 4.0 * std_error,
                 _ => 0.02 * expected.mean,
             };
-            let off = (seen - expected.mean).abs();
-            assert!(off < tolerance, "{query} {}: {seen} ≠ {}", expected.metric, expected.mean);
+            let error = (measured - expected.mean).abs();
+            assert!(
+                error < tolerance,
+                "{query} {}: {measured} ≠ {}",
+                expected.metric,
+                expected.mean
+            );
         }
     }
 }

@@ -17,7 +17,7 @@ fn reserved(holder: NodeId, token: Option<u32>) -> LeaseRecord {
         holder,
         request: 1,
         token,
-        window: Window::kept(LocalTime(0), LEASE),
+        window: Window::for_coordinator(LocalTime(0), LEASE),
     })
 }
 
@@ -26,16 +26,16 @@ fn reserved(holder: NodeId, token: Option<u32>) -> LeaseRecord {
 #[test]
 fn acquisition_matches_client_go() {
     let (soon, end) = (LocalTime(9_999_999), LocalTime(10_000_000));
-    for (case, table, now, expected) in [
+    for (case, record, now, expected) in [
         ("acquire from no object", LeaseRecord::Free, soon, Ok(())),
         ("don't acquire from led, acked object", reserved(A, Some(33)), soon, Err(Why::Held(A))),
         ("acquire from led, unacked object", reserved(A, Some(33)), end, Ok(())),
         ("renew already acquired object", reserved(B, Some(33)), soon, Ok(())),
         ("a lease that is only promised", reserved(A, None), soon, Err(Why::Held(A))),
     ] {
-        assert_eq!(table.grants(B, now), expected, "{case}");
+        assert_eq!(record.grants(B, now), expected, "{case}");
     }
-    let waiting = LeaseRecord::Waiting(Window::kept(LocalTime(0), LEASE));
+    let waiting = LeaseRecord::Waiting(Window::for_coordinator(LocalTime(0), LEASE));
     assert_eq!(waiting.grants(B, soon), Err(Why::Waiting));
     assert_eq!(waiting.grants(B, end), Ok(()));
 }
@@ -45,16 +45,21 @@ fn acquisition_matches_client_go() {
 #[test]
 fn renewal_matches_etcd() {
     let (soon, end) = (LocalTime(9_999_999), LocalTime(10_000_000));
-    for (table, token, now, expected) in [
+    for (record, token, now, expected) in [
         (reserved(A, Some(33)), 33, soon, Ok(())),
         (reserved(A, Some(33)), 33, end, Err(Why::Over)),
         (reserved(A, Some(34)), 33, soon, Err(Why::Over)),
         (reserved(B, Some(34)), 33, soon, Err(Why::Held(B))),
         (reserved(B, Some(34)), 33, end, Err(Why::Over)),
         (LeaseRecord::Free, 33, soon, Err(Why::Over)),
-        (LeaseRecord::Waiting(Window::kept(LocalTime(0), LEASE)), 33, soon, Err(Why::Waiting)),
+        (
+            LeaseRecord::Waiting(Window::for_coordinator(LocalTime(0), LEASE)),
+            33,
+            soon,
+            Err(Why::Waiting),
+        ),
     ] {
-        assert_eq!(table.renews(A, token, now), expected, "{table:?} at {now}");
+        assert_eq!(record.renews(A, token, now), expected, "{record:?} at {now}");
     }
     // A coordinator that restarts from its disk reserves the lease for another full term: here for
     // 5 s from the restart at 3 s. etcd's `lessor` does the same when its node becomes the leader.
@@ -90,8 +95,9 @@ fn each_side_expires_by_its_own_clock() {
         ("do=1s.cut.A-L~5s.clock.A.0,50%", 15_000_000, 15_020_000),
         ("do=1s.cut.A-L~5.02s.clock.L.0,200%", 10_000_000, 10_020_000),
     ] {
-        let seen = observe(&format!("lease=15s&deadline=10s&latency=constant&skip=all&{query}"));
-        assert_eq!(first!(seen, "A", Note::Lost { .. }), holder, "{query}");
-        assert_eq!(first!(seen, "L", Note::RanOut { .. }), coordinator, "{query}");
+        let observed =
+            observe(&format!("lease=15s&deadline=10s&latency=constant&skip=all&{query}"));
+        assert_eq!(first!(observed, "A", Note::Lost { .. }), holder, "{query}");
+        assert_eq!(first!(observed, "L", Note::RanOut { .. }), coordinator, "{query}");
     }
 }

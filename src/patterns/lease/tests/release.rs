@@ -11,41 +11,45 @@ use crate::sim::NodeId;
 
 /// Asserts that no node sends a write with a token that it has stopped using.
 #[track_caller]
-fn writes_only_while_it_holds(query: &str) {
-    let mut over: Vec<(NodeId, u32)> = Vec::new();
+fn assert_no_write_after_loss(query: &str) {
+    let mut lost_tokens: Vec<(NodeId, u32)> = Vec::new();
     moments::<Lease>(query, |now| {
         let lost = now.notes().filter_map(|(who, note)| match note {
             Note::Lost { token, .. } => Some((who, *token)),
             _ => None,
         });
-        over.extend(lost);
+        lost_tokens.extend(lost);
         for id in &now.step.sent {
             let sent = &now.flights[*id as usize];
             if let Message::Write { token, .. } = sent.message {
-                assert!(!over.contains(&(sent.name.from, token)), "{query}: {}", sent.message);
+                assert!(
+                    !lost_tokens.contains(&(sent.name.from, token)),
+                    "{query}: {}",
+                    sent.message
+                );
             }
         }
     });
 }
 
 /// Whether a node has sent this price to the store.
-fn wrote(seen: &Observed, price: i64) -> bool {
-    seen.has(|note| matches!(note, Note::Writing { price: it, .. } if *it == price))
+fn wrote(observed: &Observed, price: i64) -> bool {
+    observed.has(|note| matches!(note, Note::Writing { price: it, .. } if *it == price))
 }
 
 #[test]
 fn a_prepared_write_finishes_before_the_release() {
     let query = "work=1s&fencing=off&latency=constant&skip=all&\
                  do=1s.update.A.95~1.1s.release.A~3s.read.T1.B";
-    let seen = observe(query);
-    assert_eq!(first!(seen, "A", Note::Finishes), 1_100_000);
-    assert_eq!(first!(seen, "S", Note::Accepted { price: 95, token: 33, .. }), 2_020_000);
-    assert_eq!(first!(seen, "A", Note::Lost { why: Loss::Released, .. }), 2_040_000);
-    assert_eq!(first!(seen, "B", Note::Holds { token: 34, .. }), 2_120_000);
-    first!(seen, "T1", Note::Traded { at: B, price: 95, .. });
-    assert_eq!(metric(&seen, "stale_trades"), Some(0.0));
-    writes_only_while_it_holds(query);
-    let part = seen.beats.iter().find(|part| part.name == "give-back");
+    let observed = observe(query);
+    assert_eq!(first!(observed, "A", Note::Finishes), 1_100_000);
+    assert_eq!(first!(observed, "S", Note::Accepted { price: 95, token: 33, .. }), 2_020_000);
+    assert_eq!(first!(observed, "A", Note::Lost { why: Loss::Released, .. }), 2_040_000);
+    assert_eq!(first!(observed, "B", Note::Holds { token: 34, .. }), 2_120_000);
+    first!(observed, "T1", Note::Traded { at: B, price: 95, .. });
+    assert_eq!(metric(&observed, "stale_trades"), Some(0.0));
+    assert_no_write_after_loss(query);
+    let part = observed.beats.iter().find(|part| part.name == "give-back");
     assert!(part.is_some_and(|part| part.at.is_some()));
 }
 
@@ -64,12 +68,15 @@ fn no_write_of_the_old_holder_follows_a_release() {
             1_000 + 37 * (seed % 29),
             fate[(seed / 4 % 4) as usize]
         );
-        let seen = observe(&query);
-        writes_only_while_it_holds(&query);
-        assert_holds(&seen, ORDER);
-        assert_eq!(metric(&seen, "stale_trades"), Some(0.0), "{query}");
-        assert!(!times!(seen, "A", Note::Lost { why: Loss::Released, .. }).is_empty(), "{query}");
-        finished += u32::from(seen.has(|note| *note == Note::Finishes));
+        let observed = observe(&query);
+        assert_no_write_after_loss(&query);
+        assert_holds(&observed, ORDER);
+        assert_eq!(metric(&observed, "stale_trades"), Some(0.0), "{query}");
+        assert!(
+            !times!(observed, "A", Note::Lost { why: Loss::Released, .. }).is_empty(),
+            "{query}"
+        );
+        finished += u32::from(observed.has(|note| *note == Note::Finishes));
     }
     assert!(finished > 60, "{finished}");
 }
@@ -79,16 +86,16 @@ fn no_write_of_the_old_holder_follows_a_release() {
 fn a_renewal_under_way_does_not_outlive_the_release() {
     for keeping in ["single", "durable", "replicated"] {
         for ms in (1_980..2_120).step_by(5) {
-            let seen = observe(&format!(
+            let observed = observe(&format!(
                 "coordinator={keeping}&latency=constant&skip=all&do={ms}ms.release.A"
             ));
-            let given = first!(seen, "A", Note::Lost { why: Loss::Released, .. });
-            assert_eq!(given, ms * 1_000, "nothing was open");
-            let held = times!(seen, "A", Note::Holds { .. });
-            let again = held.into_iter().find(|time| *time > given);
-            assert!(again.is_none_or(|time| time >= given + 5_000_000), "{keeping} {ms}");
-            first!(seen, "B", Note::Holds { tenure: Tenure::New, .. });
-            assert_no_violations(&seen);
+            let released_at = first!(observed, "A", Note::Lost { why: Loss::Released, .. });
+            assert_eq!(released_at, ms * 1_000, "nothing was open");
+            let held = times!(observed, "A", Note::Holds { .. });
+            let again = held.into_iter().find(|time| *time > released_at);
+            assert!(again.is_none_or(|time| time >= released_at + 5_000_000), "{keeping} {ms}");
+            first!(observed, "B", Note::Holds { tenure: Tenure::New, .. });
+            assert_no_violations(&observed);
         }
     }
 }
@@ -97,11 +104,12 @@ fn a_renewal_under_way_does_not_outlive_the_release() {
 /// the next holder waits for the expiry.
 #[test]
 fn a_node_that_cannot_finish_lets_the_lease_expire() {
-    let seen = observe("latency=constant&skip=all&do=500ms.crash.S~1s.update.A.95~1.2s.release.A");
-    assert_eq!(first!(seen, "A", Note::Lost { token: 33, .. }), 3_300_000);
-    assert_eq!(times!(seen, "A", Note::Renewing { .. }), [0_u64; 0]);
-    assert!(first!(seen, "B", Note::Holds { token: 34, .. }) > 5_000_000);
-    assert_no_violations(&seen);
+    let observed =
+        observe("latency=constant&skip=all&do=500ms.crash.S~1s.update.A.95~1.2s.release.A");
+    assert_eq!(first!(observed, "A", Note::Lost { token: 33, .. }), 3_300_000);
+    assert_eq!(times!(observed, "A", Note::Renewing { .. }), [0_u64; 0]);
+    assert!(first!(observed, "B", Note::Holds { token: 34, .. }) > 5_000_000);
+    assert_no_violations(&observed);
 }
 
 /// While the node prepares a write, its lease expires, is not renewed, or is lost in a crash.
@@ -115,11 +123,11 @@ fn a_write_prepared_under_a_lost_lease_is_not_sent() {
         let query = format!(
             "work=1s&fencing=off&latency=constant&skip=all&do={script}~8s.update.B.96~15s.read.T1.B"
         );
-        let seen = observe(&query);
-        writes_only_while_it_holds(&query);
-        assert_holds(&seen, ORDER);
-        let dropped = times!(seen, "A", Note::Dropped { price: 95, .. });
+        let observed = observe(&query);
+        assert_no_write_after_loss(&query);
+        assert_holds(&observed, ORDER);
+        let dropped = times!(observed, "A", Note::Dropped { price: 95, .. });
         assert_eq!(!dropped.is_empty(), drops, "{query}");
-        assert!(!wrote(&seen, 95), "{query}");
+        assert!(!wrote(&observed, 95), "{query}");
     }
 }

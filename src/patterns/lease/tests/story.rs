@@ -38,11 +38,11 @@ const EXTRA_RUNS: &[&str] = &[
 
 #[test]
 fn every_part_occurs_in_some_run_and_no_text_is_too_long() {
-    let mut wrong = Vec::new();
-    let mut check = |what: &str, text: &str, most: usize| {
+    let mut failures = Vec::new();
+    let mut check = |what: &str, text: &str, max_length: usize| {
         let length = text.chars().count();
-        if length > most {
-            wrong.push(format!("{what} has {length} of {most}: {text}"));
+        if length > max_length {
+            failures.push(format!("{what} has {length} of {max_length}: {text}"));
         }
     };
     let phrases = Lease::phrases();
@@ -78,7 +78,7 @@ fn every_part_occurs_in_some_run_and_no_text_is_too_long() {
             check("event", &format!("{}{}", record.text, " ".repeat(notes)), 190);
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
     let idle = phrases.parts.iter().map(|part| part.id).filter(|id| !occurred.contains(id));
     assert_eq!(idle.collect::<Vec<&str>>(), [""; 0], "never told");
 }
@@ -111,9 +111,9 @@ fn captions_follow_the_active_rules() {
 /// A holder's badge is its token, and the store's badge is the highest token that it has seen.
 #[test]
 fn tokens_are_badges() {
-    let seen = observe("latency=constant&skip=all&do=1s.update.A.95");
-    assert_eq!(first!(seen, "A", Note::Holds { token: 33, tenure: Tenure::New, .. }), 40_000);
-    let cards = seen.stage().cards(seen.last());
+    let observed = observe("latency=constant&skip=all&do=1s.update.A.95");
+    assert_eq!(first!(observed, "A", Note::Holds { token: 33, tenure: Tenure::New, .. }), 40_000);
+    let cards = observed.stage().cards(observed.last());
     let badges: Vec<&str> = cards.iter().map(|card| card.badge.as_str()).collect();
     assert_eq!(badges, ["#33", "", "#33", "#33", "", ""]);
 }
@@ -123,8 +123,8 @@ fn tokens_are_badges() {
 #[test]
 fn the_store_card_reflects_the_token_policy() {
     let highest = |query: &str, at: u32| {
-        let seen = observe(&format!("latency=constant&skip=all&{query}"));
-        let card = seen.stage().cards(at.min(seen.last())).swap_remove(3);
+        let observed = observe(&format!("latency=constant&skip=all&{query}"));
+        let card = observed.stage().cards(at.min(observed.last())).swap_remove(3);
         let row = card.rows.into_iter().find(|row| row.name == text::card::HIGHEST);
         row.expect("the store tells it").value
     };

@@ -38,7 +38,7 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, later: &Copy, scene: &mut Scene
     let label = capitalized(&allergies(later));
     for id in ctx.nodes() {
         let track = ctx.layout.to_clinic(OpKind::Read, id);
-        let at = track.at(track.rest().unwrap_or(0.5));
+        let at = track.at(track.fixed_position().unwrap_or(0.5));
         scene.add(track.used(format!("track-later-{}", id.0), READ));
         scene.add(things::chip(&format!("later-{}", id.0), at, &label, READ, None));
     }

@@ -20,12 +20,12 @@ pub(super) struct Speech {
     color: Color,
 }
 
-pub(super) fn items(ctx: &SceneContext<'_>, ask: OpKind) -> Vec<Item> {
-    let (key, name, tail) = match ask {
+pub(super) fn items(ctx: &SceneContext<'_>, side: OpKind) -> Vec<Item> {
+    let (key, name, tail) = match side {
         OpKind::Write => ("writer", "Doctor 1", Tail::Left),
         OpKind::Read => ("reader", "Doctor 2", Tail::Right),
     };
-    let (feet, slot, lines) = match (ctx.layout.room, ask) {
+    let (feet, slot, lines) = match (ctx.layout.room, side) {
         (Room::Wide, OpKind::Write) => {
             (Point::new(40.0, 80.0), Rect::new(82.0, 12.0, 172.0, 72.0), 3)
         }
@@ -45,11 +45,11 @@ pub(super) fn items(ctx: &SceneContext<'_>, ask: OpKind) -> Vec<Item> {
             (Point::new(328.0, 60.0), Rect::new(68.0, 3.0, 224.0, 33.0), 1)
         }
     };
-    let speech = speech(ctx, ask);
+    let speech = speech(ctx, side);
     let mood = speech.as_ref().map_or(Mood::Plain, |speech| speech.mood);
-    let mut items = vec![things::person(key, feet, name, (color(ask), Outfit::Doctor), mood)];
-    items.extend(clinic_label(ctx, ask, &items[0]));
-    if ctx.layout.room == Room::Narrow && ask != ctx.requests.active() {
+    let mut items = vec![things::person(key, feet, name, (color(side), Outfit::Doctor), mood)];
+    items.extend(clinic_label(ctx, side, &items[0]));
+    if ctx.layout.room == Room::Narrow && side != ctx.requests.active() {
         return items;
     }
     if let Some(Speech { wordings, color, .. }) = speech {
@@ -63,27 +63,27 @@ pub(super) fn items(ctx: &SceneContext<'_>, ask: OpKind) -> Vec<Item> {
         items.push(things::bubble(&format!("{key}-speech"), slot, wording, color, tail));
     }
     let key = if ctx.layout.is_wide() { format!("{key}-seat") } else { "seat".into() };
-    items.push(coordinator(ctx, ask, &key));
+    items.push(coordinator(ctx, side, &key));
     items
 }
 
 /// Names the clinic of a doctor's latest request, below her name.
-fn clinic_label(ctx: &SceneContext<'_>, ask: OpKind, doctor: &Item) -> Option<Item> {
-    let request = ctx.requests.latest(ask).filter(|_| ctx.layout.is_wide())?;
+fn clinic_label(ctx: &SceneContext<'_>, side: OpKind, doctor: &Item) -> Option<Item> {
+    let request = ctx.requests.latest(side).filter(|_| ctx.layout.is_wide())?;
     let caption = format!("at {}", clinic(request.op.at));
     let margin = text::width(&caption, MIN_SIZE) / 2.0 + 3.0;
     let x = doctor.bounds.center().x.clamp(margin, ctx.layout.room.area().width - margin);
     let label = Shape::label(Point::new(x, doctor.bounds.bottom() + 10.0), caption, MIN_SIZE);
-    Some(Item::of_text(format!("{}-place", doctor.key), label.fill(color(ask))))
+    Some(Item::of_text(format!("{}-place", doctor.key), label.fill(color(side))))
 }
 
-pub(super) fn speech(ctx: &SceneContext<'_>, ask: OpKind) -> Option<Speech> {
-    let request = ctx.requests.latest(ask)?;
+pub(super) fn speech(ctx: &SceneContext<'_>, side: OpKind) -> Option<Speech> {
+    let request = ctx.requests.latest(side)?;
     let say = |wordings: &[&str], mood, color| {
         Some(Speech { wordings: wordings.iter().map(ToString::to_string).collect(), mood, color })
     };
     let allergy = format!("{} allergy", capitalized(&request.value));
-    match (&request.state, ask) {
+    match (&request.state, side) {
         (State::Saved, _) => say(
             &[&format!("{allergy}\nis saved."), &format!("{allergy} is saved."), "It is saved."],
             Mood::Glad,
@@ -139,18 +139,18 @@ fn answer_speech(ctx: &SceneContext<'_>, read: &Request, copy: &Copy) -> Speech 
     Speech { wordings, mood, color }
 }
 
-fn coordinator(ctx: &SceneContext<'_>, ask: OpKind, key: &str) -> Item {
-    let (frame, request) = (ctx.layout.coordinator(ask), ctx.requests.latest(ask));
-    let home = request.map(|request| request.op.at);
-    let status = home.map_or(Status::Up, |home| ctx.shot.status(home));
+fn coordinator(ctx: &SceneContext<'_>, side: OpKind, key: &str) -> Item {
+    let (frame, request) = (ctx.layout.coordinator(side), ctx.requests.latest(side));
+    let node = request.map(|request| request.op.at);
+    let status = node.map_or(Status::Up, |node| ctx.shot.status(node));
     let (item, body) = match ctx.layout.room {
         Room::Wide | Room::Presenting => {
-            let name = if ctx.kind(ask) == OpKind::Write {
+            let name = if ctx.kind(side) == OpKind::Write {
                 "Write coordinator"
             } else {
                 "Read coordinator"
             };
-            let item = things::server(key, frame, name, color(ask), status);
+            let item = things::server(key, frame, name, color(side), status);
             (item, frame.part(0.0, 34.0, frame.width, 56.0))
         }
         Room::Narrow => {
@@ -161,7 +161,7 @@ fn coordinator(ctx: &SceneContext<'_>, ask: OpKind, key: &str) -> Item {
             (Item::new(key, frame).shape(panel), frame)
         }
     };
-    let note = match (request.map(|request| &request.state), ask) {
+    let note = match (request.map(|request| &request.state), side) {
         (_, OpKind::Read) if ctx.write_back.is_some() => Some("Writes back, then answers"),
         (Some(State::Lost), _) => Some("A crash lost the request"),
         (Some(State::Querying), _) => Some("Reads the versions first"),
@@ -171,19 +171,19 @@ fn coordinator(ctx: &SceneContext<'_>, ask: OpKind, key: &str) -> Item {
         Some(note) => {
             vec![Item::of_text(note, Shape::label(body.center(), note, 14.0).fill(Color::Soft))]
         }
-        None => reply_counter(ctx, ask, body),
+        None => reply_counter(ctx, side, body),
     });
-    match home {
-        Some(home) => item.part_of(home),
+    match node {
+        Some(node) => item.part_of(node),
         None => item,
     }
 }
 
 /// Returns the coordinator's reply counter: a line such as "Has 2 ACKs, needs 3", and below it one
 /// circle for each reply that the request needs.
-fn reply_counter(ctx: &SceneContext<'_>, ask: OpKind, body: Rect) -> Vec<Item> {
-    let request = ctx.requests.latest(ask);
-    let ([one, several], needs) = match ctx.kind(ask) {
+fn reply_counter(ctx: &SceneContext<'_>, side: OpKind, body: Rect) -> Vec<Item> {
+    let request = ctx.requests.latest(side);
+    let ([one, several], needs) = match ctx.kind(side) {
         OpKind::Write => (["ACK", "ACKs"], ctx.lesson.acks_needed()),
         OpKind::Read => (["reply", "replies"], ctx.lesson.replies_needed()),
     };
@@ -193,7 +193,7 @@ fn reply_counter(ctx: &SceneContext<'_>, ask: OpKind, body: Rect) -> Vec<Item> {
     let chosen = request.and_then(Request::answer).filter(|copy| copy.items().len() == 1);
     let chosen = chosen.filter(|_| needs > 1 && ctx.lesson.is_enabled(Line::NewestCopy));
     let tally = match (chosen, request) {
-        _ if takes_first && ask == OpKind::Write => "Waits for only one reply".to_string(),
+        _ if takes_first && side == OpKind::Write => "Waits for only one reply".to_string(),
         _ if takes_first => "Trusts the first reply".to_string(),
         (Some(copy), _) => format!("Newest of {needs} replies: {}", version(copy)),
         (_, Some(request)) if request.state == State::WritingBack => {
@@ -213,7 +213,7 @@ fn reply_counter(ctx: &SceneContext<'_>, ask: OpKind, body: Rect) -> Vec<Item> {
             Some((from, _)) => {
                 let name = letter(from.0).to_string();
                 let label = Shape::label(center, &name, MIN_SIZE).fill(Color::On);
-                (format!("{several}-{index}-{name}"), vec![ring.solid(color(ask)), label])
+                (format!("{several}-{index}-{name}"), vec![ring.solid(color(side)), label])
             }
             None => {
                 let ring = ring.hollow().stroke(Color::Soft, 1.3).dash(Dash::Dashed);
@@ -223,7 +223,7 @@ fn reply_counter(ctx: &SceneContext<'_>, ask: OpKind, body: Rect) -> Vec<Item> {
         };
         Item::new(key, Rect::around(center, 22.0, 22.0)).shapes(shapes)
     };
-    let is_at_risk = takes_first && ask == OpKind::Read && request.is_some_and(Request::is_open);
+    let is_at_risk = takes_first && side == OpKind::Read && request.is_some_and(Request::is_open);
     let warning = is_at_risk.then(|| {
         let frame = body.grown(-3.0);
         let panel = Shape::rect(frame, 8.0).tinted(Color::Warn).stroke(Color::Warn, 2.0);

@@ -138,12 +138,15 @@ fn overlaps(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
 /// answered. That comparison does not explain the outcome if the write failed or two reads are
 /// shown. In those cases, the text gives each request's result instead.
 fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
-    const ROOM: f64 = 112.0;
+    const MAX_WIDTH: f64 = 112.0;
     let last = ctx.nodes().last().unwrap_or(NodeId(0));
     let line = |index: usize, label: String, color: Color| {
         let cell = ctx.layout.cell(last, index);
         let text = Shape::label(cell.at(cell.width + 14.0, cell.height / 2.0), label, 16.0);
-        Item::of_text(format!("result-{index}"), text.anchor(Anchor::Start).fit(ROOM).fill(color))
+        Item::of_text(
+            format!("result-{index}"),
+            text.anchor(Anchor::Start).fit(MAX_WIDTH).fill(color),
+        )
     };
     if ctx.later_write.is_some() && ctx.layout.is_wide() {
         return vec![line(0, "lost".into(), Color::Bad), line(1, "kept".into(), READ)];
@@ -152,7 +155,7 @@ fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     if rows.len() == 2 && failed.is_none() {
         let is_answered = rows[1].request.is_some_and(|read| read.answer().is_some());
         let Quorum { r, w, n, .. } = ctx.lesson;
-        let (relation, label, color) = if ctx.lesson.quorums_meet() {
+        let (relation, label, color) = if ctx.lesson.quorums_overlap() {
             ('>', "must overlap", Color::Answer)
         } else {
             ('≤', "can miss", Color::Bad)
@@ -185,7 +188,7 @@ fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
         } else {
             Color::Soft
         };
-        Some(line(index, first_fitting(&wordings, ROOM), color))
+        Some(line(index, first_fitting(&wordings, MAX_WIDTH), color))
     });
     shortfall.into_iter().chain(answers).collect()
 }

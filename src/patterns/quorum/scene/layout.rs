@@ -27,8 +27,8 @@ impl Layout {
     }
 
     /// Returns the box of the write or read coordinator. In the narrow layout, both share one box.
-    pub(super) fn coordinator(&self, ask: OpKind) -> Rect {
-        match (self.room, ask) {
+    pub(super) fn coordinator(&self, side: OpKind) -> Rect {
+        match (self.room, side) {
             (Room::Wide, OpKind::Write) => Rect::new(266.0, 12.0, 244.0, 90.0),
             (Room::Wide, OpKind::Read) => Rect::new(530.0, 12.0, 244.0, 90.0),
             (Room::Presenting, OpKind::Write) => Rect::new(221.0, 4.0, 208.0, 90.0),
@@ -63,8 +63,8 @@ impl Layout {
 
     /// Returns the path from a coordinator to a clinic. It ends in a vertical line, so that
     /// messages to different clinics are drawn side by side when they pause there.
-    pub(super) fn to_clinic(&self, ask: OpKind, node: NodeId) -> Track {
-        let (frame, end) = (self.coordinator(ask), self.roof(node));
+    pub(super) fn to_clinic(&self, side: OpKind, node: NodeId) -> Track {
+        let (frame, end) = (self.coordinator(side), self.roof(node));
         let spread = (frame.width - 50.0) / f64::from(self.count.max(5));
         let start = frame.at(frame.width / 2.0 + spread * self.column_offset(node), frame.height);
         let knee = Point::new(

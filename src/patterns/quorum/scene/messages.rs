@@ -12,14 +12,14 @@ use crate::patterns::quorum::record::{Copy, letter};
 use crate::sim::{NodeId, OpId};
 
 pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
-    let ask = ctx.requests.active();
-    let Some(request) = ctx.requests.latest(ask) else { return };
+    let side = ctx.requests.active();
+    let Some(request) = ctx.requests.latest(side) else { return };
     for id in ctx.nodes() {
-        let (key, track) = (format!("track-{ask:?}-{}", id.0), ctx.layout.to_clinic(ask, id));
+        let (key, track) = (format!("track-{side:?}-{}", id.0), ctx.layout.to_clinic(side, id));
         if ctx.shot.is_cut(request.op.at, id) {
             scene.add_cut(&key, &track);
         } else if request.has_reply_from(id) {
-            scene.add(track.used(key, color(ask)));
+            scene.add(track.used(key, color(side)));
         } else if ctx.lesson.is_replica(id) {
             scene.add(track.idle(key));
         }
@@ -31,18 +31,18 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
         if ctx.shot.has_cue(NO_REPAIR) && matches!(sent.message, Message::Repair { .. }) {
             continue;
         }
-        let (track, mut cargo) = (track(ctx, &sent), cargo(ctx, sent.message));
+        let (track, mut content) = (track(ctx, &sent), capsule_content(ctx, sent.message));
         if ctx.layout.clinic(NodeId(0)).width < 100.0 {
             // A full label would cover the neighboring tracks.
-            cargo.label.clone_from(&cargo.short);
+            content.label.clone_from(&content.short);
         }
-        if flight.progress == Progress::Arrived && cargo.color == Some(Color::Bad) {
-            scene.send(flight, track, cargo);
+        if flight.progress == Progress::Arrived && content.color == Some(Color::Bad) {
+            scene.send(flight, track, content);
         } else if is_obsolete(ctx, flight, sent.message) {
             let label = obsolete_label(ctx, &sent);
-            scene.deliver(flight, track, CapsuleContent { color: cargo.color, ..label });
+            scene.deliver(flight, track, CapsuleContent { color: content.color, ..label });
         } else {
-            scene.deliver(flight, track, cargo);
+            scene.deliver(flight, track, content);
         }
     }
 }
@@ -51,7 +51,7 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
 /// write and read get a label. If a late reply would have changed the read's answer, its label
 /// names the version that it carries.
 fn obsolete_label(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> CapsuleContent {
-    let latest = |ask: OpKind, op: &OpId| ctx.requests.latest(ask).filter(|it| it.op == *op);
+    let latest = |side: OpKind, op: &OpId| ctx.requests.latest(side).filter(|it| it.op == *op);
     match sent.message {
         Message::Write { op, .. } if latest(OpKind::Write, op).is_some() => {
             CapsuleContent::new(format!("slow write to {}", letter(sent.to.0)), "slow")
@@ -95,13 +95,13 @@ fn is_obsolete(ctx: &SceneContext<'_>, flight: Flight, message: &Message) -> boo
 /// Returns a message's track. If the coordinator of the message's request is drawn, the track runs
 /// between that coordinator and a clinic. Otherwise it runs from clinic to clinic.
 fn track(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Track {
-    let is_shown = |ask: OpKind| ctx.layout.is_wide() || ask == ctx.requests.active();
-    let is_coordinated_by = |ask: OpKind, home: NodeId| {
-        is_shown(ask) && ctx.requests.latest(ask).is_some_and(|request| request.op.at == home)
+    let is_shown = |side: OpKind| ctx.layout.is_wide() || side == ctx.requests.active();
+    let is_coordinated_by = |side: OpKind, node: NodeId| {
+        is_shown(side) && ctx.requests.latest(side).is_some_and(|request| request.op.at == node)
     };
     let shown_kind = |op: &OpId| {
         let entry = ctx.shot.world.history().entries().find(|(id, _)| id == op);
-        entry.map(|(_, entry)| entry.ask).filter(|ask| is_coordinated_by(*ask, op.at))
+        entry.map(|(_, entry)| entry.ask).filter(|side| is_coordinated_by(*side, op.at))
     };
     let write = ctx.requests.write.as_ref().filter(|_| !is_shown(OpKind::Write));
     let track = match sent.message {
@@ -109,10 +109,10 @@ fn track(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Track {
             Some(ctx.layout.bypass(sent.to))
         }
         Message::Write { op, .. } | Message::Hint { op, .. } | Message::Read { op, .. } => {
-            shown_kind(op).map(|ask| ctx.layout.to_clinic(ask, sent.to))
+            shown_kind(op).map(|side| ctx.layout.to_clinic(side, sent.to))
         }
         Message::Ack { op, .. } | Message::Has { op, .. } => {
-            shown_kind(op).map(|ask| ctx.layout.to_clinic(ask, sent.from).reversed())
+            shown_kind(op).map(|side| ctx.layout.to_clinic(side, sent.from).reversed())
         }
         Message::Repair { .. } => is_coordinated_by(OpKind::Read, sent.from)
             .then(|| ctx.layout.to_clinic(OpKind::Read, sent.to)),
@@ -121,7 +121,7 @@ fn track(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Track {
     track.unwrap_or_else(|| ctx.layout.between(sent.from, sent.to))
 }
 
-fn cargo(ctx: &SceneContext<'_>, message: &Message) -> CapsuleContent {
+fn capsule_content(ctx: &SceneContext<'_>, message: &Message) -> CapsuleContent {
     let carrying = |verb: &str, copy: &Copy| {
         CapsuleContent::new(
             format!("{verb}: {}", capitalized(&allergies(copy))),

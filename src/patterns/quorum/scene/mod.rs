@@ -51,8 +51,8 @@ pub(super) const TWO_WRITERS: &str = "two-writers";
 const WRITE: Color = Color::Id(0);
 const READ: Color = Color::Id(1);
 
-fn color(ask: OpKind) -> Color {
-    match ask {
+fn color(side: OpKind) -> Color {
+    match side {
         OpKind::Write => WRITE,
         OpKind::Read => READ,
     }
@@ -98,9 +98,9 @@ pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Opti
         messages::add_tracks(&ctx, &mut scene);
         messages::add_messages(&ctx, &mut scene);
     }
-    scene
-        .items
-        .extend([OpKind::Write, OpKind::Read].into_iter().flat_map(|ask| doctor::items(&ctx, ask)));
+    scene.items.extend(
+        [OpKind::Write, OpKind::Read].into_iter().flat_map(|side| doctor::items(&ctx, side)),
+    );
     scene.items.extend(ctx.nodes().map(|id| clinic::clinic(&ctx, id)));
     scene.items.extend(inset::items(&ctx));
     scene.items.extend(shot.has_cue(SETUP).then(|| rules_panel::rules(&ctx)));
@@ -111,7 +111,7 @@ pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Opti
 
 fn verdict(lesson: &Quorum) -> (String, Color) {
     let Quorum { r, w, n, .. } = lesson;
-    if lesson.quorums_meet() {
+    if lesson.quorums_overlap() {
         (format!("{r} + {w} > {n}: quorums overlap"), Color::Answer)
     } else {
         (format!("{r} + {w} ≤ {n}: a read can miss a write"), Color::Bad)
@@ -149,10 +149,10 @@ impl SceneContext<'_> {
             let outage = things::outage(self.shot.status(id));
             format!("{}: {}.", clinic(id), outage.map_or(chart, |(word, ..)| word.to_string()))
         };
-        let says = |(ask, name): (OpKind, &str)| {
+        let says = |(side, name): (OpKind, &str)| {
             Some(format!(
                 "{name} says: {}",
-                doctor::speech(self, ask)?.wordings[0].replace('\n', " ")
+                doctor::speech(self, side)?.wordings[0].replace('\n', " ")
             ))
         };
         let doctors = [(OpKind::Write, "Doctor 1"), (OpKind::Read, "Doctor 2")].into_iter();

@@ -16,7 +16,7 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let label = if ctx.layout.is_wide() { "Read repair" } else { "Repair" };
     for id in ctx.nodes().filter(|id| ctx.requests.repaired.contains(id)) {
         let track = ctx.layout.to_clinic(OpKind::Read, id);
-        let (at, end) = (track.at(track.rest().unwrap_or(0.5)), track.at(1.0));
+        let (at, end) = (track.at(track.fixed_position().unwrap_or(0.5)), track.at(1.0));
         let head = Shape::polygon(&[end, end.offset(-5.0, -9.0), end.offset(5.0, -9.0)]);
         scene.add(track.used(format!("track-repair-{}", id.0), READ).shape(head.solid(READ)));
         scene.add(things::chip(&format!("repair-{}", id.0), at, label, READ, None));

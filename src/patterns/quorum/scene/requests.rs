@@ -67,7 +67,7 @@ impl Requests {
             Note::Reading { op, .. } => Some(*op),
             _ => None,
         });
-        let rebuild = |op: Option<OpId>, ask| Some(Request::of(lesson, shot, op?, ask));
+        let rebuild = |op: Option<OpId>, kind| Some(Request::of(lesson, shot, op?, kind));
         let (write, read) = (rebuild(write, OpKind::Write), rebuild(reads.next(), OpKind::Read));
         let earlier_read = rebuild(reads.next(), OpKind::Read).filter(|earlier| {
             earlier.answer().is_some() && write.as_ref().is_none_or(|it| it.began < earlier.began)
@@ -79,8 +79,8 @@ impl Requests {
         Requests { write, read, earlier_read, repaired }
     }
 
-    pub(super) fn latest(&self, ask: OpKind) -> Option<&Request> {
-        match ask {
+    pub(super) fn latest(&self, kind: OpKind) -> Option<&Request> {
+        match kind {
             OpKind::Write => self.write.as_ref(),
             OpKind::Read => self.read.as_ref(),
         }
@@ -89,19 +89,19 @@ impl Requests {
     /// Returns the kind (read or write) of the request that began most recently. Before any
     /// request, that is a write.
     pub(super) fn active(&self) -> OpKind {
-        let began = |ask| self.latest(ask).map(|request| request.began);
+        let began = |kind| self.latest(kind).map(|request| request.began);
         if began(OpKind::Read) > began(OpKind::Write) { OpKind::Read } else { OpKind::Write }
     }
 }
 
 impl Request {
-    fn of(lesson: &Quorum, shot: &Shot<'_, Quorum>, op: OpId, ask: OpKind) -> Request {
+    fn of(lesson: &Quorum, shot: &Shot<'_, Quorum>, op: OpId, kind: OpKind) -> Request {
         let mut request = Request {
             op,
             state: State::Waiting,
             value: String::new(),
             version: None,
-            needs: if ask == OpKind::Write {
+            needs: if kind == OpKind::Write {
                 lesson.acks_needed()
             } else {
                 lesson.replies_needed()
@@ -118,7 +118,7 @@ impl Request {
         if let Some(crash) = crash.filter(|_| request.is_open()) {
             (request.state, request.closed_at) = (State::Lost, request.closed_at.min(crash));
         }
-        request.count_replies(lesson, shot, ask);
+        request.count_replies(lesson, shot, kind);
         request
     }
 
@@ -146,12 +146,12 @@ impl Request {
         self.state = state;
     }
 
-    fn count_replies(&mut self, lesson: &Quorum, shot: &Shot<'_, Quorum>, ask: OpKind) {
+    fn count_replies(&mut self, lesson: &Quorum, shot: &Shot<'_, Quorum>, kind: OpKind) {
         let while_open = self.began..=self.closed_at;
         let recent = shot.deliveries().rev().take_while(|(event, _)| *event >= self.began);
         let recent: Vec<_> = recent.filter(|(event, _)| while_open.contains(event)).collect();
         for (_, sent) in recent.into_iter().rev() {
-            let reply = match (sent.message, ask) {
+            let reply = match (sent.message, kind) {
                 (Message::Ack { op, .. }, OpKind::Write) if *op == self.op => (sent.from, None),
                 (Message::Has { op, copy, .. }, OpKind::Read) if *op == self.op => {
                     (sent.from, Some(copy.clone()))

@@ -15,16 +15,16 @@ pub(super) fn rules(ctx: &SceneContext<'_>) -> Item {
     } else {
         ("Read repair is off".to_string(), Color::Warn, Some(Sign::Cross))
     };
-    let chip = |(ask, (label, color, sign)): (OpKind, (String, Color, Option<Sign>))| {
-        let frame = ctx.layout.coordinator(ask);
+    let chip = |(side, (label, color, sign)): (OpKind, (String, Color, Option<Sign>))| {
+        let frame = ctx.layout.coordinator(side);
         let middle = (frame.bottom() + ctx.layout.clinic(NodeId(0)).y) / 2.0;
-        let shift = match (ctx.layout.room, ask) {
+        let shift = match (ctx.layout.room, side) {
             (Room::Narrow, OpKind::Write) => -15.0,
             (Room::Narrow, OpKind::Read) => 15.0,
             _ => 0.0,
         };
         let center = Point::new(frame.center().x, middle + shift);
-        things::chip(&format!("{ask:?}"), center, &label, color, sign)
+        things::chip(&format!("{side:?}"), center, &label, color, sign)
     };
     let [write, read] = [(OpKind::Write, write), (OpKind::Read, read)].map(chip);
     Item::new("rules", write.bounds.union(read.bounds)).children([write, read])

@@ -45,7 +45,7 @@ fn the_slow_write_has_a_label_in_every_room() {
     for id in ["another-clinic", "dangerous-answer", "asks-every-clinic", "quorums-overlap"] {
         for room in Room::ALL {
             let scene = part(id, room);
-            let slow = scene.capsules.iter().find(|capsule| capsule.cargo.short == "slow");
+            let slow = scene.capsules.iter().find(|capsule| capsule.content.short == "slow");
             assert!(slow.is_some_and(|capsule| capsule.form != Form::Dot), "{id} in {room:?}");
         }
     }

@@ -45,7 +45,7 @@ impl WriteBack {
         let text = if ctx.layout.is_wide() { format!("Write back {version}") } else { version };
         for id in &self.clinics {
             let track = ctx.layout.to_clinic(OpKind::Read, *id);
-            let at = track.at(track.rest().unwrap_or(0.5));
+            let at = track.at(track.fixed_position().unwrap_or(0.5));
             let label = things::chip(&format!("write-back-{}", id.0), at, &text, WRITE, None);
             scene.add(track.used(format!("track-back-{}", id.0), WRITE));
             scene.add(label);

@@ -8,13 +8,13 @@ use crate::patterns::quorum::Quorum;
 use crate::patterns::quorum::text;
 use crate::patterns::testing::{badges, rules};
 
-const THREE: &str = "n=3&latency=constant&skip=all";
+const THREE_CLINICS: &str = "n=3&latency=constant&skip=all";
 
 #[test]
 fn the_story_says_whether_a_writer_had_read_the_write_that_is_lost() {
     let slow = "read_repair=off&do=0.delay.A-B.1.60ms~0.delay.A-C.1.60ms~5ms.write.A.latex";
     for (read, has_read) in [("~12ms.read.B", true), ("~12ms.read.C", false), ("", false)] {
-        let trace = run(&format!("{THREE}&{slow}{read}~30ms.write.B.iodine"));
+        let trace = run(&format!("{THREE_CLINICS}&{slow}{read}~30ms.write.B.iodine"));
         let text = part_text(&trace, "at-once").expect("latex is lost");
         assert_eq!(text.contains("Clinic B had read “latex”"), has_read, "{text}");
         assert!(!text.contains("seen"), "{text}");
@@ -26,7 +26,7 @@ fn the_story_says_whether_a_writer_had_read_the_write_that_is_lost() {
 #[test]
 fn a_write_replaces_the_siblings_of_its_clinic_and_the_texts_say_so() {
     let query = format!(
-        "{THREE}&conflict=siblings&do=5ms.write.A.latex~5ms.write.B.iodine~60ms.write.C.pollen"
+        "{THREE_CLINICS}&conflict=siblings&do=5ms.write.A.latex~5ms.write.B.iodine~60ms.write.C.pollen"
     );
     assert_eq!(badges(&run(&query)), ["v3"; 3], "although no doctor has read anything");
     let experiment = Entry::<Quorum>::new().experiment("siblings").expect("an experiment");
@@ -53,7 +53,7 @@ fn a_stale_read_is_not_blamed_on_a_rule_that_played_no_part() {
 #[test]
 fn the_overlap_caption_uses_the_correct_plural() {
     for (quorums, overlap) in [("r=2&w=2", "1 clinic is in"), ("r=3&w=2", "2 clinics are in")] {
-        let trace = run(&format!("{THREE}&{quorums}&do=5ms.write.A.latex~40ms.read.B"));
+        let trace = run(&format!("{THREE_CLINICS}&{quorums}&do=5ms.write.A.latex~40ms.read.B"));
         let text = part_text(&trace, "answer").expect("the read is answered");
         assert!(text.contains(overlap), "{text}");
     }

@@ -25,9 +25,10 @@ fn random_link(quorum: &dyn AnyLesson, number: u64) -> Link {
     let w = 1 + below(&mut rng, n);
     let r = n - w + 1 + below(&mut rng, w);
     let latency = pick(&mut rng, &["constant", "uniform", "exponential", "linkedin-disk"]);
-    let more = pick(&mut rng, &["", "&loss=10%", "&dup=20%", "&read_repair=off", "&handoff=hints"]);
+    let extra_params =
+        pick(&mut rng, &["", "&loss=10%", "&dup=20%", "&read_repair=off", "&handoff=hints"]);
     let seed = below(&mut rng, 1 << 40);
-    let query = format!("n={n}&r={r}&w={w}&latency={latency}{more}&seed={seed}&skip=all");
+    let query = format!("n={n}&r={r}&w={w}&latency={latency}{extra_params}&seed={seed}&skip=all");
     let base = link(quorum, &query);
     let busy = quorum.run(&link(quorum, &format!("n={n}&workload=busy")));
     let mut all = with_random_acts(quorum, &base, &busy, 12, &mut rng);
@@ -121,10 +122,11 @@ fn a_read_returns_the_last_confirmed_write_or_a_later_one() {
 /// Shows that the oracle is not vacuous: it detects a write lost to clock skew.
 #[test]
 fn a_wrong_clock_loses_the_last_write() {
-    let late = "do=1ms.clock.A.-1s,100%~0.delay.C-A.1.40ms~5ms.write.C.latex~20ms.write.A.iodine~\
+    let acts = "do=1ms.clock.A.-1s,100%~0.delay.C-A.1.40ms~5ms.write.C.latex~20ms.write.A.iodine~\
                 60ms.read.A";
-    let missed = |more: &str| {
-        oracle(&Link::parse(&format!("quorum?skip=all&latency=constant{more}&{late}"))).missed
+    let missed = |extra_params: &str| {
+        oracle(&Link::parse(&format!("quorum?skip=all&latency=constant{extra_params}&{acts}")))
+            .missed
     };
     assert_eq!(missed("").as_deref(), Some("latex, not iodine"));
     assert_eq!(missed("&write_back=on"), None, "a write that queries first needs no clock");

@@ -16,7 +16,7 @@ use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::patterns::testing::{
     assert_holds, assert_no_violations, assert_violated, badges, experiment, measure, metric,
-    metric_value, notes, promised, standing,
+    metric_value, notes, promised, property_status,
 };
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
@@ -62,7 +62,7 @@ fn claim_1_confirmed_with_two_clinics_down() {
 }
 
 #[test]
-fn claim_2_refused_in_time_and_indeterminate() {
+fn claim_2_a_write_times_out_but_may_still_take_effect() {
     let query = experiment::<Quorum>("three-down");
     let failed = notes::<Quorum>(query).into_iter().find_map(|(time, _, note)| match note {
         Note::Refused { ask: OpKind::Write, had, needs, sent, .. } => {
@@ -218,7 +218,7 @@ fn claim_10_one_read_sees_it_and_the_next_does_not() {
     let broken = |more: &str| {
         let linearizable = |seed| {
             let trace = run(&format!("{busy}{more}&seed={seed}"));
-            *standing(&trace, LINEARIZABLE) == PropertyStatus::Held
+            *property_status(&trace, LINEARIZABLE) == PropertyStatus::Held
         };
         (0..200).filter(|seed| !linearizable(*seed)).count()
     };
@@ -262,22 +262,22 @@ fn measured_latencies_are_those_of_pbs() {
         ("linkedin-disk", (0.436, 0.439), 0.66, 10.99),
     ] {
         let query = format!("n=3&r=1&w=1&workload=probe&read_repair=off&latency={fit}");
-        let (mut reads, mut writes, mut seen) = (Vec::new(), Vec::new(), 0.0);
+        let (mut reads, mut writes, mut fresh_reads) = (Vec::new(), Vec::new(), 0.0);
         for seed in 0..RUNS {
             let metrics = measure::<Quorum>(&format!("{query}&seed={seed}")).metrics;
             reads.push(metric_value(&metrics, "read_latency_ms").expect("a read"));
             writes.push(metric_value(&metrics, "write_latency_ms").expect("a write"));
-            seen += metric_value(&metrics, "fresh").expect("a read");
+            fresh_reads += metric_value(&metrics, "fresh").expect("a read");
         }
-        let share = seen / RUNS as f64;
+        let share = fresh_reads / RUNS as f64;
         assert!((fresh.0 - 0.01..=fresh.1 + 0.01).contains(&share), "{fit}: {share}");
-        for (measured, expected) in [(tail(reads), tail_read), (tail(writes), tail_write)] {
+        for (measured, expected) in [(p999(reads), tail_read), (p999(writes), tail_write)] {
             assert!((measured - expected).abs() < 0.03 * expected, "{fit}: {measured}");
         }
     }
 }
 
-fn tail(mut values: Vec<f64>) -> f64 {
+fn p999(mut values: Vec<f64>) -> f64 {
     values.sort_by(f64::total_cmp);
     values[values.len() * 999 / 1_000]
 }

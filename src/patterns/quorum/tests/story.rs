@@ -79,11 +79,11 @@ impl Oracle {
             Some(Event::Timer { node, timer: Timer::Deadline(number) }) => {
                 let op = OpId { at: *node, number: *number };
                 let sent = self.writes.contains_key(&op);
-                let (had, needs) = match sent {
+                let (received, needs) = match sent {
                     true => (count(quorum, self.acks.get(&op)), quorum.w),
                     false => (count(quorum, self.responders.get(&op)), quorum.replies_needed()),
                 };
-                self.allow("write-fails", text::write_fails(had, needs, sent));
+                self.allow("write-fails", text::write_fails(received, needs, sent));
             }
             _ => {}
         }
@@ -140,9 +140,9 @@ impl Oracle {
         for it in sent {
             match &it.message {
                 Message::Write { op, copy, .. } if !self.writes.contains_key(op) => {
-                    let (value, version, asked) =
+                    let (value, version, invoked_at) =
                         (copy.value(), copy.newest(), self.invoked_at[op]);
-                    let write = Write { value, version, invoked: asked, confirmed: None };
+                    let write = Write { value, version, invoked: invoked_at, confirmed: None };
                     self.writes.insert(*op, write.clone());
                     let acks = now.protocol.acks_needed();
                     let text = text::write(op.at, &write.value, version, to as u16, acks);
@@ -153,12 +153,13 @@ impl Oracle {
                 }
                 Message::Repair { copy } => {
                     let (reader, owner) = (it.name.from, it.name.to);
-                    let had = self
+                    let replies = self
                         .read_replies
                         .iter()
                         .filter(|(at, of, _)| (*at, *of) == (reader, owner));
-                    let texts: Vec<String> =
-                        had.map(|(.., had)| text::repair(reader, owner, had, copy)).collect();
+                    let texts: Vec<String> = replies
+                        .map(|(.., replies)| text::repair(reader, owner, replies, copy))
+                        .collect();
                     texts.into_iter().for_each(|text| self.allow("repair", text));
                 }
                 _ => {}
@@ -189,18 +190,20 @@ impl Oracle {
         if let Some((op, entry, copy, _)) = history.last_read().filter(|_| answered) {
             self.completed_reads.push((op.at, copy.newest(), now.step.index));
             let missed = history.missed(copy, entry.began, now.protocol.conflict);
-            let wrong = now.protocol.goes_by_clocks() && history.skewed().is_some();
+            let has_clock_skew = now.protocol.goes_by_clocks() && history.skewed().is_some();
             let misses = match missed.first() {
                 Some(version) => self.misses(now.protocol, op, copy, *version),
                 None => vec![None],
             };
             for miss in misses {
-                self.allow("answer", text::answer(now.protocol, copy, miss, wrong));
+                self.allow("answer", text::answer(now.protocol, copy, miss, has_clock_skew));
             }
             // With all rules enabled and accurate clocks, overlapping quorums miss no write.
             let sound =
                 now.protocol.overlap_rules_enabled() && now.protocol.handoff != Handoff::Sloppy;
-            assert!(missed.is_empty() || !now.protocol.quorums_meet() || !sound || wrong);
+            assert!(
+                missed.is_empty() || !now.protocol.quorums_overlap() || !sound || has_clock_skew
+            );
         }
     }
 
@@ -214,12 +217,12 @@ impl Oracle {
         version: Version,
     ) -> Vec<Option<MissReason>> {
         let covers = |copy: &&Copy| copy.covers(version, quorum.conflict);
-        let heard = &self.latest_replies[&op];
-        let lacking = heard.len() - heard.values().filter(covers).count();
-        let is_explained = !quorum.quorums_meet() || !quorum.overlap_rules_enabled();
+        let replies = &self.latest_replies[&op];
+        let lacking = replies.len() - replies.values().filter(covers).count();
+        let is_explained = !quorum.quorums_overlap() || !quorum.overlap_rules_enabled();
         let all = [
             (covers(&copy), MissReason::Outranked),
-            (lacking < heard.len() && !quorum.is_enabled(Line::NewestCopy), MissReason::Ignored),
+            (lacking < replies.len() && !quorum.is_enabled(Line::NewestCopy), MissReason::Ignored),
             (!covers(&copy) && self.hinted.contains(&version), MissReason::Hinted(lacking)),
             (!covers(&copy) && is_explained, MissReason::NotInReplies(lacking)),
         ];
@@ -240,9 +243,10 @@ impl Oracle {
         write.confirmed = Some(now.step.time);
         let version = write.version;
         let lacks = |id: &NodeId| !copy_at(now, *id).covers(version, now.protocol.conflict);
-        let lack = now.protocol.replicas().filter(lacks).count();
-        let flying = now.flights.iter().filter(|it| matches!(it.journey, DeliveryStatus::Due(_)));
-        let writes = flying
+        let lacking = now.protocol.replicas().filter(lacks).count();
+        let in_flight =
+            now.flights.iter().filter(|it| matches!(it.journey, DeliveryStatus::Due(_)));
+        let writes = in_flight
             .filter(|it| it.name.from == op.at && now.world.reaches(op.at, it.name.to))
             .filter(
                 |it| matches!(&it.message, Message::Write { copy, .. } if copy.newest() == version),
@@ -253,7 +257,7 @@ impl Oracle {
             .min();
         self.allow(
             "confirmed",
-            text::confirmed(op.at, version, now.protocol.acks_needed(), lack, late),
+            text::confirmed(op.at, version, now.protocol.acks_needed(), lacking, late),
         );
     }
 
@@ -267,10 +271,13 @@ impl Oracle {
             for (winner, kept) in self.writes.iter().filter(|it| it.1.version != lost.version) {
                 let before = |a: &Write, b: &Write| a.confirmed.is_some_and(|end| end < b.invoked);
                 let (gone, stays) = ((&*lost.value, lost.version), (&*kept.value, kept.version));
-                let have = newest.iter().filter(|version| **version == kept.version).count();
+                let holders = newest.iter().filter(|version| **version == kept.version).count();
                 if !before(lost, kept) && !before(kept, lost) {
                     let read = self.read_before(winner, lost).or(self.read_before(loser, kept));
-                    texts.push(("at-once", text::lost_update(gone, stays, (have, quorum.n), read)));
+                    texts.push((
+                        "at-once",
+                        text::lost_update(gone, stays, (holders, quorum.n), read),
+                    ));
                 }
                 if before(kept, lost) && kept.version > lost.version {
                     texts.push(("clocks", text::lost_to_clock_skew(gone, stays)));
@@ -305,12 +312,12 @@ fn story_texts_match_the_facts_of_the_run() {
             _ => schedule(&quorum, Rules::MaybeOff, number, 400),
         };
         let trace = quorum.run(&link);
-        let mut facts = Oracle::default();
+        let mut oracle = Oracle::default();
         watch::<Quorum>(&link, |now| {
-            facts.observe(now);
+            oracle.observe(now);
             for part in trace.beats.iter().filter(|part| part.at == Some(now.step.index)) {
                 *seen.entry(part.name).or_insert(0) += 1;
-                let valid_texts = facts.valid_texts.iter().filter(|(name, _)| *name == part.name);
+                let valid_texts = oracle.valid_texts.iter().filter(|(name, _)| *name == part.name);
                 let valid_texts: Vec<&String> = valid_texts.map(|(_, text)| text).collect();
                 let (name, at) = (part.name, now.step.index);
                 assert!(
@@ -322,9 +329,9 @@ fn story_texts_match_the_facts_of_the_run() {
         });
     }
     let parts = Quorum::phrases().parts;
-    let idle: Vec<&str> =
+    let unused: Vec<&str> =
         parts.iter().map(|part| part.id).filter(|id| !seen.contains_key(id)).collect();
-    assert!(idle.is_empty(), "never narrated: {idle:?}");
+    assert!(unused.is_empty(), "never narrated: {unused:?}");
 }
 
 /// A write fails in one of two ways, and the story tells them apart. If it was sent but got too few
@@ -341,10 +348,11 @@ fn a_write_that_failed_has_an_unknown_outcome() {
 #[test]
 fn the_story_says_how_many_lack_a_write() {
     let version = Version { time: None, counter: 2, clinic: 1 };
-    for (query, w, lack) in
+    for (query, w, lacking) in
         [("", 3, 2), ("n=3&w=3&skip=all&do=5ms.write.A.penicillin", 3, 0), ("n=1", 1, 0)]
     {
-        let text = text::confirmed(NodeId(0), version, w, lack, (lack > 0).then_some(NodeId(3)));
+        let text =
+            text::confirmed(NodeId(0), version, w, lacking, (lacking > 0).then_some(NodeId(3)));
         assert_eq!(part_text(&run(query), "confirmed"), Some(text), "{query}");
     }
 }

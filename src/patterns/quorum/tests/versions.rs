@@ -21,9 +21,9 @@ fn v2_by(clinic: u16) -> Version {
 
 #[test]
 fn a_write_that_begins_after_a_confirmed_one_wins() {
-    for more in ["", "&write_back=on", "&read_repair=off", "&handoff=hints", "&r=2&w=4"] {
-        let query = format!("skip=all&latency=constant{more}&{SEQUENTIAL_WRITES}");
-        assert!(answers(&query).ends_with(&["iodine".to_string()]), "{more}");
+    for extra_params in ["", "&write_back=on", "&read_repair=off", "&handoff=hints", "&r=2&w=4"] {
+        let query = format!("skip=all&latency=constant{extra_params}&{SEQUENTIAL_WRITES}");
+        assert!(answers(&query).ends_with(&["iodine".to_string()]), "{extra_params}");
         let trace = run(&query);
         assert_holds(&trace, FRESH);
         assert_eq!(part_text(&trace, "at-once"), None, "one came after the other");
@@ -36,9 +36,7 @@ fn a_wrong_clock_loses_the_last_write_and_the_story_says_so() {
     assert_eq!(answers(query), ["latex"]);
     let trace = run(query);
     assert_violated(&trace, FRESH);
-    assert!(
-        promised(&trace, FRESH).is_err_and(|why| why == text::unless::clocks_are_right(NodeId(0)))
-    );
+    assert!(promised(&trace, FRESH).is_err_and(|why| why == text::unless::clock_skew(NodeId(0))));
     assert_eq!(metric(&trace, "stale_reads"), Some(1.0));
     let (iodine, latex) = (("iodine", v2_by(1)), ("latex", v2_by(3)));
     assert_eq!(part_text(&trace, "clocks"), Some(text::lost_to_clock_skew(iodine, latex)));
@@ -85,7 +83,7 @@ fn copies_converge_under_wrong_clocks() {
 
 #[test]
 fn the_story_reports_a_lost_concurrent_write() {
-    for (query, kept, have) in [
+    for (query, kept, holders) in [
         (
             "n=3&latency=constant&skip=all&do=5ms.write.B.latex~7ms.write.A.penicillin~60ms.read.C",
             "penicillin",
@@ -119,8 +117,8 @@ fn the_story_reports_a_lost_concurrent_write() {
         let lost = if kept == "latex" { "penicillin" } else { "latex" };
         let (lost, kept) = ((lost, writer(lost)), (kept, writer(kept)));
         let story = part_text(&trace, "at-once").expect(query);
-        let all =
-            (have..=usize::from(n)).map(|have| text::lost_update(lost, kept, (have, n), None));
+        let all = (holders..=usize::from(n))
+            .map(|holders| text::lost_update(lost, kept, (holders, n), None));
         assert!(all.into_iter().any(|text| text == story), "{story}");
         let both = format!("conflict=siblings&{query}");
         assert!(answers(&both)[0].contains(" | "), "the setting that it names keeps both");
@@ -134,10 +132,11 @@ fn the_story_reports_a_lost_concurrent_write() {
 /// An event's caption and the clinic's card show the same copy.
 #[test]
 fn events_and_cards_agree() {
-    let (mut seen, mut with_clinic) = (0, 0);
-    for more in ["", "&conflict=siblings", "&write_back=on", "&loss=10%&dup=20%", "&n=3"] {
+    let (mut checked, mut with_clinic) = (0, 0);
+    for extra_params in ["", "&conflict=siblings", "&write_back=on", "&loss=10%&dup=20%", "&n=3"] {
         for seed in 0..20 {
-            let query = format!("workload=busy&clients=4&latency=exponential&seed={seed}{more}");
+            let query =
+                format!("workload=busy&clients=4&latency=exponential&seed={seed}{extra_params}");
             let trace = run(&query);
             moments::<Quorum>(&query, |now| {
                 let Some((_, to, message)) = now.arrived().filter(|(from, to, _)| from == to)
@@ -160,10 +159,10 @@ fn events_and_cards_agree() {
                 let newer = [true, false]
                     .map(|newer| text::own_message(now.protocol, to, message, copy, newer));
                 assert!(newer.contains(caption), "{query}: {caption}");
-                seen += 1;
+                checked += 1;
             });
         }
     }
-    assert!(seen > 1_000, "{seen}");
-    assert!((1..seen).contains(&with_clinic), "{with_clinic} of {seen} name their clinic");
+    assert!(checked > 1_000, "{checked}");
+    assert!((1..checked).contains(&with_clinic), "{with_clinic} of {checked} name their clinic");
 }

@@ -35,7 +35,7 @@ impl Load {
         }
         let fans = all * f64::from(settings.hot) / 100.0;
         let share = hashing.owned(nodes, node).count() as f64 / f64::from(settings.carts);
-        let extra = if hashing.owner(nodes, hashing.hot) == node { fans } else { 0.0 };
+        let extra = if hashing.owner(nodes, hashing.hot_cart) == node { fans } else { 0.0 };
         let cached = if view.shot.has_cue(CACHE) { extra } else { 0.0 };
         Load { base: (all - fans) * share, hot: extra - cached, cached }
     }
@@ -137,8 +137,8 @@ fn bar(view: &View<'_>, id: NodeId, load: Load, column: Rect, unit: f64) -> Item
         item = item.shape(Shape::rect(base, 4.0).tinted(color(id)).dash(dash));
     }
     let shape = Shape::rect(extra, 4.0).tinted(Color::Bad);
-    let gone = shape.clone().hollow().stroke(Color::Soft, 1.5).dash(Dash::Dashed);
-    let hot = Item::new("hot", extra).shape(if load.cached > 0.0 { gone } else { shape });
+    let outline = shape.clone().hollow().stroke(Color::Soft, 1.5).dash(Dash::Dashed);
+    let hot = Item::new("hot", extra).shape(if load.cached > 0.0 { outline } else { shape });
     // An empty segment is kept, though invisible, so that it grows when the hot requests come.
     let opacity = if load.demand() > load.base { 1.0 } else { 0.0 };
     item = item.child(Item { opacity, ..hot.backdrop() });
@@ -149,7 +149,7 @@ fn bar(view: &View<'_>, id: NodeId, load: Load, column: Rect, unit: f64) -> Item
         let wordings = [format!("{}: {value}", letter(id)), value.to_string()];
         return item.shape(fitting_label(foot, &wordings, column.width, color(id)));
     }
-    let cart = Cart { key: view.store.hashing.hot, color: Color::Bad, style: Style::Filled };
+    let cart = Cart { key: view.store.hashing.hot_cart, color: Color::Bad, style: Style::Filled };
     if load.hot * unit >= 70.0 && cart.extent(Size::Full).0 <= extra.width {
         let center = extra.at(extra.width / 2.0, extra.height - 38.0);
         let cart = cart.item(center.offset(-1.0, 15.0), Size::Full);

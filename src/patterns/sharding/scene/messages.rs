@@ -20,29 +20,30 @@ pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
         if matches!(sent.message, Message::Done { .. }) && view.shot.has_cue(NO_MOVE) {
             continue;
         }
-        let (track, mut cargo) = (view.layout.track(sent.from, sent.to), cargo(view, sent.message));
+        let (track, mut content) =
+            (view.layout.track(sent.from, sent.to), capsule_content(view, sent.message));
         let is_map = matches!(sent.message, Message::NewMap(_));
         if is_map && flight.progress == Progress::Lost {
-            cargo.label.push_str(": lost");
+            content.label.push_str(": lost");
         }
-        let is_empty_answer = cargo.color == Some(Color::Bad) && !cargo.label.is_empty();
+        let is_empty_answer = content.color == Some(Color::Bad) && !content.label.is_empty();
         let is_answer = matches!(sent.message, Message::Cart { .. });
         if is_empty_answer || (is_answer && view.shot.has_cue(SHOW_ANSWER)) {
             // The answer stays in view after it arrives, because it explains what the shopper's
             // phone shows.
             let middle = track.length() / 2.0;
-            scene.send(flight, track.resting_before_end(middle), cargo);
+            scene.send(flight, track.resting_before_end(middle), content);
         } else if is_map && sent.to != APP && !view.layout.is_narrow() {
             // The new map is sent to all nodes at the same time. To keep these messages apart, each
             // is drawn above its receiver.
-            scene.deliver(flight, track.resting_before_end(48.0), cargo);
+            scene.deliver(flight, track.resting_before_end(48.0), content);
         } else if matches!(sent.message, Message::Handoff { .. } | Message::Ack { .. }) {
             // Handoffs and their ACKs share one lane. Each pauses below its sender, so that they do
             // not swap places.
-            let rest = track.length() - if view.layout.is_narrow() { 32.0 } else { 56.0 };
-            scene.deliver(flight, track.resting_before_end(rest), cargo);
+            let distance = track.length() - if view.layout.is_narrow() { 32.0 } else { 56.0 };
+            scene.deliver(flight, track.resting_before_end(distance), content);
         } else {
-            scene.deliver(flight, track, cargo);
+            scene.deliver(flight, track, content);
         }
     }
 }
@@ -74,7 +75,7 @@ fn add_tracks(view: &View<'_>, scene: &mut Scene) {
     }
 }
 
-fn cargo(view: &View<'_>, message: &Message) -> CapsuleContent {
+fn capsule_content(view: &View<'_>, message: &Message) -> CapsuleContent {
     match message {
         _ if Sharding::is_routine(message) => CapsuleContent::default(),
         Message::Ask { request, .. } => match &request.item {

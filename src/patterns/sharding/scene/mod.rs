@@ -49,7 +49,7 @@ struct View<'s> {
     /// The coordinator's map, which is the newest.
     map: Map,
     /// Ana's latest request. Background traffic does not count.
-    visit: Option<ShopperRequest<'s>>,
+    shopper_request: Option<ShopperRequest<'s>>,
 }
 
 pub(super) fn draw(store: &Sharding, shot: &Shot<'_, Sharding>, room: Room) -> Scene {
@@ -58,7 +58,7 @@ pub(super) fn draw(store: &Sharding, shot: &Shot<'_, Sharding>, room: Room) -> S
         shot,
         layout: Layout::new(room, store.settings.nodes + 1),
         map: coordinator(shot.world).map,
-        visit: ShopperRequest::latest(store, shot),
+        shopper_request: ShopperRequest::latest(store, shot),
     };
     let mut scene = Scene::new(room);
     messages::add(&view, &mut scene);
@@ -102,25 +102,25 @@ fn fitting_label<S: AsRef<str>>(
     max_width: f64,
     color: Color,
 ) -> Shape {
-    let words = text::first_fitting(wordings, MIN_SIZE, max_width);
-    let words = if text::width(words, MIN_SIZE) <= max_width { words } else { "" };
-    Shape::label(center, words, MIN_SIZE).fill(color)
+    let content = text::first_fitting(wordings, MIN_SIZE, max_width);
+    let content = if text::width(content, MIN_SIZE) <= max_width { content } else { "" };
+    Shape::label(center, content, MIN_SIZE).fill(color)
 }
 
 impl View<'_> {
     /// Whether the scene shows a crowd of shoppers (the generated traffic) instead of the single
     /// shopper Ana.
     fn shows_crowd(&self) -> bool {
-        self.store.settings.traffic > 0 && self.visit.is_none()
+        self.store.settings.traffic > 0 && self.shopper_request.is_none()
     }
 
     /// Returns the cart to highlight: the hot cart, or the one that Ana asked for.
     fn highlighted_cart(&self) -> Option<Key> {
         let hashing = &self.store.hashing;
         if self.shows_crowd() {
-            return (self.store.settings.hot > 0).then_some(hashing.hot);
+            return (self.store.settings.hot > 0).then_some(hashing.hot_cart);
         }
-        Some(self.visit.as_ref().map_or(hashing.ana_cart, |visit| visit.request.key))
+        Some(self.shopper_request.as_ref().map_or(hashing.ana_cart, |latest| latest.request.key))
     }
 
     /// Returns the inset's panel, with `conclusion` as its bottom line. Also returns the text of
@@ -138,7 +138,8 @@ impl View<'_> {
     }
 
     fn summary(&self, conclusion: &str) -> String {
-        let mut sentences: Vec<String> = self.visit.iter().map(ShopperRequest::summary).collect();
+        let mut sentences: Vec<String> =
+            self.shopper_request.iter().map(ShopperRequest::summary).collect();
         for (id, shard) in shards(self.shot.world) {
             let state = servers::status_line(self, id, shard).0.swap_remove(0);
             let state = if state.is_empty() { state } else { format!(", {state}") };

@@ -35,8 +35,8 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
         (true, _) => (format!("{moving} of {all} move"), Color::Bad),
         (false, _) => (format!("New owner for {moving} of {all}"), Color::Bad),
     };
-    let is_whole = store.hashing.carts.len() <= ROWS;
-    let title = if is_whole { "The owner of each cart" } else { "The owners of the first carts" };
+    let shows_all = store.hashing.carts.len() <= ROWS;
+    let title = if shows_all { "The owner of each cart" } else { "The owners of the first carts" };
     let (panel, conclusion) = view.panel(title, conclusion, ink);
     let heading = |column: usize, text: String| {
         Item::of_text(text.clone(), Shape::label(cell(view, 0, column), text, MIN_SIZE))

@@ -170,8 +170,11 @@ pub(super) fn arcs(view: &View<'_>, hashing: &Hashing, geometry: RingGeometry) -
     if view.shot.has_cue(TRACE_KEY) {
         let hash = hashing.hash(hashing.ana_cart);
         let (end, owner) = hashing.successor(map.nodes, hash);
-        let way = geometry.arc(hashing.ring_position(hash), hashing.ring_position(end)).into_iter();
-        arcs.push(Item::new("way", frame).shapes(way.map(|it| it.stroke(color(owner), 10.0))));
+        let highlight =
+            geometry.arc(hashing.ring_position(hash), hashing.ring_position(end)).into_iter();
+        arcs.push(
+            Item::new("way", frame).shapes(highlight.map(|it| it.stroke(color(owner), 10.0))),
+        );
     }
     arcs
 }

@@ -89,7 +89,7 @@ fn dimmed(mut server: Item) -> Item {
 fn routing(view: &View<'_>) -> StatusLine {
     let (store, app) = (view.store, app(view.shot.world));
     if view.shot.has_cue(CACHE) {
-        return (vec![format!("cache: cart {}", store.hashing.hot)], Color::Answer);
+        return (vec![format!("cache: cart {}", store.hashing.hot_cart)], Color::Answer);
     }
     let Some(key) = view.highlighted_cart().filter(|_| !view.shows_crowd()) else {
         let rate = store.settings.traffic;
@@ -151,14 +151,14 @@ fn node(view: &View<'_>, id: NodeId, shard: &Shard) -> Item {
     let foot = if view.layout.is_narrow() { 21.0 } else { 26.0 };
     let (wordings, ink) = status_line(view, id, shard);
     let center = frame.at(frame.width / 2.0, frame.height - foot / 2.0 - 1.0);
-    let words = Item::of_text("state", fitting_label(center, &wordings, frame.width - 7.0, ink));
+    let label = Item::of_text("state", fitting_label(center, &wordings, frame.width - 7.0, ink));
     let height = frame.height - TITLE_HEIGHT - foot - 3.0;
     let area = frame.part(4.0, TITLE_HEIGHT + 2.0, frame.width - 8.0, height);
     let sizes: &[Size] =
         if view.layout.is_narrow() { &[Size::Tag] } else { &[Size::Full, Size::Tag] };
     let carts = arrange_in_grid(&carts(view, id, shard), sizes, area)
         .unwrap_or_else(|| cart_count_label(id, shard, area));
-    item.children(carts).child(words).node(id)
+    item.children(carts).child(label).node(id)
 }
 
 /// Returns a label with the number of a node's carts. It is used when there is no room to draw each
@@ -166,9 +166,9 @@ fn node(view: &View<'_>, id: NodeId, shard: &Shard) -> Item {
 fn cart_count_label(id: NodeId, shard: &Shard, area: Rect) -> Vec<Item> {
     let count = shard.carts.len() as u64;
     let wordings = [pluralize(count, "cart"), count.to_string()];
-    let words = text::first_fitting(&wordings, MIN_SIZE, area.width);
+    let content = text::first_fitting(&wordings, MIN_SIZE, area.width);
     let size = (area.width / 6.0).clamp(MIN_SIZE, 20.0);
-    let label = Shape::label(area.center(), words, size).fit(area.width).fill(color(id));
+    let label = Shape::label(area.center(), content, size).fit(area.width).fill(color(id));
     let is_blank = count == 0 && shard.is_done();
     (!is_blank).then(|| Item::of_text("count", label.counting())).into_iter().collect()
 }
@@ -192,10 +192,10 @@ fn is_misplaced(view: &View<'_>, id: NodeId, shard: &Shard, key: Key) -> bool {
 /// Returns the cart that the shopper Ana last asked for, if this node answered with an empty cart
 /// and still does not store it.
 fn missing_cart(view: &View<'_>, id: NodeId, shard: &Shard) -> Option<Key> {
-    let visit = view.visit.as_ref()?;
+    let latest = view.shopper_request.as_ref()?;
     let was_empty =
-        matches!(visit.outcome, Outcome::Shown { by, items, .. } if by == id && items.is_empty());
-    Some(visit.request.key).filter(|key| was_empty && !shard.carts.contains_key(key))
+        matches!(latest.outcome, Outcome::Shown { by, items, .. } if by == id && items.is_empty());
+    Some(latest.request.key).filter(|key| was_empty && !shard.carts.contains_key(key))
 }
 
 fn carts(view: &View<'_>, id: NodeId, shard: &Shard) -> Vec<Cart> {
@@ -232,7 +232,7 @@ pub(super) fn status_line(view: &View<'_>, id: NodeId, shard: &Shard) -> StatusL
         vec![format!("{long} {description}"), format!("{short} {description}"), short.to_string()]
     };
     let (incoming, outgoing) = (incoming(view, id, shard), outgoing(shard));
-    let is_stranded = |key: &Key| is_misplaced(view, id, shard, *key);
+    let is_misplaced_here = |key: &Key| is_misplaced(view, id, shard, *key);
     if let Some(outage) = outage(view, id) {
         outage
     } else if !incoming.is_empty() {
@@ -244,13 +244,13 @@ pub(super) fn status_line(view: &View<'_>, id: NodeId, shard: &Shard) -> StatusL
         (vec![long, format!("{key} not here"), format!("no {key}")], Color::Bad)
     } else if is_spare(view, id, shard) {
         plain(&["not in use", "spare", "free"], Color::Soft)
-    } else if view.shot.has_cue(MISPLACED) && shard.carts.keys().any(is_stranded) {
-        let count = shard.carts.keys().filter(|key| is_stranded(key)).count() as u64;
+    } else if view.shot.has_cue(MISPLACED) && shard.carts.keys().any(is_misplaced_here) {
+        let count = shard.carts.keys().filter(|key| is_misplaced_here(key)).count() as u64;
         (
             vec![format!("{} must move", pluralize(count, "cart")), format!("{count} to move")],
             Color::Bad,
         )
-    } else if let Some(key) = view.highlighted_cart().filter(is_stranded) {
+    } else if let Some(key) = view.highlighted_cart().filter(is_misplaced_here) {
         (vec![format!("cart {key} is still here"), format!("still has {key}")], color(id))
     } else if view.store.settings.traffic > 0 && !view.shot.has_cue(EVEN) {
         let percent = (100.0 * load::Load::of(view, id).served() / f64::from(CAPACITY)).round();
@@ -290,26 +290,26 @@ fn queue(view: &View<'_>, id: NodeId, shard: &Shard) -> Option<Item> {
         return None;
     }
     let node = view.layout.node(id);
-    let (gap, tall, height) =
+    let (gap, bar_height, height) =
         if view.layout.is_narrow() { (4.0, 9.0, 29.0) } else { (7.0, 16.0, 38.0) };
     let frame = node.part(0.0, node.height + gap, node.width, height);
     let shown = waiting.min((frame.width / 12.0) as usize);
     let left = (frame.width - 12.0 * shown as f64) / 2.0;
     let bar = |index: usize| {
-        let bar = frame.part(left + 12.0 * index as f64 + 1.5, 0.0, 9.0, tall);
+        let bar = frame.part(left + 12.0 * index as f64 + 1.5, 0.0, 9.0, bar_height);
         Item::new(index.to_string(), bar).shape(Shape::rect(bar, 3.0).solid(Color::Bad))
     };
     let wordings =
         [format!("{waiting} in the queue"), format!("{waiting} queued"), waiting.to_string()];
-    let words = fitting_label(
+    let label = fitting_label(
         frame.at(frame.width / 2.0, height - 9.0),
         &wordings,
         frame.width,
         Color::Bad,
     );
     // The panel is an opaque background, so that a handoff's track does not run through the words.
-    let panel = words.as_text().map(|text| Shape::rect(text.bounds().grown(2.0), 4.0));
+    let panel = label.as_text().map(|text| Shape::rect(text.bounds().grown(2.0), 4.0));
     let item = Item::new(format!("queue-{}", letter(id)), frame);
-    let item = item.shapes(panel.map(|panel| panel.solid(Color::Panel))).shape(words);
+    let item = item.shapes(panel.map(|panel| panel.solid(Color::Panel))).shape(label);
     Some(item.children((0..shown).map(bar)))
 }

@@ -103,21 +103,21 @@ pub(super) fn items(view: &View<'_>) -> Vec<Item> {
     let main = if view.shows_crowd() {
         crowd(view)
     } else {
-        phone(view.store, view.visit.as_ref(), frame)
+        phone(view.store, view.shopper_request.as_ref(), frame)
     };
     let mut items = vec![main.part_of(APP)];
     if !view.layout.is_narrow() {
         let end = app.at(0.0, app.height * 0.6);
         items.push(Track::from(Point::new(frame.right(), end.y)).line_to(end).idle("connection"));
         if !view.shows_crowd() {
-            items.push(ana(view.visit.as_ref(), frame.at(-32.0, frame.height * 0.58)));
+            items.push(ana(view.shopper_request.as_ref(), frame.at(-32.0, frame.height * 0.58)));
         }
     }
     items
 }
 
-fn ana(visit: Option<&ShopperRequest<'_>>, feet: Point) -> Item {
-    let mood = match visit.map(|visit| visit.status().1) {
+fn ana(latest: Option<&ShopperRequest<'_>>, feet: Point) -> Item {
+    let mood = match latest.map(|latest| latest.status().1) {
         Some(Color::Bad) => Mood::Sad,
         Some(Color::Answer) => Mood::Glad,
         _ => Mood::Plain,
@@ -127,11 +127,11 @@ fn ana(visit: Option<&ShopperRequest<'_>>, feet: Point) -> Item {
 
 /// Returns Ana's phone. If `frame` is not tall enough for the picture of a cart, the phone shows
 /// only text.
-fn phone(store: &Sharding, visit: Option<&ShopperRequest<'_>>, frame: Rect) -> Item {
-    let key = visit.map_or(store.hashing.ana_cart, |visit| visit.request.key);
+fn phone(store: &Sharding, latest: Option<&ShopperRequest<'_>>, frame: Rect) -> Item {
+    let key = latest.map_or(store.hashing.ana_cart, |latest| latest.request.key);
     let title = if key == store.hashing.ana_cart { "Ana’s cart:" } else { "Cart" };
-    let (status, color) =
-        visit.map_or_else(|| (vec!["Not opened".to_string()], Color::Soft), ShopperRequest::status);
+    let (status, color) = latest
+        .map_or_else(|| (vec!["Not opened".to_string()], Color::Soft), ShopperRequest::status);
     let is_tall = frame.height > 100.0;
     let screen = if is_tall {
         frame.part(6.0, 15.0, frame.width - 12.0, frame.height - 23.0)
@@ -153,19 +153,19 @@ fn phone(store: &Sharding, visit: Option<&ShopperRequest<'_>>, frame: Rect) -> I
     }
     let speaker =
         Shape::path(frame.at(frame.width / 2.0, 8.0), "M-12 0h24").stroke(Color::Soft, 2.5);
-    item.shape(speaker).child(basket(visit, screen.center(), (screen.height - 50.0) / 88.0))
+    item.shape(speaker).child(basket(latest, screen.center(), (screen.height - 50.0) / 88.0))
 }
 
 /// Returns the large cart on the phone, with a box for each of its first three items.
-fn basket(visit: Option<&ShopperRequest<'_>>, center: Point, scale: f64) -> Item {
-    let (items, is_adding) = match visit {
+fn basket(latest: Option<&ShopperRequest<'_>>, center: Point, scale: f64) -> Item {
+    let (items, is_adding) = match latest {
         Some(ShopperRequest { outcome: Outcome::Shown { items, .. }, .. }) => (Some(*items), false),
         Some(ShopperRequest { outcome: Outcome::Pending, request, earlier }) => {
             (*earlier, request.item.is_some())
         }
         _ => (None, false),
     };
-    let ink = match visit.map(|visit| visit.status().1) {
+    let ink = match latest.map(|latest| latest.status().1) {
         Some(Color::Bad) => Color::Bad,
         Some(_) => Color::Ink,
         None => Color::Edge,
@@ -245,11 +245,11 @@ pub(in crate::patterns::sharding) fn poster(
     store: &Sharding,
     shot: &Shot<'_, Sharding>,
 ) -> Vec<Item> {
-    let visit = ShopperRequest::latest(store, shot);
+    let latest = ShopperRequest::latest(store, shot);
     let slot = Rect::new(6.0, 8.0, 150.0, 34.0);
     vec![
         things::bubble("speech", slot, "Where is my book?", Color::Bad, Tail::Down),
-        ana(visit.as_ref(), Point::new(81.0, 112.0)),
-        phone(store, visit.as_ref(), Rect::new(170.0, 4.0, 122.0, 128.0)),
+        ana(latest.as_ref(), Point::new(81.0, 112.0)),
+        phone(store, latest.as_ref(), Rect::new(170.0, 4.0, 122.0, 128.0)),
     ]
 }

@@ -30,11 +30,11 @@ const SHOWN: [&[&str]; 16] = [
 
 #[test]
 fn every_part_shows_what_its_text_says() {
-    let (parts, mut missing) = (scenes::of_parts::<Sharding>(), Vec::new());
+    let (parts, mut missing) = (scenes::part_scenes::<Sharding>(), Vec::new());
     assert_eq!(parts.len(), SHOWN.len());
-    for ((part, scene), wanted) in parts.into_iter().zip(SHOWN) {
+    for ((part, scene), expected) in parts.into_iter().zip(SHOWN) {
         let shown = scenes::texts(&scene).join(" | ");
-        missing.extend(wanted.iter().filter(|it| !shown.contains(**it)).map(|it| (part, it)));
+        missing.extend(expected.iter().filter(|it| !shown.contains(**it)).map(|it| (part, it)));
     }
     assert_eq!(missing, []);
 }

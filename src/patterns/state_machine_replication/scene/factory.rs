@@ -106,24 +106,25 @@ pub(super) fn condition_label(key: &str, frame: Rect, condition: Condition) -> I
 /// hourglass while it waits for the reply.
 fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     let id = ctx.raft.sensor(number);
-    let (asked, outage) = (ctx.plant.last_request[id.index()], things::outage(ctx.shot.status(id)));
-    let (value, color) = match (outage, asked) {
+    let (request, outage) =
+        (ctx.plant.last_request[id.index()], things::outage(ctx.shot.status(id)));
+    let (value, color) = match (outage, request) {
         (Some((word, color, _)), _) => (word.to_string(), color),
         (None, Some(Action::Alert)) => (names::request(Action::Alert), Color::Bad),
-        (None, Some(ask)) => (names::request(ask), Color::Ink),
+        (None, Some(action)) => (names::request(action), Color::Ink),
         (None, None) => ("no reading".to_string(), Color::Soft),
     };
     let indent = if ctx.layout.is_narrow() { 5.0 } else { 34.0 };
     let (start, spread) = (frame.at(indent, frame.height / 2.0), frame.height / 5.0 + 0.8);
     let name = Shape::text(start.offset(0.0, 4.6 - spread), format!("Sensor {number}"), MIN_SIZE);
-    let room = frame.width - indent - 3.0;
+    let max_width = frame.width - indent - 3.0;
     let tries = ctx.plant.tries[id.index()];
     let retried = format!("{value} try {tries}");
     let wordings = [retried.as_str(), &value, "reading"];
     let skipped = usize::from(tries < 2 || outage.is_some());
-    let value = text::first_fitting(&wordings[skipped..], MIN_SIZE, room).to_string();
+    let value = text::first_fitting(&wordings[skipped..], MIN_SIZE, max_width).to_string();
     let value = Shape::text(start.offset(0.0, 4.6 + spread), value, 15.0);
-    let value = if color == Color::Soft { value.fit(0.0) } else { value.bold().fit(room) };
+    let value = if color == Color::Soft { value.fit(0.0) } else { value.bold().fit(max_width) };
     let dash = if outage.is_some() { Dash::Dashed } else { Dash::Solid };
     let mut item = Item::new(format!("sensor-{number}"), frame).node(id).shapes([
         Shape::rect(frame, 9.0).tinted(color).dash(dash),
@@ -132,18 +133,18 @@ fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     ]);
     if !ctx.layout.is_narrow() {
         let at = frame.at(18.0, frame.height / 2.0);
-        let probe = Shape::path(at, sensor_icon(asked)).stroke(color, 1.6);
+        let probe = Shape::path(at, sensor_icon(request)).stroke(color, 1.6);
         item = item.shape(outage.map_or(probe, |(.., sign)| sign.shape(at, color, 1.0)));
     }
-    let is_open = ctx.shot.world.node(id).client().is_some_and(|client| client.open.is_some());
+    let is_pending = ctx.shot.world.node(id).client().is_some_and(|client| client.open.is_some());
     let hourglass = Sign::Wait.shape(frame.at(frame.width - 12.0, 11.0), Color::Warn, 0.85);
     let waiting = Item::new("waiting", frame).shape(hourglass).backdrop();
-    item.children((is_open && !ctx.is_down(id)).then_some(waiting))
+    item.children((is_pending && !ctx.is_down(id)).then_some(waiting))
 }
 
 /// Returns the icon for the quantity that a sensor measured last.
-fn sensor_icon(asked: Option<Action>) -> &'static str {
-    match asked {
+fn sensor_icon(request: Option<Action>) -> &'static str {
+    match request {
         Some(Action::Reading(Quantity::Vibration, _)) => "M-10 0h3l3-8 5 16 4-12 2 4h3",
         Some(Action::Reading(Quantity::Energy, _)) => {
             "M-4-10v5M4-10v5M-7-5h14v4a7 7 0 0 1-14 0zM0 6v5"

@@ -17,7 +17,7 @@ pub(super) struct Grid {
     /// The area that holds the log entries, each of which is drawn as a tile.
     pub cells: Rect,
     /// The height of a row.
-    pub pitch: f64,
+    pub row_height: f64,
     /// The number of entries that fit in a row with their labels.
     pub columns: u32,
 }
@@ -43,7 +43,7 @@ pub(super) struct Layout {
     pub grid: Grid,
     /// The centers of the three participants that observe the cluster: the event stream, the
     /// database and the operator.
-    pub listeners: [Point; 3],
+    pub observers: [Point; 3],
 }
 
 impl Layout {
@@ -64,12 +64,12 @@ impl Layout {
             }
             (Room::Narrow, _) => return None,
         };
-        let (machine, machine_scale, plate) = match room {
+        let (machine, machine_scale, machine_label) = match room {
             Room::Wide => (Point::new(76.0, 220.0), 1.0, Rect::new(8.0, 264.0, 148.0, 32.0)),
             Room::Presenting => (Point::new(62.0, 180.0), 0.75, Rect::new(4.0, 213.0, 128.0, 28.0)),
             Room::Narrow => (Point::new(38.0, 98.0), 0.56, Rect::new(0.0, 123.0, 85.0, 22.0)),
         };
-        let listeners = match room {
+        let observers = match room {
             Room::Wide => [(870.0, 394.0), (1000.0, 394.0), (690.0, 394.0)],
             Room::Presenting => [(739.0, 310.0), (831.0, 310.0), (579.0, 310.0)],
             Room::Narrow => [(322.0, 247.0), (322.0, 290.0), (322.0, 201.0)],
@@ -82,10 +82,10 @@ impl Layout {
             ring,
             machine,
             machine_scale,
-            machine_label: plate,
+            machine_label,
             sensors: (0..raft.sensors).map(|at| sensor(at, raft.sensors, room)).collect(),
             grid: grid(raft, room),
-            listeners: listeners.map(|(x, y)| Point::new(x, y)),
+            observers: observers.map(|(x, y)| Point::new(x, y)),
         })
     }
 
@@ -107,7 +107,7 @@ impl Layout {
         let stream = self.nodes.len() + self.sensors.len();
         if from.index() < self.nodes.len() && to.index() == stream && !self.is_narrow() {
             // The track to the event stream passes between the table and the operator.
-            let gate = Point::new(self.grid.frame.x - 12.0, self.listeners[2].y - 43.0);
+            let gate = Point::new(self.grid.frame.x - 12.0, self.observers[2].y - 43.0);
             let bend = Point::new(end.0.x, gate.y);
             return self.route(start, (gate, 0.0)).curve_to(bend, bend, end.0);
         }
@@ -123,9 +123,9 @@ impl Layout {
                 let frame = self.sensors[client];
                 (frame.at(frame.width, frame.height / 2.0), 3.0)
             }
-            Some(listener) if self.is_narrow() => (self.listeners[listener], 12.0),
-            Some(2) => (self.listeners[2].offset(0.0, -16.0), 22.0),
-            Some(listener) => (self.listeners[listener].offset(0.0, -19.0), 0.0),
+            Some(observer) if self.is_narrow() => (self.observers[observer], 12.0),
+            Some(2) => (self.observers[2].offset(0.0, -16.0), 22.0),
+            Some(observer) => (self.observers[observer].offset(0.0, -19.0), 0.0),
         }
     }
 
@@ -227,11 +227,11 @@ fn grid(raft: &Raft, room: Room) -> Grid {
     let mut frame = Rect { height: frame.height - cells.height + rows * pitch, ..frame };
     let mut cells = Rect { height: rows * pitch, ..cells };
     if raft.replication == Replication::Raft {
-        return Grid { frame, cells, pitch, columns };
+        return Grid { frame, cells, row_height: pitch, columns };
     }
     // Without replication, no vote or replica counts are shown below the table, so remove their
     // space. Also give up two columns, so that each node's machine state fits as a word.
     cells.width -= 2.0 * cells.width / f64::from(columns);
     frame.height = cells.bottom() + 8.0 - frame.y;
-    Grid { frame, cells, pitch, columns: columns - 2 }
+    Grid { frame, cells, row_height: pitch, columns: columns - 2 }
 }

@@ -21,38 +21,39 @@ const DRAWN_MAX: usize = 80;
 pub(super) fn add_messages(
     ctx: &SceneContext<'_>,
     counts: &[ReplicaCount],
-    crack: Option<&PartitionLine>,
+    partition: Option<&PartitionLine>,
     scene: &mut Scene,
 ) {
     let flights = ctx.shot.flights().into_iter().rev();
     let flights = flights.filter(|(flight, sent)| is_relevant(ctx, *flight, sent)).take(DRAWN_MAX);
-    let mut all: Vec<_> = flights.map(|it| (cargo(ctx, counts, &it.1), it.0, it.1)).collect();
+    let mut all: Vec<_> =
+        flights.map(|it| (capsule_content(ctx, counts, &it.1), it.0, it.1)).collect();
     // A chapter has one focus, so routine traffic is hidden while a labeled message is shown.
-    let is_labeled = |cargo: &CapsuleContent, flight: &Flight| {
-        !cargo.label.is_empty() && flight.progress != Progress::Arrived
+    let is_labeled = |content: &CapsuleContent, flight: &Flight| {
+        !content.label.is_empty() && flight.progress != Progress::Arrived
     };
-    let has_labeled = all.iter().any(|(cargo, flight, _)| is_labeled(cargo, flight));
+    let has_labeled = all.iter().any(|(content, flight, _)| is_labeled(content, flight));
     let is_still = ctx.shot.has_cue(cue::STEPS_DOWN) || ctx.shot.has_cue(cue::OVERWRITTEN);
     if is_still || (ctx.shot.has_cue(GUIDED) && has_labeled) {
-        all.retain(|(cargo, ..)| !cargo.label.is_empty());
+        all.retain(|(content, ..)| !content.label.is_empty());
     }
-    for (cargo, flight, sent) in all {
+    for (content, flight, sent) in all {
         let is_lost = flight.progress == Progress::Lost;
         let track = ctx.layout.track(sent.from, sent.to);
         let is_internal = sent.from.max(sent.to).0 < ctx.raft.nodes;
-        let crack = crack.filter(|_| is_internal && ctx.shot.is_cut(sent.from, sent.to));
-        let is_dot = cargo.label.is_empty();
-        match crack.and_then(|it| it.crossing(&track)) {
+        let partition = partition.filter(|_| is_internal && ctx.shot.is_cut(sent.from, sent.to));
+        let is_dot = content.label.is_empty();
+        match partition.and_then(|it| it.crossing(&track)) {
             // Do not draw a dot (a routine message) that is lost at the partition. The cross on the
             // cut track already shows where it ends.
             Some(_) if is_lost && is_dot => {}
-            Some(share) if is_lost => scene.send(flight, shortened(ctx, &track, share), cargo),
+            Some(share) if is_lost => scene.send(flight, shortened(ctx, &track, share), content),
             Some(share) if is_dot && flight.is_in_transit() => {
                 let rest = ((1.0 - share) * track.length() + 16.0).min(track.length());
-                scene.send(flight, track.resting_before_end(rest), cargo);
+                scene.send(flight, track.resting_before_end(rest), content);
             }
             _ if flight.progress == Progress::Arrived && lingers(ctx, &sent) => {}
-            _ => scene.deliver(flight, track, cargo),
+            _ => scene.deliver(flight, track, content),
         }
     }
     add_lingering(ctx, scene);
@@ -97,7 +98,7 @@ fn shortened(ctx: &SceneContext<'_>, track: &Track, share: f64) -> Track {
 fn lingers(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Raft>) -> bool {
     if ctx.shot.has_cue(cue::OVERWRITTEN) {
         let is_append = matches!(sent.message, Message::Append { .. });
-        return is_append && status_lines::removed(ctx).iter().any(|it| it.0 == sent.to);
+        return is_append && status_lines::truncations(ctx).iter().any(|it| it.0 == sent.to);
     }
     let is_reply = matches!(sent.message, Message::Reply { .. });
     is_reply && !ctx.is_replicated() && sent.to == ctx.raft.operators()
@@ -115,7 +116,7 @@ fn add_lingering(ctx: &SceneContext<'_>, scene: &mut Scene) {
         let flight = Flight { id, is_reply: !ctx.is_replicated(), progress: Progress::Arrived };
         let track = ctx.layout.track(sent.from, sent.to);
         let rest = 0.42 * track.length();
-        scene.send(flight, track.resting_before_end(rest), cargo(ctx, &[], &sent));
+        scene.send(flight, track.resting_before_end(rest), capsule_content(ctx, &[], &sent));
     }
 }
 
@@ -124,7 +125,7 @@ fn plain(label: impl Into<String>) -> CapsuleContent {
     CapsuleContent::new(label.clone(), label)
 }
 
-fn cargo(
+fn capsule_content(
     ctx: &SceneContext<'_>,
     counts: &[ReplicaCount],
     sent: &SentMessage<'_, Raft>,
@@ -152,9 +153,9 @@ fn cargo(
             CapsuleContent::new(format!("Vote for {}", letter(sent.to)), "Vote")
         }
         Message::Append { prev, entries, .. } => {
-            append_cargo(ctx, counts, sent, prev.index, entries)
+            append_content(ctx, counts, sent, prev.index, entries)
         }
-        Message::Accepted { matched, .. } => accepted_cargo(ctx, counts, sent, *matched),
+        Message::Accepted { matched, .. } => accepted_content(ctx, counts, sent, *matched),
         // Round 0 marks the rejection of a message from an earlier term. A log mismatch echoes the
         // message's round instead.
         Message::Rejected { term, round: 0, .. } if is_newer(ctx, *term, sent.to) => {
@@ -188,7 +189,7 @@ fn is_newer(ctx: &SceneContext<'_>, term: u32, than: NodeId) -> bool {
 /// Returns the capsule for AppendEntries, with a tile for its entries. Of the messages in one
 /// broadcast, only the one that travels farthest also shows the name "AppendEntries". In a chapter,
 /// no capsule shows the name, so that all of them look alike.
-fn append_cargo(
+fn append_content(
     ctx: &SceneContext<'_>,
     counts: &[ReplicaCount],
     sent: &SentMessage<'_, Raft>,
@@ -227,7 +228,7 @@ fn append_cargo(
 /// Returns the capsule for a successful AppendEntries response. The log table shows how many copies
 /// of one particular entry the leader has counted. The capsule gets a label only if it reports a
 /// new copy of that entry.
-fn accepted_cargo(
+fn accepted_content(
     ctx: &SceneContext<'_>,
     counts: &[ReplicaCount],
     sent: &SentMessage<'_, Raft>,

@@ -58,7 +58,7 @@ pub(super) fn draw(raft: &Raft, shot: &Shot<'_, Raft>, room: Room) -> Option<Sce
     let layout = Layout::new(raft, room)?;
     let (plant, voters) = (Plant::of(raft, shot), raft.latest_voters(shot.world));
     let ctx = SceneContext { raft, shot, layout, plant, voters };
-    let counts = status_lines::counts(&ctx);
+    let counts = status_lines::replica_counts(&ctx);
     let mut scene = Scene::new(room);
     scene.items.extend(factory::items(&ctx));
     scene.items.extend(ctx.servers().map(|(id, server)| node::node(&ctx, id, server)));
@@ -66,9 +66,9 @@ pub(super) fn draw(raft: &Raft, shot: &Shot<'_, Raft>, room: Room) -> Option<Sce
     scene.add(table::table(&ctx, &counts));
     scene.items.extend(observers::items(&ctx));
     scene.items.extend(remarks::item(&ctx));
-    let crack = network::PartitionLine::of(&ctx);
-    network::add_tracks(&ctx, &counts, crack.as_ref(), &mut scene);
-    messages::add_messages(&ctx, &counts, crack.as_ref(), &mut scene);
+    let partition = network::PartitionLine::of(&ctx);
+    network::add_tracks(&ctx, &counts, partition.as_ref(), &mut scene);
+    messages::add_messages(&ctx, &counts, partition.as_ref(), &mut scene);
     scene.summary = ctx.summary();
     scene.verdict = ctx.is_replicated().then(|| ctx.verdict());
     Some(scene)

@@ -139,10 +139,10 @@ fn beside_sensor(ctx: &SceneContext<'_>, end: Point) -> Option<f64> {
 pub(super) fn add_tracks(
     ctx: &SceneContext<'_>,
     counts: &[ReplicaCount],
-    crack: Option<&PartitionLine>,
+    partition: Option<&PartitionLine>,
     scene: &mut Scene,
 ) {
-    for (a, b) in pairs(ctx, crack) {
+    for (a, b) in pairs(ctx, partition) {
         let (key, track) = (format!("{}-{}", a.0, b.0), ctx.layout.track(a, b));
         let is_confirmed = counts.iter().filter(|count| count.is_current).any(|count| {
             [(a, b), (b, a)]
@@ -151,7 +151,7 @@ pub(super) fn add_tracks(
         });
         if ctx.shot.is_cut(a, b) {
             let crossing =
-                crack.filter(|_| b.0 < ctx.raft.nodes).and_then(|it| it.crossing(&track));
+                partition.filter(|_| b.0 < ctx.raft.nodes).and_then(|it| it.crossing(&track));
             match crossing.map(|share| track.at(share)) {
                 Some(at) => scene.add(track.idle(format!("cut-{key}")).shapes([
                     Shape::circle(at, 8.0).solid(BACKGROUND),
@@ -170,17 +170,17 @@ pub(super) fn add_tracks(
             scene.add(track.idle(format!("track-{key}")));
         }
     }
-    if let Some(crack) = crack {
+    if let Some(partition) = partition {
         // Insert the partition line first, so that the crosses on the tracks are drawn over it.
-        scene.items.insert(0, crack.item(ctx));
+        scene.items.insert(0, partition.item(ctx));
         if !ctx.layout.is_narrow() {
-            crack.add_labels(ctx, scene);
+            partition.add_labels(ctx, scene);
         }
     }
 }
 
 /// Returns the connections to draw, each with the lower id first.
-fn pairs(ctx: &SceneContext<'_>, crack: Option<&PartitionLine>) -> Vec<(NodeId, NodeId)> {
+fn pairs(ctx: &SceneContext<'_>, partition: Option<&PartitionLine>) -> Vec<(NodeId, NodeId)> {
     let (raft, mut pairs) = (ctx.raft, Vec::new());
     for (id, server) in ctx.servers() {
         match &server.role {
@@ -191,7 +191,7 @@ fn pairs(ctx: &SceneContext<'_>, crack: Option<&PartitionLine>) -> Vec<(NodeId, 
             }
             Role::Follower(_) | Role::Halted => {}
         }
-        let is_cut = |other: &NodeId| crack.is_none() && ctx.shot.is_cut(id, *other);
+        let is_cut = |other: &NodeId| partition.is_none() && ctx.shot.is_cut(id, *other);
         pairs.extend(raft.others(id).filter(is_cut).map(|other| (id, other)));
     }
     let clients = (1..=raft.sensors).map(|number| raft.sensor(number)).chain([raft.operators()]);
@@ -201,7 +201,7 @@ fn pairs(ctx: &SceneContext<'_>, crack: Option<&PartitionLine>) -> Vec<(NodeId, 
         if !ctx.is_replicated() {
             let is_wired = id != raft.operators() || has_asked;
             pairs.extend(raft.listeners(id).filter(|_| is_wired).map(|node| (node, id)));
-        } else if has_asked || (ctx.shot.is_cut(client.leader, id) && crack.is_none()) {
+        } else if has_asked || (ctx.shot.is_cut(client.leader, id) && partition.is_none()) {
             pairs.push((client.leader, id));
         }
     }

@@ -107,7 +107,7 @@ fn countdown_arc(
             Some(("lease", arc(left.min(1.0), Color::Answer)))
         }
         Role::Follower(_) | Role::Candidate(_) => {
-            let left = ctx.shot.trace.wait(id, ctx.shot.event)?.left(ctx.shot.now());
+            let left = ctx.shot.trace.countdown(id, ctx.shot.event)?.left(ctx.shot.now());
             Some(("timer", arc(left, if left < 0.25 { Color::Warn } else { Color::Edge })))
         }
     }
@@ -170,7 +170,7 @@ fn second_line(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<It
 fn vote_dots(center: Point, votes: usize, voters: Voters) -> Item {
     let (count, majority) = (voters.count(), voters.majority());
     let frame = Rect::around(center, 14.0 * count as f64 + 8.0, 15.0);
-    let pip = |at: usize| {
+    let dot = |at: usize| {
         let x = 7.0 + 14.0 * at as f64 + if at < majority { 0.0 } else { 8.0 };
         let edge = if at < majority { Color::Answer } else { Color::Soft };
         let fill = if at < votes { Color::Answer } else { Color::Panel };
@@ -179,7 +179,7 @@ fn vote_dots(center: Point, votes: usize, voters: Voters) -> Item {
     let bar = Shape::path(frame.at(14.0 * majority as f64 + 4.0, 0.0), "M0 0v15");
     Item::new("votes", frame)
         .shape(Shape::rect(frame, 6.0).solid(BACKGROUND))
-        .shapes((0..count).map(pip))
+        .shapes((0..count).map(dot))
         .shape(bar)
 }
 

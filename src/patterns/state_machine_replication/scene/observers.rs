@@ -60,7 +60,7 @@ fn frame(ctx: &SceneContext<'_>, center: Point, width: f64) -> (Rect, Point) {
 }
 
 fn stream(ctx: &SceneContext<'_>) -> Item {
-    let (id, center) = (ctx.raft.stream(), ctx.layout.listeners[0]);
+    let (id, center) = (ctx.raft.stream(), ctx.layout.observers[0]);
     let (name, width, height) =
         if ctx.layout.is_narrow() { ("Stream", 74.0, 22.0) } else { ("Event stream", 86.0, 34.0) };
     let ((frame, baseline), belt) =
@@ -84,7 +84,7 @@ fn stream(ctx: &SceneContext<'_>) -> Item {
 }
 
 fn database(ctx: &SceneContext<'_>) -> Item {
-    let (id, center) = (ctx.raft.database(), ctx.layout.listeners[1]);
+    let (id, center) = (ctx.raft.database(), ctx.layout.observers[1]);
     let (frame, baseline) = frame(ctx, center, 64.0);
     let scale = if ctx.layout.is_narrow() { 0.6 } else { 1.0 };
     let drum = Shape::path(center, CYLINDER).scaled(scale).fill(Color::METAL);
@@ -127,11 +127,12 @@ fn operator_card(ctx: &SceneContext<'_>) -> Option<(&'static str, String, Color)
 }
 
 fn operator(ctx: &SceneContext<'_>) -> Item {
-    let (center, known) = (ctx.layout.listeners[2], operator_card(ctx));
-    let is_wrong = known.as_ref().is_some_and(|(.., color)| *color == Color::Bad);
+    let (center, content) = (ctx.layout.observers[2], operator_card(ctx));
+    let is_wrong = content.as_ref().is_some_and(|(.., color)| *color == Color::Bad);
     if ctx.layout.is_narrow() {
         let (frame, baseline) = frame(ctx, center, 74.0);
-        let (label, color) = known.map_or(("Operator".to_string(), Color::Soft), |it| (it.1, it.2));
+        let (label, color) =
+            content.map_or(("Operator".to_string(), Color::Soft), |it| (it.1, it.2));
         let mouth =
             if is_wrong { "M-5-1v.5M5-1v.5M-4 8q4-4 8 0" } else { "M-5-1v.5M5-1v.5M-3 7h6" };
         return Item::new("operator", frame).shapes([
@@ -144,7 +145,7 @@ fn operator(ctx: &SceneContext<'_>) -> Item {
     let (feet, mood) = (center.offset(0.0, 20.0), if is_wrong { Mood::Sad } else { Mood::Plain });
     let person = things::person("operator", feet, "Operator", (Color::Id(2), Outfit::Casual), mood);
     let mut item = person.shape(Shape::path(feet, HELMET).fill(Color::GOLD));
-    if let Some((heading, label, color)) = known {
+    if let Some((heading, label, color)) = content {
         let width = text::width(&label, MIN_SIZE).max(text::width(heading, MIN_SIZE)) + 12.0;
         let card = Rect::new(center.x + 31.0, center.y - 16.0, width, 38.0);
         let heading = Shape::text(card.at(width / 2.0, 15.0), heading, MIN_SIZE);
@@ -161,7 +162,7 @@ fn operator(ctx: &SceneContext<'_>) -> Item {
 /// Returns the operator's question after two different answers, if there is room below the table.
 fn speech(ctx: &SceneContext<'_>) -> Option<Item> {
     let OperatorUpdate::Contradiction(first, second) = ctx.plant.update? else { return None };
-    let (table, head) = (ctx.layout.grid.frame, ctx.layout.listeners[2].offset(0.0, -50.0));
+    let (table, head) = (ctx.layout.grid.frame, ctx.layout.observers[2].offset(0.0, -50.0));
     let slot = Rect::new(table.x, head.y - 52.0, 216.0, 52.0);
     if ctx.layout.is_narrow() || slot.y < table.bottom() + 4.0 {
         return None;

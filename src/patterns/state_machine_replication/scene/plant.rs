@@ -68,7 +68,7 @@ pub(super) enum OperatorUpdate {
 pub(super) struct Plant {
     view: View,
     /// The send time of the earliest alert that has not been applied yet.
-    hot_since: Option<Time>,
+    overheating_since: Option<Time>,
     /// The duration of the last overheating period that has ended.
     pub overheated: Option<Span>,
     /// The angle of the large gear, in degrees.
@@ -84,30 +84,30 @@ pub(super) struct Plant {
 impl Plant {
     pub fn of(raft: &Raft, shot: &Shot<'_, Raft>) -> Plant {
         let (cast, operator) = (shot.world.slots().len(), raft.operators());
-        let (view, asked, tries) = (View::default(), vec![None; cast], vec![0; cast]);
+        let (view, last_request, tries) = (View::default(), vec![None; cast], vec![0; cast]);
         let mut plant = Plant {
             view,
-            hot_since: None,
+            overheating_since: None,
             overheated: None,
             angle: 0.0,
-            last_request: asked,
+            last_request,
             tries,
             update: None,
         };
         let (mut applied, mut since) = (vec![0; cast], Time(0));
         // For each `Status`, whether the machine has had it since the operator's last request.
-        let mut had = [false; 3];
+        let mut had_status = [false; 3];
         for (event, who, note) in shot.notes() {
             match note {
                 Note::Asked { ask, .. } => {
                     plant.last_request[who.index()] = Some(*ask);
                     plant.tries[who.index()] = 1;
                     if *ask == Action::Alert {
-                        plant.hot_since.get_or_insert(shot.trace.record(*event).time);
+                        plant.overheating_since.get_or_insert(shot.trace.record(*event).time);
                     }
                     if *who == operator {
-                        (had, plant.update) = ([false; 3], None);
-                        had[plant.view.status as usize] = true;
+                        (had_status, plant.update) = ([false; 3], None);
+                        had_status[plant.view.status as usize] = true;
                     }
                 }
                 Note::AsksAgain { .. } => plant.tries[who.index()] += 1,
@@ -119,12 +119,13 @@ impl Plant {
                     plant.turn_gears(time.since(std::mem::replace(&mut since, time)).as_ms());
                     plant.view = plant.view.after(request.ask);
                     if request.ask == Action::Alert {
-                        plant.overheated = plant.hot_since.take().map(|start| time.since(start));
+                        plant.overheated =
+                            plant.overheating_since.take().map(|start| time.since(start));
                     }
-                    had[plant.view.status as usize] = true;
+                    had_status[plant.view.status as usize] = true;
                 }
                 Note::Answered { ask, view: View { status, .. }, .. } if *who == operator => {
-                    let is_stale = *ask == Action::Read && !had[*status as usize];
+                    let is_stale = *ask == Action::Read && !had_status[*status as usize];
                     plant.update =
                         Some(if is_stale { OperatorUpdate::Stale } else { OperatorUpdate::Reply }(
                             *status,
@@ -147,7 +148,9 @@ impl Plant {
 
     pub fn condition(&self) -> Condition {
         match self.view.status {
-            Status::Running | Status::Slowed if self.hot_since.is_some() => Condition::Overheating,
+            Status::Running | Status::Slowed if self.overheating_since.is_some() => {
+                Condition::Overheating
+            }
             status => status.into(),
         }
     }

@@ -16,7 +16,7 @@ use crate::sim::NodeId;
 use std::ops::Range;
 
 /// The minimum width of a column that shows only a term.
-const DENSE: f64 = 22.0;
+const DENSE_COLUMN_WIDTH: f64 = 22.0;
 
 /// The range of log indexes that the table shows. If the longest log does not fit, the range ends
 /// with that log's last entry.
@@ -42,7 +42,8 @@ impl Window {
             a.term(index).zip(b.term(index)).is_some_and(|(a, b)| a != b)
         };
         let is_dense = logs.iter().any(|a| logs.iter().any(|b| conflict(a, b)));
-        let columns = if is_dense { (grid.cells.width / DENSE) as u32 } else { grid.columns };
+        let columns =
+            if is_dense { (grid.cells.width / DENSE_COLUMN_WIDTH) as u32 } else { grid.columns };
         let (first, cell) =
             (longest.saturating_sub(columns) + 1, grid.cells.width / f64::from(columns));
         Window { first, columns, cell, is_dense, left: grid.cells.x }
@@ -76,8 +77,8 @@ pub(super) fn row(
     counts: &[ReplicaCount],
 ) -> Item {
     let grid = &ctx.layout.grid;
-    let y = grid.cells.y + f64::from(id.0) * grid.pitch;
-    let frame = Rect::new(grid.frame.x, y, grid.frame.width, grid.pitch);
+    let y = grid.cells.y + f64::from(id.0) * grid.row_height;
+    let frame = Rect::new(grid.frame.x, y, grid.frame.width, grid.row_height);
     let (is_down, middle) = (ctx.is_down(id), frame.center().y);
     let name = Shape::label(Point::new(grid.cells.x - 9.0, middle), letter(id), 15.0);
     let mut row = Item::new(format!("row-{}", letter(id)), frame).part_of(id);
@@ -94,7 +95,7 @@ pub(super) fn row(
     row = row.child(Item { opacity, ..Item::new("log", cells).children(tiles) });
     let checked = counts.iter().filter(|it| it.is_current && it.stored.contains(&id));
     for count in checked.filter(|it| window.indexes().contains(&it.index)) {
-        let radius = (grid.pitch / 6.4).max(4.5);
+        let radius = (grid.row_height / 6.4).max(4.5);
         let at = Point::new(window.right_edge(count.index) - 4.0, y + 2.5);
         let check =
             Item::new(format!("stored-{}-{}", count.leader.0, count.index), frame).shapes([
@@ -191,13 +192,13 @@ fn tile(key: String, cell: Rect, entry: &Entry, entry_state: EntryState) -> Item
         EntryState::Committed => outline.fill(color.tint()),
         EntryState::Removed => outline.fill(color.tint()).dash(Dash::Dashed),
     };
-    let is_dense = cell.width < 2.0 * DENSE;
+    let is_dense = cell.width < 2.0 * DENSE_COLUMN_WIDTH;
     let name = if is_dense { entry.term.to_string() } else { names::entry(entry) };
     // A reading that is too long drops its space, and then its unit.
     let tight = name.replace(' ', "");
     let wordings = [name.as_str(), &tight, name.split(' ').next().unwrap_or_default(), ""];
-    let room = if is_dense { cell.width - 1.0 } else { (cell.width - 7.0).max(47.0) };
-    let first = text::first_fitting(&wordings, MIN_SIZE, room);
+    let max_width = if is_dense { cell.width - 1.0 } else { (cell.width - 7.0).max(47.0) };
+    let first = text::first_fitting(&wordings, MIN_SIZE, max_width);
     let second = match entry.what {
         _ if is_dense || cell.height < 32.0 || entry.term == 0 => String::new(),
         Payload::Voters(voters) => letters(voters).replace(' ', ""),

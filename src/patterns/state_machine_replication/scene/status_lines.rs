@@ -32,7 +32,7 @@ pub(super) struct StatusLine {
     /// Alternative wordings of the explanation, longest first. The first that fits is shown.
     pub wordings: Vec<String>,
     pub color: Color,
-    pub icon: Sign,
+    pub sign: Sign,
 }
 
 fn line<const N: usize>(
@@ -46,7 +46,7 @@ fn line<const N: usize>(
         figure,
         wordings: wordings.map(String::from).into(),
         color,
-        icon: sign,
+        sign,
     }
 }
 
@@ -61,7 +61,7 @@ fn share(count: usize, voters: Voters) -> String {
 /// Returns each leader's replica count for one entry. If the leader has just committed an entry,
 /// that entry is counted. Otherwise it is the next entry to commit, or the last entry if all are
 /// committed.
-pub(super) fn counts(ctx: &SceneContext<'_>) -> Vec<ReplicaCount> {
+pub(super) fn replica_counts(ctx: &SceneContext<'_>) -> Vec<ReplicaCount> {
     let count = |(leader, server): (NodeId, &Server)| {
         let before = ctx.shot.before.node(leader).server()?.commit;
         let is_fresh = before < server.commit;
@@ -99,12 +99,12 @@ pub(super) fn votes(ctx: &SceneContext<'_>, server: &Server) -> Option<usize> {
 
 /// Returns what remains of a leader's lease by its own clock.
 pub(super) fn lease_left(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Span> {
-    server.lead()?.lease.0.left(ctx.shot.world.slot(id).clock.stopwatch(ctx.shot.now()))
+    server.lead()?.lease.0.left(ctx.shot.world.slot(id).clock.monotonic(ctx.shot.now()))
 }
 
 /// Returns the log truncations at the current instant, each as (node, index of the first removed
 /// entry, removed entries).
-pub(super) fn removed<'s>(ctx: &SceneContext<'s>) -> Vec<(NodeId, u32, &'s [Entry])> {
+pub(super) fn truncations<'s>(ctx: &SceneContext<'s>) -> Vec<(NodeId, u32, &'s [Entry])> {
     let recent = ctx.shot.notes().iter().rev();
     let recent = recent.take_while(|it| ctx.shot.trace.record(it.0).time == ctx.shot.now());
     let cuts = recent.filter_map(|(_, who, note)| match note {
@@ -129,8 +129,8 @@ pub(super) fn lines(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Vec<Stat
         lines.extend(read(ctx, id, server).or_else(|| lease(ctx, id, server)));
     }
     if lines.is_empty() && ctx.leaders().next().is_none() {
-        let words = ["new inputs must wait", "inputs wait"];
-        lines.push(line("no-leader", "no leader".to_string(), words, PENDING));
+        let wording = ["new inputs must wait", "inputs wait"];
+        lines.push(line("no-leader", "no leader".to_string(), wording, PENDING));
     }
     lines.extend(membership(ctx));
     lines.extend(failures(ctx));
@@ -139,17 +139,17 @@ pub(super) fn lines(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Vec<Stat
 }
 
 fn overwritten(ctx: &SceneContext<'_>) -> Option<StatusLine> {
-    let removed = removed(ctx);
+    let removed = truncations(ctx);
     let (_, index, entries) = removed.first()?;
     let is_same = |it: &&(NodeId, u32, &[Entry])| it.1 == *index && it.2.first() == entries.first();
     let nodes: Vec<String> =
         removed.iter().rev().filter(is_same).map(|it| letter(it.0).to_string()).collect();
-    let words = format!("removed from {}", listed(&nodes));
+    let wording = format!("removed from {}", listed(&nodes));
     let age = if ctx.shot.has_cue(OVERWRITTEN) { "old " } else { "" };
     Some(line(
         "removed",
         format!("{age}{}", names::entry(entries.first()?)),
-        [&words, "removed"],
+        [&wording, "removed"],
         BAD,
     ))
 }
@@ -157,12 +157,12 @@ fn overwritten(ctx: &SceneContext<'_>) -> Option<StatusLine> {
 fn elections(ctx: &SceneContext<'_>) -> Vec<StatusLine> {
     let election = |(id, server): (NodeId, &Server)| {
         let figure = share(votes(ctx, server)?, ctx.raft.voters(server));
-        let (words, style) = if server.lead().is_some() {
+        let (wording, style) = if server.lead().is_some() {
             (format!("votes: {} leads term {}", letter(id), server.term), GOOD)
         } else {
             (format!("votes for {} in term {}", letter(id), server.term), PENDING)
         };
-        Some(line(&format!("votes-{}", id.0), figure, [&words, "votes"], style))
+        Some(line(&format!("votes-{}", id.0), figure, [&wording, "votes"], style))
     };
     ctx.servers().filter(|(id, _)| !ctx.is_down(*id)).filter_map(election).collect()
 }
@@ -212,8 +212,8 @@ fn read(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<StatusLin
     let round = lead.reads.first()?.round;
     let confirms = |it: &NodeId| lead.peers.get(it).map_or(*it == id, |peer| peer.round >= round);
     let figure = share(voters.iter().filter(confirms).count(), voters);
-    let words = format!("confirm {} for a read", letter(id));
-    Some(line(&format!("read-{}", id.0), figure, [&words, "for a read"], PENDING))
+    let wording = format!("confirm {} for a read", letter(id));
+    Some(line(&format!("read-{}", id.0), figure, [&wording, "for a read"], PENDING))
 }
 
 fn lease(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<StatusLine> {
@@ -238,11 +238,11 @@ fn membership(ctx: &SceneContext<'_>) -> Option<StatusLine> {
 
 fn failures(ctx: &SceneContext<'_>) -> Option<StatusLine> {
     let working = ctx.voters.iter().filter(|id| ctx.is_working(*id)).count();
-    let (words, style) = if working >= ctx.voters.majority() {
+    let (wording, style) = if working >= ctx.voters.majority() {
         ("nodes up: a majority", GOOD)
     } else {
         ("nodes up: no majority", BAD)
     };
     let figure = share(working, ctx.voters);
-    (working < ctx.voters.count()).then(|| line("running", figure, [words, "nodes up"], style))
+    (working < ctx.voters.count()).then(|| line("running", figure, [wording, "nodes up"], style))
 }

@@ -25,7 +25,7 @@ pub(super) fn table(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Item {
         table = table.child(slots(ctx, &window)).children(column(ctx, &window, counts));
     }
     table = table.children(headings(ctx, &window));
-    let removed = status_lines::removed(ctx);
+    let removed = status_lines::truncations(ctx);
     let rows = ctx.servers().map(|(id, server)| {
         let removed = removed.iter().find(|it| it.0 == id).map(|it| (it.1, it.2));
         row::row(ctx, &window, (id, server), removed, counts)
@@ -51,10 +51,10 @@ fn column(ctx: &SceneContext<'_>, window: &Window, counts: &[ReplicaCount]) -> O
 /// Returns the empty slots of all logs as one shape.
 fn slots(ctx: &SceneContext<'_>, window: &Window) -> Item {
     let grid = &ctx.layout.grid;
-    let (width, height) = (window.cell as i32 - 10, grid.pitch as i32 - 10);
+    let (width, height) = (window.cell as i32 - 10, grid.row_height as i32 - 10);
     let mut d = String::new();
     for row in 0..ctx.raft.nodes {
-        let y = (f64::from(row) * grid.pitch) as i32 + 5;
+        let y = (f64::from(row) * grid.row_height) as i32 + 5;
         for column in 0..window.columns {
             let x = (f64::from(column) * window.cell) as i32 + 5;
             d += &format!("M{x} {y}h{width}v{height}h-{width}z");
@@ -94,7 +94,7 @@ fn commit_line(ctx: &SceneContext<'_>, window: &Window, title: &str) -> Option<I
     if last == 0 || last + 1 < window.first {
         return None;
     }
-    let removed = status_lines::removed(ctx);
+    let removed = status_lines::truncations(ctx);
     let mut item = Item::new("commit-line", grid.frame).backdrop();
     let (mut previous, mut y) = (window.right_edge(last), grid.cells.y);
     let bar = |frame: Rect| Shape::rect(frame.grown(1.2), 1.2).solid(Color::Ink);
@@ -118,9 +118,9 @@ fn commit_line(ctx: &SceneContext<'_>, window: &Window, title: &str) -> Option<I
             .right_edge((window.first..=last).find(conflicts).map_or(last, |index| index - 1));
         item = item.shapes([
             bar(Rect::new(x.min(previous), y, (x - previous).abs(), 0.0)),
-            bar(Rect::new(x, y, 0.0, grid.pitch)),
+            bar(Rect::new(x, y, 0.0, grid.row_height)),
         ]);
-        (previous, y) = (x, y + grid.pitch);
+        (previous, y) = (x, y + grid.row_height);
     }
     Some(item)
 }
@@ -148,14 +148,14 @@ fn footer(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Vec<Item> {
 }
 
 fn footer_line(line: &StatusLine, slot: Rect) -> Item {
-    let pill = Rect { width: things::chip_width(&line.figure, Some(line.icon)), ..slot };
+    let pill = Rect { width: things::chip_width(&line.figure, Some(line.sign)), ..slot };
     let wordings = Vec::from_iter(line.wordings.iter().map(String::as_str).chain([""]));
     let label = text::first_fitting(&wordings, MIN_SIZE, slot.width - pill.width - 8.0);
     let label = Shape::label(pill.at(pill.width + 8.0, slot.height / 2.0), label, MIN_SIZE);
     let figure = Shape::label(pill.center().offset(9.0, 0.0), line.figure.clone(), MIN_SIZE);
     Item::new(line.key.clone(), slot).shapes([
         Shape::rect(pill, 7.0).tinted(line.color).stroke(line.color, 1.0),
-        line.icon.shape(pill.at(14.0, slot.height / 2.0), line.color, 0.75),
+        line.sign.shape(pill.at(14.0, slot.height / 2.0), line.color, 0.75),
         figure.fill(line.color).counting(),
         label.anchor(Anchor::Start).fill(line.color),
     ])

@@ -17,7 +17,7 @@ fn part(id: &str, room: Room) -> Scene {
     stage::scene(&run::<Raft>(chapter.query), part.event, room, &direction).expect("a scene")
 }
 
-fn at(trace: &Trace, event: u32) -> Scene {
+fn scene_at(trace: &Trace, event: u32) -> Scene {
     stage::scene(trace, event, Room::Wide, &Direction::default()).expect("a scene")
 }
 
@@ -26,9 +26,9 @@ fn events<'t>(trace: &'t Trace, fact: &'t str) -> impl DoubleEndedIterator<Item 
 }
 
 /// Returns the scene at the first event of a run that announces `fact`.
-fn first(query: &str, fact: &str) -> Scene {
+fn first_scene_with(query: &str, fact: &str) -> Scene {
     let trace = run::<Raft>(query);
-    at(&trace, events(&trace, fact).next().expect(fact))
+    scene_at(&trace, events(&trace, fact).next().expect(fact))
 }
 
 fn text_of(item: &Item) -> String {
@@ -108,8 +108,8 @@ fn the_larger_rooms_spell_out_counts_and_retries() {
         ("consistency-first", "remark", "4 tries, but the ALERT is applied once"),
     ] {
         for room in [Room::Wide, Room::Presenting] {
-            let words = item_text(&part(id, room), key);
-            assert!(words.contains(expected), "{id} {room:?}: {words}");
+            let text = item_text(&part(id, room), key);
+            assert!(text.contains(expected), "{id} {room:?}: {text}");
         }
     }
 }
@@ -136,11 +136,11 @@ fn the_durations_in_the_texts_are_those_of_the_runs() {
 #[test]
 fn the_offered_runs_commit_the_alert_during_the_partition_and_only_once() {
     let runs = STORYBOARD.chapters[2].parts.last().expect("a part").runs;
-    let scene = first(runs[0].1, "machine-stops");
+    let scene = first_scene_with(runs[0].1, "machine-stops");
     assert!(scene.item("crack").is_some() && item_text(&scene, "machine") == "shut down");
     let trace = run::<Raft>(runs[1].1);
     assert_eq!(events(&trace, "answers-again").count(), 1);
-    assert_eq!(item_text(&at(&trace, trace.last()), "row-C").matches("ALERT").count(), 1);
+    assert_eq!(item_text(&scene_at(&trace, trace.last()), "row-C").matches("ALERT").count(), 1);
 }
 
 #[test]
@@ -159,8 +159,8 @@ fn each_variant_shows_its_own_state() {
         ("read-index", "takes-read", "logs", "1 of 5 confirm C for a read"),
         ("subscribers", "machine-slows", "machine", "slowed"),
     ] {
-        let words = item_text(&first(experiment(id), fact), key);
-        assert!(words.contains(expected), "{id}: {words}");
+        let text = item_text(&first_scene_with(experiment(id), fact), key);
+        assert!(text.contains(expected), "{id}: {text}");
     }
 }
 
@@ -168,7 +168,7 @@ fn each_variant_shows_its_own_state() {
 fn a_stale_read_is_marked_at_the_operator() {
     for (query, is_stale) in [(lease::SLOW_LEADER, true), (lease::SLOW_LEADER_ALLOWED, false)] {
         let trace = run::<Raft>(query);
-        let scene = at(&trace, events(&trace, "read-answered").next_back().expect("a read"));
+        let scene = scene_at(&trace, events(&trace, "read-answered").next_back().expect("a read"));
         assert_eq!(item_text(&scene, "operator").contains("stale read"), is_stale, "{query}");
     }
 }
@@ -176,7 +176,7 @@ fn a_stale_read_is_marked_at_the_operator() {
 #[test]
 fn the_logs_of_figure_7_are_shown_whole_as_in_the_paper() {
     let trace = run::<Raft>(paper::FIGURE_7);
-    let scene = at(&trace, events(&trace, "leads").next_back().expect("an election"));
+    let scene = scene_at(&trace, events(&trace, "leads").next_back().expect("an election"));
     assert_eq!(item_text(&scene, "row-F"), "F 1 1 1 2 2 2 3 3 3 3 3");
     assert_eq!(item_text(&scene, "row-G"), "G 1 1 1 4 4 5 5 6 6 6 8");
 }
@@ -187,7 +187,7 @@ fn the_machine_stays_reset_when_a_restarted_node_replays_the_alert() {
     let trace = run::<Raft>(script);
     let replay = events(&trace, "machine-stops").next_back().expect("a replay");
     assert!(replay > events(&trace, "restarts").next().expect("a restart"));
-    assert_eq!(item_text(&at(&trace, replay), "machine"), "running");
+    assert_eq!(item_text(&scene_at(&trace, replay), "machine"), "running");
 }
 
 #[test]
@@ -199,11 +199,11 @@ fn the_verdict_is_red_exactly_when_the_alert_cannot_be_committed() {
         "1ms.split.A,B~1ms.crash.E",
     ] {
         let trace = run::<Raft>(&format!("skip=all&do={faults}~400ms.alert.S1"));
-        let (_, color) = at(&trace, trace.last()).verdict.expect("a verdict");
+        let (_, color) = scene_at(&trace, trace.last()).verdict.expect("a verdict");
         assert_eq!(color == Color::Bad, events(&trace, "commits").next().is_none(), "{faults}");
     }
-    let (words, _) = part("elected", Room::Wide).verdict.expect("a verdict");
-    assert_eq!(words, "Majority: 3 of 5, tolerates 2 failures");
+    let (text, _) = part("elected", Room::Wide).verdict.expect("a verdict");
+    assert_eq!(text, "Majority: 3 of 5, tolerates 2 failures");
     assert_eq!(part("two-nodes", Room::Wide).verdict, None);
 }
 

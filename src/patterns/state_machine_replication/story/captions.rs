@@ -35,7 +35,7 @@ fn command(now: &Now<'_>) -> Option<String> {
     if *command == Command::Repair && !is_repaired {
         return Some(text::needs_no_repair(&name(now, who)));
     }
-    Some(text::asked(&name(now, who), command))
+    Some(text::command_caption(&name(now, who), command))
 }
 
 /// Returns the caption of the reply to an alert. It names the nodes that have applied the alert by

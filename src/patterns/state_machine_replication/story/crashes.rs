@@ -39,9 +39,9 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
     }
     all.push(part("unreadable", unreadable));
     if is_replicated {
-        all.push(part("complete", complete));
+        all.push(part("complete", log_restored));
     }
-    all.push(part("repeated", repeated));
+    all.push(part("repeated", duplicate_request));
     if raft.mistake != Mistake::None || !raft.off.is_empty() {
         all.push(part("broken-rule", broken_rule));
     }
@@ -119,9 +119,9 @@ fn crash_of(now: &Now<'_>, leader: bool) -> Option<String> {
     let (others, led) = (survivors(now), server.lead().map(|_| server.term));
     let is_replicated = now.protocol.replication == Replication::Raft;
     let cluster = cluster(now, now.protocol.latest_voters(now.world));
-    let is_vacancy =
+    let is_failover =
         led.is_some() && matches!(others, Survivors::Majority(_) | Survivors::Separated(_));
-    (is_vacancy == leader)
+    (is_failover == leader)
         .then(|| text::crash((who, led), on_disk(server), is_replicated, (others, cluster)))
 }
 
@@ -315,14 +315,14 @@ fn unreadable(now: &Now<'_>) -> Option<String> {
     })
 }
 
-fn complete(now: &Now<'_>) -> Option<String> {
+fn log_restored(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
-        Note::Restored { .. } => Some(text::complete(who)),
+        Note::Restored { .. } => Some(text::log_restored(who)),
         _ => None,
     })
 }
 
-fn repeated(now: &Now<'_>) -> Option<String> {
+fn duplicate_request(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| {
         let (request, how) = match note {
             Note::Duplicate { request } => (request, Duplicate::InLog),
@@ -332,7 +332,7 @@ fn repeated(now: &Now<'_>) -> Option<String> {
             }
             _ => return None,
         };
-        Some(text::repeated(who, request.ask, how))
+        Some(text::duplicate_request(who, request.ask, how))
     })
 }
 
@@ -340,9 +340,9 @@ fn repeated(now: &Now<'_>) -> Option<String> {
 fn broken_rule(now: &Now<'_>) -> Option<String> {
     // The history grows only in a step that emits a note. In any other step, a guarantee that reads
     // only the history cannot change, so skip its check.
-    let grew = now.notes().next().is_some();
-    let broken = guarantees::of(now.protocol).into_iter().find_map(|guarantee| {
-        let is_due = grew || guarantee.scope == Scope::World;
+    let has_notes = now.notes().next().is_some();
+    let broken = guarantees::for_settings(now.protocol).into_iter().find_map(|guarantee| {
+        let is_due = has_notes || guarantee.scope == Scope::World;
         if guarantee.when != When::Always || !is_due {
             return None;
         }

@@ -105,15 +105,15 @@ fn no_winner(now: &Now<'_>) -> Option<String> {
     if now.world.history().leaders.contains_key(&term) {
         return None;
     }
-    let mut refused = Refusals::default();
+    let mut refusals = Refusals::default();
     for voter in voters_of(now, who)?.iter() {
         match now.world.history().refusal(who, term, voter) {
-            Some(Refusal::Voted(_)) => refused.voted.push(voter),
-            Some(Refusal::LogBehind) => refused.log_behind.push(voter),
+            Some(Refusal::Voted(_)) => refusals.voted.push(voter),
+            Some(Refusal::LogBehind) => refusals.log_behind.push(voter),
             _ => {}
         }
     }
-    Some(text::no_winner(who, term, how, &refused))
+    Some(text::no_winner(who, term, how, &refusals))
 }
 
 fn rejected(now: &Now<'_>) -> Option<String> {
@@ -130,7 +130,7 @@ fn rejected(now: &Now<'_>) -> Option<String> {
                 Refusal::HearsLeader => RefusalReason::HearsLeader,
                 Refusal::Restarted => RefusalReason::Restarted,
                 Refusal::Voted(other) => RefusalReason::Voted(*other),
-                Refusal::LogBehind if voter.vouches() > voter.log.last() => {
+                Refusal::LogBehind if voter.last_for_voting() > voter.log.last() => {
                     RefusalReason::LostLogAhead
                 }
                 Refusal::LogBehind if now.protocol.preserves_committed_entries() => {

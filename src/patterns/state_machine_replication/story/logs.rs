@@ -34,7 +34,7 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
 pub(super) fn failure_parts(raft: &Raft) -> Vec<Beat<Raft>> {
     let mut all = Vec::new();
     if raft.nodes > 1 {
-        all.extend([part("lacks", lacks), part("cut", cut)]);
+        all.extend([part("lacks", mismatch), part("cut", truncation)]);
     }
     if raft.nodes > 1 && raft.is_enabled(Line::OwnTerm) {
         all.push(part("old-term", old_term));
@@ -75,13 +75,13 @@ fn appends(now: &Now<'_>) -> Option<String> {
     };
     let receivers: Vec<NodeId> = now.protocol.others(who).filter(receives_entry).collect();
     let server = now.world.node(who).server()?;
-    let fresh = match (server.applied >= index, server.commit >= index) {
+    let outcome = match (server.applied >= index, server.commit >= index) {
         (false, _) => AppendOutcome::NotApplied,
         (true, true) => AppendOutcome::Alone,
         (true, false) => AppendOutcome::AtOnce,
     };
     let others = now.protocol.others(who).count();
-    Some(text::appends(who, (ask, index), (&receivers, others), fresh))
+    Some(text::appends(who, (ask, index), (&receivers, others), outcome))
 }
 
 /// Whether to ask the learner when the leader will apply the new entry. The entry must not be
@@ -162,14 +162,14 @@ fn commits(now: &Now<'_>) -> Option<String> {
     };
     let have = copies(now, voters, index, server.log.term(index)?);
     let replicas = replicas.unwrap_or(voters.majority()).min(have);
-    let commits = match now.protocol.nodes {
+    let basis = match now.protocol.nodes {
         1 => CommitBasis::Alone,
         _ if voters.iter().eq([who]) => CommitBasis::OnlyVoter,
         _ if have < voters.majority() => CommitBasis::TooEarly(have),
         _ if now.protocol.preserves_committed_entries() => CommitBasis::Safe(replicas),
         _ => CommitBasis::Unprotected(replicas),
     };
-    Some(text::commits(who, index, cluster(now, voters), commits))
+    Some(text::commits(who, index, cluster(now, voters), basis))
 }
 
 /// Matches when at least two nodes are running and all of them have applied the same request.
@@ -193,10 +193,10 @@ fn applied(now: &Now<'_>) -> Option<String> {
     Some(text::applied(servers.len(), &name(now, *client), number, knows_commit, same))
 }
 
-fn lacks(now: &Now<'_>) -> Option<String> {
+fn mismatch(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Mismatch { at, hint } => {
-            Some(text::lacks(who, *at, hint.index, is_in_flight(now, who, *at)))
+            Some(text::mismatch(who, *at, hint.index, is_in_flight(now, who, *at)))
         }
         _ => None,
     })
@@ -234,11 +234,11 @@ fn truncation_effect(now: &Now<'_>, from: u32, entries: &[Entry]) -> TruncationE
     }
 }
 
-fn cut(now: &Now<'_>) -> Option<String> {
+fn truncation(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Cut { from, entries } => {
             let is_replaced = now.world.node(who).server()?.log.last().index >= *from;
-            Some(text::cut(
+            Some(text::truncation(
                 who,
                 entries.len(),
                 *from,

@@ -16,14 +16,14 @@ use crate::patterns::state_machine_replication::voters::{Change, Voters};
 use crate::sim::NodeId;
 
 pub(super) fn parts() -> [Beat<Raft>; 3] {
-    [part("copies", copies), part("voters", voters), part("removed", removed)]
+    [part("copies", catch_up), part("voters", voters), part("removed", removed)]
 }
 
-fn copies(now: &Now<'_>) -> Option<String> {
+fn catch_up(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Reconfigures { change: Change::Add(new), course: ChangeStatus::CopiesFirst } => {
             let leader = now.world.node(who).server()?;
-            Some(text::copies(*new, who, leader.log.last().index))
+            Some(text::catch_up(*new, who, leader.log.last().index))
         }
         _ => None,
     })
@@ -31,7 +31,7 @@ fn copies(now: &Now<'_>) -> Option<String> {
 
 /// If a leader has just appended a configuration, returns the leader, the configuration, its index
 /// and the removed node, if any.
-fn changed(now: &Now<'_>) -> Option<(NodeId, Voters, u32, Option<NodeId>)> {
+fn config_change(now: &Now<'_>) -> Option<(NodeId, Voters, u32, Option<NodeId>)> {
     now.notes().find_map(|(who, note)| match note {
         Note::Counts { voters } => {
             let server = now.world.node(who).server()?;
@@ -51,11 +51,11 @@ fn changed(now: &Now<'_>) -> Option<(NodeId, Voters, u32, Option<NodeId>)> {
 }
 
 fn voters(now: &Now<'_>) -> Option<String> {
-    let (leader, voters, index, gone) = changed(now)?;
-    gone.is_none().then(|| text::voters(leader, voters, index))
+    let (leader, voters, index, removed_node) = config_change(now)?;
+    removed_node.is_none().then(|| text::voters(leader, voters, index))
 }
 
 fn removed(now: &Now<'_>) -> Option<String> {
-    let (leader, voters, index, gone) = changed(now)?;
-    Some(text::removed(leader, gone?, voters, index))
+    let (leader, voters, index, removed_node) = config_change(now)?;
+    Some(text::removed(leader, removed_node?, voters, index))
 }

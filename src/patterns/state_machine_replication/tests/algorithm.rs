@@ -93,7 +93,7 @@ fn check_quorum_is_highlighted_only_when_the_leader_steps_down() {
     };
     let is_highlighted =
         |at: &u32| rules::highlighted_lines(&trace, *at).0.contains(&"quorum-check");
-    let gone: Vec<u32> = (0..=trace.last()).filter(steps_down).collect();
+    let step_downs: Vec<u32> = (0..=trace.last()).filter(steps_down).collect();
     let highlighted: Vec<u32> = (0..=trace.last()).filter(is_highlighted).collect();
-    assert_eq!((gone.len(), &gone), (1, &highlighted));
+    assert_eq!((step_downs.len(), &step_downs), (1, &highlighted));
 }

@@ -12,7 +12,7 @@ use crate::patterns::state_machine_replication::message::Note;
 use crate::patterns::state_machine_replication::state::Role;
 use crate::patterns::state_machine_replication::story::{self, Now};
 use crate::patterns::state_machine_replication::text::story as text;
-use crate::patterns::state_machine_replication::text::{asked, needs_no_repair};
+use crate::patterns::state_machine_replication::text::{command_caption, needs_no_repair};
 use crate::patterns::testing::wording::{common_suffix, difference};
 use crate::sim::NodeId;
 use crate::sim::random::{Random, Tag, below};
@@ -84,9 +84,12 @@ fn a_single_voter_is_singular() {
 fn a_repair_without_effect_says_so() {
     let trace = run(&format!("{BASE_QUERY}&do=400ms.repair.A"));
     let name = trace.name(NodeId(0));
-    let is_shown = |words: &str| trace.records.iter().any(|record| record.text.contains(words));
+    let is_shown = |phrase: &str| trace.records.iter().any(|record| record.text.contains(phrase));
     assert!(is_shown(&needs_no_repair(name)));
-    assert!(!is_shown(&asked(name, &Command::Repair)) && !is_shown(&Command::Repair.to_string()));
+    assert!(
+        !is_shown(&command_caption(name, &Command::Repair))
+            && !is_shown(&Command::Repair.to_string())
+    );
 }
 
 /// Returns three numbers:
@@ -151,7 +154,7 @@ fn rules_off(number: u64) -> String {
 #[test]
 fn captions_are_true_under_the_nemesis_with_several_rules_off() {
     let runs = std::env::var("STORMS").map_or(100, |runs| runs.parse().expect("a number"));
-    let (mut wrong, mut seen) = (Vec::new(), BTreeSet::new());
+    let (mut failures, mut seen) = (Vec::new(), BTreeSet::new());
     for number in 0..runs {
         let nemesis = NemesisRun::new(number, &rules_off(number));
         let mut parts = nemesis.raft.beats();
@@ -162,7 +165,7 @@ fn captions_are_true_under_the_nemesis_with_several_rules_off() {
             let mut texts: Vec<String> = story::caption(now).into_iter().collect();
             texts.extend(now.notes().map(|(_, note)| note.to_string()));
             let mut fail = |what: &str, text: &str| {
-                wrong.push(format!("“{what}”: {text} (storm {number}, {})", now.step.time));
+                failures.push(format!("“{what}”: {text} (storm {number}, {})", now.step.time));
             };
             parts.retain(|part| {
                 // The `broken-rule` part checks every guarantee, which is too slow for whole runs.
@@ -183,13 +186,13 @@ fn captions_are_true_under_the_nemesis_with_several_rules_off() {
                 !["broken-rule", "applied", "all-stopped"].contains(&part.title)
             });
             for text in &texts {
-                let words =
-                    FORBIDDEN.iter().chain(GRAMMAR_ERRORS).filter(|words| text.contains(**words));
-                words.for_each(|words| fail(words, text));
+                let phrase =
+                    FORBIDDEN.iter().chain(GRAMMAR_ERRORS).filter(|phrase| text.contains(**phrase));
+                phrase.for_each(|phrase| fail(phrase, text));
             }
         });
     }
-    assert!(wrong.is_empty(), "{}:\n{}", wrong.len(), one_of_each_kind(&wrong));
+    assert!(failures.is_empty(), "{}:\n{}", failures.len(), one_of_each_kind(&failures));
     let unseen: Vec<_> =
         MORE_PREMISES.iter().map(|it| it.0).filter(|it| !seen.contains(it)).collect();
     assert!(unseen.is_empty(), "these runs never say {unseen:?}");

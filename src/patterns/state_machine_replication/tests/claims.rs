@@ -1,6 +1,6 @@
 //! Checks each of the pattern's numbered claims against the experiments that demonstrate it.
 
-use super::{Played, announces, has_part, link, run};
+use super::{Observed, announces, has_part, link, run};
 use crate::lesson::Latency;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::guarantees::*;
@@ -9,7 +9,7 @@ use crate::patterns::state_machine_replication::measures;
 use crate::patterns::state_machine_replication::message::{Item, Note, Source, Why};
 use crate::patterns::state_machine_replication::text::card as words;
 use crate::patterns::testing::{
-    assert_holds, assert_no_violations, assert_violated, mean, metric, promised, standing,
+    assert_holds, assert_no_violations, assert_violated, mean, metric, promised, property_status,
 };
 use crate::run::Trace;
 use crate::run::trace::{Bar, PropertyStatus};
@@ -17,8 +17,8 @@ use crate::sim::NodeId;
 
 const E: NodeId = NodeId(4);
 
-fn experiment(id: &str) -> Played {
-    Played::new(link(id))
+fn experiment(id: &str) -> Observed {
+    Observed::new(link(id))
 }
 
 /// Returns the terms of the entries in the log of node `code`, `ms` milliseconds into the run.
@@ -64,7 +64,7 @@ fn is_repeated_alert(note: &Note) -> bool {
 
 #[test]
 fn the_default_link_plays_the_scenario() {
-    let story = Played::new("");
+    let story = Observed::new("");
     let trace = &story.trace;
     assert_no_violations(trace);
     let asks = |number: u32, ask: Action| {
@@ -73,31 +73,31 @@ fn the_default_link_plays_the_scenario() {
             if (op.number, *asked) == (number, ask))
         }
     };
-    story.time("C", |note| *note == Note::Leads { term: 1 });
-    story.time("S1", asks(1, Action::Reading(Quantity::Temperature, 71)));
-    story.time("S1", asks(2, Action::Alert));
-    story.time(
+    story.first_time("C", |note| *note == Note::Leads { term: 1 });
+    story.first_time("S1", asks(1, Action::Reading(Quantity::Temperature, 71)));
+    story.first_time("S1", asks(2, Action::Alert));
+    story.first_time(
         "C",
         |note| matches!(note, Note::TakesUp { request, index: 3 } if request.ask == Action::Alert),
     );
-    story.time("C", commits(3));
+    story.first_time("C", commits(3));
     for node in ["A", "B", "C", "D", "E"] {
-        story.time(node, is_shut_down);
+        story.first_time(node, is_shut_down);
     }
-    story.time("E", |note| *note == Note::Back { term: 1, entries: 2 });
-    story.time("DB", |note| {
+    story.first_time("E", |note| *note == Note::Back { term: 1, entries: 2 });
+    story.first_time("DB", |note| {
         matches!(note, Note::Took { number: 1, item: Item::Transition(it) }
             if it.status == Status::ShutDown)
     });
-    story.time("OP", replies_shut_down(1));
-    assert!(matches!(standing(trace, STOPPED), PropertyStatus::Reached(_)));
+    story.first_time("OP", replies_shut_down(1));
+    assert!(matches!(property_status(trace, STOPPED), PropertyStatus::Reached(_)));
     assert_eq!(log(trace, "E", 1_100), "1 1 1 1");
     // The leader crashes, another node takes over with all entries, and a reading is committed.
-    let leads = story.all(|note| *note == Note::Leads { term: 2 });
+    let leads = story.all_times(|note| *note == Note::Leads { term: 2 });
     assert_eq!(leads.len(), 1);
-    assert!(story.time("S1", asks(3, Action::Reading(Quantity::Temperature, 64))) < leads[0]);
+    assert!(story.first_time("S1", asks(3, Action::Reading(Quantity::Temperature, 64))) < leads[0]);
     let third = |note: &Note| matches!(note, Note::Answered { op, .. } if op.number == 3);
-    assert!(story.time("S1", third) > leads[0]);
+    assert!(story.first_time("S1", third) > leads[0]);
     assert_eq!(log(trace, "E", 10_000), "1 1 1 1 2 2");
     assert!(["leader-crash", "takes-over", "goes-on"].iter().all(|part| has_part(trace, part)));
     assert!(has_part(trace, "order"));
@@ -126,7 +126,7 @@ fn claim_1_without_replication_nodes_diverge() {
 
 #[test]
 fn claim_2_the_same_order_everywhere() {
-    let Played { trace, notes } = experiment("same-order");
+    let Observed { trace, notes } = experiment("same-order");
     assert_no_violations(&trace);
     let order = |id: u16| -> Vec<Note> {
         let own_notes = notes.iter().filter(|(_, who, _)| who.0 == id).map(|(.., note)| note);
@@ -144,12 +144,12 @@ fn claim_2_the_same_order_everywhere() {
 fn claim_3_a_leader_crashes_and_no_alert_is_lost() {
     let crash = experiment("leader-crashes");
     assert_no_violations(&crash.trace);
-    assert_eq!(crash.time("C", commits(2)), 395_000);
-    let leaders = crash.all(|note| *note == Note::Leads { term: 2 });
+    assert_eq!(crash.first_time("C", commits(2)), 395_000);
+    let leaders = crash.all_times(|note| *note == Note::Leads { term: 2 });
     assert_eq!(leaders.len(), 1);
     assert!(leaders[0] > 396_000 && leaders[0] < 800_000, "{leaders:?}");
     assert!(crash.has(is_repeated_alert));
-    assert!(crash.time("S1", replies_shut_down(1)) > leaders[0]);
+    assert!(crash.first_time("S1", replies_shut_down(1)) > leaders[0]);
     assert!(all_shut_down(&crash.trace));
 }
 
@@ -166,7 +166,7 @@ fn claim_4_a_minority_commits_nothing() {
     let (ours, theirs) = (log(trace, "C", 9_000), log(trace, "A", 9_000));
     assert_eq!(ours, theirs);
     assert!(ours.starts_with("1 1 2 2"), "{ours}");
-    assert!(split.time("S1", replies_shut_down(2)) > 1_300_000);
+    assert!(split.first_time("S1", replies_shut_down(2)) > 1_300_000);
 }
 
 #[test]
@@ -205,7 +205,7 @@ fn claim_6_a_lagging_follower_gets_a_snapshot() {
     let far = experiment("snapshot");
     assert_no_violations(&far.trace);
     let installs = |note: &Note| matches!(note, Note::Installed { .. });
-    assert!(far.time("E", installs) > 800_000);
+    assert!(far.first_time("E", installs) > 800_000);
     assert_eq!(far.times("A", installs), [0_u64; 0]);
     assert_eq!(log(&far.trace, "E", 9_000), log(&far.trace, "A", 9_000));
 }
@@ -214,18 +214,18 @@ fn claim_6_a_lagging_follower_gets_a_snapshot() {
 fn claim_7_a_lost_log_needs_manual_repair() {
     let lost = experiment("lost-log");
     assert_no_violations(&lost.trace);
-    let back = lost.time("E", |note| matches!(note, Note::Unreadable { .. }));
+    let back = lost.first_time("E", |note| matches!(note, Note::Unreadable { .. }));
     assert_eq!(back, 500_000);
     let event = Note::Took { number: 1, item: Item::Unreadable(E) };
-    assert!(lost.time("OP", |note| *note == event) > back);
-    let repaired = lost.time("E", |note| matches!(note, Note::Repaired { .. }));
+    assert!(lost.first_time("OP", |note| *note == event) > back);
+    let repaired = lost.first_time("E", |note| matches!(note, Note::Repaired { .. }));
     assert_eq!(repaired, 1_000_000);
     let works = |note: &Note| {
         matches!(note, Note::Applied { .. } | Note::Votes { .. } | Note::Logged { .. })
     };
     let worked = lost.times("E", works);
     assert!(worked.iter().all(|at| *at < back || *at > repaired), "it takes no part");
-    assert!(lost.time("E", |note| matches!(note, Note::Restored { .. })) > repaired);
+    assert!(lost.first_time("E", |note| matches!(note, Note::Restored { .. })) > repaired);
     assert!(all_shut_down(&lost.trace));
 }
 
@@ -326,13 +326,13 @@ fn claim_12_consensus_costs_a_round_trip_and_a_write() {
 fn claim_13_progress_requires_a_majority() {
     let crashes = experiment("majority");
     assert_no_violations(&crashes.trace);
-    assert!(crashes.time("S1", replies_shut_down(2)) < 600_000, "three of five");
+    assert!(crashes.first_time("S1", replies_shut_down(2)) < 600_000, "three of five");
     assert!(crashes.has(|note| *note == Note::StepsDown { term: 1, why: Why::NoQuorum }));
     let works = |note: &Note| matches!(note, Note::Committed { .. } | Note::Leads { .. });
-    let worked = crashes.all(works);
+    let worked = crashes.all_times(works);
     assert!(!worked.iter().any(|at| (610_000..1_600_000).contains(at)), "two of five");
     let third = |note: &Note| matches!(note, Note::Answered { op, .. } if op.number == 3);
-    assert!(crashes.time("S1", third) > 1_600_000, "three of five again");
+    assert!(crashes.first_time("S1", third) > 1_600_000, "three of five again");
 }
 
 #[test]
@@ -352,6 +352,6 @@ fn claim_14_subscribers_get_what_is_committed_in_order() {
     let database = taken("DB");
     assert!(database.iter().map(|(number, _)| *number).eq(1..=4), "{database:?}");
     let second = |note: &Note| matches!(note, Note::Took { number: 2, .. });
-    assert!(down.time("DB", second) > 900_000, "it was down");
+    assert!(down.first_time("DB", second) > 900_000, "it was down");
     assert_eq!(taken("OP"), database[..3], "until it had enough");
 }

@@ -108,7 +108,7 @@ fn a_candidate_follows_the_leader_of_its_term() {
 
 #[test]
 fn only_a_granted_vote_or_a_current_leader_resets_the_election_timer() {
-    for (what, message, set) in [
+    for (what, message, is_reset) in [
         ("a vote that is granted", vote(2, at(1, 1)), true),
         ("a vote that is refused", vote(2, at(0, 0)), false),
         ("a vote of a term that is over", vote(1, at(9, 9)), false),
@@ -126,7 +126,7 @@ fn only_a_granted_vote_or_a_current_leader_resets_the_election_timer() {
     ] {
         let mut node = TestNode::new(BASE_QUERY, 2, &[1]);
         node.receive(B, message);
-        assert_eq!(node.armed(Timer::Election), set, "{what}");
+        assert_eq!(node.armed(Timer::Election), is_reset, "{what}");
     }
 }
 
@@ -242,8 +242,8 @@ fn heartbeats_advance_the_commit_index_and_never_lower_it() {
 #[test]
 fn a_leader_probes_then_streams() {
     let mut node = TestNode::leader(BASE_QUERY, 2, &[1, 1]);
-    let pace = |node: &TestNode, id| node.server().lead().map(|lead| lead.peers[&id]);
-    assert_eq!(pace(&node, B).map(|peer| peer.pace), Some(ProgressState::Probe(ProbeSent::Yes)));
+    let peer_of = |node: &TestNode, id| node.server().lead().map(|lead| lead.peers[&id]);
+    assert_eq!(peer_of(&node, B).map(|peer| peer.pace), Some(ProgressState::Probe(ProbeSent::Yes)));
     // Until the leader knows where the logs diverge, it sends one message at a time.
     node.receive(NodeId(3), request(1));
     assert_eq!(node.sent_to(B), []);
@@ -251,7 +251,10 @@ fn a_leader_probes_then_streams() {
     let Some(Message::Append { prev, entries, .. }) = node.sent_to(B).pop() else { panic!() };
     assert_eq!((prev, entries.len()), (at(1, 1), 3));
     node.receive(B, Message::Accepted { term: 2, matched: 4, round: 0 });
-    assert_eq!(pace(&node, B).map(|peer| (peer.pace, peer.next)), Some((ProgressState::Stream, 5)));
+    assert_eq!(
+        peer_of(&node, B).map(|peer| (peer.pace, peer.next)),
+        Some((ProgressState::Stream, 5))
+    );
     assert_eq!(node.server().commit, 4);
     // Once the logs match, the leader sends new entries without waiting for acknowledgments.
     node.receive(NodeId(4), request(1));
@@ -261,7 +264,10 @@ fn a_leader_probes_then_streams() {
     assert_eq!(prev, at(2, 5));
     // A stale rejection of entries that have since been accepted changes nothing.
     node.receive(B, Message::Rejected { term: 2, at: 2, hint: at(1, 1), round: 0 });
-    assert_eq!(pace(&node, B).map(|peer| (peer.pace, peer.next)), Some((ProgressState::Stream, 7)));
+    assert_eq!(
+        peer_of(&node, B).map(|peer| (peer.pace, peer.next)),
+        Some((ProgressState::Stream, 7))
+    );
 }
 
 #[test]

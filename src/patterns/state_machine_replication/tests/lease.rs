@@ -6,7 +6,7 @@
 //! drift either within or beyond what the lease tolerates.
 
 use super::harness::TestNode;
-use super::{Played, announces, has_part, link, run};
+use super::{Observed, announces, has_part, link, run};
 use crate::lesson::Lesson;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::algorithm::{LEASE_RULES, RULES};
@@ -86,13 +86,17 @@ fn a_lease_expires_at_the_computed_time() {
     assert_eq!(read(&mut node, 2), Some(1));
     node.advance_clock(Span(1));
     assert_eq!(read(&mut node, 3), None, "it is over, so the leader asks");
-    for (election, slower, expected) in [
+    for (election, drift_percent, expected) in [
         (150_000, 0, 150_000),
         (150_000, 90, 15_000),
         (50_001, 33, 33_500),
         (2_000_000, 1, 1_980_000),
     ] {
-        assert_eq!(lease_duration(Span(election), slower), Span(expected), "{election} {slower}");
+        assert_eq!(
+            lease_duration(Span(election), drift_percent),
+            Span(expected),
+            "{election} {drift_percent}"
+        );
     }
 }
 
@@ -227,8 +231,8 @@ fn disabling_a_lease_rule_allows_a_stale_read() {
 #[test]
 fn a_restarted_node_votes_only_after_any_lease_has_expired() {
     let query = link("wait-after-restart").replace("&off=wait-after-restart", "");
-    let played = Played::new(&query);
-    let back = played.time("B", |note| matches!(note, Note::Back { .. }));
+    let played = Observed::new(&query);
+    let back = played.first_time("B", |note| matches!(note, Note::Back { .. }));
     let rejects = |note: &Note| matches!(note, Note::Refuses { why: Refusal::Restarted, .. });
     let rejected = played.times("B", rejects);
     let voted = played.times("B", |note| matches!(note, Note::Votes { .. }));
@@ -344,8 +348,8 @@ fn play(number: u64, scenario: &Scenario) -> Result<u32, String> {
     for (number, (time, intervention)) in (0..).zip(interventions) {
         simulation.post((time, Priority::Person), intervention, number, None);
     }
-    let judged = |one: &Property<Raft>| [ALONE, LINEARIZABLE].contains(&one.name);
-    let properties: Vec<_> = raft.properties().into_iter().filter(judged).collect();
+    let is_checked = |one: &Property<Raft>| [ALONE, LINEARIZABLE].contains(&one.name);
+    let properties: Vec<_> = raft.properties().into_iter().filter(is_checked).collect();
     assert_eq!(properties.len(), 2);
     let mut lease_reads = 0;
     while let Ok(step) = simulation.step() {

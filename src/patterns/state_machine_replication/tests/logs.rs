@@ -26,8 +26,8 @@ fn check_append(
     let (terms, commit) = log;
     let mut log = Log::of_terms(terms);
     let entries = Log::of_terms(entries).entries().to_vec();
-    let fit = append_entries(&log, commit, prev, &entries, leader_commit);
-    let found = match fit {
+    let check = append_entries(&log, commit, prev, &entries, leader_commit);
+    let found = match check {
         AppendCheck::Mismatch(_) => None,
         AppendCheck::Matches { replace_from, matched, commit } => {
             if let Some(from) = replace_from {
@@ -97,14 +97,14 @@ fn entries_covered_by_a_snapshot_are_skipped() {
     let entries = Log::of_terms(&[2, 2]).entries().to_vec();
     let log = Log::new(at(1, 3), entries);
     let more = |terms: &[u32]| Log::of_terms(terms).entries().to_vec();
-    let fit = |prev, terms: &[u32]| append_entries(&log, 3, prev, &more(terms), 9);
+    let check = |prev, terms: &[u32]| append_entries(&log, 3, prev, &more(terms), 9);
     let matches =
         |replace_from, matched, commit| AppendCheck::Matches { replace_from, matched, commit };
-    assert_eq!(fit(at(1, 1), &[1]), matches(None, 2, 3), "all of it is in the snapshot");
-    assert_eq!(fit(at(1, 1), &[1, 1, 2]), matches(None, 4, 4));
-    assert_eq!(fit(at(1, 2), &[1, 3]), matches(Some(4), 4, 4), "and the rest conflicts");
-    assert_eq!(fit(at(1, 3), &[2, 2, 2]), matches(Some(6), 6, 6));
-    assert_eq!(fit(at(2, 6), &[2]), AppendCheck::Mismatch(at(2, 5)));
+    assert_eq!(check(at(1, 1), &[1]), matches(None, 2, 3), "all of it is in the snapshot");
+    assert_eq!(check(at(1, 1), &[1, 1, 2]), matches(None, 4, 4));
+    assert_eq!(check(at(1, 2), &[1, 3]), matches(Some(4), 4, 4), "and the rest conflicts");
+    assert_eq!(check(at(1, 3), &[2, 2, 2]), matches(Some(6), 6, 6));
+    assert_eq!(check(at(2, 6), &[2]), AppendCheck::Mismatch(at(2, 5)));
 }
 
 #[test]

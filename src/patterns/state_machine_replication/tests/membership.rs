@@ -2,7 +2,7 @@
 //! of Ongaro's thesis, and random runs that add and remove voters under faults.
 
 use super::harness::TestNode;
-use super::{Played, announces, has_part, link, raft, run};
+use super::{Observed, announces, has_part, link, raft, run};
 use crate::lesson::{AnyLesson, CheckResult, Entry as Listed, Lesson, Tone};
 use crate::link::Link;
 use crate::patterns::state_machine_replication::Raft;
@@ -43,7 +43,7 @@ fn change_command(change: Change) -> Input<Raft> {
 
 fn change_statuses(node: &TestNode) -> Vec<ChangeStatus> {
     let notes = node.effects.iter().filter_map(|effect| match effect {
-        crate::sim::Effect::Note(Note::Reconfigures { course, .. }) => Some(*course),
+        crate::sim::Effect::Note(Note::Reconfigures { course: status, .. }) => Some(*status),
         _ => None,
     });
     notes.collect()
@@ -126,8 +126,8 @@ fn a_follower_forwards_a_membership_change() {
 
 /// Returns a configuration entry for each `Some` and a no-op for each `None`.
 fn entries(term: u32, sets: &[Option<Voters>]) -> Vec<Entry> {
-    let what = |set: &Option<Voters>| set.map_or(Payload::Noop, Payload::Voters);
-    sets.iter().map(|set| Entry { term, what: what(set) }).collect()
+    let payload = |set: &Option<Voters>| set.map_or(Payload::Noop, Payload::Voters);
+    sets.iter().map(|set| Entry { term, what: payload(set) }).collect()
 }
 
 #[test]
@@ -154,7 +154,7 @@ fn a_configuration_applies_until_its_entry_is_truncated() {
 
 #[test]
 fn a_crashed_node_is_replaced() {
-    let Played { trace, notes } = Played::new(link("replace"));
+    let Observed { trace, notes } = Observed::new(link("replace"));
     assert_no_violations(&trace);
     assert!(
         has_part(&trace, "copies") && has_part(&trace, "voters") && has_part(&trace, "removed")
@@ -172,10 +172,11 @@ fn a_crashed_node_is_replaced() {
 
 #[test]
 fn a_leader_leaves() {
-    let leaves = Played::new(link("leaves"));
+    let leaves = Observed::new(link("leaves"));
     assert_no_violations(&leaves.trace);
-    let down = leaves.time("C", |note| *note == Note::StepsDown { term: 1, why: Why::Removed });
-    let leads = leaves.all(|note| matches!(note, Note::Leads { .. }));
+    let down =
+        leaves.first_time("C", |note| *note == Note::StepsDown { term: 1, why: Why::Removed });
+    let leads = leaves.all_times(|note| matches!(note, Note::Leads { .. }));
     assert!(leads.len() == 2 && leads[1] > down, "{leads:?}");
     assert_eq!(leaves.times("C", |note| matches!(note, Note::Stands { .. })).len(), 2);
 }
@@ -183,8 +184,8 @@ fn a_leader_leaves() {
 #[test]
 fn a_removed_node_disturbs_only_without_prevote_and_check_quorum() {
     let later = |id: &str| {
-        let played = Played::new(link(id));
-        (played.all(|note| matches!(note, Note::Leads { .. })).len(), played.trace)
+        let played = Observed::new(link(id));
+        (played.all_times(|note| matches!(note, Note::Leads { .. })).len(), played.trace)
     };
     let (leaders, trace) = later("disturbs");
     assert!(leaders > 1 && has_part(&trace, "deposed"), "{leaders}");
@@ -205,7 +206,7 @@ fn a_removed_node_disturbs_only_without_prevote_and_check_quorum() {
 
 /// Returns the longest time between two replies, in milliseconds.
 fn longest_wait(query: &str) -> u64 {
-    let times = Played::new(query).all(|note| matches!(note, Note::Answered { .. }));
+    let times = Observed::new(query).all_times(|note| matches!(note, Note::Answered { .. }));
     times.windows(2).map(|pair| (pair[1] - pair[0]) / 1_000).max().expect("two answers")
 }
 
@@ -261,11 +262,12 @@ fn the_shortest_runs_are_experiments() {
 
 #[test]
 fn the_removed_node_deposes_the_leader_in_the_shortest_run() {
-    let played = Played::new(link("removed-stands"));
+    let played = Observed::new(link("removed-stands"));
     assert_violated(&played.trace, NOT_DEPOSED);
-    let removed = played.time("A", |note| matches!(note, Note::Committed { index: 2, .. }));
-    let stands = played.time("C", |note| matches!(note, Note::Stands { .. }));
-    let down = played.time("A", |note| *note == Note::StepsDown { term: 1, why: Why::HigherTerm });
+    let removed = played.first_time("A", |note| matches!(note, Note::Committed { index: 2, .. }));
+    let stands = played.first_time("C", |note| matches!(note, Note::Stands { .. }));
+    let down =
+        played.first_time("A", |note| *note == Note::StepsDown { term: 1, why: Why::HigherTerm });
     assert!(removed < stands && stands < down, "{removed} {stands} {down}");
     assert_eq!(down / 1_000, 476);
     assert_holds(&run(&link("removed-stands").replace("&check_quorum=off", "")), NOT_DEPOSED);
@@ -346,8 +348,9 @@ fn play(number: u64, off: &str) -> Result<usize, String> {
         let time = Time(u64::from(100 + rng.below(2_400)) * 1_000);
         simulation.post((time, Priority::Person), random_intervention(&raft, &mut rng), at, None);
     }
-    let judged = |one: &Property<Raft>| one.when == When::Always && (one.promised)(&raft).is_ok();
-    let properties: Vec<_> = raft.properties().into_iter().filter(judged).collect();
+    let is_checked =
+        |one: &Property<Raft>| one.when == When::Always && (one.promised)(&raft).is_ok();
+    let properties: Vec<_> = raft.properties().into_iter().filter(is_checked).collect();
     while let Ok(step) = simulation.step() {
         let world = simulation.world();
         for property in &properties {

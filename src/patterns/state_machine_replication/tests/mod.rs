@@ -55,14 +55,14 @@ fn announces(trace: &Trace, fact: &str) -> bool {
 }
 
 /// A run with all of its notes.
-struct Played {
+struct Observed {
     trace: Trace,
     notes: Vec<(Time, NodeId, Note)>,
 }
 
-impl Played {
-    fn new(query: &str) -> Played {
-        Played { trace: run(query), notes: crate::patterns::testing::notes::<Raft>(query) }
+impl Observed {
+    fn new(query: &str) -> Observed {
+        Observed { trace: run(query), notes: crate::patterns::testing::notes::<Raft>(query) }
     }
 
     /// Returns the times, in microseconds, of the matching notes from node `code`.
@@ -74,17 +74,17 @@ impl Played {
 
     /// Like `times`, but returns only the first time, and panics if there is none.
     #[track_caller]
-    fn time(&self, code: &str, predicate: impl Fn(&Note) -> bool) -> u64 {
+    fn first_time(&self, code: &str, predicate: impl Fn(&Note) -> bool) -> u64 {
         let times = self.times(code, predicate);
         *times.first().unwrap_or_else(|| panic!("{code} never announces that"))
     }
 
     /// Returns the times, in microseconds, of the matching notes from any node.
-    fn all(&self, predicate: impl Fn(&Note) -> bool) -> Vec<u64> {
+    fn all_times(&self, predicate: impl Fn(&Note) -> bool) -> Vec<u64> {
         self.notes.iter().filter(|(.., note)| predicate(note)).map(|(time, ..)| time.0).collect()
     }
 
     fn has(&self, predicate: impl Fn(&Note) -> bool) -> bool {
-        !self.all(predicate).is_empty()
+        !self.all_times(predicate).is_empty()
     }
 }

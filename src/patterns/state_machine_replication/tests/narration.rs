@@ -44,7 +44,7 @@ pub(super) const PREMISES: &[(&str, Premise)] = &[
             has_arrived && flight.name.to == who && flight.message == vote
         });
         let others: BTreeSet<NodeId> = came.map(|flight| flight.name.from).collect();
-        1 + others.len() >= needed(now, who)
+        1 + others.len() >= majority_size(now, who)
     }),
     (text::VOTES_ON_DISK, |now| {
         let (who, term) = elected(now);
@@ -55,13 +55,13 @@ pub(super) const PREMISES: &[(&str, Premise)] = &[
         };
         now.protocol.is_enabled(Line::VoteOnDisk)
             && now.protocol.is_enabled(Line::DiskFirst)
-            && servers(now).filter(has).count() >= needed(now, who)
+            && servers(now).filter(has).count() >= majority_size(now, who)
     }),
     (text::EMPTY_ENTRY, |now| now.notes().any(|(_, it)| matches!(it, Note::Logged { .. }))),
     (text::NOT_APPLIED, |now| !now.notes().any(|(_, it)| matches!(it, Note::Applied { .. }))),
     (text::ALONE, |now| {
         let mut appends = now.notes().filter(|(_, it)| matches!(it, Note::TakesUp { .. }));
-        appends.all(|(who, _)| needed(now, who) == 1)
+        appends.all(|(who, _)| majority_size(now, who) == 1)
     }),
     (text::ALERT_IS_COMMITTED, |now| {
         let shut = now.notes().find_map(|(_, note)| match note {
@@ -166,7 +166,7 @@ fn elected(now: &Now<'_>) -> (NodeId, u32) {
 }
 
 /// Returns the majority size in the configuration of `who`.
-fn needed(now: &Now<'_>, who: NodeId) -> usize {
+fn majority_size(now: &Now<'_>, who: NodeId) -> usize {
     now.protocol.voters(now.world.node(who).server().expect("a node with a log")).majority()
 }
 
@@ -187,14 +187,14 @@ fn up<'n>(now: &Now<'n>) -> impl Iterator<Item = &'n Server> + use<'n> {
     ids.filter_map(move |id| world.node(id).server())
 }
 
-/// Adds the run's false sentences to `wrong`, and returns the number of sentences checked.
-fn check_sentences(query: &str, wrong: &mut Vec<String>) -> u32 {
+/// Adds the run's false sentences to `failures`, and returns the number of sentences checked.
+fn check_sentences(query: &str, failures: &mut Vec<String>) -> u32 {
     let script = Script::new(query);
     let parts = script.raft.beats();
-    let mut live = script.play();
+    let mut stepper = script.play();
     let (mut checked, mut promise) = (0, None);
-    while let Ok(step) = live.simulation.step() {
-        let (world, flights) = (live.simulation.world(), live.simulation.flights());
+    while let Ok(step) = stepper.simulation.step() {
+        let (world, flights) = (stepper.simulation.world(), stepper.simulation.flights());
         let now = Now { protocol: &script.raft, world, step: &step, flights };
         for part in &parts {
             let Some(text) = (part.when)(&now) else { continue };
@@ -202,12 +202,12 @@ fn check_sentences(query: &str, wrong: &mut Vec<String>) -> u32 {
             let all = format!("{}. {text}", phrase_by_id(part.title, PARTS).title);
             for (phrase, premise) in PREMISES.iter().filter(|(phrase, _)| all.contains(phrase)) {
                 if !premise(&now) {
-                    wrong.push(format!("“{phrase}” is not so: {all} ({query})"));
+                    failures.push(format!("“{phrase}” is not so: {all} ({query})"));
                 }
             }
             for error in GRAMMAR_ERRORS {
                 if all.contains(error) {
-                    wrong.push(format!("“{error}”: {all} ({query})"));
+                    failures.push(format!("“{error}”: {all} ({query})"));
                 }
             }
             if PROMISES.iter().any(|phrase| text.contains(phrase)) {
@@ -217,7 +217,7 @@ fn check_sentences(query: &str, wrong: &mut Vec<String>) -> u32 {
         if let Some(text) = &promise {
             let complete = all().into_iter().find(|it| it.name == COMPLETE).expect("it is there");
             if let Err(why) = (complete.holds)(&script.raft, world) {
-                wrong.push(format!("{text}: {why} ({query})"));
+                failures.push(format!("{text}: {why} ({query})"));
                 promise = None;
             }
         }
@@ -255,7 +255,7 @@ fn settings() -> Vec<String> {
 
 #[test]
 fn every_sentence_is_true_when_it_is_shown() {
-    let (mut checked, mut wrong) = (0, Vec::new());
+    let (mut checked, mut failures) = (0, Vec::new());
     for setting in settings() {
         for (nodes, last) in [(1, "A"), (2, "B"), (3, "C"), (5, "E")] {
             for scenario in SCENARIOS {
@@ -266,35 +266,40 @@ fn every_sentence_is_true_when_it_is_shown() {
                 let interventions = scenario.replace('X', last);
                 checked += check_sentences(
                     &format!("workload=idle&nodes={nodes}&{setting}&do={interventions}"),
-                    &mut wrong,
+                    &mut failures,
                 );
             }
         }
     }
-    assert!(wrong.is_empty(), "{} of {checked}:\n{}", wrong.len(), one_of_each_kind(&wrong));
+    assert!(
+        failures.is_empty(),
+        "{} of {checked}:\n{}",
+        failures.len(),
+        one_of_each_kind(&failures)
+    );
     assert!(checked > 10_000, "{checked}");
 }
 
 /// Runs the same check on every experiment, also combined with each of the `settings`.
 #[test]
 fn every_sentence_of_an_experiment_is_true() {
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for preset in Raft::presets() {
-        check_sentences(preset.link, &mut wrong);
+        check_sentences(preset.link, &mut failures);
         if !preset.link.contains("mistake") && !preset.link.contains("replication") {
             for setting in settings() {
-                check_sentences(&format!("{setting}&{}", preset.link), &mut wrong);
+                check_sentences(&format!("{setting}&{}", preset.link), &mut failures);
             }
         }
     }
-    assert!(wrong.is_empty(), "{}:\n{}", wrong.len(), one_of_each_kind(&wrong));
+    assert!(failures.is_empty(), "{}:\n{}", failures.len(), one_of_each_kind(&failures));
 }
 
 /// Formats one failure of each kind, one per line. A failure's kind is its text up to the first
 /// colon.
-pub(super) fn one_of_each_kind(wrong: &[String]) -> String {
+pub(super) fn one_of_each_kind(failures: &[String]) -> String {
     let kind = |text: &String| text.split(": ").next().map(str::to_string);
-    let mut samples: Vec<String> = wrong.to_vec();
+    let mut samples: Vec<String> = failures.to_vec();
     samples.sort();
     samples.dedup_by_key(|text| kind(text));
     samples.join("\n")

@@ -167,8 +167,8 @@ impl<'r> Nemesis<'r> {
             let victim = leader.map(|(id, _)| *id).filter(|_| !self.one_in(5));
             let victim = victim.unwrap_or_else(|| self.any_node());
             self.favorite = None;
-            let over = self.episode(time, victim);
-            self.next_episode = self.within(over, 80);
+            let ends_at = self.episode(time, victim);
+            self.next_episode = self.within(ends_at, 80);
         }
     }
 
@@ -180,10 +180,10 @@ impl<'r> Nemesis<'r> {
         self.read_gap = pick(&mut self.rng, &[1, 4, 10]);
         if self.favorite.take().is_some() && !self.one_in(3) || self.one_in(8) {
             let start = self.within(time, 10);
-            let (cut, over) = (self.isolate(leader), self.within(start, 80));
+            let (cut, ends_at) = (self.isolate(leader), self.within(start, 80));
             self.fault(start, cut);
-            self.fault(over, Fault::Heal);
-            self.next_episode = self.within(over, 40);
+            self.fault(ends_at, Fault::Heal);
+            self.next_episode = self.within(ends_at, 40);
         }
     }
 
@@ -232,11 +232,11 @@ impl<'r> Nemesis<'r> {
     /// Plans an episode: one fault and its repair, or a burst of membership changes. Returns the
     /// moment after which the next episode may start, which is usually the moment of the repair.
     fn episode(&mut self, time: Time, victim: NodeId) -> Time {
-        let mut over = self.within(time, 60);
+        let mut ends_at = self.within(time, 60);
         let (fault, repair) = match below(&mut self.rng, 16) {
             0..=3 | 13 | 14 => {
                 self.favorite = Some(victim).filter(|_| !self.one_in(4));
-                over = self.within(time, 1);
+                ends_at = self.within(time, 1);
                 (Fault::Crash(victim), Fault::Restart(victim))
             }
             4 => {
@@ -245,9 +245,9 @@ impl<'r> Nemesis<'r> {
             5 => (Fault::Pause(victim), Fault::Resume(victim)),
             6..=8 => (self.isolate(victim), Fault::Heal),
             9 => {
-                let (other, at) = (self.any_node(), self.within(time, 1).min(over));
+                let (other, at) = (self.any_node(), self.within(time, 1).min(ends_at));
                 self.fault(at, Fault::Crash(other));
-                self.fault(over, Fault::Restart(other));
+                self.fault(ends_at, Fault::Restart(other));
                 (self.isolate(victim), Fault::Heal)
             }
             10 | 11 => (Fault::Cut(vec![(victim, self.any_node())]), Fault::Heal),
@@ -258,9 +258,9 @@ impl<'r> Nemesis<'r> {
             _ => return self.reconfigure(time, victim),
         };
         self.fault(time, fault);
-        self.fault(over, repair);
+        self.fault(ends_at, repair);
         // Sometimes the next episode overlaps with this one.
-        if self.one_in(4) { time } else { over }
+        if self.one_in(4) { time } else { ends_at }
     }
 
     /// Returns a partition that isolates `victim` together with the operators, and sometimes with

@@ -55,7 +55,7 @@ impl Coverage {
 /// least as many alerts.
 #[derive(Default)]
 struct Freshness {
-    seen: u32,
+    max_alerts: u32,
     floors: BTreeMap<NodeId, u32>,
 }
 
@@ -63,11 +63,11 @@ impl Freshness {
     fn check(&mut self, now: &Now<'_>) -> Result<(), String> {
         for (who, note) in now.notes() {
             match note {
-                Note::Asked { .. } => drop(self.floors.insert(who, self.seen)),
+                Note::Asked { .. } => drop(self.floors.insert(who, self.max_alerts)),
                 Note::Answered { view, .. } if view.alerts < self.floors[&who] => {
                     return Err(format!("stale: {} alerts of {}", view.alerts, self.floors[&who]));
                 }
-                Note::Answered { view, .. } => self.seen = self.seen.max(view.alerts),
+                Note::Answered { view, .. } => self.max_alerts = self.max_alerts.max(view.alerts),
                 _ => {}
             }
         }
@@ -81,7 +81,7 @@ impl Freshness {
 #[derive(Default)]
 struct Confirmations {
     /// The steps at which each leader received its pending reads, oldest first.
-    open: BTreeMap<NodeId, VecDeque<u32>>,
+    pending_reads: BTreeMap<NodeId, VecDeque<u32>>,
     /// For each (leader, follower) pair, the step at which the leader sent the newest message that
     /// the follower has received.
     newest: BTreeMap<(NodeId, NodeId), u32>,
@@ -99,15 +99,18 @@ impl Confirmations {
         }
         let voters_change = now.notes().any(|(_, note)| matches!(note, Note::Counts { .. }));
         for (who, note) in now.notes() {
-            let open = self.open.entry(who).or_default();
+            let open = self.pending_reads.entry(who).or_default();
             match note {
                 Note::Leads { .. } => open.clear(),
                 Note::Reads { .. } => open.push_back(now.step.index),
                 Note::ReadReplies { .. } => {
-                    let Some(taken) = open.pop_front().filter(|_| !voters_change) else { continue };
+                    let Some(received_at) = open.pop_front().filter(|_| !voters_change) else {
+                        continue;
+                    };
                     let voters = now.protocol.voters(server(who));
-                    let confirms =
-                        |id: &NodeId| *id == who || self.newest.get(&(who, *id)) >= Some(&taken);
+                    let confirms = |id: &NodeId| {
+                        *id == who || self.newest.get(&(who, *id)) >= Some(&received_at)
+                    };
                     if voters.iter().filter(confirms).count() < voters.majority() {
                         return Err("a read is answered without a majority".to_string());
                     }
@@ -158,12 +161,12 @@ fn is_complete(raft: &Raft, end: End, world: &World<Raft>) -> Result<(), String>
     };
     let server = world.node(*leader).server().expect("a node with a log");
     let events = history.deliveries.items().len();
-    let is_taken = |id: NodeId| history.deliveries.taken(id) as usize == events;
+    let has_consumed_all = |id: NodeId| history.deliveries.last_consumed(id) as usize == events;
     let has_transitions = |id: NodeId| {
         world.node(id).server().is_some_and(|it| it.machine.transitions.len() >= events)
     };
     let is_done = server.machine.transitions.len() <= events
-        && [raft.database(), raft.operators()].into_iter().all(is_taken)
+        && [raft.database(), raft.operators()].into_iter().all(has_consumed_all)
         && (server.commit < server.log.last().index
             || raft.voters(server).iter().all(has_transitions));
     if is_done { Ok(()) } else { Err("the run ends with work left".to_string()) }
@@ -206,9 +209,10 @@ fn play(number: u64, more: &str, coverage: &mut Coverage) -> Result<(), String> 
 fn no_guarantee_breaks_and_no_work_is_lost_under_the_nemesis() {
     let runs = std::env::var("STORMS").map_or(400, |runs| runs.parse().expect("a number"));
     let mut coverage = Coverage::default();
-    let wrong: Vec<String> = (0..runs).filter_map(|it| play(it, "", &mut coverage).err()).collect();
+    let failures: Vec<String> =
+        (0..runs).filter_map(|it| play(it, "", &mut coverage).err()).collect();
     println!("{coverage:?}");
-    assert!(wrong.is_empty(), "{} of {runs}:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(failures.is_empty(), "{} of {runs}:\n{}", failures.len(), failures.join("\n"));
     let Coverage { reads, reelections, from_earlier_term, dropped_changes } = coverage;
     assert!(reads > 5_000 && reelections > 300, "{coverage:?}");
     assert!(from_earlier_term > 200 && dropped_changes > 5, "{coverage:?}");

@@ -23,8 +23,8 @@ fn leads(term: u32) -> impl Fn(NodeId, &Note) -> bool {
 #[test]
 fn figure_7_is_reached_and_repaired() {
     let script = Script::new(FIGURE_7);
-    let mut live = script.play();
-    let step = live.until(leads(8));
+    let mut stepper = script.play();
+    let step = stepper.run_until(leads(8));
     assert_eq!(step.applied.effects[0].0, G);
     // (a) and (b) lack entries, (c) and (d) have extra entries, and (e) and (f) do both.
     for (id, terms) in [
@@ -35,16 +35,16 @@ fn figure_7_is_reached_and_repaired() {
         (4, &[1, 1, 1, 4, 4, 4, 4]),
         (5, &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]),
     ] {
-        assert_eq!(live.on_disk(NodeId(id)), terms, "({})", char::from(b'a' + id as u8));
-        assert!(live.server(NodeId(id)).term <= 8);
+        assert_eq!(stepper.terms_on_disk(NodeId(id)), terms, "({})", char::from(b'a' + id as u8));
+        assert!(stepper.server(NodeId(id)).term <= 8);
     }
-    let mut leader = live.on_disk(G);
+    let mut leader = stepper.terms_on_disk(G);
     assert_eq!(leader, [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8], "and the first entry of its own term");
-    live.end();
-    leader = live.on_disk(G);
+    stepper.run_to_end();
+    leader = stepper.terms_on_disk(G);
     for id in 0..7 {
-        assert_eq!(live.on_disk(NodeId(id)), leader);
-        assert_eq!(live.server(NodeId(id)).commit, 11);
+        assert_eq!(stepper.terms_on_disk(NodeId(id)), leader);
+        assert_eq!(stepper.server(NodeId(id)).commit, 11);
     }
     assert_no_violations(&super::run(FIGURE_7));
 }
@@ -52,44 +52,47 @@ fn figure_7_is_reached_and_repaired() {
 #[test]
 fn figure_8_the_entry_of_term_2_is_replaced() {
     let script = Script::new(FIGURE_8_D);
-    let mut live = script.play();
+    let mut stepper = script.play();
     // (a) A has led term 2 and replicated its entry to B.
-    live.until(|who, note| who == A && matches!(note, Note::Saved { last, .. } if last.term == 2));
+    stepper.run_until(|who, note| {
+        who == A && matches!(note, Note::Saved { last, .. } if last.term == 2)
+    });
     // (b) E leads term 3 and reaches no other node.
-    live.until(leads(3));
-    let logs = |live: &super::stepper::Stepper<'_>| -> Vec<Vec<u32>> {
-        (0..5).map(|id| live.on_disk(NodeId(id))).collect()
+    stepper.run_until(leads(3));
+    let logs = |stepper: &super::stepper::Stepper<'_>| -> Vec<Vec<u32>> {
+        (0..5).map(|id| stepper.terms_on_disk(NodeId(id))).collect()
     };
-    assert_eq!(logs(&live)[..4], [&[1, 2][..], &[1, 2], &[1], &[1]]);
+    assert_eq!(logs(&stepper)[..4], [&[1, 2][..], &[1, 2], &[1], &[1]]);
     // (c) A leads term 4, and a majority has its entry of term 2.
-    live.until(leads(4));
-    assert_eq!(logs(&live)[4], [1, 3]);
-    live.until(leads(5));
-    assert_eq!(logs(&live)[..4], [&[1, 2, 4][..], &[1, 2], &[1, 2], &[1, 2]]);
-    let committed =
-        |live: &super::stepper::Stepper<'_>| live.simulation.world().history().committed().len();
-    assert_eq!(committed(&live), 1, "and it is not committed");
+    stepper.run_until(leads(4));
+    assert_eq!(logs(&stepper)[4], [1, 3]);
+    stepper.run_until(leads(5));
+    assert_eq!(logs(&stepper)[..4], [&[1, 2, 4][..], &[1, 2], &[1, 2], &[1, 2]]);
+    let committed = |stepper: &super::stepper::Stepper<'_>| {
+        stepper.simulation.world().history().committed().len()
+    };
+    assert_eq!(committed(&stepper), 1, "and it is not committed");
     // (d) E has overwritten that entry.
-    live.end();
-    assert_eq!(logs(&live)[1..], [&[1, 3, 5][..], &[1, 3, 5], &[1, 3, 5], &[1, 3, 5]]);
-    assert_eq!(committed(&live), 3);
+    stepper.run_to_end();
+    assert_eq!(logs(&stepper)[1..], [&[1, 3, 5][..], &[1, 3, 5], &[1, 3, 5], &[1, 3, 5]]);
+    assert_eq!(committed(&stepper), 3);
     assert_no_violations(&super::run(FIGURE_8_D));
 }
 
 #[test]
 fn figure_8_an_entry_of_its_own_term_protects_it() {
     let script = Script::new(FIGURE_8_E);
-    let mut live = script.play();
-    live.until(leads(4));
-    live.until(|who, note| who == A && matches!(note, Note::Committed { index: 3, .. }));
-    assert_eq!(live.on_disk(A), [1, 2, 4]);
+    let mut stepper = script.play();
+    stepper.run_until(leads(4));
+    stepper.run_until(|who, note| who == A && matches!(note, Note::Committed { index: 3, .. }));
+    assert_eq!(stepper.terms_on_disk(A), [1, 2, 4]);
     // E campaigns in term 5, and the nodes with the entry of term 4 refuse.
-    live.until(|who, note| {
+    stepper.run_until(|who, note| {
         let behind = Note::Refuses { term: 5, candidate: E, why: Refusal::LogBehind };
         who != A && *note == behind
     });
-    live.end();
-    let history = live.simulation.world().history();
+    stepper.run_to_end();
+    let history = stepper.simulation.world().history();
     assert!(history.leaders.iter().all(|(term, who)| *term < 5 || *who != E), "E never leads");
     let terms: Vec<u32> = history.committed().iter().map(|entry| entry.term).collect();
     assert_eq!(terms[..3], [1, 2, 4]);

@@ -2,7 +2,7 @@
 //! requests were lost without notice.
 
 use super::harness::TestNode;
-use super::{Played, run};
+use super::{Observed, run};
 use crate::patterns::state_machine_replication::guarantees::{LINEARIZABLE, STOPPED};
 use crate::patterns::state_machine_replication::log::Position;
 use crate::patterns::state_machine_replication::machine::{Action, Status};
@@ -10,7 +10,7 @@ use crate::patterns::state_machine_replication::message::{ChangeStatus, Message,
 use crate::patterns::state_machine_replication::rules::{Answer, Round};
 use crate::patterns::state_machine_replication::text::Forgotten;
 use crate::patterns::state_machine_replication::voters::Change;
-use crate::patterns::testing::{assert_holds, assert_no_violations, metric, standing};
+use crate::patterns::testing::{assert_holds, assert_no_violations, metric, property_status};
 use crate::run::Trace;
 use crate::run::digest::{DigestMatch, compare};
 use crate::run::trace::PropertyStatus;
@@ -27,8 +27,8 @@ const C: NodeId = NodeId(2);
 const LATE_HEARTBEAT: &str = "nodes=3&seed=2&do=0.delay.B-C.28.600ms~500ms.read.OP~1.6s.crash.B~\
     1.601s.restart.B~2.2s.split.B,OP.A,C,S1~2.45s.alert.S1~2.6s.read.OP";
 
-fn play(more: &str) -> Played {
-    Played::new(&format!("{BASE_QUERY}&{more}"))
+fn play(more: &str) -> Observed {
+    Observed::new(&format!("{BASE_QUERY}&{more}"))
 }
 
 fn caption(trace: &Trace, ms: u64) -> &str {
@@ -45,7 +45,7 @@ fn a_rejected_heartbeat_of_an_earlier_term_confirms_no_read() {
         Note::Answered { ask: Action::Read, view, .. } => view.status == Status::Running,
         _ => false,
     };
-    assert_eq!(played.all(reads_running).len(), 1);
+    assert_eq!(played.all_times(reads_running).len(), 1);
     assert_holds(&played.trace, LINEARIZABLE);
     assert_no_violations(&played.trace);
 }
@@ -90,7 +90,7 @@ fn a_run_goes_on_until_the_shutdown_is_published_and_delivered() {
         let played = play(more);
         assert_eq!(metric(&played.trace, "events"), Some(1.0), "{more}");
         assert_eq!(metric(&played.trace, "answered"), Some(1.0), "{more}");
-        assert_eq!(played.all(|note| matches!(note, Note::Took { .. })).len(), 2, "{more}");
+        assert_eq!(played.all_times(|note| matches!(note, Note::Took { .. })).len(), 2, "{more}");
     }
 }
 
@@ -99,7 +99,7 @@ fn a_run_goes_on_until_a_restarted_node_has_caught_up() {
     let more = "workload=steady&sensors=4&nodes=3&batch=1&force=off&snapshot=off&\
                 heartbeat=140ms&do=300ms.crash.A~6s.alert.S1~7s.restart.A";
     let trace = play(more).trace;
-    assert!(matches!(standing(&trace, STOPPED), PropertyStatus::Reached(_)));
+    assert!(matches!(property_status(&trace, STOPPED), PropertyStatus::Reached(_)));
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn a_leader_that_steps_down_reports_each_queued_change() {
         let played = play(more);
         let dropped =
             Note::Reconfigures { change: Change::Remove(A), course: ChangeStatus::Dropped };
-        let steps_down = played.time("C", |note| matches!(note, Note::StepsDown { .. }));
+        let steps_down = played.first_time("C", |note| matches!(note, Note::StepsDown { .. }));
         assert_eq!(played.times("C", |note| *note == dropped), [steps_down], "{more}");
         assert!(dropped.to_string().contains("must be requested again"));
     }

@@ -8,7 +8,7 @@ use crate::patterns::state_machine_replication::machine::Status;
 use crate::patterns::state_machine_replication::message::Note;
 use crate::patterns::state_machine_replication::message::{Command, Item};
 use crate::patterns::state_machine_replication::state::{Role, Subscriber};
-use crate::patterns::testing::{assert_holds, assert_no_violations, metric, standing};
+use crate::patterns::testing::{assert_holds, assert_no_violations, metric, property_status};
 use crate::run::trace::PropertyStatus;
 use crate::sim::NodeId;
 
@@ -16,23 +16,23 @@ use crate::sim::NodeId;
 /// the first leader.
 const BASE_QUERY: &str = "workload=idle&latency=constant&nodes=3&sensors=1&do=0.clock.A.0,200%";
 
-fn subscribers(live: &super::stepper::Stepper<'_>) -> Vec<Subscriber> {
-    let nodes = live.simulation.world().nodes();
+fn subscribers(stepper: &super::stepper::Stepper<'_>) -> Vec<Subscriber> {
+    let nodes = stepper.simulation.world().nodes();
     nodes.filter_map(|(_, node)| node.subscriber().cloned()).collect()
 }
 
 #[test]
 fn an_alert_stops_every_replica_and_reaches_the_subscribers() {
     let script = Script::new(&format!("{BASE_QUERY}~300ms.alert.S1~600ms.reset.OP~900ms.alert.S1"));
-    let mut live = script.play();
-    live.end();
+    let mut stepper = script.play();
+    stepper.run_to_end();
     for id in script.raft.servers() {
-        let machine = &live.server(id).machine;
+        let machine = &stepper.server(id).machine;
         assert_eq!((machine.view.status, machine.view.alerts), (Status::ShutDown, 2));
         let status: Vec<Status> = machine.transitions.iter().map(|one| one.status).collect();
         assert_eq!(status, [Status::ShutDown, Status::Running, Status::ShutDown]);
     }
-    assert!(subscribers(&live).iter().all(|subscriber| subscriber.next == 4));
+    assert!(subscribers(&stepper).iter().all(|subscriber| subscriber.next == 4));
 }
 
 #[test]
@@ -57,9 +57,9 @@ fn events_are_consumed_once_and_in_order_despite_faults() {
         assert_no_violations(&trace);
     }
     let script = Script::new(&format!("{BASE_QUERY}{steps}"));
-    let mut live = script.play();
-    live.end();
-    assert!(subscribers(&live).iter().all(|subscriber| subscriber.next == 5));
+    let mut stepper = script.play();
+    stepper.run_to_end();
+    assert!(subscribers(&stepper).iter().all(|subscriber| subscriber.next == 5));
 }
 
 #[test]
@@ -82,29 +82,29 @@ fn a_lost_log_is_reported_and_needs_manual_repair() {
         "{BASE_QUERY}~300ms.alert.S1~500ms.damage.B~510ms.crash.B~600ms.restart.B~650ms.restart.B"
     );
     let script = Script::new(&damage);
-    let mut live = script.play();
-    live.end();
+    let mut stepper = script.play();
+    stepper.run_to_end();
     let b = NodeId(1);
-    assert_eq!(live.server(b).role, Role::Halted);
-    assert_eq!(live.server(b).disk.lost.map(|lost| lost.index), Some(2));
+    assert_eq!(stepper.server(b).role, Role::Halted);
+    assert_eq!(stepper.server(b).disk.lost.map(|lost| lost.index), Some(2));
     let last = Some(Item::Unreadable(b));
-    assert!(subscribers(&live).iter().all(|subscriber| subscriber.last == last));
+    assert!(subscribers(&stepper).iter().all(|subscriber| subscriber.last == last));
     // B does not vote while it waits for repair. With A down as well, C is alone and no new leader
     // is elected.
     let script = Script::new(&format!("{damage}~700ms.crash.A"));
-    let mut live = script.play();
-    live.end();
-    assert_eq!(live.simulation.world().history().leaders.len(), 1);
+    let mut stepper = script.play();
+    stepper.run_to_end();
+    assert_eq!(stepper.simulation.world().history().leaders.len(), 1);
     // After a repair, B follows the leader and recovers everything.
     for snapshot in ["off", "1"] {
         let query = format!("{damage}~800ms.repair.B~1500ms.alert.S1&snapshot={snapshot}");
         let script = Script::new(&query);
-        let mut live = script.play();
-        live.until(|who, note| who == b && matches!(note, Note::Restored { .. }));
-        live.end();
-        assert_eq!(live.server(b).disk.lost, None);
-        assert_eq!(live.server(b).machine, live.server(NodeId(0)).machine);
-        assert_eq!(live.server(b).machine.view.alerts, 2);
+        let mut stepper = script.play();
+        stepper.run_until(|who, note| who == b && matches!(note, Note::Restored { .. }));
+        stepper.run_to_end();
+        assert_eq!(stepper.server(b).disk.lost, None);
+        assert_eq!(stepper.server(b).machine, stepper.server(NodeId(0)).machine);
+        assert_eq!(stepper.server(b).machine.view.alerts, 2);
         assert_no_violations(&run(&query));
     }
 }
@@ -119,26 +119,26 @@ fn a_repaired_node_votes_by_the_log_that_it_lost() {
          ~410ms.heal~500ms.restart.B~600ms.repair.B"
     );
     let script = Script::new(&query);
-    let mut live = script.play();
-    live.end();
-    let history = live.simulation.world().history();
+    let mut stepper = script.play();
+    stepper.run_to_end();
+    let history = stepper.simulation.world().history();
     assert_eq!(history.committed().len(), 2);
     assert_eq!(history.leaders.len(), 1, "nobody after A");
     let script = Script::new(&format!("{query}~1500ms.restart.A"));
-    let mut live = script.play();
-    live.end();
-    assert!(live.simulation.world().history().leaders.len() > 1, "with A they go on");
-    assert!(script.raft.servers().all(|id| live.server(id).machine.view.alerts == 1));
+    let mut stepper = script.play();
+    stepper.run_to_end();
+    assert!(stepper.simulation.world().history().leaders.len() > 1, "with A they go on");
+    assert!(script.raft.servers().all(|id| stepper.server(id).machine.view.alerts == 1));
 }
 
 #[test]
 fn without_replication_nodes_act_independently() {
     let trace = run("replication=none&workload=idle&do=300ms.alert.S1");
-    assert_eq!(*standing(&trace, STOPPED), PropertyStatus::NeverReached);
+    assert_eq!(*property_status(&trace, STOPPED), PropertyStatus::NeverReached);
     let script = Script::new("replication=none&workload=idle&do=300ms.alert.S1");
-    let mut live = script.play();
-    live.end();
-    let stopped = |id| live.server(id).machine.view.status == Status::ShutDown;
+    let mut stepper = script.play();
+    stepper.run_to_end();
+    let stopped = |id| stepper.server(id).machine.view.status == Status::ShutDown;
     let stopped: Vec<bool> = script.raft.servers().map(stopped).collect();
     assert_eq!(stopped, [true, false, true, false, true], "A, C and E listen to Sensor 1");
 }

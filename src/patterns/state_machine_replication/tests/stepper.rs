@@ -51,7 +51,7 @@ pub(super) struct Stepper<'r> {
 impl Stepper<'_> {
     /// Steps until a note matches `predicate`, and returns that step.
     #[track_caller]
-    pub(super) fn until(&mut self, predicate: impl Fn(NodeId, &Note) -> bool) -> Step<Raft> {
+    pub(super) fn run_until(&mut self, predicate: impl Fn(NodeId, &Note) -> bool) -> Step<Raft> {
         loop {
             let step = self.simulation.step().expect("a matching announcement");
             let is_found = step.applied.effects.iter().any(|(who, effect)| match effect {
@@ -65,7 +65,7 @@ impl Stepper<'_> {
     }
 
     /// Steps to the end of the run.
-    pub(super) fn end(&mut self) {
+    pub(super) fn run_to_end(&mut self) {
         while self.simulation.step().is_ok() {}
     }
 
@@ -74,7 +74,7 @@ impl Stepper<'_> {
     }
 
     /// Returns the terms of the log on the disk of node `id`.
-    pub(super) fn on_disk(&self, id: NodeId) -> Vec<u32> {
+    pub(super) fn terms_on_disk(&self, id: NodeId) -> Vec<u32> {
         self.server(id).disk.log.entries().iter().map(|entry| entry.term).collect()
     }
 }

@@ -1,7 +1,7 @@
 //! Tests of the story's narration and of event captions, mostly in runs that differ from the
 //! default.
 
-use super::Played;
+use super::Observed;
 use crate::lesson::Lesson;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::guarantees::LINEARIZABLE;
@@ -71,8 +71,8 @@ fn a_refused_prevote_is_narrated_as_hypothetical() {
 /// down.
 #[test]
 fn a_missing_entry_may_be_in_flight() {
-    for (query, who, hint, on_its_way) in [("", 1, 3, true), ("latency=constant", 4, 2, false)] {
-        let expected = story::lacks(NodeId(who), Position::new(1, 4), hint, on_its_way);
+    for (query, who, hint, is_in_flight) in [("", 1, 3, true), ("latency=constant", 4, 2, false)] {
+        let expected = story::mismatch(NodeId(who), Position::new(1, 4), hint, is_in_flight);
         assert_eq!(part(query, "lacks"), Some(expected), "{query}");
     }
 }
@@ -81,7 +81,7 @@ fn a_missing_entry_may_be_in_flight() {
 /// the learner to predict how many will have applied it by then.
 #[test]
 fn the_answer_to_an_alert_says_which_nodes_have_applied_it() {
-    for (query, words) in [
+    for (query, expected) in [
         ("", "Of 4 running nodes, only Node C has"),
         ("do=552ms.crash.C", "No running node has"),
         ("do=0.delay.C-S1.2.60ms", "Every running node has"),
@@ -90,7 +90,7 @@ fn the_answer_to_an_alert_says_which_nodes_have_applied_it() {
         let mut records = trace.records.iter();
         let answer = records.find(|it| it.notes.iter().any(|note| note.fact == "alert-answered"));
         let text = &answer.expect("it is answered").text;
-        assert!(text.contains(words), "{text}");
+        assert!(text.contains(expected), "{text}");
     }
 }
 
@@ -107,7 +107,7 @@ fn only_candidates_and_leaders_step_down() {
                  1.3s.restart.A"
             );
             let mut stands = BTreeSet::new();
-            for (_, who, note) in Played::new(&query).notes {
+            for (_, who, note) in Observed::new(&query).notes {
                 match note {
                     Note::Stands { term, round: Round::Real } => drop(stands.insert((who, term))),
                     Note::SplitVote { term } => drop(stands.remove(&(who, term))),
@@ -144,11 +144,11 @@ fn split_votes_are_counted_in_runs_without_a_second_leader() {
 /// Every text is short enough to fit the page.
 #[test]
 fn no_text_is_too_long() {
-    let mut wrong = Vec::new();
-    let mut check = |what: &str, text: &str, most: usize| {
+    let mut failures = Vec::new();
+    let mut check = |what: &str, text: &str, max_length: usize| {
         let length = text.chars().count();
-        if length > most {
-            wrong.push(format!("{what} has {length} of {most}: {text}"));
+        if length > max_length {
+            failures.push(format!("{what} has {length} of {max_length}: {text}"));
         }
     };
     let phrases = Raft::phrases();
@@ -175,7 +175,7 @@ fn no_text_is_too_long() {
             }
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 /// For each wrong answer to a story question, the learner can open a run in which that answer is

@@ -195,7 +195,7 @@ fn an_entry_needs_acknowledgments_from_a_majority() {
 /// Checks a vote between a voter with a log of `terms` and a candidate whose log ends at `term` and
 /// `index`. `refused` says whether the voter is expected to refuse.
 #[track_caller]
-fn check_log(terms: &[u32], term: u32, index: u32, refused: bool) {
+fn check_vote(terms: &[u32], term: u32, index: u32, refused: bool) {
     let last = Log::of_terms(terms).last();
     assert_eq!(!up_to_date(at(term, index), last), refused, "{terms:?}; {term}, {index}");
     let voter = Voter { term: 3, vote: None, last, hears: LeaderContact::Nobody };
@@ -210,15 +210,15 @@ fn check_log(terms: &[u32], term: u32, index: u32, refused: bool) {
 #[test]
 fn logs_are_compared_by_last_term_then_length() {
     // `TestVoter`.
-    check_log(&[1], 1, 1, false);
-    check_log(&[1], 1, 2, false);
-    check_log(&[1, 1], 1, 1, true);
-    check_log(&[1], 2, 1, false);
-    check_log(&[1], 2, 2, false);
-    check_log(&[1, 1], 2, 1, false);
-    check_log(&[2], 1, 1, true);
-    check_log(&[2], 1, 2, true);
-    check_log(&[2, 2], 1, 1, true);
+    check_vote(&[1], 1, 1, false);
+    check_vote(&[1], 1, 2, false);
+    check_vote(&[1, 1], 1, 1, true);
+    check_vote(&[1], 2, 1, false);
+    check_vote(&[1], 2, 2, false);
+    check_vote(&[1, 1], 2, 1, false);
+    check_vote(&[2], 1, 1, true);
+    check_vote(&[2], 1, 2, true);
+    check_vote(&[2, 2], 1, 1, true);
     // `TestIsUpToDate`: the log is 1 2 3.
     for (term, index, refused) in [
         (4, 2, false),
@@ -231,9 +231,9 @@ fn logs_are_compared_by_last_term_then_length() {
         (3, 3, false),
         (3, 4, false),
     ] {
-        check_log(&[1, 2, 3], term, index, refused);
+        check_vote(&[1, 2, 3], term, index, refused);
     }
-    check_log(&[], 0, 0, false);
+    check_vote(&[], 0, 0, false);
 }
 
 #[test]

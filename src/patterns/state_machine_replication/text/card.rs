@@ -68,11 +68,11 @@ const GAUGE: [i32; 2] = [0, 120];
 pub fn gauge(view: &View) -> Picture {
     let [least, most] = GAUGE;
     let percent = |value: i32| ((value.clamp(least, most) - least) * 100 / (most - least)) as u8;
-    let (sensed, value) = (Quantity::Temperature, view.reading(Quantity::Temperature));
+    let (quantity, value) = (Quantity::Temperature, view.reading(Quantity::Temperature));
     Picture::Gauge {
         value: percent(value),
-        limit: percent(sensed.limit()),
-        words: format!("{} {value} {}", sensed.word(), sensed.unit()),
+        limit: percent(quantity.limit()),
+        words: format!("{} {value} {}", quantity.word(), quantity.unit()),
     }
 }
 
@@ -90,8 +90,8 @@ pub fn follows(status: Status, leader: Option<NodeId>) -> String {
 }
 
 /// Describes a non-voter's membership status. Returns `None` for a voter.
-pub fn membership(seat: MembershipStatus) -> Option<&'static str> {
-    match seat {
+pub fn membership(membership_status: MembershipStatus) -> Option<&'static str> {
+    match membership_status {
         MembershipStatus::Votes => None,
         MembershipStatus::Copies => Some("copies the log"),
         MembershipStatus::StandsBy => Some("stands by"),
@@ -99,8 +99,8 @@ pub fn membership(seat: MembershipStatus) -> Option<&'static str> {
     }
 }
 
-pub fn non_voter(status: Status, seat: &str) -> String {
-    format!("{status}, {seat}")
+pub fn non_voter(status: Status, membership_status: &str) -> String {
+    format!("{status}, {membership_status}")
 }
 
 pub fn leads(status: Status) -> String {
@@ -108,19 +108,19 @@ pub fn leads(status: Status) -> String {
 }
 
 /// Formats the number of granted votes against the majority size.
-pub fn counted(yes: usize, needed: usize) -> String {
+pub fn vote_count(yes: usize, needed: usize) -> String {
     format!("{yes} of {needed}")
 }
 
-pub fn pre_candidate(counted: &str) -> String {
-    format!("would win {counted}")
+pub fn pre_candidate(votes: &str) -> String {
+    format!("would win {votes}")
 }
 
-pub fn candidate(counted: &str) -> String {
-    format!("votes {counted}")
+pub fn candidate(votes: &str) -> String {
+    format!("votes {votes}")
 }
 
-pub fn waits(client: &Client) -> String {
+pub fn request_status(client: &Client) -> String {
     match (client.open, client.told) {
         (Some(open), _) => format!("waits: {}", open.ask),
         (None, Some(view)) => format!("told: {}", view.status),
@@ -139,8 +139,8 @@ pub fn term(term: u32) -> String {
 }
 
 /// A one-word form of [`membership`].
-pub fn membership_badge(seat: MembershipStatus) -> Option<&'static str> {
-    match seat {
+pub fn membership_badge(membership_status: MembershipStatus) -> Option<&'static str> {
+    match membership_status {
         MembershipStatus::Votes => None,
         MembershipStatus::Copies => Some("joining"),
         MembershipStatus::StandsBy => Some("standby"),
@@ -237,16 +237,16 @@ pub fn lost(last: Position) -> String {
     }
 }
 
-pub fn slowed_above(sensed: Quantity) -> String {
-    format!("The machine is slowed above {} {}.", sensed.limit(), sensed.unit())
+pub fn slowed_above(quantity: Quantity) -> String {
+    format!("The machine is slowed above {} {}.", quantity.limit(), quantity.unit())
 }
 
-pub fn reading(sensed: Quantity, view: &View) -> String {
-    format!("{} {}", view.reading(sensed), sensed.unit())
+pub fn reading(quantity: Quantity, view: &View) -> String {
+    format!("{} {}", view.reading(quantity), quantity.unit())
 }
 
 pub fn readings(view: &View) -> String {
-    QUANTITIES.map(|sensed| format!("{} {}", sensed.word(), view.reading(sensed))).join(", ")
+    QUANTITIES.map(|quantity| format!("{} {}", quantity.word(), view.reading(quantity))).join(", ")
 }
 
 pub fn clients(count: usize) -> String {

@@ -14,11 +14,11 @@ use crate::sim::NodeId;
 use std::fmt;
 
 /// Describes a command to `who` as a sentence.
-pub fn asked(who: &str, command: &Command) -> String {
+pub fn command_caption(who: &str, command: &Command) -> String {
     match command {
-        Command::Ask(Action::Reading(sensed, value)) => {
-            let (word, unit) = (sensed.word(), sensed.unit());
-            let article = if *sensed == Quantity::Energy { "an" } else { "a" };
+        Command::Ask(Action::Reading(quantity, value)) => {
+            let (word, unit) = (quantity.word(), quantity.unit());
+            let article = if *quantity == Quantity::Energy { "an" } else { "a" };
             format!("{who} measures {article} {word} of {value} {unit}.")
         }
         Command::Ask(Action::Alert) => format!("{who} measures a dangerous temperature."),
@@ -76,15 +76,15 @@ pub fn forgets_in_step(step: &str, forgotten: &Forgotten<'_>) -> String {
     format!("{step} It forgets {forgotten}, because it does not finish this step.")
 }
 
-/// Describes the reply to a sensor's alert. `have` lists the nodes that have applied the alert, out
+/// Describes the reply to a sensor's alert. `applied_by` lists the nodes that have applied the alert, out
 /// of `running` nodes.
 pub fn alert_answered(
     sensor: &str,
     message: &Message,
     from: NodeId,
-    (have, running): (&[NodeId], usize),
+    (applied_by, running): (&[NodeId], usize),
 ) -> String {
-    let applied = match have {
+    let applied = match applied_by {
         [] => "No running node has applied the alert yet".to_string(),
         all if all.len() == running => "Every running node has applied the alert".to_string(),
         some => {
@@ -195,8 +195,8 @@ impl fmt::Display for Status {
 impl fmt::Display for Action {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Action::Reading(sensed, value) => {
-                write!(f, "{} {value} {}", sensed.word(), sensed.unit())
+            Action::Reading(quantity, value) => {
+                write!(f, "{} {value} {}", quantity.word(), quantity.unit())
             }
             Action::Alert => f.write_str("high temperature alert"),
             Action::Reset => f.write_str("reset"),
@@ -273,10 +273,10 @@ impl fmt::Display for Change {
 
 /// Describes what happens to a membership change. In the returned text, "it" is the node that was
 /// asked for the change.
-fn change_status(change: Change, course: ChangeStatus) -> String {
+fn change_status(change: Change, status: ChangeStatus) -> String {
     let (Change::Add(id) | Change::Remove(id)) = change;
     let who = node(id);
-    match (course, change) {
+    match (status, change) {
         (ChangeStatus::PassedOn(leader), _) => format!("It asks {} to {change}.", node(leader)),
         (ChangeStatus::NoVotes, _) => "Here no node votes, so nothing changes.".to_string(),
         (ChangeStatus::NoLeader, _) => format!(
@@ -327,7 +327,7 @@ impl fmt::Display for Note {
             | Note::Leads { .. }
             | Note::Follows { .. }
             | Note::StepsDown { .. }
-            | Note::SplitVote { .. } => self.election(f),
+            | Note::SplitVote { .. } => self.fmt_election(f),
             Note::Logged { .. }
             | Note::Cut { .. }
             | Note::Saved { .. }
@@ -336,30 +336,30 @@ impl fmt::Display for Note {
             | Note::Applied { .. }
             | Note::Machine { .. }
             | Note::Snapshot { .. }
-            | Note::Installed { .. } => self.logs(f),
+            | Note::Installed { .. } => self.fmt_log(f),
             Note::Back { .. }
             | Note::Unreadable { .. }
             | Note::Damaged
             | Note::Repaired { .. }
             | Note::Restored { .. }
-            | Note::Fails => self.recovery(f),
+            | Note::Fails => self.fmt_recovery(f),
             Note::Asked { .. }
             | Note::AsksAgain { .. }
             | Note::Redirected { .. }
             | Note::Answered { .. }
-            | Note::Contradicted { .. } => self.clients(f),
+            | Note::Contradicted { .. } => self.fmt_client(f),
             Note::Counts { voters } => match voters.count() {
                 1 => write!(f, "From now on only the vote of Node {} counts.", letters(*voters)),
                 _ => write!(f, "From now on the votes of {} count.", nodes(*voters)),
             },
             Note::Reconfigures { change, course } => f.write_str(&change_status(*change, *course)),
-            _ => self.service(f),
+            _ => self.fmt_service(f),
         }
     }
 }
 
 impl Note {
-    fn election(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    fn fmt_election(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Note::Stands { term, round: Round::Pre } => {
                 write!(f, "It asks whether a majority would vote for it in term {term}.")
@@ -388,7 +388,7 @@ impl Note {
         }
     }
 
-    fn logs(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    fn fmt_log(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Note::Logged { prev, entries } => {
                 write!(f, "It appends {} to its log.", range(prev.index + 1, entries.len()))
@@ -438,7 +438,7 @@ impl Note {
         }
     }
 
-    fn recovery(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    fn fmt_recovery(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Note::Back { term, entries: count } => {
                 write!(
@@ -475,7 +475,7 @@ impl Note {
         }
     }
 
-    fn clients(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    fn fmt_client(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Note::Asked { op, ask } => write!(f, "It sends request #{}: “{ask}”.", op.number),
             Note::AsksAgain { op, node: to } => {
@@ -502,13 +502,13 @@ impl Note {
                 f,
                 "It gets another answer to request #{}: “{}”.",
                 op.number,
-                view.unlike(first)
+                view.describe_difference(first)
             ),
             _ => Ok(()),
         }
     }
 
-    fn service(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    fn fmt_service(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Note::TakesUp { request, index } => {
                 write!(f, "It appends “{}” to its log as entry {index}.", request.ask)

@@ -197,7 +197,7 @@ pub mod broken {
         format!("{} votes for {} and for {} in term {term}", node(who), node(first), node(then))
     }
 
-    pub fn leader_cuts(who: NodeId, term: u32, from: u32) -> String {
+    pub fn leader_truncates(who: NodeId, term: u32, from: u32) -> String {
         format!("{}, which leads term {term}, deletes its log from entry {from} on", node(who))
     }
 
@@ -213,8 +213,8 @@ pub mod broken {
         format!("{} knows entries up to {is} to be committed, and knew {was}", node(who))
     }
 
-    pub fn not_deposed(who: NodeId, term: u32, support: usize) -> String {
-        let backers = if support == 1 { "no other node" } else { "too few nodes" };
+    pub fn not_deposed(who: NodeId, term: u32, prevotes: usize) -> String {
+        let backers = if prevotes == 1 { "no other node" } else { "too few nodes" };
         format!(
             "{} loses term {term} to a candidate that {backers} had backed beforehand",
             node(who)
@@ -296,8 +296,8 @@ pub mod broken {
         )
     }
 
-    pub fn applied_twice(who: NodeId, ask: Action, [before, index]: [u32; 2]) -> String {
-        format!("{} applies “{ask}” at {index}, and it was applied at {before}", node(who))
+    pub fn applied_twice(who: NodeId, action: Action, [before, index]: [u32; 2]) -> String {
+        format!("{} applies “{action}” at {index}, and it was applied at {before}", node(who))
     }
 
     pub fn published_after(number: u32, before: usize) -> String {

@@ -21,7 +21,8 @@ use crate::patterns::kit::words::{listed, pluralize};
 use crate::sim::NodeId;
 
 pub use events::{
-    Forgotten, alert_answered, asked, crashes_and_forgets, flag, forgets_in_step, needs_no_repair,
+    Forgotten, alert_answered, command_caption, crashes_and_forgets, flag, forgets_in_step,
+    needs_no_repair,
 };
 pub use guarantees::{RULES, broken, check, unless};
 

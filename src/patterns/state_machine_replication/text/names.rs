@@ -9,9 +9,11 @@ use crate::patterns::state_machine_replication::state::Subscription;
 use crate::patterns::state_machine_replication::voters::Change;
 
 /// Returns the short name of a request: "71 °C", "ALERT".
-pub fn request(ask: Action) -> String {
-    match ask {
-        Action::Reading(sensed, value) => format!("{value} {}", sensed.unit()).replace('-', "−"),
+pub fn request(action: Action) -> String {
+    match action {
+        Action::Reading(quantity, value) => {
+            format!("{value} {}", quantity.unit()).replace('-', "−")
+        }
         Action::Alert => "ALERT".to_string(),
         Action::Reset => "reset".to_string(),
         Action::Read => "read".to_string(),

@@ -293,7 +293,7 @@ pub struct Refusals {
     pub log_behind: Vec<NodeId>,
 }
 
-pub fn no_winner(who: NodeId, term: u32, how: NoWinner, refused: &Refusals) -> String {
+pub fn no_winner(who: NodeId, term: u32, how: NoWinner, refusals: &Refusals) -> String {
     let who = node(who);
     let mut text = match how {
         NoWinner::TimedOut => format!(
@@ -302,12 +302,12 @@ pub fn no_winner(who: NodeId, term: u32, how: NoWinner, refused: &Refusals) -> S
         ),
         NoWinner::Outvoted => format!("{who} can no longer get a majority for term {term}."),
     };
-    if !refused.voted.is_empty() {
-        let voters = names(&refused.voted);
+    if !refusals.voted.is_empty() {
+        let voters = names(&refusals.voted);
         text += &format!(" {voters} had already voted for another candidate in that term.");
     }
-    if !refused.log_behind.is_empty() {
-        let voters = names(&refused.log_behind);
+    if !refusals.log_behind.is_empty() {
+        let voters = names(&refusals.log_behind);
         text += &format!(" {voters} rejected {who} because its log is not up to date.");
     }
     text
@@ -429,8 +429,8 @@ pub enum RetryPolicy {
     Never,
 }
 
-pub fn reading(sensor: &str, ask: Action, number: u32, retry_policy: RetryPolicy) -> String {
-    let sends = format!("{sensor} sends “{ask}” as its request #{number}");
+pub fn reading(sensor: &str, action: Action, number: u32, retry_policy: RetryPolicy) -> String {
+    let sends = format!("{sensor} sends “{action}” as its request #{number}");
     match retry_policy {
         RetryPolicy::Deduplicated => format!(
             "{sends}. If it has to send the request again it uses the same number, so that the \
@@ -454,35 +454,35 @@ pub enum AppendOutcome {
     AtOnce,
 }
 
-/// Narrates that the leader `who` appends the request `ask` at `index`. It sends the entry to
+/// Narrates that the leader `who` appends the request `action` at `index`. It sends the entry to
 /// `receivers`. `others` is the number of servers besides the leader.
 pub fn appends(
     who: NodeId,
-    (ask, index): (Action, u32),
+    (action, index): (Action, u32),
     (receivers, others): (&[NodeId], usize),
-    fresh: AppendOutcome,
+    outcome: AppendOutcome,
 ) -> String {
     let sent = match receivers.len() {
         0 => String::new(),
         all if all == others && all > 1 => " and sends the entry to the other nodes".to_string(),
         _ => format!(" and sends the entry to {}", names(receivers)),
     };
-    let then = match fresh {
+    let then = match outcome {
         AppendOutcome::NotApplied => NOT_APPLIED,
         AppendOutcome::Alone => ALONE,
         AppendOutcome::AtOnce => "It acts on it at once, although it is not committed yet.",
     };
-    format!("{} appends “{ask}” to its log as entry {index}{sent}. {then}", node(who))
+    format!("{} appends “{action}” to its log as entry {index}{sent}. {then}", node(who))
 }
 
 pub fn order(
     who: NodeId,
     (first, sensor): (Action, &str),
-    (ask, other): (Action, &str),
+    (action, other): (Action, &str),
     index: u32,
 ) -> String {
     format!(
-        "“{ask}” from {other} reaches {} while “{first}” from {sensor} is not committed yet. The \
+        "“{action}” from {other} reaches {} while “{first}” from {sensor} is not committed yet. The \
          leader's log fixes their order: entry {}, then entry {index}. A node applies committed \
          entries in the order of its log.",
         node(who),
@@ -505,9 +505,9 @@ pub enum CommitBasis {
     TooEarly(usize),
 }
 
-pub fn commits(who: NodeId, index: u32, cluster: Cluster, commits: CommitBasis) -> String {
+pub fn commits(who: NodeId, index: u32, cluster: Cluster, basis: CommitBasis) -> String {
     let who = node(who);
-    match commits {
+    match basis {
         CommitBasis::Alone => {
             format!("Entry {index} is on the disk of {who}, the only node, so it is committed.")
         }
@@ -516,16 +516,16 @@ pub fn commits(who: NodeId, index: u32, cluster: Cluster, commits: CommitBasis) 
                 "Entry {index} is on the disk of {who}. No other node votes, so that is enough."
             )
         }
-        CommitBasis::Safe(heard) => format!(
+        CommitBasis::Safe(acks) => format!(
             "{who} knows that {} entry {index} on disk. That is a majority, so the entry is \
              committed. {STAYS}: every majority includes a node with this entry, which rejects \
              candidates whose logs are behind.",
-            cluster.subject(heard, HAS)
+            cluster.subject(acks, HAS)
         ),
-        CommitBasis::Unprotected(heard) => format!(
+        CommitBasis::Unprotected(acks) => format!(
             "By the count of {who}, {} entry {index}, so it considers the entry committed. Whether \
              that lasts depends on a rule that is off here.",
-            cluster.subject(heard, HAS)
+            cluster.subject(acks, HAS)
         ),
         CommitBasis::TooEarly(have) => format!(
             "{who} has counted a majority for entry {index} and considers it committed. But {} the \
@@ -638,7 +638,7 @@ pub fn all_stopped(Cluster { size, noun }: Cluster, how: AllStopped) -> String {
 
 /// Narrates that only some nodes have acted: `stopped` of the `running` nodes have shut the machine
 /// down, and `missed` nodes never received the alert because they listen to other sensors.
-pub fn apart(stopped: usize, running: usize, missed: usize) -> String {
+pub fn diverged(stopped: usize, running: usize, missed: usize) -> String {
     let others = match missed {
         0 => String::new(),
         1 => " 1 node never heard the alert, because it listens to another sensor.".to_string(),
@@ -747,7 +747,7 @@ pub fn published(number: u32, status: Status, how: PublishTiming) -> String {
     }
 }
 
-pub fn taken(who: &str, number: u32, item: Item) -> String {
+pub fn consumed(who: &str, number: u32, item: Item) -> String {
     format!(
         "Event {number}, “{item}”, arrives at a subscriber: {who}. A subscriber accepts events \
          only once and in order, and has no say in what the nodes decide."
@@ -765,18 +765,18 @@ pub enum Duplicate {
     Skipped(u32),
 }
 
-pub fn repeated(who: NodeId, ask: Action, how: Duplicate) -> String {
+pub fn duplicate_request(who: NodeId, action: Action, how: Duplicate) -> String {
     let who = node(who);
     match how {
         Duplicate::InLog => format!(
-            "By its number {who} recognizes the request “{ask}”, which is in its log already. It \
+            "By its number {who} recognizes the request “{action}”, which is in its log already. It \
              appends nothing."
         ),
         Duplicate::Answered => {
-            format!("“{ask}” has been applied before. {who} {REPEATS} and applies nothing.")
+            format!("“{action}” has been applied before. {who} {REPEATS} and applies nothing.")
         }
         Duplicate::Skipped(index) => format!(
-            "Entry {index} is “{ask}” once more. {who} recognizes the number of the request and \
+            "Entry {index} is “{action}” once more. {who} recognizes the number of the request and \
              skips the entry."
         ),
     }
@@ -785,7 +785,7 @@ pub fn repeated(who: NodeId, ask: Action, how: Duplicate) -> String {
 // Membership changes.
 
 /// Narrates the start of a learner's catch-up. `last` is the leader's last log index.
-pub fn copies(new: NodeId, leader: NodeId, last: u32) -> String {
+pub fn catch_up(new: NodeId, leader: NodeId, last: u32) -> String {
     let (new, leader) = (node(new), node(leader));
     let extent =
         if last == 0 { "which is empty".to_string() } else { format!("up to entry {last}") };
@@ -809,15 +809,18 @@ pub fn voters(leader: NodeId, voters: Voters, index: u32) -> String {
     )
 }
 
-/// Narrates that the leader has appended a configuration at `index` that removes the node `gone`.
-pub fn removed(leader: NodeId, gone: NodeId, voters: Voters, index: u32) -> String {
-    let (whom, then) = match leader == gone {
+/// Narrates that the leader has appended a configuration at `index` that removes the node `removed_node`.
+pub fn removed(leader: NodeId, removed_node: NodeId, voters: Voters, index: u32) -> String {
+    let (whom, then) = match leader == removed_node {
         true => (
             "itself".to_string(),
             "It no longer counts its own disk, and has to step down once this entry is committed."
                 .to_string(),
         ),
-        false => (node(gone), format!("The leader stops sending its log to {}.", node(gone))),
+        false => (
+            node(removed_node),
+            format!("The leader stops sending its log to {}.", node(removed_node)),
+        ),
     };
     let vote = if voters.count() == 1 { "votes" } else { "vote" };
     format!(
@@ -830,10 +833,10 @@ pub fn removed(leader: NodeId, gone: NodeId, voters: Voters, index: u32) -> Stri
 // Logs.
 
 /// Narrates that `who` rejects a message because it lacks the entry `at`. `hint` is the last index
-/// at which the logs may match, or 0. `on_its_way` says whether the missing entry is in flight.
-pub fn lacks(who: NodeId, at: Position, hint: u32, on_its_way: bool) -> String {
+/// at which the logs may match, or 0. `is_in_flight` says whether the missing entry is in flight.
+pub fn mismatch(who: NodeId, at: Position, hint: u32, is_in_flight: bool) -> String {
     let (who, Position { term, index }) = (node(who), at);
-    let but = if on_its_way { "that entry is still on its way" } else { "it does not" };
+    let but = if is_in_flight { "that entry is still on its way" } else { "it does not" };
     let then = match hint {
         0 => " and cannot name any entry that may match".to_string(),
         _ => format!(
@@ -863,13 +866,19 @@ pub enum TruncationEffect {
 
 /// Narrates a truncation. `replaced` is `true` if the leader has other entries at the truncated
 /// indexes, and `false` if the leader's message ends before those indexes.
-pub fn cut(who: NodeId, count: usize, from: u32, replaced: bool, lost: TruncationEffect) -> String {
+pub fn truncation(
+    who: NodeId,
+    count: usize,
+    from: u32,
+    replaced: bool,
+    effect: TruncationEffect,
+) -> String {
     let because = match replaced {
         true => "because the leader has other entries there",
         false => "because the leader's message ends before them",
     };
     let (they, were) = if count == 1 { ("It", "was") } else { ("They", "were") };
-    let lost = match lost {
+    let effect = match effect {
         TruncationEffect::Uncommitted => format!("{they} {were} {NEVER_COMMITTED}."),
         TruncationEffect::Applied => format!("{they} {were} not committed, but {APPLIED_ALREADY}."),
         TruncationEffect::Disputed => {
@@ -883,7 +892,7 @@ pub fn cut(who: NodeId, count: usize, from: u32, replaced: bool, lost: Truncatio
         }
     };
     format!(
-        "{} removes {} from its log, from entry {from} on, {because}. {lost}",
+        "{} removes {} from its log, from entry {from} on, {because}. {effect}",
         node(who),
         entries(count)
     )
@@ -962,10 +971,10 @@ pub enum Survivors {
     Majority(usize),
 }
 
-fn describe_survivors(others: Survivors, cluster: Cluster) -> String {
+fn describe_survivors(survivors: Survivors, cluster: Cluster) -> String {
     let working = |up| format!("{} working", capitalize(&cluster.subject(up, IS)));
     let needed = majority(cluster.size);
-    match others {
+    match survivors {
         Survivors::None => {
             "It is the only node, so nothing is decided while it is down.".to_string()
         }
@@ -976,9 +985,9 @@ fn describe_survivors(others: Survivors, cluster: Cluster) -> String {
     }
 }
 
-/// Describes what is on a crashed node's disk. `votes` is false without replication, where nodes
+/// Describes what is on a crashed node's disk. `is_replicated` is false without replication, where nodes
 /// have no terms or votes.
-fn describe_disk(OnDisk { old_term, has_vote, log }: OnDisk, votes: bool) -> String {
+fn describe_disk(OnDisk { old_term, has_vote, log }: OnDisk, is_replicated: bool) -> String {
     let log = match log {
         LogOnDisk::Whole => None,
         LogOnDisk::UpTo(0) => Some("its log was not saved".to_string()),
@@ -986,7 +995,7 @@ fn describe_disk(OnDisk { old_term, has_vote, log }: OnDisk, votes: bool) -> Str
         LogOnDisk::Damaged => Some("the disk with its log is damaged".to_string()),
     };
     let lost = "everything in memory is lost";
-    match (votes, old_term, has_vote, log) {
+    match (is_replicated, old_term, has_vote, log) {
         (false, _, _, None) => format!("{LOG_SAFE}, and {lost}."),
         (false, _, _, Some(log)) => format!("Its memory is lost, and {log}."),
         (true, None, true, None) => format!("{ALL_SAFE}, and {lost}."),
@@ -1003,19 +1012,19 @@ fn describe_disk(OnDisk { old_term, has_vote, log }: OnDisk, votes: bool) -> Str
 }
 
 /// Narrates the crash of `who`. `led` is the term that it was leading, if any, and `disk` is what
-/// its disk holds. `votes` is false without replication, where nodes have no terms or votes.
+/// its disk holds. `is_replicated` is false without replication, where nodes have no terms or votes.
 pub fn crash(
     (who, led): (NodeId, Option<u32>),
     disk: OnDisk,
-    votes: bool,
-    (rest, cluster): (Survivors, Cluster),
+    is_replicated: bool,
+    (survivors, cluster): (Survivors, Cluster),
 ) -> String {
     let role = led.map_or(String::new(), |term| format!(", the leader of term {term},"));
     format!(
         "{}{role} crashes. {} {}",
         node(who),
-        describe_disk(disk, votes),
-        describe_survivors(rest, cluster)
+        describe_disk(disk, is_replicated),
+        describe_survivors(survivors, cluster)
     )
 }
 
@@ -1031,14 +1040,14 @@ pub enum InheritedEntries {
 }
 
 /// Narrates a leader change. `committed` is the number of entries committed before it.
-pub fn takes_over(who: NodeId, term: u32, committed: usize, inherits: InheritedEntries) -> String {
+pub fn takes_over(who: NodeId, term: u32, committed: usize, inherited: InheritedEntries) -> String {
     let all = match committed {
         0 => "No entry was committed before.".to_string(),
         1 => "Its log has the entry that was committed.".to_string(),
         2 => "Its log has both entries that were committed.".to_string(),
         _ => format!("Its log has all {} that were committed.", entries(committed)),
     };
-    let has = match inherits {
+    let has = match inherited {
         InheritedEntries::Everything if committed > 0 => format!("{all} {NOTHING_LOST}"),
         InheritedEntries::Everything | InheritedEntries::Committed => all,
         InheritedEntries::NotAll => "Its log lacks an entry that was committed.".to_string(),
@@ -1046,24 +1055,24 @@ pub fn takes_over(who: NodeId, term: u32, committed: usize, inherits: InheritedE
     format!("{} has the votes of a majority and leads term {term}. {has}", node(who))
 }
 
-/// Narrates a new leader's commit. `silent` is the node that the client tried first, if it never
+/// Narrates a new leader's commit. `unresponsive` is the node that the client tried first, if it never
 /// replied.
 pub fn new_leader_commits(
     who: NodeId,
     term: u32,
     index: u32,
-    (ask, client): (Action, &str),
-    silent: Option<NodeId>,
+    (action, client): (Action, &str),
+    unresponsive: Option<NodeId>,
 ) -> String {
-    let before = match silent {
-        Some(silent) => format!(
+    let before = match unresponsive {
+        Some(unresponsive) => format!(
             " {client} had asked {} first. It got no answer, so it sent the same request again.",
-            node(silent)
+            node(unresponsive)
         ),
         None => String::new(),
     };
     format!(
-        "{} leads term {term} and commits entry {index}, “{ask}” from {client}.{before}",
+        "{} leads term {term} and commits entry {index}, “{action}” from {client}.{before}",
         node(who)
     )
 }
@@ -1092,7 +1101,7 @@ pub fn restart(
     term: Option<u32>,
     count: usize,
     base: u32,
-    replays: ReplayMode,
+    replay_mode: ReplayMode,
 ) -> String {
     let term = term.map_or(String::new(), |term| format!("term {term} and "));
     let state = match base {
@@ -1100,7 +1109,7 @@ pub fn restart(
         _ => format!(", and the machine's state as of entry {base}"),
     };
     let them = if count == 1 { "it" } else { "all of them" };
-    let then = match replays {
+    let then = match replay_mode {
         ReplayMode::WhenCommitted => {
             format!(" It has to rebuild the machine's state from the log, but {DOES_NOT_KNOW}.")
         }
@@ -1159,7 +1168,7 @@ pub fn unreadable(who: NodeId, number: u32, replication: Replication) -> String 
     )
 }
 
-pub fn complete(who: NodeId) -> String {
+pub fn log_restored(who: NodeId) -> String {
     format!(
         "{} has a new disk, and its log is now as up to date as the one that it lost. The loss no \
          longer keeps it from becoming a candidate.",
@@ -1167,11 +1176,11 @@ pub fn complete(who: NodeId) -> String {
     )
 }
 
-/// Narrates a violation of `guarantee`. `without` describes the nodes' behavior for each disabled
+/// Narrates a violation of `guarantee`. `effects` describes the nodes' behavior for each disabled
 /// rule.
-pub fn broken_rule(guarantee: &str, why: &str, without: &[&str]) -> String {
-    let off = if without.len() > 1 { RULES_ARE_OFF } else { RULE_IS_OFF };
-    format!("“{guarantee}” breaks: {why}. {off}: {}.", listed(without))
+pub fn broken_rule(guarantee: &str, why: &str, effects: &[&str]) -> String {
+    let off = if effects.len() > 1 { RULES_ARE_OFF } else { RULE_IS_OFF };
+    format!("“{guarantee}” breaks: {why}. {off}: {}.", listed(effects))
 }
 
 // Figures 7 and 8 of the Raft paper.
@@ -1218,17 +1227,17 @@ pub fn figure_8_e_vote(who: NodeId, term: u32) -> String {
     )
 }
 
-/// Narrates a leader's crash in Figure 7. `wrote` is the number of entries that the leader appended
+/// Narrates a leader's crash in Figure 7. `appended` is the number of entries that the leader appended
 /// in its term. `committed` is how many of them are committed, and `alone` is how many are only on
 /// the leader's own disk.
 pub fn figure_7_crash(
     who: NodeId,
     term: u32,
-    wrote: usize,
+    appended: usize,
     committed: usize,
     alone: usize,
 ) -> String {
-    let of_them = match (wrote, committed) {
+    let of_them = match (appended, committed) {
         (1, 0) => "It is not committed".to_string(),
         (1, _) => "It is committed".to_string(),
         (_, 0) => "None of them is committed".to_string(),
@@ -1238,14 +1247,14 @@ pub fn figure_7_crash(
     };
     let alone = match alone {
         0 => String::new(),
-        all if all == wrote => ", and no other node has any".to_string(),
+        all if all == appended => ", and no other node has any".to_string(),
         1 => ", and no other node has the last one".to_string(),
         some => format!(", and no other node has the last {some}"),
     };
     format!(
         "{} led term {term}, appended {} and crashes. {of_them}{alone}.",
         node(who),
-        entries(wrote)
+        entries(appended)
     )
 }
 
@@ -1277,11 +1286,11 @@ pub fn figure_7_repair(
         0 => String::new(),
         _ => format!("cuts off {}, of {term} {}, and ", entries(count), listed(&terms)),
     };
-    let taken = match first == last {
+    let appended = match first == last {
         true => format!("entry {first}"),
         false => format!("entries {first} to {last}"),
     };
-    format!("{} {asked}. Now it {cut}appends {taken}.", node(who))
+    format!("{} {asked}. Now it {cut}appends {appended}.", node(who))
 }
 
 // Questions. The order of the answers matters, because the `story` module identifies the right one

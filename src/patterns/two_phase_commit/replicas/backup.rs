@@ -27,7 +27,9 @@ impl TwoPhaseCommit {
             Input::Message { from, message } => self.backup_receive(backup, from, message, io),
             // `Silence`: it is this backup's turn to take over. `Resend`: its previous attempt has
             // stalled, because other nodes have crashed or a higher ballot won.
-            Input::Timer(Timer::Silence(tx) | Timer::Resend(tx)) => self.take_lead(backup, tx, io),
+            Input::Timer(Timer::Silence(tx) | Timer::Resend(tx)) => {
+                self.start_ballot(backup, tx, io)
+            }
             Input::Timer(_) => {}
             Input::Forced(token) => {
                 for record in backup.log.forced(token) {
@@ -52,8 +54,8 @@ impl TwoPhaseCommit {
         match message {
             Message::Ask { tx } => self.on_decision_request(backup, tx, from, io),
             Message::Ballot { tx, ballot } => self.promise(&mut backup.log, tx, ballot, io),
-            Message::Promise { tx, ballot, had } => {
-                self.on_promise(backup, (tx, ballot), had, from, io);
+            Message::Promise { tx, ballot, had: last_accepted } => {
+                self.on_promise(backup, (tx, ballot), last_accepted, from, io);
             }
             Message::Accept { tx, ballot, decision } => {
                 self.accept(&mut backup.log, (tx, ballot, decision), io);
@@ -84,21 +86,22 @@ impl TwoPhaseCommit {
         let rank = u64::from(io.me().0 - self.participants - 1);
         match (is_new, rank) {
             (false, _) => {}
-            (true, 0) => self.take_lead(backup, tx, io),
+            (true, 0) => self.start_ballot(backup, tx, io),
             (true, _) => io.arm(Timer::Silence(tx), Span(self.retry.0 * 2 * rank)),
         }
     }
 
     /// Takes over with a ballot higher than any that this node has seen.
-    fn take_lead(&self, backup: &mut Backup, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(lead) = backup.leads.get_mut(&tx) else { return };
+    fn start_ballot(&self, backup: &mut Backup, tx: Tx, io: &mut Context<'_, Self>) {
+        let Some(proposer) = backup.leads.get_mut(&tx) else { return };
         let rank = io.me().0 - self.participants;
         let seen = backup.log.promised(tx);
         let mut ballot = seen - seen % self.coordinators + rank;
         if ballot <= seen {
             ballot += self.coordinators;
         }
-        *lead = Proposer { asked: std::mem::take(&mut lead.asked), ballot, ..Proposer::default() };
+        *proposer =
+            Proposer { asked: std::mem::take(&mut proposer.asked), ballot, ..Proposer::default() };
         io.line(Line::TakeLead);
         io.note(Note::TakesOver { tx });
         io.arm(Timer::Resend(tx), self.ballot_timeout());
@@ -131,25 +134,25 @@ impl TwoPhaseCommit {
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(lead) = backup.leads.get_mut(&tx) else { return };
-        if lead.ballot != ballot || lead.choice.is_some() {
+        let Some(proposer) = backup.leads.get_mut(&tx) else { return };
+        if proposer.ballot != ballot || proposer.choice.is_some() {
             return;
         }
-        lead.promised.insert(from);
-        lead.found = lead.found.max(last_accepted);
-        if lead.promised.len() >= self.majority() {
+        proposer.promised.insert(from);
+        proposer.found = proposer.found.max(last_accepted);
+        if proposer.promised.len() >= self.majority() {
             // Any two majorities share a node. So if a majority has accepted a decision, at least
             // one of these promises reports it. If none reports a decision, it is safe to abort.
-            let choice = lead.found.map_or(Decision::Abort, |(_, decision)| decision);
+            let choice = proposer.found.map_or(Decision::Abort, |(_, decision)| decision);
             self.propose(backup, tx, choice, io);
         }
     }
 
     fn propose(&self, backup: &mut Backup, tx: Tx, decision: Decision, io: &mut Context<'_, Self>) {
-        let Some(lead) = backup.leads.get_mut(&tx) else { return };
+        let Some(proposer) = backup.leads.get_mut(&tx) else { return };
         io.line(Line::ProposeFound);
-        lead.choice = Some(decision);
-        let ballot = lead.ballot;
+        proposer.choice = Some(decision);
+        let ballot = proposer.ballot;
         for who in self.other_coordinators(io.me()) {
             io.send(who, Message::Accept { tx, ballot, decision });
         }
@@ -164,15 +167,15 @@ impl TwoPhaseCommit {
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(lead) = backup.leads.get_mut(&tx) else { return };
-        let (true, Some(decision)) = (lead.ballot == ballot, lead.choice) else { return };
-        lead.accepted.insert(from);
-        if lead.accepted.len() >= self.majority() {
+        let Some(proposer) = backup.leads.get_mut(&tx) else { return };
+        let (true, Some(decision)) = (proposer.ballot == ballot, proposer.choice) else { return };
+        proposer.accepted.insert(from);
+        if proposer.accepted.len() >= self.majority() {
             io.note(Note::Verdict { tx, decision, why: Why::Majority });
             for who in self.other_coordinators(io.me()) {
                 io.send(who, Message::of(decision, tx));
             }
-            self.finish_lead(backup, tx, decision, io);
+            self.finish_takeover(backup, tx, decision, io);
         }
     }
 
@@ -187,13 +190,13 @@ impl TwoPhaseCommit {
     ) {
         if backup.log.decided(tx).is_none() {
             io.note(Note::Verdict { tx, decision, why: Why::Told(from) });
-            self.finish_lead(backup, tx, decision, io);
+            self.finish_takeover(backup, tx, decision, io);
         }
     }
 
     /// Logs the final decision and sends it to the participants that asked. The record needs no
     /// fsync: if a crash loses it, another ballot finds the same decision.
-    fn finish_lead(
+    fn finish_takeover(
         &self,
         backup: &mut Backup,
         tx: Tx,
@@ -204,8 +207,8 @@ impl TwoPhaseCommit {
             Decision::Commit => Record::Commit { tx },
             Decision::Abort => Record::Abort { tx },
         });
-        let Some(lead) = backup.leads.remove(&tx) else { return };
-        for who in lead.asked.iter() {
+        let Some(proposer) = backup.leads.remove(&tx) else { return };
+        for who in proposer.asked.iter() {
             io.send(*who, Message::of(decision, tx));
         }
         for timer in [Timer::Silence(tx), Timer::Resend(tx)] {
@@ -222,8 +225,8 @@ impl TwoPhaseCommit {
         let me = io.me();
         match record {
             Record::Promised { tx, ballot } if self.owner(*ballot) == me => {
-                let had = backup.log.accepted(*tx);
-                self.on_promise(backup, (*tx, *ballot), had, me, io);
+                let last_accepted = backup.log.accepted(*tx);
+                self.on_promise(backup, (*tx, *ballot), last_accepted, me, io);
             }
             Record::Accepted { tx, ballot, .. } if self.owner(*ballot) == me => {
                 self.on_accepted(backup, *tx, *ballot, me, io);

@@ -114,7 +114,7 @@ impl Log {
 pub(super) fn is_chosen(world: &World<TwoPhaseCommit>, tx: Tx) -> bool {
     let logs = || {
         let coordinators = world.nodes().filter(|(_, node)| node.bank().is_none());
-        coordinators.map(|(_, node)| node.journal())
+        coordinators.map(|(_, node)| node.log())
     };
     let is_commit = |record: &&Record| {
         matches!(record, Record::Accepted { decision: Decision::Commit, .. }) && record.tx() == tx
@@ -165,8 +165,8 @@ impl TwoPhaseCommit {
         // Report the last proposal below `ballot`, not simply the last one. This node may have
         // accepted a higher ballot while the promise was being written. The earlier proposal must
         // still be reported, because a majority may have accepted it.
-        let had = log.proposals(tx).filter(|(before, _)| *before < ballot).last();
-        io.send(self.owner(ballot), Message::Promise { tx, ballot, had });
+        let last_accepted = log.proposals(tx).filter(|(before, _)| *before < ballot).last();
+        io.send(self.owner(ballot), Message::Promise { tx, ballot, had: last_accepted });
     }
 
     /// Accepts a proposal, unless a higher ballot was promised.

@@ -14,7 +14,7 @@ use crate::sim::Event;
 
 /// Narrates the coordinator's proposal.
 pub(crate) fn proposal(now: &Now) -> Option<String> {
-    let coordinator = now.world.node(COORDINATOR).desk()?;
+    let coordinator = now.world.node(COORDINATOR).coordinator()?;
     let sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
     let mut proposed = sent.filter_map(|flight| match flight.message {
         Message::Accept { tx, .. } if flight.name.from == COORDINATOR => Some(tx),
@@ -35,7 +35,7 @@ pub(crate) fn commit_point(now: &Now) -> Option<String> {
     if !matches!(now.step.event, Some(Event::Forced { .. })) && crashed(now).is_none() {
         return None;
     }
-    let (tx, _) = now.world.history().deeds().find(|(tx, _)| is_chosen(now.world, *tx))?;
+    let (tx, _) = now.world.history().transactions().find(|(tx, _)| is_chosen(now.world, *tx))?;
     Some(text::commit_point(&name(now, tx), is_decision_final(now.protocol)))
 }
 

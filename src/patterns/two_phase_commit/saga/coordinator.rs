@@ -13,9 +13,9 @@ use crate::sim::{Context, NodeId};
 impl Transaction {
     /// Returns the steps of a saga with their changes, debits first.
     pub(crate) fn steps(&self) -> Vec<(NodeId, i64)> {
-        let steps = |pays: bool| {
+        let steps = |is_debit: bool| {
             let all = self.changes.iter().map(|(who, change)| (*who, *change));
-            all.filter(move |(_, change)| (*change <= 0) == pays)
+            all.filter(move |(_, change)| (*change <= 0) == is_debit)
         };
         steps(true).chain(steps(false)).collect()
     }
@@ -76,11 +76,11 @@ impl TwoPhaseCommit {
         if transaction.next_step().is_none() {
             return self.write_outcome(coordinator, tx, Decision::Commit, Why::AllDone, io);
         }
-        self.ask_for_step(transaction, tx, io);
+        self.request_step(transaction, tx, io);
         io.arm(Timer::Step(tx), self.vote_timeout);
     }
 
-    fn ask_for_step(&self, transaction: &Transaction, tx: Tx, io: &mut Context<'_, Self>) {
+    fn request_step(&self, transaction: &Transaction, tx: Tx, io: &mut Context<'_, Self>) {
         if let Some((who, change)) = transaction.next_step() {
             io.line(Line::SendStep);
             io.send(who, Message::Move { tx, change });
@@ -267,7 +267,7 @@ impl TwoPhaseCommit {
         let open = self.unacknowledged(coordinator, tx);
         let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
         let to_send = match transaction.phase {
-            Phase::Stepping => return self.ask_for_step(transaction, tx, io),
+            Phase::Stepping => return self.request_step(transaction, tx, io),
             Phase::Releasing => open.len(),
             Phase::Undoing(sent) => {
                 io.line(Line::SendUndo);

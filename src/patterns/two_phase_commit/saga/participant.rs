@@ -75,11 +75,11 @@ impl TwoPhaseCommit {
             }
             _ => change,
         };
-        let seen = dirty_reader(&bank.log, tx).filter(|_| change != 0);
+        let reader = dirty_reader(&bank.log, tx).filter(|_| change != 0);
         bank.balance += change;
         bank.log.force(Record::Compensated { tx, change }, io);
         bank.done.insert(tx, Decision::Abort);
-        io.note(Note::Compensated { tx, change, balance: bank.balance, seen });
+        io.note(Note::Compensated { tx, change, balance: bank.balance, seen: reader });
     }
 
     /// Makes a pending credit spendable, once every step is done.

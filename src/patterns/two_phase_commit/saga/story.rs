@@ -104,9 +104,9 @@ pub(crate) fn rollback(now: &Now) -> Option<String> {
 
 pub(crate) fn undone(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
-        Note::Compensated { tx, change, balance, seen } if *change != 0 => {
-            let seen = seen.map(|by| name(now, by));
-            Some(text::undone(who, &name(now, *tx), *change, *balance, seen.as_deref()))
+        Note::Compensated { tx, change, balance, seen: reader } if *change != 0 => {
+            let reader = reader.map(|by| name(now, by));
+            Some(text::undone(who, &name(now, *tx), *change, *balance, reader.as_deref()))
         }
         _ => None,
     })

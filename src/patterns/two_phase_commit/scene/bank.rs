@@ -31,23 +31,23 @@ pub(super) fn fit_amount(full: String, amount: i64, max_width: f64) -> String {
 /// Returns a participant's state as alternative labels, longest first, with a color and an icon.
 /// Returns `None` if there is nothing to point out.
 pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, Color, Sign)> {
-    let plain = |words: &[&str]| words.iter().map(ToString::to_string).collect::<Vec<_>>();
+    let plain = |labels: &[&str]| labels.iter().map(ToString::to_string).collect::<Vec<_>>();
     if let Some((word, color, sign)) = things::outage(ctx.shot.status(id)) {
         return Some((plain(&[word]), color, sign));
     }
     let bank = bank_state(ctx.lesson, ctx.shot.world, id);
-    if let Some((tx, _)) = bank.held.iter().find(|(_, hold)| hold.is_in_doubt()) {
+    if let Some((tx, _)) = bank.held.iter().find(|(_, prepared_tx)| prepared_tx.is_in_doubt()) {
         let mut wordings = plain(&["in doubt", "doubt"]);
-        let tx_history = ctx.shot.world.history().deeds().find(|(of, _)| of == tx);
-        if let Some(stay) = tx_history
+        let tx_history = ctx.shot.world.history().transactions().find(|(of, _)| of == tx);
+        if let Some(time_in_doubt) = tx_history
             .and_then(|(_, tx_history)| tx_history.doubt.get(&id))
             .filter(|_| ctx.has_asked(id, *tx))
         {
-            wordings.insert(0, format!("in doubt {}", stay.until(ctx.shot.now())));
+            wordings.insert(0, format!("in doubt {}", time_in_doubt.until(ctx.shot.now())));
         }
         return Some((wordings, Color::Warn, Sign::Wait));
     }
-    if bank.held.values().any(|hold| hold.stage == Stage::Precommitted) {
+    if bank.held.values().any(|prepared_tx| prepared_tx.stage == Stage::Precommitted) {
         return Some((plain(&["ready to commit", "ready"]), Color::Request, Sign::Check));
     }
     let waits = !bank.queue.is_empty();
@@ -57,7 +57,7 @@ pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, 
 /// Returns a label of at most `max_width` for the net balance change that is prepared but
 /// undecided, such as "+$1,000?". In a saga, the label shows the pending credits instead.
 fn open_change(ctx: &SceneContext<'_>, bank: &Bank, max_width: f64) -> Option<String> {
-    let prepared: i64 = bank.held.values().map(|hold| hold.change).sum();
+    let prepared: i64 = bank.held.values().map(|prepared_tx| prepared_tx.change).sum();
     let pending: i64 = ctx.lesson.pending_credits(bank).values().sum();
     if prepared != 0 {
         return Some(fit_amount(format!("{}?", signed(prepared)), prepared, max_width));
@@ -114,18 +114,18 @@ fn building(ctx: &SceneContext<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rec
 fn large(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let roof = if ctx.layout.room == Room::Wide { 46.0 } else { 42.0 };
     let (item, hall, base) = building(ctx, id, [roof, 44.0]);
-    let room = hall.width - 176.0;
+    let max_width = hall.width - 176.0;
     let title = Shape::text(hall.at(12.0, 24.0), format!("Account {}", account(id)), 14.0);
     let balance = Shape::text(hall.at(12.0, 57.0), money(bank.balance), 30.0).bold().fit(112.0);
-    let change = open_change(ctx, bank, room).map(|words| {
-        let words = Shape::text(hall.at(128.0, 55.0), words, 16.0).bold().fit(room);
-        Item::of_text("change", words.fill(Color::Warn))
+    let change = open_change(ctx, bank, max_width).map(|label| {
+        let label = Shape::text(hall.at(128.0, 55.0), label, 16.0).bold().fit(max_width);
+        Item::of_text("change", label.fill(Color::Warn))
     });
     let chip = state(ctx, id).map(|(wordings, color, sign)| {
-        let words = text::first_fitting(&wordings, MIN_SIZE, 140.0);
-        let width = things::chip_width(words, Some(sign));
+        let label = text::first_fitting(&wordings, MIN_SIZE, 140.0);
+        let width = things::chip_width(label, Some(sign));
         let center = base.at(base.width - 8.0 - width / 2.0, base.height / 2.0);
-        things::chip("state", center, words, color, Some(sign))
+        things::chip("state", center, label, color, Some(sign))
     });
     let taken = chip.as_ref().map_or(0.0, |chip| chip.bounds.width + 4.0);
     item.shapes([title.fill(Color::Soft), balance.counting()])
@@ -141,7 +141,7 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
 fn banknotes(ctx: &SceneContext<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
     let total = initial_total(ctx.lesson).max(1);
     let count = |amount: i64| ((2 * amount * BANKNOTES + total) / (2 * total)).clamp(0, BANKNOTES);
-    let prepared: i64 = bank.held.values().map(|hold| hold.change).sum();
+    let prepared: i64 = bank.held.values().map(|prepared_tx| prepared_tx.change).sum();
     let (now, then) = (count(bank.balance), count(bank.balance + prepared));
     let step = (row.width / now.max(then).max(1) as f64).min(36.0);
     let note = |index: i64| {
@@ -167,25 +167,25 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
         Room::Presenting | Room::Narrow => ([24.0, 46.0], 19.0),
     };
     let (item, hall, base) = building(ctx, id, heights);
-    let room = hall.width - 4.0;
+    let max_width = hall.width - 4.0;
     let line = |share: f64| Point::new(hall.center().x, hall.y + hall.height * share);
     let titles = [format!("Account {}", account(id)), account(id).to_string()];
-    let title = text::first_fitting(&titles, MIN_SIZE, room - 40.0);
+    let title = text::first_fitting(&titles, MIN_SIZE, max_width - 40.0);
     let title = Shape::text(line(0.27), title, MIN_SIZE).anchor(Anchor::Middle).fill(Color::Soft);
-    let balance = fit_amount(money(bank.balance), bank.balance, room);
-    let balance = Shape::label(line(0.51), balance, size).fit(room).counting();
-    let change = open_change(ctx, bank, room).map(|words| {
-        Item::of_text("change", Shape::label(line(0.84), words, MIN_SIZE).fill(Color::Warn))
+    let balance = fit_amount(money(bank.balance), bank.balance, max_width);
+    let balance = Shape::label(line(0.51), balance, size).fit(max_width).counting();
+    let change = open_change(ctx, bank, max_width).map(|label| {
+        Item::of_text("change", Shape::label(line(0.84), label, MIN_SIZE).fill(Color::Warn))
     });
     let state = state(ctx, id).map(|(wordings, color, _)| {
-        let words = text::first_fitting(&wordings, MIN_SIZE, base.width - 6.0);
+        let label = text::first_fitting(&wordings, MIN_SIZE, base.width - 6.0);
         let center = base.at(base.width / 2.0, (base.height + 29.0) / 2.0 - 1.0);
-        Item::of_text("state", Shape::label(center, words, MIN_SIZE).fill(color).counting())
+        Item::of_text("state", Shape::label(center, label, MIN_SIZE).fill(color).counting())
     });
     let margin = if base.width < 100.0 { 0.5 } else { 4.0 };
     item.shapes([title, balance])
         .children(change)
-        .children(bank.lock.map(|_| things::padlock("lock", hall.at(room - 7.0, 10.0), 0.85)))
+        .children(bank.lock.map(|_| things::padlock("lock", hall.at(max_width - 7.0, 10.0), 0.85)))
         .children(log::tail(ctx, id, base.part(margin, 3.0, base.width - 2.0 * margin, 26.0)))
         .children(state)
 }

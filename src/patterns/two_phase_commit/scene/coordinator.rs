@@ -16,7 +16,8 @@ use crate::sim::{NodeId, Status};
 pub(super) fn coordinator(ctx: &SceneContext<'_>) -> Item {
     let (frame, status) = (ctx.layout.coordinator(), ctx.shot.status(COORDINATOR));
     let item = things::server("coordinator", frame, "Coordinator", Color::Ink, status);
-    let coordinator = ctx.shot.world.node(COORDINATOR).desk().filter(|_| status != Status::Down);
+    let coordinator =
+        ctx.shot.world.node(COORDINATOR).coordinator().filter(|_| status != Status::Down);
     let transaction = coordinator.and_then(|coordinator| coordinator.deals.values().next());
     let children = match ctx.layout.room {
         Room::Wide | Room::Presenting => {
@@ -24,15 +25,15 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>) -> Item {
             let row = frame.part(12.0, TITLE_HEIGHT + gap, frame.width - 24.0, 26.0);
             let mut children =
                 transaction.map_or_else(|| vec![status_text(ctx, row)], |it| answer_row(it, row));
-            let shelf = row.part(0.0, 26.0 + gap, row.width, 26.0);
-            children.extend(log::tail_or_empty(ctx, COORDINATOR, shelf));
+            let log_area = row.part(0.0, 26.0 + gap, row.width, 26.0);
+            children.extend(log::tail_or_empty(ctx, COORDINATOR, log_area));
             children
         }
         Room::Narrow => {
             let row = frame.part(8.0, TITLE_HEIGHT + 5.0, frame.width - 16.0, 26.0);
             let mut children = transaction
                 .map_or_else(Vec::new, |transaction| answer_dots(transaction, row.at(0.0, 13.0)));
-            let taken = children.last().map_or(0.0, |pip| pip.bounds.right() - row.x + 6.0);
+            let taken = children.last().map_or(0.0, |dot| dot.bounds.right() - row.x + 6.0);
             let rest = row.part(taken, 0.0, row.width - taken, row.height);
             children.extend(log::tail_or_empty(ctx, COORDINATOR, rest));
             children
@@ -47,7 +48,7 @@ fn uncredited(ctx: &SceneContext<'_>) -> Option<NodeId> {
     if ctx.lesson.variant != Variant::None || ctx.missing_money() <= 0 {
         return None;
     }
-    let (tx, tx_history) = ctx.shot.world.history().deeds().last()?;
+    let (tx, tx_history) = ctx.shot.world.history().transactions().last()?;
     let is_done = |id: NodeId| bank_state(ctx.lesson, ctx.shot.world, id).done.contains_key(&tx);
     tx_history.changes.iter().find(|(id, change)| **change > 0 && !is_done(**id)).map(|(id, _)| *id)
 }
@@ -75,7 +76,9 @@ pub(super) fn dependence(ctx: &SceneContext<'_>) -> Item {
 /// is down or has no open transaction.
 fn status_text(ctx: &SceneContext<'_>, row: Rect) -> Item {
     let (lesson, world) = (ctx.lesson, ctx.shot.world);
-    let in_doubt = |id| bank_state(lesson, world, id).held.values().any(|hold| hold.is_in_doubt());
+    let in_doubt = |id| {
+        bank_state(lesson, world, id).held.values().any(|prepared_tx| prepared_tx.is_in_doubt())
+    };
     let decides_alone = matches!(lesson.variant, Variant::Basic | Variant::PresumedAbort)
         && !lesson.is_replicated();
     let latest = ctx.shot.notes().iter().rev().find_map(|(.., note)| match note {
@@ -83,7 +86,7 @@ fn status_text(ctx: &SceneContext<'_>, row: Rect) -> Item {
         Note::Begun { .. } => Some(None),
         _ => None,
     });
-    let (words, color) = match (ctx.shot.status(COORDINATOR), uncredited(ctx), latest.flatten()) {
+    let (label, color) = match (ctx.shot.status(COORDINATOR), uncredited(ctx), latest.flatten()) {
         (Status::Down, Some(id), _) => {
             (format!("Crashed before {} was credited", account(id)), Color::Bad)
         }
@@ -97,7 +100,7 @@ fn status_text(ctx: &SceneContext<'_>, row: Rect) -> Item {
         _ if ctx.shot.has_cue(DEPENDS) => ("Only this machine decides".to_string(), Color::Warn),
         _ => ("No open transfer".to_string(), Color::Soft),
     };
-    Item::of_text(words.clone(), Shape::label(row.center(), words, 14.5).fill(color))
+    Item::of_text(label.clone(), Shape::label(row.center(), label, 14.5).fill(color))
 }
 
 /// Whether the coordinator's last delivered message is a presumed abort: an ABORT for a transaction
@@ -105,7 +108,7 @@ fn status_text(ctx: &SceneContext<'_>, row: Rect) -> Item {
 fn has_presumed_abort(ctx: &SceneContext<'_>) -> bool {
     let mut delivered = ctx.shot.deliveries().map(|(_, sent)| sent);
     let latest = delivered.rfind(|sent| sent.from == COORDINATOR).map(|sent| sent.message);
-    let log = ctx.shot.world.node(COORDINATOR).journal();
+    let log = ctx.shot.world.node(COORDINATOR).log();
     matches!(latest, Some(Message::Abort { tx }) if log.decided(*tx).is_none())
 }
 
@@ -170,7 +173,7 @@ fn answer_row(transaction: &Transaction, row: Rect) -> Vec<Item> {
 /// number until it has answered, and then its answer.
 fn answer_dots(transaction: &Transaction, left: Point) -> Vec<Item> {
     let (title, answers) = answers(transaction);
-    let pip = |(index, (id, answer)): (u32, (NodeId, Option<bool>))| {
+    let dot = |(index, (id, answer)): (u32, (NodeId, Option<bool>))| {
         let center = left.offset(11.0 + 25.0 * f64::from(index), 0.0);
         let (color, icon) = answer_style(answer);
         let ring = Shape::circle(center, 11.0).tinted(color).stroke(color, 1.2);
@@ -181,7 +184,7 @@ fn answer_dots(transaction: &Transaction, left: Point) -> Vec<Item> {
         let key = format!("{title}-{}-{answer:?}", id.0);
         Item::new(key, Rect::around(center, 22.0, 22.0)).shapes(shapes)
     };
-    (0..).zip(answers).map(pip).collect()
+    (0..).zip(answers).map(dot).collect()
 }
 
 /// Draws a backup coordinator.
@@ -189,15 +192,15 @@ pub(super) fn backup(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let (frame, status) = (ctx.layout.node(id), ctx.shot.status(id));
     let names = [node(id), format!("N{}", id.0)];
     let name = text::first_fitting(&names, MIN_SIZE, frame.width - 40.0);
-    let log = ctx.shot.world.node(id).journal();
+    let log = ctx.shot.world.node(id).log();
     let latest = log.durable().last().map(|record| record.tx());
-    let leads = match ctx.shot.world.node(id) {
-        Node::Backup(backup) => backup.leads.values().any(|lead| lead.ballot > 0),
+    let is_leading = match ctx.shot.world.node(id) {
+        Node::Backup(backup) => backup.leads.values().any(|proposer| proposer.ballot > 0),
         Node::Desk(_) | Node::Bank(_) => false,
     };
     let (state, color) = match (things::outage(status), latest.and_then(|tx| log.decided(tx))) {
         (Some((word, color, _)), _) => (word, color),
-        _ if leads => ("leads", Color::Request),
+        _ if is_leading => ("leads", Color::Request),
         (_, Some(Decision::Commit)) => ("commit", Color::Request),
         (_, Some(Decision::Abort)) => ("abort", Color::Warn),
         (_, None) => ("standby", Color::Soft),
@@ -205,10 +208,10 @@ pub(super) fn backup(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let line = |down: f64| frame.at(frame.width / 2.0, TITLE_HEIGHT + down);
     let roles = ["Backup coordinator", "Backup"];
     let role = text::first_fitting(&roles, MIN_SIZE, frame.width - 8.0);
-    let shelf = frame.part(4.0, frame.height - 34.0, frame.width - 8.0, 26.0);
+    let log_area = frame.part(4.0, frame.height - 34.0, frame.width - 8.0, 26.0);
     things::server(&format!("backup-{}", id.0), frame, name, Color::Ink, status)
         .shape(Shape::label(line(18.0), role, MIN_SIZE))
         .child(Item::of_text("state", Shape::label(line(42.0), state, MIN_SIZE).fill(color)))
-        .children(log::tail_or_empty(ctx, id, shelf))
+        .children(log::tail_or_empty(ctx, id, log_area))
         .node(id)
 }

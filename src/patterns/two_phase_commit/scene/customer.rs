@@ -16,8 +16,8 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let mood = speech.as_ref().map_or(Mood::Plain, |(_, mood, _)| *mood);
     let look = (Color::Id(3), Outfit::Casual);
     let mut items = vec![things::person("customer", feet, "Customer", look, mood)];
-    if let Some((words, _, color)) = speech {
-        items.push(things::bubble("speech", slot, &words, color, Tail::Left));
+    if let Some((text, _, color)) = speech {
+        items.push(things::bubble("speech", slot, &text, color, Tail::Left));
         if ctx.layout.room != Room::Narrow {
             let start = slot.at(slot.width + 8.0, slot.height / 2.0);
             let end = Point::new(ctx.layout.coordinator().x - 2.0, start.y);
@@ -31,11 +31,11 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
 fn speech(ctx: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
     let (lesson, world) = (ctx.lesson, ctx.shot.world);
     if ctx.shot.has_cue(DEPENDS) {
-        let words = format!("I am about to\nsend {}.", money(lesson.amount));
-        return Some((words, Mood::Plain, Color::Ink));
+        let text = format!("I am about to\nsend {}.", money(lesson.amount));
+        return Some((text, Mood::Plain, Color::Ink));
     }
     let transfers =
-        world.history().deeds().filter(|(_, tx_history)| tx_history.task == Task::Transfer);
+        world.history().transactions().filter(|(_, tx_history)| tx_history.task == Task::Transfer);
     let (tx, tx_history) = transfers.last()?;
     let banks: Vec<_> =
         tx_history.changes.keys().map(|id| bank_state(lesson, world, *id)).collect();

@@ -51,7 +51,7 @@ impl Layout {
 
     /// Returns the frame of the card that names the protocol's current step. The card is between
     /// the two banks. In the narrow room, it takes the place of the customer's speech bubble.
-    pub(super) fn notice(&self) -> Rect {
+    pub(super) fn step_card(&self) -> Rect {
         match self.room {
             Room::Wide => Rect::new(390.0, 368.0, 260.0, 52.0),
             Room::Presenting => Rect::new(314.0, 292.0, 236.0, 52.0),

@@ -23,7 +23,7 @@ fn label_and_color(record: &Record) -> (String, Color) {
 /// Returns a disk icon and as many of the newest records as fit into one row of `slot`.
 pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
     let is_down = ctx.shot.status(node) == Status::Down;
-    let lines = ctx.shot.world.node(node).journal().lines();
+    let lines = ctx.shot.world.node(node).log().lines();
     let has_disk = slot.width >= 118.0;
     let indent = if has_disk { DISK_WIDTH } else { 0.0 };
     let (mut newest, mut used) = (Vec::new(), indent - GAP);
@@ -32,13 +32,13 @@ pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item
             // An audit's read changes nothing, so its record would only distract.
             continue;
         }
-        let (words, color) = label_and_color(&line.record);
-        used += things::record_width(&words) + GAP;
+        let (name, color) = label_and_color(&line.record);
+        used += things::record_width(&name) + GAP;
         if used > slot.width {
             break;
         }
         let storage = if is_durable { Storage::Disk } else { Storage::Memory };
-        newest.push((number, words, color, storage));
+        newest.push((number, name, color, storage));
     }
     let mut items = Vec::new();
     if has_disk && !newest.is_empty() {
@@ -49,20 +49,14 @@ pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item
         Storage::Memory => &["not on disk yet", "not on disk", "unsaved"][..],
     });
     let mut corner = slot.at(indent, (slot.height - CHIP_HEIGHT) / 2.0);
-    for (number, words, color, storage) in newest.into_iter().rev() {
-        items.push(things::record(
-            &format!("log-{number}-{words}"),
-            corner,
-            &words,
-            color,
-            storage,
-        ));
-        corner.x += things::record_width(&words) + GAP;
+    for (number, name, color, storage) in newest.into_iter().rev() {
+        items.push(things::record(&format!("log-{number}-{name}"), corner, &name, color, storage));
+        corner.x += things::record_width(&name) + GAP;
     }
-    let has_room = |words: &&str| corner.x + text::width(words, MIN_SIZE) <= slot.right();
-    items.extend(storage_labels.and_then(|all| all.iter().copied().find(has_room)).map(|words| {
-        let label = Shape::text(corner.offset(0.0, CHIP_HEIGHT / 2.0 + 5.0), words, MIN_SIZE);
-        Item::of_text(words, label.fill(Color::Soft))
+    let has_room = |name: &&str| corner.x + text::width(name, MIN_SIZE) <= slot.right();
+    items.extend(storage_labels.and_then(|all| all.iter().copied().find(has_room)).map(|name| {
+        let label = Shape::text(corner.offset(0.0, CHIP_HEIGHT / 2.0 + 5.0), name, MIN_SIZE);
+        Item::of_text(name, label.fill(Color::Soft))
     }));
     items
 }
@@ -72,7 +66,7 @@ pub(super) fn tail_or_empty(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) ->
     const EMPTY: &str = "nothing on disk";
     let items = tail(ctx, node, slot);
     let has_room = text::width(EMPTY, 14.0) + DISK_WIDTH <= slot.width;
-    let is_empty = ctx.shot.world.node(node).journal().durable().next().is_none();
+    let is_empty = ctx.shot.world.node(node).log().durable().next().is_none();
     if !(items.is_empty() && is_empty && has_room) {
         return items;
     }

@@ -5,13 +5,13 @@ use crate::draw::{CapsuleContent, Color};
 use crate::patterns::two_phase_commit::message::Message;
 use crate::patterns::two_phase_commit::text::Names;
 
-pub(super) fn cargo(ctx: &SceneContext<'_>, message: &Message) -> CapsuleContent {
+pub(super) fn capsule_content(ctx: &SceneContext<'_>, message: &Message) -> CapsuleContent {
     let names = Names::Words(ctx.lesson, ctx.shot.world.history());
-    let cargo = CapsuleContent::new(names.message(message), names.short_message(message));
+    let content = CapsuleContent::new(names.message(message), names.short_message(message));
     match message {
         Message::No { .. } | Message::Abort { .. } | Message::Refused { .. } => {
-            cargo.colored(Color::Warn)
+            content.colored(Color::Warn)
         }
-        _ => cargo,
+        _ => content,
     }
 }

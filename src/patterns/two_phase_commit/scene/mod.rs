@@ -68,7 +68,7 @@ pub(super) fn draw(
         scene.send(
             flight,
             ctx.layout.track(sent.from, sent.to),
-            messages::cargo(&ctx, sent.message),
+            messages::capsule_content(&ctx, sent.message),
         );
     }
     scene.summary = ctx.summary();
@@ -111,7 +111,7 @@ impl SceneContext<'_> {
         let state = |id: NodeId| {
             let bank = bank_state(self.lesson, self.shot.world, id);
             let lock = if bank.lock.is_some() { ", locked" } else { "" };
-            let state = bank::state(self, id).map(|(words, ..)| format!(", {}", words[0]));
+            let state = bank::state(self, id).map(|(labels, ..)| format!(", {}", labels[0]));
             let (name, account, balance) = (node(id), account(id), money(bank.balance));
             format!("{name}: account {account} has {balance}{lock}{}.", state.unwrap_or_default())
         };

@@ -7,7 +7,7 @@ use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let frame = ctx.layout.inset();
-    let line = |at: Point, words: &str| Shape::text(at, words, MIN_SIZE).bold();
+    let line = |at: Point, text: &str| Shape::text(at, text, MIN_SIZE).bold();
     if ctx.layout.room == Room::Narrow {
         return things::inset("remedies", frame, "Use backups", Color::Request)
             .shape(line(frame.at(12.0, 41.0), "or a saga").fill(Color::Soft));

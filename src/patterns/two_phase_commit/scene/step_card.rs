@@ -26,13 +26,13 @@ pub(crate) const LOCK_TIME: &str = "lock-time";
 
 pub(super) fn card(ctx: &SceneContext<'_>) -> Option<Item> {
     let (heading, wordings, color) = content(ctx)?;
-    let frame = ctx.layout.notice();
-    let (middle, room) = (frame.width / 2.0, frame.width - 12.0);
-    let words = first_fitting(&wordings, MIN_SIZE, room);
+    let frame = ctx.layout.step_card();
+    let (middle, max_width) = (frame.width / 2.0, frame.width - 12.0);
+    let text = first_fitting(&wordings, MIN_SIZE, max_width);
     Some(Item::new("notice", frame).shapes([
         Shape::rect(frame, 10.0).tinted(color).stroke(color, 1.4),
-        Shape::label(frame.at(middle, 16.0), heading, 15.0).fit(room).fill(color),
-        Shape::label(frame.at(middle, 37.0), words, MIN_SIZE),
+        Shape::label(frame.at(middle, 16.0), heading, 15.0).fit(max_width).fill(color),
+        Shape::label(frame.at(middle, 37.0), text, MIN_SIZE),
     ]))
 }
 
@@ -48,7 +48,7 @@ fn content(ctx: &SceneContext<'_>) -> Option<(String, Vec<String>, Color)> {
     } else if shot.has_cue(CHECK) {
         let (id, balance, change) = lesson.banks().find_map(|id| {
             let bank = bank_state(lesson, shot.world, id);
-            let change: i64 = bank.held.values().map(|hold| hold.change).sum();
+            let change: i64 = bank.held.values().map(|prepared_tx| prepared_tx.change).sum();
             (change < 0).then_some((id, bank.balance, change))
         })?;
         let (has, needs) = (money(balance), money(-change));

@@ -25,15 +25,17 @@ struct Segment {
 pub(super) fn total_text(ctx: &SceneContext<'_>) -> String {
     let sum = money(initial_total(ctx.lesson) - ctx.missing_money());
     let balances = ctx.lesson.banks().map(|id| bank_state(ctx.lesson, ctx.shot.world, id).balance);
-    let moving = (initial_total(ctx.lesson) - balances.sum::<i64>()).abs();
+    let in_transit = (initial_total(ctx.lesson) - balances.sum::<i64>()).abs();
     match ctx.missing_money() {
-        0 if moving > 0 => {
-            let moving = money(moving);
-            let wordings =
-                [format!("{sum} with {moving} in transit"), format!("{sum}, {moving} moving")];
+        0 if in_transit > 0 => {
+            let in_transit = money(in_transit);
+            let wordings = [
+                format!("{sum} with {in_transit} in transit"),
+                format!("{sum}, {in_transit} moving"),
+            ];
             text::first_fitting(&wordings, 14.0, TOTAL_TEXT_WIDTH).to_string()
         }
-        0 if ctx.shot.world.history().deeds().next().is_none() => format!("{sum} in total"),
+        0 if ctx.shot.world.history().transactions().next().is_none() => format!("{sum} in total"),
         0 => format!("{sum}, as before"),
         missing @ 1.. => format!("{sum}: {} is gone", money(missing)),
         extra => format!("{sum}: {} too much", money(-extra)),
@@ -46,14 +48,14 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
         _ => (Color::Bad, Color::Bad, Sign::Cross),
     };
     let (frame, sum) = (ctx.layout.inset(), initial_total(ctx.lesson) - ctx.missing_money());
-    let (title, words, size) = match ctx.layout.room {
+    let (title, label, size) = match ctx.layout.room {
         Room::Wide | Room::Presenting => ("All money in the bank", total_text(ctx), 17.0),
         Room::Narrow => ("All money", fit_amount(money(sum), sum, 76.0), 16.0),
     };
     let baseline = frame.height - size * 0.6 - if size > 16.0 { 7.0 } else { 0.0 };
-    let words = Shape::text(frame.at(36.0, baseline), words, size).bold().fit(frame.width - 42.0);
+    let label = Shape::text(frame.at(36.0, baseline), label, size).bold().fit(frame.width - 42.0);
     let item = things::inset("total", frame, title, border)
-        .shapes([sign.shape(frame.at(20.0, baseline - 6.0), ink, 1.0), words.fill(ink).counting()]);
+        .shapes([sign.shape(frame.at(20.0, baseline - 6.0), ink, 1.0), label.fill(ink).counting()]);
     if ctx.layout.room == Room::Narrow {
         return item;
     }
@@ -71,15 +73,15 @@ fn segments(ctx: &SceneContext<'_>) -> Vec<Segment> {
     let mut all = Vec::new();
     for (id, bank) in &banks {
         let held = bank.held.iter().filter(|(tx, _)| is_committed(tx));
-        let due: i64 = held.map(|(_, hold)| hold.change).sum();
+        let due: i64 = held.map(|(_, prepared_tx)| prepared_tx.change).sum();
         let dash = if due == 0 { Dash::Solid } else { Dash::Dashed };
         let label = account(*id).to_string();
         all.push(Segment { label, amount: bank.balance + due, color: color(*id), dash });
     }
     let in_accounts: i64 = all.iter().map(|segment| segment.amount).sum();
-    let moving = initial_total(lesson) - ctx.missing_money() - in_accounts;
+    let in_transit = initial_total(lesson) - ctx.missing_money() - in_accounts;
     for (label, amount, color) in
-        [("moving", moving, Color::Warn), ("?", ctx.missing_money(), Color::Bad)]
+        [("moving", in_transit, Color::Warn), ("?", ctx.missing_money(), Color::Bad)]
     {
         all.push(Segment { label: label.to_string(), amount, color, dash: Dash::Dashed });
     }

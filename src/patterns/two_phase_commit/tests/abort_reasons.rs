@@ -19,7 +19,7 @@ fn first_unjustified_abort(notes: &[(NodeId, Note)]) -> Option<UnjustifiedAbort>
     for (who, note) in notes {
         history.record(Time(1), *who, note);
     }
-    history.groundless_abort().copied()
+    history.unjustified_abort().copied()
 }
 
 fn yes(who: NodeId) -> (NodeId, Note) {

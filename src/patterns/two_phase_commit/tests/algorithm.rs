@@ -63,7 +63,7 @@ fn lines_at(trace: &Trace, us: u64) -> (Vec<&str>, &str) {
 fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("latency=constant");
     assert_eq!(rules::highlighted_lines(&trace, 0), (vec![], ""), "a start runs nothing");
-    for (us, lines, present) in [
+    for (us, lines, highlighted) in [
         (5_000, &["on-transfer", "send-prepare"][..], "send-prepare"),
         (15_000, &["on-prepare", "lock", "write-prepared"], "write-prepared"),
         (25_000, &["log-then-vote", "send-yes"], "send-yes"),
@@ -73,13 +73,13 @@ fn an_event_runs_several_lines_and_highlights_one() {
         (65_000, &["log-then-ack"], "log-then-ack"),
         (75_000, &["send-again"], "send-again"),
     ] {
-        assert_eq!(lines_at(&trace, us), (lines.to_vec(), present), "at {us} us");
+        assert_eq!(lines_at(&trace, us), (lines.to_vec(), highlighted), "at {us} us");
     }
     let last_yes = trace.records.partition_point(|record| record.time.0 <= 35_000) as u32 - 1;
     assert_eq!(rules::highlighted_lines(&trace, last_yes).1, "write-decision");
     // A node that restarts in doubt locks its account again and asks.
-    let back = run("latency=constant&do=30ms.crash.N2~300ms.restart.N2");
-    assert_eq!(lines_at(&back, 300_000), (vec!["never-guess", "lock-again"], "never-guess"));
+    let restarted = run("latency=constant&do=30ms.crash.N2~300ms.restart.N2");
+    assert_eq!(lines_at(&restarted, 300_000), (vec!["never-guess", "lock-again"], "never-guess"));
     let refused = run("latency=constant&amount=3000");
     assert_eq!(lines_at(&refused, 15_000), (vec!["on-prepare", "check-money"], "check-money"));
     assert_eq!(lines_at(&refused, 25_000), (vec!["check-money"], "check-money"));

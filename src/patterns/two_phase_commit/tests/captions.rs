@@ -3,7 +3,7 @@
 //! refusal. `tests/runs/story_oracles` looks for the same errors in random runs.
 
 use super::{N1, N2, SECOND, TRANSFER, part_text, run};
-use crate::patterns::testing::{metric, standing};
+use crate::patterns::testing::{metric, property_status};
 use crate::patterns::two_phase_commit::guarantees::PROGRESS;
 use crate::patterns::two_phase_commit::refusal::Refusal;
 use crate::patterns::two_phase_commit::text;
@@ -30,7 +30,7 @@ fn the_commit_point_is_the_event_at_which_a_majority_has_commit_on_disk() {
 fn a_transfer_is_committed_even_if_no_node_ever_learns_it() {
     let trace = run("coordinators=3&latency=constant&do=60ms.crash.C~60ms.crash.N3");
     let event = event_of(&trace, "commit-point").expect("a majority accepts COMMIT");
-    assert_eq!(*standing(&trace, PROGRESS), PropertyStatus::Reached(event));
+    assert_eq!(*property_status(&trace, PROGRESS), PropertyStatus::Reached(event));
     assert_eq!(metric(&trace, "committed"), Some(1.0));
     assert_eq!(metric(&trace, "undecided"), Some(2.0));
 }

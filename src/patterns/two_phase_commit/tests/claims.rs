@@ -36,7 +36,10 @@ fn assert_metrics(trace: &Trace, expected: &[(&str, f64)]) {
 fn assert_aborts_on_vote_timeout(query: &str) {
     let verdicts = verdicts(query);
     let late = |why| matches!(why, Why::TimedOut { had: 1, of: 2, .. });
-    assert!(verdicts.iter().any(|(_, how, why)| *how == Abort && late(*why)), "{verdicts:?}");
+    assert!(
+        verdicts.iter().any(|(_, decision, why)| *decision == Abort && late(*why)),
+        "{verdicts:?}"
+    );
 }
 
 #[test]
@@ -54,7 +57,11 @@ fn claim_1_both_commit() {
 fn claim_2_one_no_stops_it() {
     let query = link("one-no");
     let trace = run(query);
-    assert!(verdicts(query).iter().any(|(_, how, why)| (*how, *why) == (Abort, Why::Refused(N1))));
+    assert!(
+        verdicts(query)
+            .iter()
+            .any(|(_, decision, why)| (*decision, *why) == (Abort, Why::Refused(N1)))
+    );
     assert_eq!(balances(&trace), ["$2,500", "$2,500"]);
     assert_metrics(&trace, &[("committed", 0.0), ("aborted", 1.0), ("lowest", 2_500.0)]);
     assert_no_violations(&trace);
@@ -228,8 +235,8 @@ fn claim_10_three_phase() {
                 for property in [AGREEMENT, GROUNDED, TERMINATION, MONEY] {
                     assert_holds(&trace, property);
                 }
-                let back = crash.contains("restart");
-                assert!(!back || metric(&trace, "undecided") == Some(0.0), "{crash}");
+                let restarts = crash.contains("restart");
+                assert!(!restarts || metric(&trace, "undecided") == Some(0.0), "{crash}");
             }
         }
     }

@@ -24,7 +24,8 @@ fn a_promise_reports_a_proposal_even_after_a_higher_ballot_was_accepted() {
     let trace = run(HIDDEN_PROPOSAL);
     assert_holds(&trace, AGREEMENT);
     assert_no_violations(&trace);
-    let done = applied(HIDDEN_PROPOSAL).into_iter().map(|(who, tx, how, _)| (who, tx, how));
+    let done =
+        applied(HIDDEN_PROPOSAL).into_iter().map(|(who, tx, decision, _)| (who, tx, decision));
     assert_eq!(done.collect::<Vec<_>>(), [N1, N2].map(|who| (who, T1, Decision::Commit)));
     let old = "f161-maG0axnVrDFuVbPMCbaNCtZa-Gaf6tAqL43rYLWLuu8pLr2KRw_k5jMAYUKqB-5kDdWQ";
     assert_eq!(compare(old, &trace), DigestMatch::Earlier(161));
@@ -33,11 +34,11 @@ fn a_promise_reports_a_proposal_even_after_a_higher_ballot_was_accepted() {
 #[test]
 fn three_phase_commit_sends_early_when_the_setting_says_so() {
     let with = |more: &str| run(&format!("protocol=three-phase&latency=constant&{more}"));
-    let (whole, early) = (with("mistake=none"), with("mistake=send-early"));
-    assert_eq!(time_of(&early, "decides-commit") + 10_000, time_of(&whole, "decides-commit"));
+    let (correct, early) = (with("mistake=none"), with("mistake=send-early"));
+    assert_eq!(time_of(&early, "decides-commit") + 10_000, time_of(&correct, "decides-commit"));
     assert_eq!(early.digest(), with("off=commit-point").digest());
     let old = "f22-uCWJ333TBgXctZCi-UNr_9WEsp";
-    assert_eq!(compare(old, &whole), DigestMatch::Yes);
+    assert_eq!(compare(old, &correct), DigestMatch::Yes);
     assert_eq!(compare(old, &early), DigestMatch::Earlier(22));
     assert!(matches!(compare(old, &with("off=commit-point")), DigestMatch::Differs(..)));
 }

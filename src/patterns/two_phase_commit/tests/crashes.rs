@@ -30,10 +30,10 @@ fn check(trace: &Trace, node: NodeId, link: &str) -> usize {
         "{link}: {:?}",
         card.cells
     );
-    let (before, left) = (log(&trace.stage().card(down.from - 1, node)), log(&card));
-    let says: Vec<&str> = left.iter().map(|(_, what, ..)| what.as_str()).collect();
+    let (before, survivors) = (log(&trace.stage().card(down.from - 1, node)), log(&card));
+    let labels: Vec<&str> = survivors.iter().map(|(_, what, ..)| what.as_str()).collect();
     let row = card.rows.iter().find(|row| row.name == words::LOG).expect("just read");
-    let expected = if says.is_empty() { words::EMPTY.to_string() } else { says.join(", ") };
+    let expected = if labels.is_empty() { words::EMPTY.to_string() } else { labels.join(", ") };
     assert_eq!(row.value, expected, "{link}: in words as in cells");
     // A durable record must survive, unless the disk also finished writing the transaction's END
     // record. In that case, the coordinator may have removed the transaction's records. A volatile
@@ -41,7 +41,7 @@ fn check(trace: &Trace, node: NodeId, link: &str) -> usize {
     // (`Tone::Active`).
     let mut finished = 0;
     for (at, (number, what, keep, _)) in before.iter().enumerate() {
-        let kept = left.iter().any(|(label, ..)| label == number);
+        let kept = survivors.iter().any(|(label, ..)| label == number);
         let under_way = before[at..].iter().any(|(.., tone)| *tone == Tone::Active);
         let end = what.split_once(' ').map(|(_, tx)| format!("END {tx}"));
         let is_over = || {
@@ -54,10 +54,10 @@ fn check(trace: &Trace, node: NodeId, link: &str) -> usize {
         }
         finished += usize::from(kept && *keep == Durability::Volatile);
     }
-    if let Some(back) = down.to {
-        let mut found = log(&trace.stage().card(back, node));
+    if let Some(restart) = down.to {
+        let mut found = log(&trace.stage().card(restart, node));
         found.retain(|(_, _, keep, _)| *keep == Durability::Durable);
-        assert_eq!(found, left, "{link}: what a restart finds");
+        assert_eq!(found, survivors, "{link}: what a restart finds");
     }
     finished
 }
@@ -88,10 +88,12 @@ fn every_crash_around_a_forced_write_leaves_what_was_forced() {
     for (number, protocol) in (0..).zip(PROTOCOLS) {
         let acts = "120ms.transfer.C.N2.N1.700~260ms.transfer.C.N1.N2.9000";
         let link = format!("protocol={protocol}&latency=constant&seed={number}&do={acts}");
-        let calm = run(&link);
-        let writes = calm.records.iter().filter(|record| record.kind == RecordKind::Forced);
+        let baseline = run(&link);
+        let writes = baseline.records.iter().filter(|record| record.kind == RecordKind::Forced);
         let mut times: Vec<u64> = writes
-            .flat_map(|write| [calm.record(write.cause.expect("asked for")).time.0, write.time.0])
+            .flat_map(|write| {
+                [baseline.record(write.cause.expect("asked for")).time.0, write.time.0]
+            })
             .flat_map(|time| [time - 1, time, time + 1])
             .collect();
         times.dedup();

@@ -16,10 +16,10 @@ const DEFAULT_FORCE_US: u64 = 10_000;
 fn disk_overrides(acts: &str) -> Vec<(u64, NodeId, u64)> {
     let one = |act: &str| {
         let parts: Vec<&str> = act.split('.').collect();
-        let [time, "disk", code, takes] = parts[..] else { return None };
+        let [time, "disk", code, duration] = parts[..] else { return None };
         let node = if code == "C" { 0 } else { code[1..].parse().expect("N and a number") };
-        let takes = if takes == "normal" { DEFAULT_FORCE_US } else { parse_us(takes)? };
-        Some((parse_us(time)?, NodeId(node), takes))
+        let duration = if duration == "normal" { DEFAULT_FORCE_US } else { parse_us(duration)? };
+        Some((parse_us(time)?, NodeId(node), duration))
     };
     acts.split('~').filter_map(one).collect()
 }
@@ -27,13 +27,13 @@ fn disk_overrides(acts: &str) -> Vec<(u64, NodeId, u64)> {
 /// Returns the time at which a forced write becomes durable, in microseconds. `node` requested the
 /// write at `requested_at`. An override during the write changes its total duration, but cannot
 /// move its end into the past.
-fn durable_at(asked: u64, node: NodeId, settings: &[(u64, NodeId, u64)]) -> u64 {
-    let mine = settings.iter().filter(|(_, of, _)| *of == node);
-    let before = mine.clone().rfind(|(time, ..)| *time < asked);
-    let mut due = asked + before.map_or(DEFAULT_FORCE_US, |(.., takes)| *takes);
-    for (time, _, takes) in mine.filter(|(time, ..)| *time >= asked) {
+fn durable_at(requested_at: u64, node: NodeId, settings: &[(u64, NodeId, u64)]) -> u64 {
+    let overrides = settings.iter().filter(|(_, of, _)| *of == node);
+    let before = overrides.clone().rfind(|(time, ..)| *time < requested_at);
+    let mut due = requested_at + before.map_or(DEFAULT_FORCE_US, |(.., duration)| *duration);
+    for (time, _, duration) in overrides.filter(|(time, ..)| *time >= requested_at) {
         if *time < due {
-            due = (asked + takes).max(*time);
+            due = (requested_at + duration).max(*time);
         }
     }
     due
@@ -45,12 +45,12 @@ fn check(acts: &str, min_writes: usize) -> Trace {
     let settings = disk_overrides(acts);
     let mut writes = 0;
     for record in trace.records.iter().filter(|record| record.kind == RecordKind::Forced) {
-        let asked = trace.record(record.cause.expect("a forced write has a cause")).time.0;
+        let requested_at = trace.record(record.cause.expect("a forced write has a cause")).time.0;
         let node = record.node.expect("a disk is at a node");
         assert_eq!(
             record.time,
-            Time(durable_at(asked, node, &settings)),
-            "{acts}: asked at {asked}"
+            Time(durable_at(requested_at, node, &settings)),
+            "{acts}: asked at {requested_at}"
         );
         writes += 1;
     }
@@ -97,11 +97,16 @@ fn a_slow_disk_is_reported_and_drawn() {
         stretch.map(|stretch| stretch.to.map(|end| trace.record(end).time.0))
     };
     assert_eq!([slow(0), slow(1), slow(2)], [None, Some(Some(600_000)), Some(None)]);
-    let takes = |us: u64| {
+    let duration = |us: u64| {
         let at = trace.records.partition_point(|record| record.time.0 <= us) as u32 - 1;
-        trace.stage().disks(at).iter().map(|takes| takes.map(|span| span.0)).collect::<Vec<_>>()
+        trace
+            .stage()
+            .disks(at)
+            .iter()
+            .map(|duration| duration.map(|span| span.0))
+            .collect::<Vec<_>>()
     };
-    assert_eq!(takes(500), [None; 3]);
-    assert_eq!(takes(500_000), [None, Some(500_000), Some(0)]);
-    assert_eq!(takes(600_000), [None, None, Some(0)]);
+    assert_eq!(duration(500), [None; 3]);
+    assert_eq!(duration(500_000), [None, Some(500_000), Some(0)]);
+    assert_eq!(duration(600_000), [None, None, Some(0)]);
 }

@@ -2,7 +2,7 @@
 //! waiting for the decision. The coordinator then removes the transaction from its log.
 
 use super::{T1, applied, money::chaos_query, run};
-use crate::patterns::testing::{assert_holds, metric, moments, standing};
+use crate::patterns::testing::{assert_holds, metric, moments, property_status};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::guarantees::{AGREEMENT, MONEY, PROGRESS, STABILITY};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
@@ -16,7 +16,7 @@ fn flush_event(query: &str, records: &[&str]) -> Option<u32> {
     let mut found = None;
     moments::<TwoPhaseCommit>(query, |now| {
         if let Some(Event::Forced { node: COORDINATOR, token }) = now.step.event
-            && let Some(written) = now.world.node(COORDINATOR).journal().brought(token)
+            && let Some(written) = now.world.node(COORDINATOR).log().made_durable_by(token)
             && written.iter().map(ToString::to_string).eq(records.iter().copied())
         {
             found.get_or_insert(now.step.index);
@@ -93,7 +93,7 @@ fn a_presumed_abort_for_a_stale_request_is_ignored() {
     let trace = run(&query);
     let answer = trace.letters.iter().rfind(|message| message.label == "ABORT T1");
     assert_eq!(answer.map(|message| message.name.to), Some(NodeId(2)));
-    let aborts = |(_, tx, how, _): &(_, _, _, _)| (*tx, *how) == (T1, Decision::Abort);
+    let aborts = |(_, tx, decision, _): &(_, _, _, _)| (*tx, *decision) == (T1, Decision::Abort);
     assert!(!applied(&query).iter().any(aborts));
     for property in [AGREEMENT, STABILITY, MONEY] {
         assert_holds(&trace, property);
@@ -102,7 +102,7 @@ fn a_presumed_abort_for_a_stale_request_is_ignored() {
 }
 
 fn is_reached(trace: &Trace) -> bool {
-    matches!(standing(trace, PROGRESS), PropertyStatus::Reached(_))
+    matches!(property_status(trace, PROGRESS), PropertyStatus::Reached(_))
 }
 
 /// The `committed` metric and the `progress` guarantee agree that a transfer is committed once

@@ -62,10 +62,10 @@ fn a_crash_loses_exactly_the_volatile_cells() {
             let node_index = ["C", "N1", "N2"].iter().position(|code| *code == node).expect("one");
             let crash = trace.records.iter().position(|r| r.text.contains("crashes"));
             let crash = crash.expect("a crash") as u32;
-            let back = trace.records.iter().position(|r| r.text.contains("restarts"));
+            let restart = trace.records.iter().position(|r| r.text.contains("restarts"));
             let before = log_cells(&trace, crash - 1, node_index);
             // A coordinator may write records at boot, so compare only those from before the crash.
-            let after = log_cells(&trace, back.expect("a restart") as u32, node_index);
+            let after = log_cells(&trace, restart.expect("a restart") as u32, node_index);
             for (index, (what, keep, tone)) in before.iter().enumerate() {
                 let kept = after
                     .get(index)
@@ -91,11 +91,11 @@ fn a_forced_write_makes_earlier_records_durable() {
     let mut log = Log::default();
     log.write(Record::End { tx: Tx(1) });
     log.write(Record::Abort { tx: Tx(2) });
-    assert_eq!(log.survivor().records().count(), 0);
+    assert_eq!(log.after_crash().records().count(), 0);
     assert_eq!(log.forced(2), [], "these records were not forced");
-    assert_eq!(log.survivor().records().count(), 2);
+    assert_eq!(log.after_crash().records().count(), 2);
     assert_eq!(log.forced(1), [], "an earlier write that ends later changes nothing");
-    assert_eq!(log.survivor().records().count(), 2);
+    assert_eq!(log.after_crash().records().count(), 2);
 }
 
 /// END is written lazily. After a crash that loses it, the coordinator resends the decision, and
@@ -115,7 +115,7 @@ fn the_decision_is_resent_if_end_is_lost() {
 #[test]
 fn in_doubt_is_a_bar_under_the_lane() {
     let trace = run(link("waits-in-doubt"));
-    let has = |words: &str| trace.bars.iter().any(|bar| bar.what.words == words);
+    let has = |label: &str| trace.bars.iter().any(|bar| bar.what.words == label);
     assert!(
         has("Transfer 1: in doubt") && has("Transfer 2 waits for the lock"),
         "{:?}",

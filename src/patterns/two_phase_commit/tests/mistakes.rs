@@ -24,16 +24,16 @@ fn every_mistake_breaks_a_promised_property() {
             assert_violated(&trace, property);
             assert_eq!(promised(&trace, property), Ok(()), "{id}");
         }
-        let word = link.split('&').find(|part| part.starts_with("mistake=")).expect("a mistake");
-        assert_no_violations(&run(&link.replace(word, "mistake=none")));
+        let param = link.split('&').find(|part| part.starts_with("mistake=")).expect("a mistake");
+        assert_no_violations(&run(&link.replace(param, "mistake=none")));
     }
 }
 
 #[test]
 fn every_mistake_has_an_experiment() {
     for mistake in Mistake::ALL.iter().filter(|mistake| **mistake != Mistake::None) {
-        let word = format!("mistake={}", mistake.word());
+        let param = format!("mistake={}", mistake.word());
         let mut presets = TwoPhaseCommit::presets().iter();
-        assert!(presets.any(|preset| preset.link.contains(&word)), "{word}");
+        assert!(presets.any(|preset| preset.link.contains(&param)), "{param}");
     }
 }

@@ -76,18 +76,18 @@ fn applied(query: &str) -> Vec<(NodeId, Tx, Decision, Why)> {
 /// Returns the time of the first event with a note whose id is `fact`, in microseconds.
 #[track_caller]
 fn time_of(trace: &Trace, fact: &str) -> u64 {
-    let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
-    let found = (0..=trace.last()).find(is_it);
+    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+    let found = (0..=trace.last()).find(has_fact);
     trace.record(found.unwrap_or_else(|| panic!("no node announces {fact}"))).time.0
 }
 
 /// Returns the time at which the coordinator's first forced write became durable, in microseconds.
 #[track_caller]
 fn commit_point(trace: &Trace) -> u64 {
-    let is_it = |record: &&crate::run::trace::Record| {
+    let is_coordinator_write = |record: &&crate::run::trace::Record| {
         record.kind == RecordKind::Forced && record.node == Some(COORDINATOR)
     };
-    trace.records.iter().find(is_it).expect("the coordinator forces a record").time.0
+    trace.records.iter().find(is_coordinator_write).expect("the coordinator forces a record").time.0
 }
 
 /// Returns the text of this story part, if it occurred.

@@ -24,8 +24,8 @@ struct Harness {
 
 impl Harness {
     fn new(protocol: &str, me: NodeId) -> Harness {
-        let words = [("protocol".to_string(), protocol.to_string())];
-        let (values, complaints) = TwoPhaseCommit::params().resolve(&words);
+        let params = [("protocol".to_string(), protocol.to_string())];
+        let (values, complaints) = TwoPhaseCommit::params().resolve(&params);
         assert_eq!(complaints, []);
         let protocol = TwoPhaseCommit::new(&values);
         Harness { node: protocol.boot(me, None), protocol, me, forcing: Vec::new() }
@@ -226,8 +226,8 @@ fn a_late_yes_on_a_forgotten_transaction_is_answered() {
              do=0.delay.N2-C.1.200ms~60ms.crash.C.0~41ms.crash.C~100ms.restart.C"
         );
         let trace = run(&query);
-        let is_presumed = |(_, _, how, why): &(_, _, Decision, Why)| {
-            (*how, *why) == (Decision::Abort, Why::Told(COORDINATOR))
+        let is_presumed = |(_, _, decision, why): &(_, _, Decision, Why)| {
+            (*decision, *why) == (Decision::Abort, Why::Told(COORDINATOR))
         };
         assert!(applied(&query).iter().any(is_presumed), "{protocol}");
         assert_eq!(time_of(&trace, "aborts"), 235_000);
@@ -250,10 +250,10 @@ fn a_peer_does_not_abort_a_queued_transfer_early() {
 
 /// Returns the start and end of Node 1's bar with this label on the diagram, in microseconds. The
 /// end is `None` if the bar lasts until the end of the run.
-fn bar(trace: &Trace, words: &str) -> Option<(u64, Option<u64>)> {
+fn bar(trace: &Trace, label: &str) -> Option<(u64, Option<u64>)> {
     let time = |event: u32| trace.records[event as usize].time.0;
     let mut bars = trace.bars.iter().filter(|bar| bar.node == N1);
-    let bar = bars.find(|bar| bar.what.words == words)?;
+    let bar = bars.find(|bar| bar.what.words == label)?;
     Some((time(bar.from), bar.to.map(time)))
 }
 
@@ -345,11 +345,11 @@ fn a_card_shows_the_balance_and_its_change() {
 #[test]
 fn a_commit_applied_twice_survives_a_restart() {
     let query = "off=only-once&latency=constant&do=0.dup.C-N1.2";
-    let twice = |query: &str| {
+    let commit_count = |query: &str| {
         let notes = notes::<TwoPhaseCommit>(query);
         notes.iter().filter(|(_, who, note)| *who == N1 && note.fact() == "commits").count()
     };
-    assert_eq!(twice(query), 2);
+    assert_eq!(commit_count(query), 2);
     for query in [query.to_string(), format!("{query}~200ms.crash.N1~300ms.restart.N1")] {
         assert_eq!(badges(&run(&query))[1], "$500", "{query}");
     }

@@ -7,7 +7,7 @@ use super::{N1, N2, SECOND, T1, T2, TRANSFER, has_note, link, part_text, run, ti
 use crate::lesson::Picture;
 use crate::patterns::testing::{
     assert_holds, assert_no_violations, assert_violated, badges, metric, moments, promised,
-    standing,
+    property_status,
 };
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::guarantees::{
@@ -92,9 +92,13 @@ fn a_saga_that_stays_half_done_says_so() {
     for query in [link("saga-same-crash"), "protocol=saga&do=28.271ms.crash.C"] {
         let trace = run(query);
         let unjudged = PropertyStatus::Unjudged;
-        assert_eq!(*standing(&trace, ATOMIC), unjudged(open::half_done(TRANSFER)), "{query}");
         assert_eq!(
-            *standing(&trace, MONEY),
+            *property_status(&trace, ATOMIC),
+            unjudged(open::half_done(TRANSFER)),
+            "{query}"
+        );
+        assert_eq!(
+            *property_status(&trace, MONEY),
             unjudged(open::in_transit(TRANSFER, 1_000)),
             "{query}"
         );
@@ -105,9 +109,9 @@ fn a_saga_that_stays_half_done_says_so() {
         );
         assert_eq!(promised(&trace, RESOLVED), Err(unless::STAYS_HALF_DONE.to_string()));
         assert!(trace.verdicts.iter().all(|verdict| verdict.name != TERMINATION));
-        let way = text::saga::in_transit(TRANSFER, 1_000, 0);
+        let expected = text::saga::in_transit(TRANSFER, 1_000, 0);
         let crash = part_text(&trace, "crash").expect("the coordinator crashes");
-        assert!(crash.ends_with(&way), "{query}: {crash}");
+        assert!(crash.ends_with(&expected), "{query}: {crash}");
         let shown = |at: u32| match trace.stage().card(at, N1).picture {
             Some(Picture::Money { change, .. }) => change,
             other => panic!("{other:?}"),
@@ -123,9 +127,9 @@ fn a_saga_that_stays_half_done_says_so() {
     assert_holds(&pending, ATOMIC);
     assert_holds(&pending, MONEY);
     // Once the coordinator restarts, all three guarantees hold.
-    let back = run(link("saga-goes-on"));
+    let restarted = run(link("saga-goes-on"));
     for property in [ATOMIC, MONEY, RESOLVED] {
-        assert_holds(&back, property);
+        assert_holds(&restarted, property);
     }
 }
 
@@ -136,7 +140,7 @@ fn a_compensation_does_not_wait_for_another() {
     let trace = run("protocol=saga&latency=constant&do=0.drop.N2-C.1~70ms.crash.N2");
     assert_eq!(balances(&trace), ["$2,500", "$3,500"]);
     assert_eq!(
-        *standing(&trace, MONEY),
+        *property_status(&trace, MONEY),
         PropertyStatus::Unjudged(open::in_transit(TRANSFER, -1_000)),
         "Node 2 has to undo its step, too"
     );
@@ -246,9 +250,9 @@ fn the_outcome_of_a_saga_survives_a_crash() {
                 _ => undone += 1,
             }
             let verdicts = super::verdicts(&query);
-            let mut ways = verdicts.iter().map(|(_, decision, _)| *decision);
-            let first = ways.next();
-            assert!(ways.all(|way| Some(way) == first), "{query}: {verdicts:?}");
+            let mut decisions = verdicts.iter().map(|(_, decision, _)| *decision);
+            let first = decisions.next();
+            assert!(decisions.all(|other| Some(other) == first), "{query}: {verdicts:?}");
         }
     }
     assert!(done > 50 && undone > 20, "{done} done, {undone} undone");
@@ -266,7 +270,7 @@ fn money_is_back_when_every_compensation_is_done() {
         moments::<TwoPhaseCommit>(&query, |now| {
             let undoes = |(_, note): (NodeId, &Note)| note.fact() == "compensates";
             undone += u32::from(now.notes().any(undoes));
-            let coordinator = now.world.node(COORDINATOR).desk().expect("the coordinator");
+            let coordinator = now.world.node(COORDINATOR).coordinator().expect("the coordinator");
             let banks = now.protocol.banks().filter_map(|id| now.world.node(id).bank());
             let banks: Vec<_> = banks.collect();
             let sum: i64 = banks.iter().map(|bank| now.protocol.spendable_balance(bank)).sum();
@@ -288,8 +292,8 @@ fn money_is_back_when_every_compensation_is_done() {
 /// The participants' logs record a saga's steps and compensations.
 #[test]
 fn logs_record_steps_and_compensations() {
-    let says = |change: i64| Record::Compensated { tx: T1, change }.to_string();
-    assert_eq!([says(5), says(0)], ["COMPENSATED T1", "CANCELLED T1"]);
+    let label = |change: i64| Record::Compensated { tx: T1, change }.to_string();
+    assert_eq!([label(5), label(0)], ["COMPENSATED T1", "CANCELLED T1"]);
     let trace = run(link("saga-turns-back"));
     assert_eq!(row(&trace, N1, card::LOG).as_deref(), Some("DEBIT T1, COMPENSATED T1"));
     assert_eq!(row(&trace, N2, card::LOG).as_deref(), Some("CANCELLED T1"));

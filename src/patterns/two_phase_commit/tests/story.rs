@@ -31,8 +31,8 @@ fn a_missing_rule_is_named_when_it_matters() {
             "{id}"
         );
     }
-    let whole = run("latency=constant");
-    assert!(whole.beats.iter().all(|part| part.name != "broken-rule"));
+    let correct = run("latency=constant");
+    assert!(correct.beats.iter().all(|part| part.name != "broken-rule"));
 }
 
 /// In each run that shows why a rule is needed, the story reports that the rule is disabled.
@@ -48,18 +48,18 @@ fn the_story_reports_every_disabled_rule() {
 
 #[test]
 fn a_reversible_commit_is_not_called_final() {
-    let says = |query: &str, point| {
+    let assert_caption = |query: &str, point| {
         assert_eq!(
             part_text(&run(query), "commit-point"),
             Some(text::commit_point(TRANSFER, point)),
             "{query}"
         );
     };
-    says("latency=constant", Finality::Final);
-    says(link("commit-point"), Finality::TooEarly);
-    says(link("three-phase-split"), Finality::PerhapsSplit);
+    assert_caption("latency=constant", Finality::Final);
+    assert_caption(link("commit-point"), Finality::TooEarly);
+    assert_caption(link("three-phase-split"), Finality::PerhapsSplit);
     for id in ["log-then-vote", "never-guess", "lock-again"] {
-        says(link(id), Finality::RuleOff);
+        assert_caption(link(id), Finality::RuleOff);
     }
 }
 
@@ -71,8 +71,8 @@ fn an_abort_caption_names_a_conflicting_commit() {
         ("three-phase-split", CommittedAt::Node(COORDINATOR)),
         ("one-no", CommittedAt::None),
     ] {
-        let words = part_text(&run(link(id)), "abort").expect("it aborts");
-        assert!(words.ends_with(&text::commit_conflict(TRANSFER, commits)), "{id}: {words}");
+        let caption = part_text(&run(link(id)), "abort").expect("it aborts");
+        assert!(caption.ends_with(&text::commit_conflict(TRANSFER, commits)), "{id}: {caption}");
     }
 }
 
@@ -102,22 +102,24 @@ fn parts_that_cannot_occur_are_not_listed() {
 /// Claim 12: the queued transfer gets its lock, and the story reports how long it waited.
 #[test]
 fn the_release_of_a_lock_is_narrated() {
-    let words = part_text(&run(link("waits-in-doubt")), "lock-free").expect("it is released");
-    assert_eq!(words, text::lock_free(N1, SECOND, Span::ms(2_030)));
+    let caption = part_text(&run(link("waits-in-doubt")), "lock-free").expect("it is released");
+    assert_eq!(caption, text::lock_free(N1, SECOND, Span::ms(2_030)));
     assert_eq!(part_text(&run("latency=constant"), "lock-free"), None, "no transfer waited");
 }
 
 /// One node applies the transfer before the other, whose lock keeps readers out until then.
 #[test]
 fn the_story_names_the_account_that_stays_locked() {
-    let words = |query: &str| part_text(&run(query), "carried-out").expect("it is committed");
-    let says = |hides| text::decision_applied(N2, TRANSFER, Decision::Commit, true, 3_500, hides);
-    assert_eq!(words(""), says(&[N1]));
-    let (one, other) = (says(&[N1]), says(&[N2]));
+    let caption = |query: &str| part_text(&run(query), "carried-out").expect("it is committed");
+    let expected = |still_locked| {
+        text::decision_applied(N2, TRANSFER, Decision::Commit, true, 3_500, still_locked)
+    };
+    assert_eq!(caption(""), expected(&[N1]));
+    let (one, other) = (expected(&[N1]), expected(&[N2]));
     let stays_locked = common_suffix(&one, &other);
     // Three-phase commit does not guarantee that the other node commits too.
-    assert!(!words(link("three-phase-split")).contains(stays_locked));
-    assert!(!words(link("one-no")).contains(stays_locked), "it is aborted");
+    assert!(!caption(link("three-phase-split")).contains(stays_locked));
+    assert!(!caption(link("one-no")).contains(stays_locked), "it is aborted");
 }
 
 /// With `never-guess` disabled, a node in doubt aborts instead of requesting the decision. The
@@ -173,9 +175,9 @@ fn votes_that_were_not_heard_are_not_called_missing() {
 fn no_text_speaks_of_locks_that_are_not_there() {
     let trace = run(link("lock"));
     let occurred = trace.beats.iter().filter(|part| part.at.is_some());
-    let mut words: Vec<&str> = occurred.map(|part| part.text.as_str()).collect();
-    words.extend(trace.records.iter().flat_map(|r| &r.notes).map(|note| note.text.as_str()));
-    for text in words {
+    let mut caption: Vec<&str> = occurred.map(|part| part.text.as_str()).collect();
+    caption.extend(trace.records.iter().flat_map(|r| &r.notes).map(|note| note.text.as_str()));
+    for text in caption {
         assert!(!text.contains("locks the account") && !text.contains("unlocks"), "{text}");
     }
 }

@@ -2,7 +2,9 @@
 //! missing only if the message is lost.
 
 use super::{TRANSFER, part_text, run};
-use crate::patterns::testing::{assert_holds, assert_violated, badges, measure, metric, standing};
+use crate::patterns::testing::{
+    assert_holds, assert_violated, badges, measure, metric, property_status,
+};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::guarantees::{ATOMIC, MONEY};
 use crate::patterns::two_phase_commit::text::saga::{self, SagaEnding};
@@ -45,18 +47,23 @@ fn money_is_missing_from_the_event_at_which_its_message_is_lost() {
         let act = format!("~0.drop.{message}");
         let trace = with(query, &act);
         assert_eq!(assert_violated(&trace, MONEY), broken::wrong_total(4_000, 5_000), "{query}");
-        let PropertyStatus::Broken(event, _) = *standing(&trace, MONEY) else { unreachable!() };
+        let PropertyStatus::Broken(event, _) = *property_status(&trace, MONEY) else {
+            unreachable!()
+        };
         assert_eq!(trace.record(event).kind, RecordKind::Lost, "{query}");
         let measured = measure::<TwoPhaseCommit>(&format!("latency=constant&{query}{act}"));
         let verdict = measured.verdicts.iter().find(|verdict| verdict.name == MONEY);
-        assert_eq!(verdict.map(|it| &it.standing), Some(standing(&trace, MONEY)), "{query}");
+        assert_eq!(verdict.map(|it| &it.standing), Some(property_status(&trace, MONEY)), "{query}");
     }
 }
 
 #[test]
 fn money_in_a_message_that_is_held_is_not_judged() {
     let trace = with("protocol=none&do=40ms.crash.C", "~0.hold.C-N2.1");
-    assert_eq!(*standing(&trace, MONEY), PropertyStatus::Unjudged(open::IN_A_MESSAGE.to_string()));
+    assert_eq!(
+        *property_status(&trace, MONEY),
+        PropertyStatus::Unjudged(open::IN_A_MESSAGE.to_string())
+    );
     assert_eq!(metric(&trace, "money"), Some(5_000.0));
 }
 

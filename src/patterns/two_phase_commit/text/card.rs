@@ -54,8 +54,8 @@ pub const IN_DOUBT: &str = "in doubt";
 pub const IS_PENDING: &str = "money pending";
 
 /// Returns a saga's progress, such as "1 of 2 steps done".
-pub fn steps(done: usize, of: usize) -> String {
-    format!("{done} of {of} steps done")
+pub fn steps(done: usize, total: usize) -> String {
+    format!("{done} of {total} steps done")
 }
 
 /// Lists the credits that a compensation may still take back.
@@ -130,8 +130,8 @@ pub fn unfinished(transfers: usize) -> String {
     }
 }
 
-pub fn votes(had: usize, of: usize) -> String {
-    format!("{had} of {of} votes")
+pub fn votes(received: usize, total: usize) -> String {
+    format!("{received} of {total} votes")
 }
 
 fn at(record: Option<u32>) -> String {

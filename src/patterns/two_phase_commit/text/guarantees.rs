@@ -158,10 +158,10 @@ pub mod broken {
     }
 
     pub fn unjustified_abort(
-        UnjustifiedAbort { who, lack, .. }: &UnjustifiedAbort,
+        UnjustifiedAbort { who, lack: flaw, .. }: &UnjustifiedAbort,
         tx: &str,
     ) -> String {
-        let why = match lack {
+        let why = match flaw {
             ReasonFlaw::NoRefusal(voter) => {
                 format!("because {} voted no, which it did not do", node(*voter))
             }
@@ -195,10 +195,10 @@ pub mod broken {
         }
     }
 
-    pub fn wrong_total(sum: i64, opening: i64) -> String {
-        match sum < opening {
-            true => format!("{} of {} is missing", money(opening - sum), money(opening)),
-            false => format!("there is {} more than at the start", money(sum - opening)),
+    pub fn wrong_total(sum: i64, initial: i64) -> String {
+        match sum < initial {
+            true => format!("{} of {} is missing", money(initial - sum), money(initial)),
+            false => format!("there is {} more than at the start", money(sum - initial)),
         }
     }
 
@@ -238,8 +238,8 @@ pub mod broken {
         format!("{} from {tx} is still pending at {}", money(amount), node(who))
     }
 
-    pub fn audit(sum: i64, opening: i64) -> String {
-        format!("an audit has found {}, but the bank began with {}", money(sum), money(opening))
+    pub fn audit(sum: i64, initial: i64) -> String {
+        format!("an audit has found {}, but the bank began with {}", money(sum), money(initial))
     }
 
     pub fn isolated(at: NodeId, tx: &str, by: &str) -> String {

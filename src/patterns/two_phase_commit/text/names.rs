@@ -23,7 +23,7 @@ impl Names<'_> {
         match self {
             Names::Codes => Task::Transfer,
             Names::Words(_, history) => {
-                history.deed(tx).map_or(Task::Transfer, |tx_history| tx_history.task)
+                history.transaction(tx).map_or(Task::Transfer, |tx_history| tx_history.task)
             }
         }
     }
@@ -32,8 +32,11 @@ impl Names<'_> {
     pub fn of(self, tx: Tx) -> String {
         let Names::Words(lesson, history) = self else { return tx.to_string() };
         let task = self.task(tx);
-        let has_several =
-            history.deeds().filter(|(_, tx_history)| tx_history.task == task).nth(1).is_some();
+        let has_several = history
+            .transactions()
+            .filter(|(_, tx_history)| tx_history.task == task)
+            .nth(1)
+            .is_some();
         match task {
             Task::Transfer if has_several || lesson.concurrent > 1 => format!("Transfer {}", tx.0),
             Task::Transfer => ONLY_TRANSFER.to_string(),
@@ -82,10 +85,10 @@ impl Names<'_> {
 
     /// Returns "PREPARE −$1,000", or "Transfer 2: PREPARE −$1,000".
     pub fn message(self, message: &Message) -> String {
-        let (tx, words) = self.message_label(message);
+        let (tx, label) = self.message_label(message);
         match self.qualifier(tx) {
-            Some(name) => format!("{}: {words}", capitalize(name.trim_start_matches("the "))),
-            None => words,
+            Some(name) => format!("{}: {label}", capitalize(name.trim_start_matches("the "))),
+            None => label,
         }
     }
 

@@ -77,10 +77,10 @@ pub fn rejected(tx: &str, who: NodeId, refusal: Option<Refusal>, done: usize) ->
     format!("{} has rejected its step of {tx}{}. {then}", node(who), refusal_clause(who, refusal))
 }
 
-pub fn undone(who: NodeId, tx: &str, change: i64, balance: i64, seen: Option<&str>) -> String {
+pub fn undone(who: NodeId, tx: &str, change: i64, balance: i64, reader: Option<&str>) -> String {
     let (node, account) = (node(who), account(who));
     let (change, balance) = (signed(change), money(balance));
-    let then = match seen {
+    let then = match reader {
         Some(by) => format!("But {by} has used {account} in between and saw another balance."),
         None => "No other transfer has used the account in between.".to_string(),
     };
@@ -102,8 +102,8 @@ pub enum SagaEnding {
 
 /// Narrates the end of a saga. `sum` is the bank's current total, `initial` is its initial total,
 /// and `carried` is the part of `sum` that is in messages in flight.
-pub fn end(tx: &str, closes: SagaEnding, (sum, opening): (i64, i64), carried: i64) -> String {
-    let closes = match closes {
+pub fn end(tx: &str, ending: SagaEnding, (sum, initial): (i64, i64), carried: i64) -> String {
+    let ending = match ending {
         SagaEnding::Finished => format!(
             "No node has anything left to do for {tx}, so the coordinator closes it and can forget \
              it."
@@ -114,7 +114,7 @@ pub fn end(tx: &str, closes: SagaEnding, (sum, opening): (i64, i64), carried: i6
         SagaEnding::GivingUp => format!("The coordinator closes {tx} without undoing any step."),
     };
     match carried {
-        0 => format!("{closes} {}", total_sentence(sum, opening)),
-        _ => format!("{closes} {} Of that, {}", total_sentence(sum, opening), in_flight(carried)),
+        0 => format!("{ending} {}", total_sentence(sum, initial)),
+        _ => format!("{ending} {} Of that, {}", total_sentence(sum, initial), in_flight(carried)),
     }
 }

@@ -273,8 +273,8 @@ pub enum Finality {
     RuleOff,
 }
 
-pub fn commit_point(tx: &str, point: Finality) -> String {
-    let then = match point {
+pub fn commit_point(tx: &str, finality: Finality) -> String {
+    let then = match finality {
         Finality::TooEarly => {
             return format!(
                 "The coordinator tells the nodes that {tx} is committed, but the record is not on \
@@ -327,8 +327,8 @@ pub enum CommittedAt {
     Majority,
 }
 
-pub fn commit_conflict(tx: &str, commits: CommittedAt) -> String {
-    match commits {
+pub fn commit_conflict(tx: &str, committed_at: CommittedAt) -> String {
+    match committed_at {
         CommittedAt::None => {
             format!("No node has committed {tx}, so it has not changed any balance.")
         }
@@ -340,20 +340,26 @@ pub fn commit_conflict(tx: &str, commits: CommittedAt) -> String {
     }
 }
 
-pub fn aborted(tx: &str, why: Why, commits: CommittedAt) -> String {
-    format!("{} is aborted, because {why}. {}", capitalize(tx), commit_conflict(tx, commits))
+pub fn aborted(tx: &str, why: Why, committed_at: CommittedAt) -> String {
+    format!("{} is aborted, because {why}. {}", capitalize(tx), commit_conflict(tx, committed_at))
 }
 
 /// Narrates a participant's abort. `is_presumed` is whether the coordinator answered ABORT only
 /// because its log has no decision.
-pub fn aborts(who: NodeId, tx: &str, why: Why, is_presumed: bool, commits: CommittedAt) -> String {
+pub fn aborts(
+    who: NodeId,
+    tx: &str,
+    why: Why,
+    is_presumed: bool,
+    committed_at: CommittedAt,
+) -> String {
     let does = match is_presumed {
         true => {
             format!("aborts {tx}: the coordinator finds no decision in its log, so it says ABORT")
         }
         false => decision_clause(tx, Decision::Abort, why),
     };
-    format!("{} {does}. {}", capitalize(&node(who)), commit_conflict(tx, commits))
+    format!("{} {does}. {}", capitalize(&node(who)), commit_conflict(tx, committed_at))
 }
 
 /// Narrates that the node `who` skips `line` of the algorithm, because that rule is disabled.
@@ -601,7 +607,7 @@ pub enum Ending {
     Kept,
 }
 
-pub fn end(tx: &str, ending: Ending, (sum, opening): (i64, i64)) -> String {
+pub fn end(tx: &str, ending: Ending, (sum, initial): (i64, i64)) -> String {
     let known = match ending {
         Ending::Answered => {
             format!("Every node concerned has answered about {tx}, so the coordinator forgets it.")
@@ -619,24 +625,24 @@ pub fn end(tx: &str, ending: Ending, (sum, opening): (i64, i64)) -> String {
              writes END. It keeps the records, because another coordinator may still ask."
         ),
     };
-    format!("{known} {}", total_sentence(sum, opening))
+    format!("{known} {}", total_sentence(sum, initial))
 }
 
-pub fn audit(sum: i64, opening: i64) -> String {
+pub fn audit(sum: i64, initial: i64) -> String {
     // If the sum differs from the initial total, do not call the difference lost money. With
     // `protocol=none`, some money may just have been in transit during the audit.
-    let then = match sum == opening {
+    let then = match sum == initial {
         true => "as much as the bank had at the start".to_string(),
-        false => format!("but the bank had {} at the start", money(opening)),
+        false => format!("but the bank had {} at the start", money(initial)),
     };
     format!("An audit has read every account. What it has read adds up to {}, {then}.", money(sum))
 }
 
-pub(super) fn total_sentence(sum: i64, opening: i64) -> String {
-    match sum == opening {
+pub(super) fn total_sentence(sum: i64, initial: i64) -> String {
+    match sum == initial {
         true => format!("The bank still has {} in all.", money(sum)),
         false => {
-            format!("The bank has {} in all; at the start it had {}.", money(sum), money(opening))
+            format!("The bank has {} in all; at the start it had {}.", money(sum), money(initial))
         }
     }
 }

@@ -11,11 +11,11 @@ use crate::sim::NodeId;
 
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let (frame, layout) = (ctx.layout.inset(), &ctx.layout);
-    let fans = &USERS[1..usize::from(ctx.lesson.users)];
-    let title = format!("{} users will like the post", fans.len());
+    let likers = &USERS[1..usize::from(ctx.lesson.users)];
+    let title = format!("{} users will like the post", likers.len());
     let (size, y) = layout.pick((52.0, 80.0), (30.0, 45.0));
     let like = |(index, user): (u16, &&str)| {
-        let offset = f64::from(index) - (fans.len() - 1) as f64 / 2.0;
+        let offset = f64::from(index) - (likers.len() - 1) as f64 / 2.0;
         let center = frame.at(frame.width / 2.0 + 1.3 * size * offset, y);
         let color = color(NodeId(index % ctx.lesson.servers));
         heart(format!("fan-{user}"), center, size, user, color, Dash::Dashed)
@@ -41,7 +41,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
         Item::of_text(sign, Shape::label(at(share), sign, layout.pick(30.0, 20.0)))
     });
     things::inset(INSET, frame, &title, Color::Edge)
-        .children((0..).zip(fans).map(like))
+        .children((0..).zip(likers).map(like))
         .child(divider(frame, layout.pick(126.0, 66.0)))
         .child(Item::of_text("merge", heading.fill(Color::Warn)))
         .children(totals.map(total))

@@ -43,7 +43,7 @@ pub(super) struct Layout {
 
 impl Layout {
     pub(super) fn new(lesson: &VectorClocks, room: Room) -> Layout {
-        let plan = match (room, lesson.servers) {
+        let arrangement = match (room, lesson.servers) {
             (Room::Wide, ..=2) => Arrangement::Pair,
             (Room::Wide, 3..=4) => Arrangement::Square,
             (Room::Wide, _) => Arrangement::Rows,
@@ -54,7 +54,7 @@ impl Layout {
             (Room::Presenting, _) => Arrangement::PresentedRows,
             (Room::Narrow, _) => Arrangement::NarrowColumns,
         };
-        Layout { arrangement: plan, is_clockwise: lesson.topology != Topology::Full }
+        Layout { arrangement, is_clockwise: lesson.topology != Topology::Full }
     }
 
     pub(super) fn is_wide(&self) -> bool {

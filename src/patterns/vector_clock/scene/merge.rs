@@ -223,7 +223,7 @@ impl<'s> ComparisonPanel<'_, 's> {
     /// digits. Hearts are used only if there is enough space for them, and if each copy's count
     /// equals the number of clicks in its vector.
     fn addition(&self) -> Vec<Item> {
-        let Comparison { had, count, .. } = *self.comparison;
+        let Comparison { had: own_count, count, .. } = *self.comparison;
         let (layout, frame) = (&self.ctx.layout, self.frame);
         let (received, own) = (self.received(), self.own());
         let (indent, sign, largest) = layout.pick((16.0, 28.0, 46.0), (8.0, 17.0, 30.0));
@@ -242,10 +242,15 @@ impl<'s> ComparisonPanel<'_, 's> {
         }
         let hearts = (received.len() + own.len()) as f64;
         let pitch = ((area.width - 2.0 * sign) / hearts).min(largest);
-        let is_plain = own.len() as i128 == had && received.len() as i128 == count - had;
+        let is_plain =
+            own.len() as i128 == own_count && received.len() as i128 == count - own_count;
         let size = layout.pick(22.0, 16.0);
         if !is_plain || pitch < HEART_MIN || own.is_empty() {
-            let sum = format!("{} + {} =", fit_number(count - had, 50.0), fit_number(had, 50.0));
+            let sum = format!(
+                "{} + {} =",
+                fit_number(count - own_count, 50.0),
+                fit_number(own_count, 50.0)
+            );
             let sum = Shape::label(area.at(area.width - 4.0, largest / 2.0), sum, size);
             items.push(Item::of_text("sum", sum.anchor(Anchor::End).fit(area.width - 4.0)));
             return items;
@@ -273,13 +278,13 @@ impl<'s> ComparisonPanel<'_, 's> {
             ));
             x += sign;
         }
-        items.extend(self.same_like(&marks));
+        items.extend(self.same_like_label(&marks));
         items
     }
 
     /// Returns the label "same like" with lines to the first and the last of `marks`, which are the
     /// frames of the hearts that appear in both copies.
-    fn same_like(&self, marks: &[Rect]) -> Option<Item> {
+    fn same_like_label(&self, marks: &[Rect]) -> Option<Item> {
         let (first, last) = (marks.first()?, marks.last()?);
         let (left, right) = (first.center().x, last.center().x);
         let y = self.frame.y + self.ctx.layout.pick(256.0, 137.0);

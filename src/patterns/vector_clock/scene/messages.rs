@@ -12,20 +12,24 @@ use crate::patterns::vector_clock::message::Body;
 /// Maximum width of a comment that is quoted in a message capsule.
 const QUOTE_WIDTH: f64 = 170.0;
 
-pub(super) fn cargo(ctx: &SceneContext<'_>, flight: Flight, body: &Body) -> CapsuleContent {
+pub(super) fn capsule_content(
+    ctx: &SceneContext<'_>,
+    flight: Flight,
+    body: &Body,
+) -> CapsuleContent {
     match body {
         Body::State { feed, .. } => {
             let count = fit_number(feed.post.likes.count(), 48.0);
-            let mut cargo =
+            let mut content =
                 CapsuleContent { sign: Some(Sign::Heart), ..CapsuleContent::new(&count, &count) };
             if ctx.shows_clocks() {
                 let entries = feed.post.clock.slots().into_iter();
-                cargo.cells =
+                content.cells =
                     entries.map(|(it, value)| (value.to_string(), color(it.server))).collect();
             } else if let Likes::Register(Some(register)) = &feed.post.likes {
-                cargo.label = format!("{count}, {}", register.written);
+                content.label = format!("{count}, {}", register.written);
             }
-            cargo
+            content
         }
         Body::Have { .. } => {
             // With more than two servers, an ACK in flight gets no label, because the labels would

@@ -108,8 +108,8 @@ pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: R
             Room::Narrow => lesson.servers > 2,
         };
         if !(is_new_ack && (is_before_merge || is_crowded)) {
-            let cargo = messages::cargo(&ctx, flight, &sent.message.body);
-            scene.send(flight, ctx.layout.track(sent.from, sent.to), cargo);
+            let content = messages::capsule_content(&ctx, flight, &sent.message.body);
+            scene.send(flight, ctx.layout.track(sent.from, sent.to), content);
         }
     }
     scene.summary = ctx.summary();

@@ -12,32 +12,33 @@ use crate::sim::NodeId;
 const TAP_HEART_SIZE: f64 = 34.0;
 
 pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
-    let site = ctx.layout.server_layout(id);
+    let layout = ctx.layout.server_layout(id);
     let key = format!("phone-{}", id.0 + 1);
-    let body = Item::new(key, site.phone).part_of(id);
+    let body = Item::new(key, layout.phone).part_of(id);
     let phone = if ctx.layout.is_spacious() { large(ctx, id, body) } else { small(ctx, id, body) };
-    let (link, fresh) = (format!("link-{}", id.0 + 1), ctx.latest_click(id));
+    let (link, latest_click) = (format!("link-{}", id.0 + 1), ctx.latest_click(id));
     let mut items = vec![phone];
-    items.push(if fresh.is_some() {
-        site.link.used(link, color(id))
+    items.push(if latest_click.is_some() {
+        layout.link.used(link, color(id))
     } else {
-        site.link.idle(link)
+        layout.link.idle(link)
     });
-    if site.link.length() > 2.0 * TAP_HEART_SIZE {
+    if layout.link.length() > 2.0 * TAP_HEART_SIZE {
         // Place an invisible heart for the next click at the phone, so that its animation starts
         // there.
         let number = ctx.clicks.iter().filter(|click| click.server == id).count();
         let key = |number: usize| format!("tap-{}-{number}", id.0 + 1);
         items.push(hidden(heart(
             key(number + 1),
-            site.link.at(0.0),
+            layout.link.at(0.0),
             TAP_HEART_SIZE,
             "",
             color(id),
             Dash::Solid,
         )));
         items.extend(
-            fresh.map(|click| click.heart(key(number), site.link.at(0.62), TAP_HEART_SIZE)),
+            latest_click
+                .map(|click| click.heart(key(number), layout.link.at(0.62), TAP_HEART_SIZE)),
         );
     }
     items

@@ -67,13 +67,13 @@ fn clock(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> (Vec<Item>, Vec<Item
         let margin = (body.height - 42.0) / 3.0;
         (body.part(6.0, 17.0 + margin, body.width - 12.0, 24.0), 7.5 + margin)
     };
-    let now = &ctx.post(id).clock;
+    let current = &ctx.post(id).clock;
     let before = ctx.shot.before.node(id).feed.post.clock.counts();
     let clicked = ctx.latest_click(id).map(|click| click.slot);
-    let has_grown = |slot| now.counts().get(slot) > before.get(slot) || clicked == Some(slot);
-    let columns = Columns::new(&[now], &[ctx.world.node(id).slot], area, 44.0);
+    let has_grown = |slot| current.counts().get(slot) > before.get(slot) || clicked == Some(slot);
+    let columns = Columns::new(&[current], &[ctx.world.node(id).slot], area, 44.0);
     (
         columns.headers("", body.y + name_y),
-        columns.row("entry", now, &has_grown, area.y, area.height),
+        columns.row("entry", current, &has_grown, area.y, area.height),
     )
 }

@@ -76,7 +76,7 @@ fn the_earlier_write_is_overwritten_and_no_vector_is_shown() {
     let scene = part("lost-like", Room::Wide);
     assert_eq!(texts(&scene, "inset", "like-0"), ["Server 1", "10 ms", "B", "overwritten"]);
     assert_eq!(texts(&scene, "inset", "like-1"), ["Server 2", "12 ms", "C", "kept"]);
-    assert!(scene.capsules[0].cargo.cells.is_empty() && !scene.summary.contains('['));
+    assert!(scene.capsules[0].content.cells.is_empty() && !scene.summary.contains('['));
 }
 
 #[test]

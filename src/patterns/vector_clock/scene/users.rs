@@ -14,32 +14,32 @@ use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 const NAME_WIDTH: f64 = 54.0;
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
-    let homes = last_servers(ctx);
+    let servers = last_servers(ctx);
     let mut items = Vec::new();
     for id in ctx.lesson.ids() {
-        let site = ctx.layout.server_layout(id);
-        let here = homes.iter().filter(|(_, (home, _))| *home == id);
+        let layout = ctx.layout.server_layout(id);
+        let here = servers.iter().filter(|(_, (server, _))| *server == id);
         let mut here: Vec<(&str, u32)> = here.map(|(user, (_, event))| (*user, *event)).collect();
         // If the layout has fewer positions than there are users at this server, draw the most
         // recently active users.
         sort_by_key(&mut here, |(_, event)| u32::MAX - event);
-        here.truncate(site.user_positions.len().max(1));
+        here.truncate(layout.user_positions.len().max(1));
         sort_by_key(&mut here, |(user, _)| *user);
         let mood = match ctx.accuracy(id) {
             Accuracy::Wrong => Mood::Sad,
             Accuracy::Right if ctx.expected_count() > 0 => Mood::Glad,
             _ => Mood::Plain,
         };
-        for ((user, _), feet) in here.iter().zip(&site.user_positions) {
+        for ((user, _), feet) in here.iter().zip(&layout.user_positions) {
             let look = (color(id), Outfit::Casual);
             items.push(things::person(&format!("user-{user}"), *feet, &name(user), look, mood));
         }
         let Some((user, _)) = here.first() else { continue };
-        if let Some(center) = site.name_tag {
+        if let Some(center) = layout.name_tag {
             let tag = Shape::text(center.offset(0.0, 5.0), name(user), MIN_SIZE).fill(Color::Soft);
             items.push(Item::of_text(format!("user-{user}"), tag.anchor(Anchor::Middle)));
         }
-        if let Some(slot) = site.speech.filter(|_| mood == Mood::Sad) {
+        if let Some(slot) = layout.speech.filter(|_| mood == Mood::Sad) {
             let key = format!("speech-{}", id.0 + 1);
             items.push(things::bubble(&key, slot, &speech_text(ctx, id), Color::Bad, Tail::Down));
         }
@@ -55,9 +55,9 @@ fn name(user: &str) -> String {
 /// Maps each user to the server that they used last and to the index of that event. A user who has
 /// not acted yet is mapped to the server of their scripted like, with index 0.
 fn last_servers<'s>(ctx: &SceneContext<'s>) -> SortedMap<&'s str, (NodeId, u32)> {
-    let fans = (0..).zip(&USERS[1..usize::from(ctx.lesson.users)]);
-    let mut homes: SortedMap<&str, (NodeId, u32)> =
-        fans.map(|(number, user)| (*user, (NodeId(number % ctx.lesson.servers), 0))).collect();
+    let likers = (0..).zip(&USERS[1..usize::from(ctx.lesson.users)]);
+    let mut servers: SortedMap<&str, (NodeId, u32)> =
+        likers.map(|(number, user)| (*user, (NodeId(number % ctx.lesson.servers), 0))).collect();
     for (event, id, note) in ctx.shot.notes() {
         let user = match note {
             Note::Liked(counted) | Note::Unliked(counted) => &counted.user,
@@ -65,9 +65,9 @@ fn last_servers<'s>(ctx: &SceneContext<'s>) -> SortedMap<&'s str, (NodeId, u32)>
             Note::Commented { comment, .. } => &comment.author,
             _ => continue,
         };
-        homes.insert(user.as_str(), (*id, *event));
+        servers.insert(user.as_str(), (*id, *event));
     }
-    homes
+    servers
 }
 
 fn speech_text(ctx: &SceneContext<'_>, id: NodeId) -> String {

@@ -37,8 +37,8 @@ fn an_event_runs_several_lines_and_highlights_one() {
     let like = ["count-events", "on-like", "own-entry", "add-one", "show-likes"];
     assert_eq!(at("likes"), (like.to_vec(), "add-one"));
     assert_eq!(at("sends").1, "on-sync");
-    let (lines, present) = at("finds-concurrent");
-    assert_eq!(present, "keep-larger");
+    let (lines, highlighted) = at("finds-concurrent");
+    assert_eq!(highlighted, "keep-larger");
     assert!(lines.contains(&"merge-clock") && lines.contains(&"send-ack"), "{lines:?}");
     assert_eq!(at("finds-same").1, "by-entry");
     assert_eq!(rules::highlighted_lines(&trace, 0), (vec![], ""), "a start runs nothing");

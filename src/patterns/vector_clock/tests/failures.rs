@@ -99,7 +99,7 @@ fn an_inflated_count_for_a_retired_slot_is_a_violation() {
     let (values, _) = VectorClocks::params().resolve(&params);
     let protocol = VectorClocks::new(&values);
     let (s1, s2) = (NodeId(0), NodeId(1));
-    let judged = |claimed: u64| {
+    let check_owner = |claimed: u64| {
         let mut world = World::new(&protocol);
         let mut random = Random::Seeded(Random::stream(0, Tag::Test, [0; 3]));
         let mut feed = Feed::new(2, protocol.merge);
@@ -121,9 +121,13 @@ fn an_inflated_count_for_a_retired_slot_is_a_violation() {
         let owner = properties.iter().find(|property| property.name == OWNER).expect("declared");
         (owner.holds)(&protocol, &world)
     };
-    assert_eq!(judged(1), Ok(()), "as many as were counted, in a slot that is not used any more");
+    assert_eq!(
+        check_owner(1),
+        Ok(()),
+        "as many as were counted, in a slot that is not used any more"
+    );
     let why = text::broken::never_counted(s2, 2, Slot::first(s1), 1);
-    assert_eq!(judged(2), Err(why));
+    assert_eq!(check_owner(2), Err(why));
 }
 
 /// The story reports the lost like at the crash, and does not wait for the restart.

@@ -17,7 +17,7 @@ use super::guarantees::{
 use super::message::{Comparison, Early, Note};
 use crate::patterns::testing::{
     assert_holds, assert_no_violations, assert_violated, badges, experiment, metric, notes,
-    promised, standing,
+    promised, property_status,
 };
 use crate::run::Trace;
 use crate::run::trace::{PropertyStatus, Relation};
@@ -36,8 +36,8 @@ fn mean(query: &str, name: &str, seeds: u64) -> f64 {
 }
 
 #[track_caller]
-fn reached(trace: &Trace, property: &str) {
-    let found = standing(trace, property);
+fn assert_reached(trace: &Trace, property: &str) {
+    let found = property_status(trace, property);
     assert!(matches!(found, PropertyStatus::Reached(_)), "{property}: {found:?}");
 }
 
@@ -64,14 +64,14 @@ fn comparisons(query: &str) -> Vec<(String, String, VersionOrder)> {
     compared.collect()
 }
 
-fn found(mine: &str, theirs: &str, found: VersionOrder) -> (String, String, VersionOrder) {
-    (mine.to_string(), theirs.to_string(), found)
+fn comparison(local: &str, received: &str, order: VersionOrder) -> (String, String, VersionOrder) {
+    (local.to_string(), received.to_string(), order)
 }
 
 #[test]
 fn claim_1_concurrent_likes_are_found_concurrent() {
     let query = link("concurrent");
-    assert!(comparisons(query).contains(&found("[0, 1]", "[1, 0]", VersionOrder::Concurrent)));
+    assert!(comparisons(query).contains(&comparison("[0, 1]", "[1, 0]", VersionOrder::Concurrent)));
     let trace = run(query);
     let likes = events(&trace, "likes");
     let [b, c] = likes[..] else { panic!("two likes, not {likes:?}") };
@@ -82,7 +82,7 @@ fn claim_1_concurrent_likes_are_found_concurrent() {
 }
 
 #[test]
-fn claim_2_after_a_sync_both_show_2_at_1_1() {
+fn claim_2_after_a_sync_both_servers_show_both_likes() {
     let trace = run(link("one-sync"));
     assert_eq!(badges(&trace), ["[1, 1]", "[1, 1]"]);
     assert_eq!(shown(&trace), ["2 likes", "2 likes"]);
@@ -93,7 +93,7 @@ fn claim_2_after_a_sync_both_show_2_at_1_1() {
         let trace = run(&format!("seed={seed}"));
         assert_eq!(badges(&trace), ["[1, 1]", "[1, 1]"]);
         assert_eq!(promised(&trace, MET), Ok(()));
-        reached(&trace, MET);
+        assert_reached(&trace, MET);
     }
 }
 
@@ -103,7 +103,7 @@ fn claim_2_gossip_alone_reaches_everybody() {
     assert_eq!(shown(&trace), ["7 likes"; 6]);
     assert!(metric(&trace, "converge_ms") > Some(1_000.0), "five hops take their time");
     assert_holds(&trace, EXACT);
-    reached(&trace, MET);
+    assert_reached(&trace, MET);
 }
 
 #[test]
@@ -223,7 +223,7 @@ fn claim_6_over_many_seeds() {
             let trace = run(&format!("{comments}&causal={causal}&seed={seed}"));
             assert_holds(&trace, CONVERGED);
             waited += metric(&trace, "comments_waited").expect("a number");
-            *standing(&trace, CAUSAL) != PropertyStatus::Held
+            *property_status(&trace, CAUSAL) != PropertyStatus::Held
         };
         let early = (0..200).filter(broken).count();
         assert_eq!(waited > 20.0, causal == "on", "{waited} were held back");
@@ -239,7 +239,7 @@ fn claim_7_duplicates_and_order_change_nothing() {
     let trace = run(query);
     assert_eq!(badges(&trace), ["[3, 1]", "[3, 1]"]);
     assert_eq!(shown(&trace), ["4 likes", "4 likes"]);
-    assert_eq!(trace.letters.iter().filter(|letter| letter.copy_of.is_some()).count(), 1);
+    assert_eq!(trace.letters.iter().filter(|message| message.copy_of.is_some()).count(), 1);
     let received: Vec<String> =
         comparisons(query).into_iter().map(|(_, theirs, _)| theirs).take(4).collect();
     assert_eq!(
@@ -250,25 +250,28 @@ fn claim_7_duplicates_and_order_change_nothing() {
     let all = comparisons(query);
     let position = |version: &str| all.iter().position(|(_, theirs, _)| theirs == version);
     assert!(position("[3, 0]") < position("[2, 0]"), "the newer one is first");
-    assert!(all.contains(&found("[1, 1]", "[1, 0]", VersionOrder::Older)));
-    assert!(all.contains(&found("[3, 1]", "[2, 0]", VersionOrder::Older)));
+    assert!(all.contains(&comparison("[1, 1]", "[1, 0]", VersionOrder::Older)));
+    assert!(all.contains(&comparison("[3, 1]", "[2, 0]", VersionOrder::Older)));
     assert_no_violations(&trace);
 }
 
 #[test]
 fn claim_7_six_servers_on_a_ring_converge_on_a_lossy_network() {
     let link = link("bad-network");
-    let (mut doubled, mut lost) = (0, 0);
+    let (mut duplicated, mut lost) = (0, 0);
     for seed in 0..200 {
         let merge = ["per-slot-max", "set-of-users"][seed as usize % 2];
         let trace = run(&format!("{link}&merge={merge}&seed={seed}"));
         assert_eq!(shown(&trace), ["7 likes"; 6], "seed {seed}");
         assert_holds(&trace, EXACT);
         assert_no_violations(&trace);
-        doubled += trace.letters.iter().filter(|letter| letter.copy_of.is_some()).count();
+        duplicated += trace.letters.iter().filter(|message| message.copy_of.is_some()).count();
         lost += trace.costs.lost;
     }
-    assert!(doubled > 2_000 && lost > 500, "the network was bad: {doubled} doubled, {lost} lost");
+    assert!(
+        duplicated > 2_000 && lost > 500,
+        "the network was bad: {duplicated} doubled, {lost} lost"
+    );
 }
 
 #[test]

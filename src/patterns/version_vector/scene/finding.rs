@@ -62,8 +62,8 @@ pub(super) fn latest(ctx: &SceneContext<'_>) -> (NodeId, Finding) {
     let finding = match note {
         _ if stock.siblings().is_some() => Some(Finding::Conflict(conflict(ctx, id))),
         _ if is_other || stock.accuracy == Accuracy::Wrong => None,
-        Note::Booked(booking) if booking.gone.len() > 1 => {
-            Some(Finding::SiblingsReplaced(booking.gone.len()))
+        Note::Booked(write) if write.gone.len() > 1 => {
+            Some(Finding::SiblingsReplaced(write.gone.len()))
         }
         _ => compared(ctx, note).map(Finding::Compared),
     };
@@ -73,8 +73,8 @@ pub(super) fn latest(ctx: &SceneContext<'_>) -> (NodeId, Finding) {
 fn compared(ctx: &SceneContext<'_>, note: &Note) -> Option<VectorComparison> {
     const NEWER: ((&str, Color), &str) = (("newer", Color::Answer), "keeps the newer one");
     let (rows, (verdict, reason)) = match note {
-        Note::Booked(booking) => {
-            let ([old], Some(Tag::Vector(new))) = (booking.gone.as_slice(), &booking.tag) else {
+        Note::Booked(write) => {
+            let ([old], Some(Tag::Vector(new))) = (write.gone.as_slice(), &write.tag) else {
                 return None;
             };
             let old = ctx.shot.notes().iter().rev().skip(1).find_map(|(.., note)| match note {
@@ -86,7 +86,7 @@ fn compared(ctx: &SceneContext<'_>, note: &Note) -> Option<VectorComparison> {
             is_newer.then_some(([("new", new), ("old", old)], NEWER))?
         }
         Note::Compared(it) => {
-            let (Some(Tag::Vector(theirs)), Some(Tag::Vector(mine))) = (&it.theirs, &it.mine)
+            let (Some(Tag::Vector(received)), Some(Tag::Vector(local))) = (&it.theirs, &it.mine)
             else {
                 return None;
             };
@@ -103,7 +103,7 @@ fn compared(ctx: &SceneContext<'_>, note: &Note) -> Option<VectorComparison> {
                 (_, CausalOrder::Same) => (("equal", Color::Soft), "sees no difference"),
                 (_, CausalOrder::Concurrent) => return None,
             };
-            ([("sent", theirs), ("own", mine)], outcome)
+            ([("sent", received), ("own", local)], outcome)
         }
         _ => return None,
     };

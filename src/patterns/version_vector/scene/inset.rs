@@ -293,8 +293,8 @@ impl Panel<'_> {
         let sum = finding::calculation(ctx, id, max_width);
         items.extend(sum.map(|text| labels::line("sum", at(161.0), &text, 18.0, max_width)));
         items.push(Item::of_text("rule-used", caption(at(183.0), &conflict.rule)));
-        let harm = finding::error_note(ctx, id).map(|harm| (harm, Color::Bad));
-        let remark = harm.or_else(|| Some((inset_notes::changes(ctx, id)?, Color::Ink)));
+        let error = finding::error_note(ctx, id).map(|error| (error, Color::Bad));
+        let remark = error.or_else(|| Some((inset_notes::changes(ctx, id)?, Color::Ink)));
         items
             .extend(remark.map(|it| labels::line("remark", at(206.0), &vec![it], 15.0, max_width)));
         items

@@ -36,12 +36,12 @@ impl Layout {
     /// vectors.
     pub fn new(lesson: &VersionVectors, room: Room) -> Option<Layout> {
         let (warehouses, nodes) = (lesson.warehouses, lesson.warehouses + lesson.clerks);
-        let plan = if nodes <= 3 && lesson.clerks == 0 {
+        let arrangement = if nodes <= 3 && lesson.clerks == 0 {
             Arrangement::Triangle
         } else {
             Arrangement::Rows
         };
-        let (stage, inset) = match (room, plan) {
+        let (stage, inset) = match (room, arrangement) {
             (Room::Wide, _) => ((6.0, 12.0, 726.0, 416.0), (742.0, 12.0, 286.0, 416.0)),
             (Room::Presenting, _) => ((2.0, 4.0, 584.0, 344.0), (590.0, 4.0, 270.0, 344.0)),
             (Room::Narrow, Arrangement::Triangle) => {
@@ -60,7 +60,7 @@ impl Layout {
         let (right, low) = (stage.width - width, stage.height - height);
         let corners = [(6.0, 0.0), (right - 6.0, 0.0), (right / 2.0, low)];
         let corners = corners.map(|(x, y)| stage.part(x, y, width, height));
-        let frames = if plan == Arrangement::Triangle {
+        let frames = if arrangement == Arrangement::Triangle {
             corners[..usize::from(nodes)].to_vec()
         } else if warehouses == 2 && room != Room::Narrow {
             let clerks = row(stage, lesson.clerks, stage.height - SMALL_HEIGHT, 200.0);
@@ -75,7 +75,7 @@ impl Layout {
             let lower = row(stage, nodes - upper, stage.height - SMALL_HEIGHT, width);
             row(stage, upper, 0.0, width).chain(lower).collect()
         };
-        Some(Layout { room, arrangement: plan, stage, inset, frames })
+        Some(Layout { room, arrangement, stage, inset, frames })
     }
 
     pub fn frame(&self, id: NodeId) -> Rect {

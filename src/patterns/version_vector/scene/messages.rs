@@ -10,7 +10,11 @@ use crate::patterns::version_vector::text::message_name;
 use crate::patterns::version_vector::version::{Value, Vector, signed};
 use crate::sim::NodeId;
 
-pub(super) fn cargo(ctx: &SceneContext<'_>, from: NodeId, message: &Message) -> CapsuleContent {
+pub(super) fn capsule_content(
+    ctx: &SceneContext<'_>,
+    from: NodeId,
+    message: &Message,
+) -> CapsuleContent {
     let name = message_name(message);
     let stock = |value: Option<&Value>, versions: usize| {
         value.map_or_else(|| format!("{versions} siblings"), |it| amount(it.stock, 48.0))
@@ -27,7 +31,7 @@ pub(super) fn cargo(ctx: &SceneContext<'_>, from: NodeId, message: &Message) -> 
             let has_room = ctx.layout.room == Room::Wide && ctx.layout.is_large();
             let is_named = has_room && !is_digit && matches!(message, Message::Sync { .. });
             let label = if is_named { format!("{name} {figure}") } else { short.clone() };
-            match record.newness() {
+            match record.record_tag() {
                 Some(Tag::Vector(vector)) => {
                     with_vector(CapsuleContent::new(label, short), &vector)
                 }
@@ -42,19 +46,21 @@ pub(super) fn cargo(ctx: &SceneContext<'_>, from: NodeId, message: &Message) -> 
             with_vector(CapsuleContent::new(format!("{name} {short}"), short), context)
         }
         Message::Book { delta, context, .. } => {
-            let cargo = CapsuleContent::new(format!("{name} {}", signed(*delta)), signed(*delta));
+            let content = CapsuleContent::new(format!("{name} {}", signed(*delta)), signed(*delta));
             match context {
-                Some(context) => with_vector(cargo, context),
-                None => CapsuleContent { label: format!("{}, no vector", cargo.label), ..cargo },
+                Some(context) => with_vector(content, context),
+                None => {
+                    CapsuleContent { label: format!("{}, no vector", content.label), ..content }
+                }
             }
         }
     }
 }
 
-fn with_vector(cargo: CapsuleContent, vector: &Vector) -> CapsuleContent {
+fn with_vector(content: CapsuleContent, vector: &Vector) -> CapsuleContent {
     let entries = (0..).map(NodeId).zip(vector.entries());
     CapsuleContent {
         cells: entries.map(|(id, count)| (count.to_string(), color(id))).collect(),
-        ..cargo
+        ..content
     }
 }

@@ -154,14 +154,14 @@ impl<'s> SceneContext<'s> {
         room: Room,
     ) -> Option<SceneContext<'s>> {
         let (world, layout) = (shot.world, Layout::new(lesson, room)?);
-        let truth = world.history().due(lesson.opening);
+        let truth = world.history().true_stock(lesson.opening);
         let warehouses =
             || lesson.ids().filter_map(|id| Some((id, world.node(id).as_warehouse()?)));
         let informed = warehouses().filter(|(id, _)| has_seen_all(world, *id));
         let informed: Vec<_> = informed.map(|(_, it)| it.record.dots()).collect();
         let actor = shot.trace.record(shot.event).node;
         let stock = |(id, it)| {
-            let shown = match lesson.shows(it, id) {
+            let shown = match lesson.shown_stock(it, id) {
                 _ if shot.has_cue(cue::UNRESOLVED) && actor == Some(id) => None,
                 shows => shows.agreed(),
             };
@@ -181,7 +181,7 @@ impl<'s> SceneContext<'s> {
                 _ => Accuracy::Pending,
             };
             let write = shot.notes().iter().rev().find_map(|(.., note)| match note {
-                Note::Booked(booking) if booking.by == Writer::Warehouse(id) => Some(booking),
+                Note::Booked(stored) if stored.by == Writer::Warehouse(id) => Some(stored),
                 _ => None,
             });
             WarehouseState { record: &it.record, shown, accuracy, write }
@@ -249,7 +249,7 @@ impl<'s> SceneContext<'s> {
             facts.extend(things::outage(self.shot.status(id)).map(|(word, ..)| word.to_string()));
             let suffix = if stock.accuracy == Accuracy::Wrong { " (wrong)" } else { "" };
             facts.extend(stock.shown.map(|shown| format!("stock {}{suffix}", number(shown))));
-            facts.extend(stock.record.newness().map(|tag| match tag {
+            facts.extend(stock.record.record_tag().map(|tag| match tag {
                 Tag::Time(time) => format!("written at {time}"),
                 tag => format!("vector {tag}"),
             }));

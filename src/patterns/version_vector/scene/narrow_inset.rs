@@ -45,7 +45,7 @@ pub(super) fn strip(ctx: &SceneContext<'_>) -> Item {
 }
 
 fn lines(ctx: &SceneContext<'_>, id: NodeId, finding: &Finding, max_width: f64) -> [TextSpans; 2] {
-    let piece = |spans: &str, color: Color| (spans.to_string(), color);
+    let span = |spans: &str, color: Color| (spans.to_string(), color);
     let (stock, name) = (ctx.stock(id), letter(id));
     let shown = stock.shown.map_or("?".to_string(), |shown| amount(shown, 48.0));
     let sign = if stock.shown == Some(ctx.true_stock) { '=' } else { '·' };
@@ -56,13 +56,13 @@ fn lines(ctx: &SceneContext<'_>, id: NodeId, finding: &Finding, max_width: f64) 
     match finding {
         Finding::Conflict(conflict) => {
             let heading = vec![(format!("{} ·", conflict.name), Color::Warn)];
-            let harm = finding::error_note(ctx, id).map(|harm| vec![(harm, Color::Bad)]);
-            let result = match harm.or_else(|| finding::calculation(ctx, id, max_width)) {
+            let error = finding::error_note(ctx, id).map(|error| vec![(error, Color::Bad)]);
+            let result = match error.or_else(|| finding::calculation(ctx, id, max_width)) {
                 Some(spans) => spans,
                 None if ctx.shot.has_cue(cue::UNRESOLVED) => {
-                    vec![piece("both are kept as siblings", Color::Soft)]
+                    vec![span("both are kept as siblings", Color::Soft)]
                 }
-                None => vec![piece(&conflict.rule, Color::Soft)],
+                None => vec![span(&conflict.rule, Color::Soft)],
             };
             match inset_notes::changes(ctx, id) {
                 Some(changes) => [vec![(changes, Color::Ink)], result],
@@ -90,7 +90,7 @@ fn lines(ctx: &SceneContext<'_>, id: NodeId, finding: &Finding, max_width: f64) 
         ],
         Finding::StockVsTruth => match inset_notes::introduction(ctx) {
             Some([heading, spans]) => [vec![(heading, Color::Ink)], vec![(spans, Color::Soft)]],
-            None => [vec![piece("History of the record", Color::Soft)], balance],
+            None => [vec![span("History of the record", Color::Soft)], balance],
         },
     }
 }

@@ -2,7 +2,7 @@
 //! and a jagged crack that marks a network partition.
 
 use super::layout::Arrangement;
-use super::messages::cargo;
+use super::messages::capsule_content;
 use super::{SceneContext, cue};
 use crate::draw::{Color, Item, Point, Progress, Room, Scene, Shape, Sign, Track, things};
 use crate::patterns::version_vector::message::Message;
@@ -40,7 +40,7 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
         if !shot.world.reaches(sent.from, sent.to) && flight.progress != Progress::Arrived {
             track = up_to_cut(&track, ctx.layout.room);
         }
-        scene.send(*flight, track, cargo(ctx, sent.from, sent.message));
+        scene.send(*flight, track, capsule_content(ctx, sent.from, sent.message));
         if flight.progress == Progress::Arrived
             && shot.has_cue(cue::ABSORBED)
             && let Some(capsule) = scene.capsules.last_mut()

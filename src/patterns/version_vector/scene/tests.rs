@@ -219,10 +219,10 @@ fn the_suggested_shipment_fits_the_opening_stock() {
         let link = Link::parse(&format!("version-vector?clerks=1&opening={opening}"));
         let commands = lesson.commands(&lesson.params().resolve(&link.params).0);
         for spec in commands.iter().filter(|it| ["ship", "out", "count"].contains(&it.verb)) {
-            let Some(ArgKind::Number(.., usual)) = spec.args.last().map(|it| it.kind) else {
+            let Some(ArgKind::Number(.., suggested)) = spec.args.last().map(|it| it.kind) else {
                 panic!("{} takes a number", spec.verb)
             };
-            assert!((1..=opening).contains(&usual), "{} {usual} of {opening}", spec.verb);
+            assert!((1..=opening).contains(&suggested), "{} {suggested} of {opening}", spec.verb);
         }
     }
 }

@@ -39,20 +39,20 @@ pub(super) struct VersionCard {
 pub(super) fn recent(ctx: &SceneContext<'_>, siblings: &[Dot]) -> Vec<VersionCard> {
     let (history, notes) = (ctx.shot.world.history(), ctx.shot.notes());
     let records: Vec<Vec<Dot>> = ctx.stocks.iter().map(|it| it.record.dots()).collect();
-    let seen: Vec<_> = ctx.lesson.ids().map(|id| history.heard(id)).collect();
+    let seen: Vec<_> = ctx.lesson.ids().map(|id| history.seen_by(id)).collect();
     let leads_to = |dot: Dot, tips: &[Dot]| tips.iter().any(|tip| history.is_past(dot, *tip));
     let mut held = if siblings.is_empty() { records.concat() } else { siblings.to_vec() };
     let mut cards = Vec::new();
     for (index, (event, _, note)) in notes.iter().enumerate().rev() {
-        let Note::Booked(booking) = note else { continue };
-        let (dot, is_held) = (booking.dot, held.contains(&booking.dot));
+        let Note::Booked(write) = note else { continue };
+        let (dot, is_held) = (write.dot, held.contains(&write.dot));
         held.retain(|other| *other != dot);
         let is_wanted = cards.len() < RECENT && (siblings.is_empty() || leads_to(dot, siblings));
         if is_held || is_wanted {
             let mut states = seen.iter().zip(&records);
             let is_overwritten = siblings.is_empty()
                 && states.any(|(seen, tips)| seen.contains(&dot) && !leads_to(dot, tips));
-            let card = card(ctx, *event, booking, &notes[..index]);
+            let card = card(ctx, *event, write, &notes[..index]);
             cards.push(VersionCard { is_held, is_overwritten, ..card });
         }
         if cards.len() >= RECENT && held.is_empty() {
@@ -103,21 +103,21 @@ fn opening(ctx: &SceneContext<'_>, record: &Record) -> VersionCard {
 fn card(
     ctx: &SceneContext<'_>,
     event: u32,
-    booking: &StoredWrite,
+    write: &StoredWrite,
     earlier: Notes<'_>,
 ) -> VersionCard {
-    let StoredWrite { what, read, dot, tag, held, .. } = booking;
+    let StoredWrite { what, read, dot, tag, held, .. } = write;
     let is_alone = held.dots.len() == 1;
     let (parents, base) = match read {
         Read::Nothing => (Vec::new(), Some(ctx.lesson.opening)),
-        Read::Before => clerk_reading(booking, earlier).unwrap_or_default(),
+        Read::Before => clerk_reading(write, earlier).unwrap_or_default(),
         // A write without a tag was discarded, because the record had a later timestamp. The record
         // is then unchanged, so it still shows the stock on which the write was based.
         Read::Here(dots) => (dots.clone(), held.shows.agreed().filter(|_| tag.is_none())),
     };
     let stock = match (what, base) {
         (WriteKind::Movement(delta), Some(base)) => Some(base.saturating_add(*delta)),
-        (WriteKind::Counted(_), _) if is_alone => items_counted(booking),
+        (WriteKind::Counted(_), _) if is_alone => items_counted(write),
         _ if is_alone => held.shows.agreed(),
         _ => {
             let versions = ctx.stock(dot.who).record.versions();
@@ -137,9 +137,9 @@ fn card(
 }
 
 /// Returns the versions and the stock that a clerk had read when it sent this write.
-fn clerk_reading(booking: &StoredWrite, earlier: Notes<'_>) -> Option<(Vec<Dot>, Option<i64>)> {
-    let own = earlier.iter().rev().filter(|(_, at, _)| *at == booking.op.at);
-    let is_sent = |note: &Note| matches!(note, Note::Sends { op, .. } if *op == booking.op);
+fn clerk_reading(write: &StoredWrite, earlier: Notes<'_>) -> Option<(Vec<Dot>, Option<i64>)> {
+    let own = earlier.iter().rev().filter(|(_, at, _)| *at == write.op.at);
+    let is_sent = |note: &Note| matches!(note, Note::Sends { op, .. } if *op == write.op);
     own.skip_while(|(.., note)| !is_sent(note)).find_map(|(.., note)| match note {
         Note::HasRead { held, .. } => Some((held.dots.clone(), held.shows.agreed())),
         _ => None,

@@ -43,7 +43,7 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     let width = 30.0 * f64::from(ctx.lesson.warehouses);
     let vector_frame = frame.part(frame.width - 13.0 - width, 55.0, width, 28.0);
     let time = frame.part(frame.width - 103.0, 55.0, 90.0, 28.0);
-    item = match stock.record.newness() {
+    item = match stock.record.record_tag() {
         Some(Tag::Vector(_)) => item
             .shapes(letters(vector_frame, ctx.lesson.warehouses))
             .child(version(ctx, id, vector_frame)),
@@ -88,7 +88,7 @@ fn pile(ctx: &SceneContext<'_>, stock: &WarehouseState<'_>, frame: Rect) -> Item
 
 /// Draws the version vector of a warehouse's record or, under last-writer-wins, its timestamp.
 fn version(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
-    let label = match ctx.stock(id).record.newness() {
+    let label = match ctx.stock(id).record.record_tag() {
         Some(Tag::Vector(vector)) => match cells(frame, &vector, &increased_entries(ctx, id)) {
             Some(cells) => return cells,
             None => format!("{} writes", vector.entries().iter().sum::<u64>()),

@@ -63,8 +63,8 @@ fn an_event_runs_several_lines_and_highlights_one() {
     ];
     assert_eq!(at("records"), (write.to_vec(), "replace-what-was-read"));
     assert_eq!(at("sends"), (vec!["on-sync"], "on-sync"));
-    let (lines, present) = at("finds-concurrent");
-    assert_eq!(present, "keep-both");
+    let (lines, highlighted) = at("finds-concurrent");
+    assert_eq!(highlighted, "keep-both");
     let shown = ["movements-once", "same-for-all", "send-merged"];
     assert!(shown.iter().all(|line| lines.contains(line)), "{lines:?}");
     assert_eq!(at("finds-newer").1, "keep-newer");

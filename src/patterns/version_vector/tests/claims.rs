@@ -7,7 +7,8 @@ use super::{
     shown, stocks, stored_writes, versions,
 };
 use crate::patterns::testing::{
-    assert_holds, assert_no_violations, assert_violated, badges, metric, notes, promised, standing,
+    assert_holds, assert_no_violations, assert_violated, badges, metric, notes, promised,
+    property_status,
 };
 use crate::patterns::version_vector::guarantees::{
     CONVERGED, COUNTED, KEEPS, MET, NOT_OVERSOLD, STOCK, TRUE_CONFLICTS,
@@ -120,12 +121,15 @@ fn claim_4_a_rule_that_prefers_a_version_drops_movements() {
     }
     let trace = run(link("keep-one"));
     assert_eq!(shown(&trace), ["60"; 3]);
-    assert!(matches!(standing(&trace, STOCK), PropertyStatus::Unjudged(_)), "given up by a person");
+    assert!(
+        matches!(property_status(&trace, STOCK), PropertyStatus::Unjudged(_)),
+        "given up by a person"
+    );
     assert_holds(&trace, KEEPS);
 }
 
 #[test]
-fn claim_5_last_writer_wins_loses_the_newer_write_of_a_true_clock() {
+fn claim_5_last_writer_wins_loses_a_newer_write_to_a_fast_clock() {
     let query = link("clock-ahead");
     let trace = run(query);
     // B writes at 14 ms and A at 18 ms. B's write still wins, because B's clock is an hour ahead.
@@ -244,39 +248,40 @@ fn claim_9_vectors_grow_with_the_warehouses_and_pruning_causes_false_conflicts()
 #[test]
 fn claim_9_pruning_costs_false_conflicts_and_their_bytes() {
     for scheme in ["dotted", "version-vector"] {
-        let of = |prune: &str, name| {
+        let mean_of = |prune: &str, name| {
             let query = format!("scheme={scheme}&warehouses=7&workload=busy&sync=400ms");
             mean(&format!("{query}&prune={prune}"), name, 2)
         };
-        let (rejection, all) = (of("3", "false_conflicts"), of("7", "false_conflicts"));
+        let (pruned, unpruned) = (mean_of("3", "false_conflicts"), mean_of("7", "false_conflicts"));
         assert!(
-            rejection > 1.0 && all == 0.0,
-            "{rejection} false conflicts of 3 entries, {all} of 7"
+            pruned > 1.0 && unpruned == 0.0,
+            "{pruned} false conflicts of 3 entries, {unpruned} of 7"
         );
         for name in ["vector_bytes", "sync_vector_bytes"] {
-            let (short, whole) = (of("3", name), of("off", name));
+            let (short, whole) = (mean_of("3", name), mean_of("off", name));
             assert!(short > 1.1 * whole, "{scheme} {name}: {short} {whole}");
         }
         // With pruning enabled, each 12-byte vector entry also carries the 8-byte time of its last
         // update. Seven entries then take 140 bytes instead of 84.
-        assert_eq!((of("7", "vector_bytes"), of("off", "vector_bytes")), (140.0, 84.0));
+        assert_eq!((mean_of("7", "vector_bytes"), mean_of("off", "vector_bytes")), (140.0, 84.0));
     }
 }
 
 #[test]
-fn claim_10_traffic_grows_with_warehouses_and_with_the_period() {
+fn claim_10_traffic_grows_with_warehouses_and_sync_frequency() {
     let often = metric(&run(link("often")), "sync_messages").expect("a count");
-    let of = |query: &str, name| mean(&format!("workload=busy&{query}"), name, 4);
+    let mean_of = |query: &str, name| mean(&format!("workload=busy&{query}"), name, 4);
     let messages: Vec<f64> =
-        (2..=7).map(|n| of(&format!("sync=200ms&warehouses={n}"), "sync_messages")).collect();
+        (2..=7).map(|n| mean_of(&format!("sync=200ms&warehouses={n}"), "sync_messages")).collect();
     assert!(messages.windows(2).all(|pair| pair[0] < pair[1]), "{messages:?}");
-    let carried: Vec<f64> =
-        (2..=7).map(|n| of(&format!("sync=200ms&warehouses={n}"), "sync_vector_bytes")).collect();
+    let carried: Vec<f64> = (2..=7)
+        .map(|n| mean_of(&format!("sync=200ms&warehouses={n}"), "sync_vector_bytes"))
+        .collect();
     assert!(carried.windows(2).all(|pair| pair[0] < pair[1]), "{carried:?}");
     let periods = ["100ms", "200ms", "400ms", "1s"];
-    let bytes = periods.map(|period| of(&format!("warehouses=6&sync={period}"), "sync_bytes"));
+    let bytes = periods.map(|period| mean_of(&format!("warehouses=6&sync={period}"), "sync_bytes"));
     assert!(bytes.windows(2).all(|pair| pair[0] > pair[1]), "{bytes:?}");
-    let seldom = of("warehouses=6&sync=1s", "sync_messages");
+    let seldom = mean_of("warehouses=6&sync=1s", "sync_messages");
     assert!(often > 1.5 * seldom, "{often} messages every 100 ms, {seldom} every second");
 }
 
@@ -287,7 +292,7 @@ fn claim_11_no_vector_prevents_overselling() {
     assert!(promised(&trace, NOT_OVERSOLD).is_err());
     let at = events(&trace, "finds-concurrent")[0];
     assert!(
-        matches!(standing(&trace, NOT_OVERSOLD), PropertyStatus::Broken(found, _) if *found == at)
+        matches!(property_status(&trace, NOT_OVERSOLD), PropertyStatus::Broken(found, _) if *found == at)
     );
     let who = trace.record(at).node.expect("a warehouse finds it");
     assert_eq!(narration(&trace, "oversold"), story::oversold(who, &ShownStock::One(-1), true));
@@ -304,7 +309,7 @@ fn claim_11_no_vector_prevents_overselling() {
     assert!(notes::<VersionVectors>(query).iter().any(rejection));
     let alone = run(query);
     assert_eq!(shown(&alone), ["0"; 3]);
-    assert!(matches!(standing(&alone, MET), PropertyStatus::Reached(_)));
+    assert!(matches!(property_status(&alone, MET), PropertyStatus::Reached(_)));
 }
 
 /// A warehouse's card shows one pile of crates for the resolved stock, or one pile for each sibling

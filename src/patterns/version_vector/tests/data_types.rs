@@ -42,27 +42,27 @@ fn dvvsets_agree_with_explicit_causal_histories() {
     let siblings = Cell::new(0);
     check(2_000, vec((0..4_usize, step()), 40), |steps| {
         let mut sets = vec![DvvSet::<char, Dot<char>>::default(); 4];
-        let mut full: Vec<(ModelValues, BTreeSet<Dot<char>>)> = vec![Default::default(); 4];
+        let mut model: Vec<(ModelValues, BTreeSet<Dot<char>>)> = vec![Default::default(); 4];
         let mut clients = vec![(VectorClock::<char>::new(), BTreeSet::new()); 3];
         for (at, step) in steps {
             let id = char::from(b'a' + at as u8);
             match step {
                 Step::Read(client) => {
-                    clients[client] = (sets[at].join(), full[at].1.clone());
+                    clients[client] = (sets[at].join(), model[at].1.clone());
                 }
                 Step::Write(client) => {
                     let (context, read) = client.map(|it| clients[it].clone()).unwrap_or_default();
                     let dot = Dot { who: id, count: sets[at].join().get(id) + 1 };
                     sets[at] = DvvSet::with_context(&context, dot).update_at(&sets[at], id);
-                    let (values, seen) = &mut full[at];
+                    let (values, seen) = &mut model[at];
                     values.retain(|(old, _)| !read.contains(old));
                     seen.extend(read.iter().copied().chain([dot]));
                     values.push((dot, read));
                 }
                 Step::SyncFrom(from) => {
-                    let (one, incoming) = (sets[from].clone(), full[from].clone());
+                    let (one, incoming) = (sets[from].clone(), model[from].clone());
                     sets[at] = sets[at].sync(&one);
-                    let (values, seen) = &mut full[at];
+                    let (values, seen) = &mut model[at];
                     values.retain(|(dot, _)| {
                         !incoming.1.contains(dot)
                             || incoming.0.iter().any(|(other, _)| other == dot)
@@ -76,7 +76,7 @@ fn dvvsets_agree_with_explicit_causal_histories() {
                 }
             }
             let held: BTreeSet<Dot<char>> = sets[at].values().copied().collect();
-            let expected: BTreeSet<Dot<char>> = full[at].0.iter().map(|(dot, _)| *dot).collect();
+            let expected: BTreeSet<Dot<char>> = model[at].0.iter().map(|(dot, _)| *dot).collect();
             assert_eq!(held, expected);
             assert_eq!(sets[at].len(), expected.len(), "no value twice");
             siblings.update(|count| count + u64::from(expected.len() > 1));
@@ -109,10 +109,10 @@ fn the_sync_laws_hold_in_every_short_execution() {
     type State = (DvvSet<char, Dot<char>>, DvvSet<char, Dot<char>>, VectorClock<char>);
     let mut states: BTreeSet<Vec<u8>> = BTreeSet::new();
     let mut queue: Vec<(Vec<u8>, State)> = vec![(Vec::new(), Default::default())];
-    while let Some((story, (a, b, read))) = queue.pop() {
+    while let Some((steps, (a, b, read))) = queue.pop() {
         assert_sync_laws(&[a.clone(), b.clone(), a.sync(&b)]);
-        states.insert(story.clone());
-        if story.len() == 5 {
+        states.insert(steps.clone());
+        if steps.len() == 5 {
             continue;
         }
         for step in 0..7_u8 {
@@ -130,8 +130,8 @@ fn the_sync_laws_hold_in_every_short_execution() {
                 5 => a = a.sync(&b),
                 _ => b = b.sync(&a),
             }
-            let story = [story.clone(), vec![step]].concat();
-            queue.push((story, (a, b, read)));
+            let steps = [steps.clone(), vec![step]].concat();
+            queue.push((steps, (a, b, read)));
         }
     }
     assert_eq!(states.len(), (7_usize.pow(6) - 1) / 6);

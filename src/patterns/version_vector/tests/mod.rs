@@ -89,11 +89,11 @@ fn narration<'t>(trace: &'t Trace, id: &str) -> &'t str {
 /// Returns the writes that were stored in the run.
 fn stored_writes(query: &str) -> Vec<StoredWrite> {
     let all = notes::<VersionVectors>(query).into_iter();
-    let booked = all.filter_map(|(_, _, note)| match note {
-        Note::Booked(booking) => Some(booking),
+    let writes = all.filter_map(|(_, _, note)| match note {
+        Note::Booked(write) => Some(write),
         _ => None,
     });
-    booked.collect()
+    writes.collect()
 }
 
 /// A comparison of records: (receiver, local vector, received vector, result).
@@ -111,6 +111,6 @@ fn comparisons(query: &str) -> Vec<ComparisonRow> {
     compared.collect()
 }
 
-fn comparison_row(who: NodeId, mine: &str, theirs: &str, found: CausalOrder) -> ComparisonRow {
-    (who, mine.to_string(), theirs.to_string(), found)
+fn comparison_row(who: NodeId, local: &str, received: &str, order: CausalOrder) -> ComparisonRow {
+    (who, local.to_string(), received.to_string(), order)
 }

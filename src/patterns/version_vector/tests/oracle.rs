@@ -100,7 +100,7 @@ impl Oracle {
             let (from, message) = sent(*id);
             self.sent.insert(*id, self.seen.get(&from).cloned().unwrap_or_default());
             if let Message::Book { op, .. } = message {
-                let known = self.read.get(&from).filter(|(_, _, decided)| *decided);
+                let known = self.read.get(&from).filter(|(_, _, is_resolved)| *is_resolved);
                 let known = known.filter(|_| lesson.context == CausalContext::Keep);
                 let read = known.map(|(_, read, _)| read.clone()).unwrap_or_default();
                 self.writes.insert(op, read);

@@ -73,8 +73,8 @@ fn newest_keeps_the_versions_from_which_no_other_descends() {
     ] {
         let all: Vec<(VectorClock<u16>, &[u16])> =
             all.iter().map(|one| (from_increments(one.iter().copied()), *one)).collect();
-        let stay = newest(&all, |one| &one.0, causal_order);
-        assert_eq!(stay.into_iter().map(|one| one.1).collect::<Vec<_>>(), expected);
+        let kept = newest(&all, |one| &one.0, causal_order);
+        assert_eq!(kept.into_iter().map(|one| one.1).collect::<Vec<_>>(), expected);
     }
 }
 
@@ -131,9 +131,9 @@ fn vectors_are_pruned_as_riak_says() {
         let at = |age: &u64| LocalTime(now.0.saturating_sub_unsigned(*age));
         let ages: SortedMap<u16, LocalTime> = (1..).zip(ages.iter().map(at)).collect();
         let mut vector = from_increments(ages.keys().copied());
-        let gone = prune(&mut vector, (&ages, now), rule, |_| false);
-        let stay: Vec<u16> = vector.entries().map(|(who, _)| who).collect();
-        assert_eq!((stay.as_slice(), gone.len()), (left, ages.len() - left.len()), "{name}");
+        let pruned = prune(&mut vector, (&ages, now), rule, |_| false);
+        let kept: Vec<u16> = vector.entries().map(|(who, _)| who).collect();
+        assert_eq!((kept.as_slice(), pruned.len()), (left, ages.len() - left.len()), "{name}");
     }
 }
 
@@ -144,7 +144,7 @@ fn pruning_keeps_the_most_recently_updated_entries() {
         .into_iter()
         .collect();
     let whole = from_increments([1, 2, 2, 3, 4]);
-    for (most, keep, gone) in [
+    for (most, keep, pruned) in [
         (4, None, &[][..]),
         (3, None, &[2]),
         (2, None, &[2, 4]),
@@ -156,7 +156,7 @@ fn pruning_keeps_the_most_recently_updated_entries() {
         // `now` is earlier than two of the entries' timestamps, which must not affect the result.
         let now = LocalTime(15);
         let removed = prune(&mut vector, (&ages, now), Pruning::to(most), |who| Some(who) == keep);
-        assert_eq!(removed, gone, "{most} {keep:?}");
+        assert_eq!(removed, pruned, "{most} {keep:?}");
         assert!(whole.covers(&vector) && removed.iter().all(|who| vector.get(*who) == 0));
         assert_eq!(vector.len(), 4 - removed.len());
     }

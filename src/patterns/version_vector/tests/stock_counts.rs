@@ -5,7 +5,7 @@
 use super::{events, narration, run, shown};
 use crate::patterns::testing::support::{pick, seeded_rng};
 use crate::patterns::testing::{
-    assert_holds, assert_no_violations, assert_violated, metric, promised, standing,
+    assert_holds, assert_no_violations, assert_violated, metric, promised, property_status,
 };
 use crate::patterns::version_vector::guarantees::{COUNTED, NOT_OVERSOLD, STOCK};
 use crate::run::Trace;
@@ -107,7 +107,7 @@ fn the_final_verdict_agrees_with_a_real_shelf() {
         assert_eq!(events(&trace, "rejects"), [0; 0], "{query}");
         assert_eq!(metric(&trace, "stock_due"), Some(shelf as f64), "{query}");
         let is_right = shown(&trace).iter().all(|stock| *stock == shelf.to_string());
-        assert_eq!(*standing(&trace, STOCK) == PropertyStatus::Held, is_right, "{query}");
+        assert_eq!(*property_status(&trace, STOCK) == PropertyStatus::Held, is_right, "{query}");
         assert_no_violations(&trace);
         *(if is_right { &mut right } else { &mut wrong }) += 1;
     }

@@ -76,7 +76,7 @@ fn a_write_on_top_of_another_keeps_its_movement() {
 fn a_message_names_the_stocks_of_all_its_versions_first() {
     for scheme in ["version-vector", "dotted"] {
         let trace = run(&format!("scheme={scheme}"));
-        let both = |letter: &&Message| letter.label.starts_with("RECORD 130 | 60 ");
+        let both = |message: &&Message| message.label.starts_with("RECORD 130 | 60 ");
         assert_eq!(trace.letters.iter().filter(both).count(), 2, "{scheme}: to B and to C");
     }
 }
@@ -179,7 +179,7 @@ fn a_card_shows_versions_as_tables() {
 }
 
 #[test]
-fn a_write_at_a_warehouse_costs_no_message_delay_and_a_clerks_two() {
+fn a_local_write_costs_no_message_delay_and_a_clerk_write_costs_two() {
     let trace = run("");
     assert_eq!((trace.costs.operations, trace.costs.message_delays), (4, 0));
     let clerk = run("clerks=1&sync=off&skip=all&do=10ms.look.K1.A~40ms.in.K1.B.5");

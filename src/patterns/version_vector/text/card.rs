@@ -31,28 +31,28 @@ pub fn entry(who: NodeId, count: u64) -> String {
     format!("{} made at {} counted here", pluralize(count, "write"), warehouse(who))
 }
 
-pub fn stock(shows: &ShownStock, version_count: usize) -> String {
-    match (version_count, shows) {
-        (0, _) => format!("{shows}, as at the start"),
-        (1, _) => shows.to_string(),
-        (_, ShownStock::One(_)) => format!("{shows}, from {}", versions(version_count)),
-        (_, ShownStock::Open(_)) if shows.agreed().is_some() => {
-            format!("{shows} in each of {}", versions(version_count))
+pub fn stock(shown: &ShownStock, version_count: usize) -> String {
+    match (version_count, shown) {
+        (0, _) => format!("{shown}, as at the start"),
+        (1, _) => shown.to_string(),
+        (_, ShownStock::One(_)) => format!("{shown}, from {}", versions(version_count)),
+        (_, ShownStock::Open(_)) if shown.agreed().is_some() => {
+            format!("{shown} in each of {}", versions(version_count))
         }
-        (_, ShownStock::Open(_)) => format!("{shows}, until a person decides"),
+        (_, ShownStock::Open(_)) => format!("{shown}, until a person decides"),
     }
 }
 
 /// Returns the summary line that a card shows in the main view, which has room for about 18
 /// characters. `missing` lists the known movements that the stock leaves out, and `version_count`
 /// is the number of versions in the record.
-pub fn line(shows: &ShownStock, missing: &[Dot], version_count: usize) -> String {
-    match (missing, shows) {
-        ([only], _) => format!("{shows}, without {}", dotted(*only)),
-        ([_, ..], _) => format!("{shows}, {} missing", missing.len()),
-        ([], _) if shows.agreed().is_none() => shows.to_string(),
-        ([], _) if version_count > 1 => format!("{shows}, {}", versions(version_count)),
-        ([], _) => format!("stock {shows}"),
+pub fn line(shown: &ShownStock, missing: &[Dot], version_count: usize) -> String {
+    match (missing, shown) {
+        ([only], _) => format!("{shown}, without {}", dotted(*only)),
+        ([_, ..], _) => format!("{shown}, {} missing", missing.len()),
+        ([], _) if shown.agreed().is_none() => shown.to_string(),
+        ([], _) if version_count > 1 => format!("{shown}, {}", versions(version_count)),
+        ([], _) => format!("stock {shown}"),
     }
 }
 

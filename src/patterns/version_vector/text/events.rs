@@ -45,7 +45,7 @@ pub fn command_caption(who: Writer, command: &Command) -> String {
 pub fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Compared(comparison) => comparison_flag(comparison),
-        Note::Booked(booking) => Some(match booking.what {
+        Note::Booked(write) => Some(match write.what {
             WriteKind::Movement(delta) => signed(delta),
             WriteKind::Counted(_) => "counted".to_string(),
             WriteKind::Merged => "merged".to_string(),
@@ -162,7 +162,7 @@ pub fn message_title(message: &Message) -> String {
     };
     let content = match message {
         Message::Sync { record, .. } | Message::Back { record, .. } => {
-            let tag = record.newness().map_or(String::new(), |tag| format!(" at {tag}"));
+            let tag = record.record_tag().map_or(String::new(), |tag| format!(" at {tag}"));
             format!("{}{tag}", siblings(&record.versions()))
         }
         Message::Stock { versions, context, .. } => {
@@ -288,7 +288,7 @@ impl fmt::Display for StoredWrite {
 impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Note::Booked(booking) => booking.fmt(f),
+            Note::Booked(write) => write.fmt(f),
             Note::Again { dot } => {
                 write!(
                     f,

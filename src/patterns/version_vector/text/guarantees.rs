@@ -108,7 +108,9 @@ pub mod broken {
     use crate::patterns::version_vector::message::ShownStock;
     use crate::patterns::version_vector::record::Record;
     use crate::patterns::version_vector::stock_counts::ExpectedStock;
-    use crate::patterns::version_vector::text::{counted_twice, right_stock, vector_suffix};
+    use crate::patterns::version_vector::text::{
+        counted_twice, describe_correct_stock, vector_suffix,
+    };
     use crate::patterns::version_vector::version::{Vector, dots, dotted, number, warehouse};
     use crate::sim::{Dot, NodeId};
 
@@ -142,11 +144,11 @@ pub mod broken {
 
     pub fn same(
         held: &[Dot],
-        (a, mine): WarehouseStock<'_>,
-        (b, theirs): WarehouseStock<'_>,
+        (a, shown_a): WarehouseStock<'_>,
+        (b, shown_b): WarehouseStock<'_>,
     ) -> String {
         format!(
-            "{} and {} both hold {}, but show {mine} and {theirs}",
+            "{} and {} both hold {}, but show {shown_a} and {shown_b}",
             warehouse(a),
             warehouse(b),
             dots(held)
@@ -166,24 +168,24 @@ pub mod broken {
         let shows = format!("{} shows {}", warehouse(who), number(stock));
         match expected.stock {
             ..0 => format!("{shows}: more was shipped than there was"),
-            _ => format!("{shows}, although {}", right_stock(expected)),
+            _ => format!("{shows}, although {}", describe_correct_stock(expected)),
         }
     }
 
     pub const MET: &str = "the warehouses have not held the same record yet";
 
-    pub fn converged((a, mine): (NodeId, &Record), (b, theirs): (NodeId, &Record)) -> String {
+    pub fn converged((a, record_a): (NodeId, &Record), (b, record_b): (NodeId, &Record)) -> String {
         let (a, b) = (warehouse(a), warehouse(b));
-        match (describe_record(mine), describe_record(theirs)) {
-            (mine, theirs) if mine == theirs => {
-                format!("{a} and {b} both hold {mine}, but the two records differ")
+        match (describe_record(record_a), describe_record(record_b)) {
+            (record_a, record_b) if record_a == record_b => {
+                format!("{a} and {b} both hold {record_a}, but the two records differ")
             }
-            (mine, theirs) => format!("{a} holds {mine}, but {b} holds {theirs}"),
+            (record_a, record_b) => format!("{a} holds {record_a}, but {b} holds {record_b}"),
         }
     }
 
     pub fn stock(who: NodeId, shows: &ShownStock, expected: &ExpectedStock) -> String {
-        let (right, why) = (right_stock(expected), counted_twice(expected, shows));
+        let (right, why) = (describe_correct_stock(expected), counted_twice(expected, shows));
         format!("{} shows {shows}, but {right}{why}", warehouse(who))
     }
 

@@ -145,7 +145,7 @@ fn shipment(asked: i64) -> String {
 }
 
 /// States the correct stock, such as "the movements make 90" or "the latest count found 77".
-fn right_stock(expected: &ExpectedStock) -> String {
+fn describe_correct_stock(expected: &ExpectedStock) -> String {
     let stock = number(expected.stock);
     match expected.count {
         None => format!("the movements make {stock}"),

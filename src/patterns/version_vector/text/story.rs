@@ -1,8 +1,8 @@
 //! Wording for the story's parts and questions.
 
 use super::{
-    counted_twice, describe_movement, items, letters, right_stock, shipment, short_list, tag_label,
-    vector_suffix, warehouses,
+    counted_twice, describe_correct_stock, describe_movement, items, letters, shipment, short_list,
+    tag_label, vector_suffix, warehouses,
 };
 use crate::lesson::{Phrase, phrase};
 use crate::patterns::kit::story::Question;
@@ -130,8 +130,8 @@ pub fn record(lesson: &VersionVectors, vector: &Vector) -> String {
     )
 }
 
-pub fn write(at: NodeId, booking: &StoredWrite, delta: i64) -> String {
-    let StoredWrite { by, dot, tag, held, .. } = booking;
+pub fn write(at: NodeId, stored: &StoredWrite, delta: i64) -> String {
+    let StoredWrite { by, dot, tag, held, .. } = stored;
     let (location, moved) = (warehouse(at), describe_movement(delta));
     let through = match by {
         Writer::Warehouse(_) => String::new(),
@@ -192,17 +192,17 @@ pub fn builds_on(
 }
 
 pub fn diverged(
-    (a, mine): (NodeId, &RecordSummary),
-    (b, theirs): (NodeId, &RecordSummary),
+    (a, record_a): (NodeId, &RecordSummary),
+    (b, record_b): (NodeId, &RecordSummary),
 ) -> String {
     format!(
         "{} shows {}{}, and {} shows {}{}. Each knows of a write that the other has not heard of.",
         warehouse(a),
-        mine.shows,
-        vector_suffix(&mine.vector),
+        record_a.shows,
+        vector_suffix(&record_a.vector),
         warehouse(b),
-        theirs.shows,
-        vector_suffix(&theirs.vector)
+        record_b.shows,
+        vector_suffix(&record_b.vector)
     )
 }
 
@@ -337,7 +337,7 @@ pub fn wrong_stock(
     shows: &ShownStock,
 ) -> String {
     if expected.count.is_some() {
-        let (right, why) = (right_stock(expected), counted_twice(expected, shows));
+        let (right, why) = (describe_correct_stock(expected), counted_twice(expected, shows));
         return format!(
             "{} has heard of every write and shows {shows}, but {right}{why}.",
             warehouse(who)
@@ -354,8 +354,8 @@ pub fn wrong_stock(
 }
 
 /// Describes a manual resolution or a stock count. Returns `None` for a movement.
-pub fn manual_resolution(who: NodeId, booking: &StoredWrite) -> Option<String> {
-    let StoredWrite { what, dot, gone, held, tag, .. } = booking;
+pub fn manual_resolution(who: NodeId, stored: &StoredWrite) -> Option<String> {
+    let StoredWrite { what, dot, gone, held, tag, .. } = stored;
     let how = match what {
         WriteKind::Movement(_) => return None,
         WriteKind::Picked(kept) => format!(
@@ -436,7 +436,7 @@ pub fn converged(
                     number(expected.stock)
                 )
             }
-            Some(_) => format!(" and show {shows}. But {}", right_stock(expected)),
+            Some(_) => format!(" and show {shows}. But {}", describe_correct_stock(expected)),
         },
         (true, Some(_), _) => format!(" and show {shows}"),
     };
@@ -445,8 +445,8 @@ pub fn converged(
 
 /// Describes a write that replaces several siblings. `has_read` says whether its author had read
 /// all of them.
-pub fn replaces_all(booking: &StoredWrite, has_read: bool) -> String {
-    let StoredWrite { by, gone, dot, held, read, .. } = booking;
+pub fn replaces_all(stored: &StoredWrite, has_read: bool) -> String {
+    let StoredWrite { by, gone, dot, held, read, .. } = stored;
     let all = if gone.len() == 2 { "both" } else { "them all" };
     let (dot, gone) = (dotted(*dot), short_list(gone));
     let why = match (read, has_read) {

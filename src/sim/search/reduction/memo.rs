@@ -22,7 +22,7 @@ pub(super) struct Memo<S: Space, T> {
     /// The cache keys of past renamings, concatenated. A key is the part's id, followed by each
     /// node's class (see `Profile::ByNode`) in the new order. Permuting nodes within a class
     /// changes nothing, so orders that differ only in that way share a key.
-    requests: Vec<u32>,
+    cache_keys: Vec<u32>,
     index: Index,
     /// The id of the renamed part for each cache key.
     renamed: Vec<u32>,
@@ -40,7 +40,13 @@ pub(super) enum Profile {
 impl<S: Space, T: Clone + Eq + Hash> Memo<S, T> {
     pub(super) fn new(rename: Rename<S, T>) -> Self {
         let (requests, renamed) = (Vec::new(), Vec::new());
-        Memo { rename, profiles: Vec::new(), requests, index: Index::default(), renamed }
+        Memo {
+            rename,
+            profiles: Vec::new(),
+            cache_keys: requests,
+            index: Index::default(),
+            renamed,
+        }
     }
 
     /// Returns the profile of the part `id`.
@@ -60,11 +66,11 @@ impl<S: Space, T: Clone + Eq + Hash> Memo<S, T> {
     #[cold]
     fn add_profile(&mut self, symmetry: &Symmetry<S::Protocol>, part: &T, id: usize) {
         let nodes = &symmetry.nodes[..];
-        let project = |names: &Renaming| hash(&self.apply(symmetry, part, names));
-        let names = Renaming::projection(nodes, nodes[0]);
-        let first = project(&names);
-        let profile = if names.is_used() {
-            let mut known = vec![(first, 0)];
+        let project = |renaming: &Renaming| hash(&self.apply(symmetry, part, renaming));
+        let renaming = Renaming::projection(nodes, nodes[0]);
+        let first = project(&renaming);
+        let profile = if renaming.is_used() {
+            let mut by_node = vec![(first, 0)];
             for (class, node) in (1..).zip(&nodes[1..]) {
                 let is_alike = |at: &usize| {
                     let (one, other) = (nodes[*at], *node);
@@ -73,12 +79,14 @@ impl<S: Space, T: Clone + Eq + Hash> Memo<S, T> {
                 };
                 // A class is numbered by the index of its first node. Compare only with the first
                 // node of each class.
-                let alike =
-                    (0..known.len()).rev().filter(|at| known[*at].1 as usize == *at).find(is_alike);
+                let alike = (0..by_node.len())
+                    .rev()
+                    .filter(|at| by_node[*at].1 as usize == *at)
+                    .find(is_alike);
                 let new = || (project(&Renaming::projection(nodes, *node)), class);
-                known.push(alike.map_or_else(new, |at| known[at]));
+                by_node.push(alike.map_or_else(new, |at| by_node[at]));
             }
-            Profile::ByNode(known)
+            Profile::ByNode(by_node)
         } else {
             Profile::Uniform(first)
         };
@@ -96,30 +104,32 @@ impl<S: Space, T: Clone + Eq + Hash> Memo<S, T> {
         id: u32,
         order: &[u32],
     ) -> u32 {
-        let Profile::ByNode(known) = self.profiles[id as usize].as_ref().expect("a profile") else {
+        let Profile::ByNode(by_node) = self.profiles[id as usize].as_ref().expect("a profile")
+        else {
             return id;
         };
-        let start = self.requests.len();
-        self.requests.push(id);
-        self.requests.extend(order.iter().map(|at| known[*at as usize].1));
-        let request = &self.requests[start..];
-        let is_match = |at: u32| keys_equal(&self.requests[at as usize * request.len()..], request);
-        let hash = hash_key(request);
+        let start = self.cache_keys.len();
+        self.cache_keys.push(id);
+        self.cache_keys.extend(order.iter().map(|at| by_node[*at as usize].1));
+        let cache_key = &self.cache_keys[start..];
+        let is_match =
+            |at: u32| keys_equal(&self.cache_keys[at as usize * cache_key.len()..], cache_key);
+        let hash = hash_key(cache_key);
         if let Some(at) = self.index.find(hash, is_match) {
-            self.requests.truncate(start);
+            self.cache_keys.truncate(start);
             return self.renamed[at as usize];
         }
         let nodes = &symmetry.nodes;
-        let names = Renaming::permutation(order.iter().map(|at| nodes[*at as usize]), nodes);
-        let renamed = parts.intern(&Rc::new(self.apply(symmetry, &parts.get(id), &names)), None);
+        let renaming = Renaming::permutation(order.iter().map(|at| nodes[*at as usize]), nodes);
+        let renamed = parts.intern(&Rc::new(self.apply(symmetry, &parts.get(id), &renaming)), None);
         self.index.add(hash);
         self.renamed.push(renamed);
         renamed
     }
 
-    fn apply(&self, symmetry: &Symmetry<S::Protocol>, part: &T, names: &Renaming) -> T {
+    fn apply(&self, symmetry: &Symmetry<S::Protocol>, part: &T, renaming: &Renaming) -> T {
         let mut part = part.clone();
-        (self.rename)(&mut part, symmetry, names);
+        (self.rename)(&mut part, symmetry, renaming);
         part
     }
 }
@@ -130,7 +140,7 @@ impl Profile {
     pub(super) fn of(&self, node: usize) -> u64 {
         match self {
             Profile::Uniform(hash) => *hash,
-            Profile::ByNode(known) => known[node].0,
+            Profile::ByNode(by_node) => by_node[node].0,
         }
     }
 
@@ -138,9 +148,9 @@ impl Profile {
     /// state from the other parts.
     #[inline]
     pub(super) fn add_to(&self, signatures: &mut [u64], salt: usize) {
-        if let Profile::ByNode(known) = self {
+        if let Profile::ByNode(by_node) = self {
             let factor = mix(salt as u64 + 1) | 1;
-            for (signature, (hash, _)) in signatures.iter_mut().zip(known) {
+            for (signature, (hash, _)) in signatures.iter_mut().zip(by_node) {
                 *signature = signature.wrapping_add(hash.wrapping_mul(factor));
             }
         }

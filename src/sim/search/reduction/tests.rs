@@ -64,7 +64,12 @@ fn participants_with_equal_shares_are_interchangeable() {
         ("protocol=basic", Audit, 1),
     ] {
         let query = format!("participants=3&{query}");
-        let calm = checker::<TwoPhaseCommit>(&query, vec![(NodeId(0), command)]);
-        assert_symmetric(Checker { mail: DeliveryMode::Kept, crashes, restarts: crashes, ..calm });
+        let fault_free = checker::<TwoPhaseCommit>(&query, vec![(NodeId(0), command)]);
+        assert_symmetric(Checker {
+            mail: DeliveryMode::Kept,
+            crashes,
+            restarts: crashes,
+            ..fault_free
+        });
     }
 }

@@ -125,7 +125,7 @@ fn value_labels_do_not_overlap() {
         .iter()
         .filter_map(|shape| match shape {
             Shape::Text { at, anchor: Anchor::Middle, text, class } if class == "tick" => {
-                let half = text_width(text, SIZE, Face::Sans) / 2.0;
+                let half = text_width(text, TEXT_SIZE, Face::Sans) / 2.0;
                 Some((at.x - half, at.x + half))
             }
             _ => None,

@@ -104,11 +104,11 @@ fn cells_are_shown_if_they_fit_but_never_shrink_cards_to_tags() {
 fn one_is_in_the_middle_two_are_side_by_side() {
     let stage = Point::new(760.0, 380.0);
     let needs = Requirements { loops: false, ..PLAIN };
-    let places = |count| Ring::new(&cast(&[("node", count)]), stage, needs).centers;
-    assert_eq!(places(1), [Point::new(380.0, 190.0)]);
-    let two = places(2);
+    let centers = |count| Ring::new(&cast(&[("node", count)]), stage, needs).centers;
+    assert_eq!(centers(1), [Point::new(380.0, 190.0)]);
+    let two = centers(2);
     assert!(two[0].x < 200.0 && two[1].x > 560.0 && (two[0].y - two[1].y).abs() < 1e-6);
-    let five = places(5);
+    let five = centers(5);
     assert!(five[0].y < five[1].y && (five[0].x - 380.0).abs() < 1e-6);
 }
 

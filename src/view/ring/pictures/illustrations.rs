@@ -46,26 +46,26 @@ impl Area {
 }
 
 /// Draws the illustration of `node`.
-pub fn draw(stage: &Stage<'_>, node: NodeId, picture: &Picture, room: Area) -> Vec<Shape> {
+pub fn draw(stage: &Stage<'_>, node: NodeId, picture: &Picture, area: Area) -> Vec<Shape> {
     match picture {
         Picture::Chart { note: text, is_blank } => {
-            let high = if room.has_two_lines() { 30.0 } else { room.height.min(26.0) };
+            let high = if area.has_two_lines() { 30.0 } else { area.height.min(26.0) };
             vec![note(
                 (text, *is_blank),
-                Point::new(room.at.x, room.bottom() - high),
-                room.width,
+                Point::new(area.at.x, area.bottom() - high),
+                area.width,
                 high,
             )]
         }
-        Picture::Likes { count } => likes(*count, room),
+        Picture::Likes { count } => likes(*count, area),
         Picture::Money { amount, change, is_locked } => {
-            money((amount, change.as_deref()), *is_locked, room)
+            money((amount, change.as_deref()), *is_locked, area)
         }
-        Picture::Pulse { missed, level, alert } => pulse(*missed, *level, *alert, room),
-        Picture::Crates { piles } => crates(piles, room),
-        Picture::Price { price, time } => price_tag(stage, node, (price, time.as_deref()), room),
-        Picture::Gauge { .. } => gauge(picture, room.middle(), room.height.min(30.0) / 2.0),
-        Picture::Data { value, about } => data((value, about), room),
+        Picture::Pulse { missed, level, alert } => pulse(*missed, *level, *alert, area),
+        Picture::Crates { piles } => crates(piles, area),
+        Picture::Price { price, time } => price_tag(stage, node, (price, time.as_deref()), area),
+        Picture::Gauge { .. } => gauge(picture, area.middle(), area.height.min(30.0) / 2.0),
+        Picture::Data { value, about } => data((value, about), area),
     }
 }
 
@@ -109,22 +109,22 @@ fn note((note, is_blank): (&str, bool), at: Point, width: f64, height: f64) -> S
     const SIGN: f64 = 24.0;
     let size = if width > 100.0 { NOTE_SIZE } else { SMALL };
     let room = width - 12.0;
-    let long = text_width(note, size, Face::Sans);
-    let text = match is_blank && long > room {
+    let text_length = text_width(note, size, Face::Sans);
+    let text = match is_blank && text_length > room {
         // Shorten "allergies: none" to "none" if it does not fit.
         true => note.rsplit(": ").next().unwrap_or(note).to_string(),
         false => fit(note, room, size, Face::Sans),
     };
     // If a note that is not blank does not fit, show only the warning sign.
-    let alone = !is_blank && long > room;
-    let has_icon = alone || !is_blank && long + SIGN <= room;
-    let text = if alone { String::new() } else { text };
+    let is_icon_only = !is_blank && text_length > room;
+    let has_icon = is_icon_only || !is_blank && text_length + SIGN <= room;
+    let text = if is_icon_only { String::new() } else { text };
     let (middle, baseline) = (width / 2.0, height / 2.0 + size * 0.36);
     let frame =
         Shape::Rect { at: Point::default(), width, height, r: 5.0, class: "note-box".into() };
     let mut shapes = vec![frame];
     if has_icon {
-        let x = if alone { middle } else { 16.0 };
+        let x = if is_icon_only { middle } else { 16.0 };
         shapes.extend(warning(Point::new(x, height / 2.0)));
     }
     let shift = if has_icon { SIGN / 2.0 - 2.0 } else { 0.0 };
@@ -140,8 +140,8 @@ fn note((note, is_blank): (&str, bool), at: Point, width: f64, height: f64) -> S
 }
 
 /// Draws a heart with the number of likes beside it.
-fn likes(count: i64, room: Area) -> Vec<Shape> {
-    let (middle, high) = (room.middle(), (room.height * 0.78).clamp(22.0, 30.0));
+fn likes(count: i64, area: Area) -> Vec<Shape> {
+    let (middle, high) = (area.middle(), (area.height * 0.78).clamp(22.0, 30.0));
     let number = count.to_string().replace('-', "−");
     let (size, large) = match high > 24.0 {
         true => (28.0, "node-number"),
@@ -162,23 +162,23 @@ fn likes(count: i64, room: Area) -> Vec<Shape> {
 }
 
 /// Draws an amount of money, its pending change, and a padlock while it is locked.
-fn money((amount, change): (&str, Option<&str>), is_locked: bool, room: Area) -> Vec<Shape> {
+fn money((amount, change): (&str, Option<&str>), is_locked: bool, area: Area) -> Vec<Shape> {
     const LOCK: f64 = 20.0;
-    let change = change.filter(|_| room.has_two_lines());
-    let middle = room.middle().y - if change.is_some() { 8.0 } else { 0.0 };
+    let change = change.filter(|_| area.has_two_lines());
+    let middle = area.middle().y - if change.is_some() { 8.0 } else { 0.0 };
     // On a tag, the padlock is above the amount, at the end of the line with the node's code.
-    let is_above = room.is_tag();
-    let wide = room.width - if is_locked && !is_above { LOCK + 4.0 } else { 0.0 };
+    let is_above = area.is_tag();
+    let wide = area.width - if is_locked && !is_above { LOCK + 4.0 } else { 0.0 };
     let mut shapes =
-        vec![numeral(amount, Point::new(room.at.x, middle), wide, false, Anchor::Start)];
+        vec![numeral(amount, Point::new(area.at.x, middle), wide, false, Anchor::Start)];
     if let Some(change) = change {
         let text = fit(change, wide, SMALL, Face::Mono);
-        let at = Point::new(room.at.x, room.bottom() - 4.0);
+        let at = Point::new(area.at.x, area.bottom() - 4.0);
         shapes.push(Shape::text(at, Anchor::Start, text, "thing-note"));
     }
     if is_locked {
-        let y = if is_above { room.at.y - 9.0 } else { room.middle().y + 3.0 };
-        shapes.extend(lock(Point::new(room.right() - LOCK / 2.0, y)));
+        let y = if is_above { area.at.y - 9.0 } else { area.middle().y + 3.0 };
+        shapes.extend(lock(Point::new(area.right() - LOCK / 2.0, y)));
     }
     shapes
 }
@@ -201,38 +201,38 @@ fn lock(at: Point) -> Vec<Shape> {
 /// Draws the last four expected heartbeats, with the missed ones flat, above a bar for the
 /// suspicion level. `level` and `alert` are percentages of the threshold at which the node takes
 /// action. The bar has a mark at `alert` and one at 100.
-fn pulse(missed: u8, level: u16, alert: Option<u8>, room: Area) -> Vec<Shape> {
+fn pulse(missed: u8, level: u16, alert: Option<u8>, area: Area) -> Vec<Shape> {
     const BEATS: u8 = 4;
     const BAR: f64 = 6.0;
-    let line = room.at.y + (room.height - BAR - 4.0) * 0.62;
-    let (step, up) = (room.width / f64::from(BEATS), (line - room.at.y).min(16.0));
-    let mut stroke = PathData::default().move_to(room.at.x, line);
+    let line = area.at.y + (area.height - BAR - 4.0) * 0.62;
+    let (step, up) = (area.width / f64::from(BEATS), (line - area.at.y).min(16.0));
+    let mut stroke = PathData::default().move_to(area.at.x, line);
     for beat in 0..BEATS - missed.min(BEATS) {
-        let x = room.at.x + step * (f64::from(beat) + 0.35);
+        let x = area.at.x + step * (f64::from(beat) + 0.35);
         stroke =
             stroke.line_to(x, line).line_to(x + 3.5, line - up).line_to(x + 7.0, line + up * 0.5);
         stroke = stroke.line_to(x + 10.0, line);
     }
-    let low = room.bottom() - BAR;
+    let low = area.bottom() - BAR;
     let tone = match (level, alert) {
         (100.., _) => "level-fill tone-bad",
         (level, Some(alert)) if level >= u16::from(alert) => "level-fill tone-warn",
         _ => "level-fill",
     };
     let bar = |width: f64, class: &'static str| Shape::Rect {
-        at: Point::new(room.at.x, low),
+        at: Point::new(area.at.x, low),
         width,
         height: BAR,
         r: 1.0,
         class: class.into(),
     };
     let mut shapes = vec![
-        Shape::path(stroke.line_to(room.right(), line), "pulse"),
-        bar(room.width, "level-track"),
-        bar(room.width * f64::from(level.min(100)) / 100.0, tone),
+        Shape::path(stroke.line_to(area.right(), line), "pulse"),
+        bar(area.width, "level-track"),
+        bar(area.width * f64::from(level.min(100)) / 100.0, tone),
     ];
     let mark = |at: f64| {
-        let x = room.at.x + room.width * at / 100.0;
+        let x = area.at.x + area.width * at / 100.0;
         Shape::line(Point::new(x, low - 3.0), Point::new(x, low + BAR + 1.0), "level-mark")
     };
     shapes.extend(alert.map(|alert| mark(f64::from(alert))));
@@ -242,46 +242,46 @@ fn pulse(missed: u8, level: u16, alert: Option<u8>, room: Area) -> Vec<Shape> {
 
 /// Draws stock as crates, with one pile for each conflicting version. A crate stands for ten items,
 /// or for a higher power of ten if the crates would not fit otherwise.
-fn crates(piles: &[i64], room: Area) -> Vec<Shape> {
+fn crates(piles: &[i64], area: Area) -> Vec<Shape> {
     const SIDE: f64 = 9.0;
     const STEP: f64 = SIDE + 1.5;
-    let alone = piles.len() < 2;
+    let is_single = piles.len() < 2;
     let number = match piles {
         [stock] => stock.to_string().replace('-', "−"),
         _ => String::new(),
     };
-    let size = if room.is_tag() { 15.0 } else { 20.0 };
-    let taken = if alone { text_width(&number, size, Face::Sans) * 1.06 + 8.0 } else { 0.0 };
-    let apart = if alone { 0.0 } else { 12.0 };
+    let size = if area.is_tag() { 15.0 } else { 20.0 };
+    let taken = if is_single { text_width(&number, size, Face::Sans) * 1.06 + 8.0 } else { 0.0 };
+    let gap = if is_single { 0.0 } else { 12.0 };
     let count = piles.len().max(1) as f64;
-    let wide = (room.width - taken - apart * (count - 1.0)) / count;
-    let (across, up) = ((wide / STEP).floor().max(1.0), (room.height / STEP).floor().max(1.0));
-    let most = piles.iter().copied().max().unwrap_or(0).max(0);
-    let mut each = 10;
-    while (most + each - 1) / each > (across * up) as i64 {
-        each *= 10;
+    let wide = (area.width - taken - gap * (count - 1.0)) / count;
+    let (across, up) = ((wide / STEP).floor().max(1.0), (area.height / STEP).floor().max(1.0));
+    let max_stock = piles.iter().copied().max().unwrap_or(0).max(0);
+    let mut per_crate = 10;
+    while (max_stock + per_crate - 1) / per_crate > (across * up) as i64 {
+        per_crate *= 10;
     }
     let mut shapes = Vec::new();
     for (pile, stock) in piles.iter().enumerate() {
-        let left = room.at.x + pile as f64 * (wide + apart);
+        let left = area.at.x + pile as f64 * (wide + gap);
         if pile > 0 {
-            let x = left - apart / 2.0;
-            let (from, to) = (Point::new(x, room.at.y), Point::new(x, room.bottom()));
+            let x = left - gap / 2.0;
+            let (from, to) = (Point::new(x, area.at.y), Point::new(x, area.bottom()));
             shapes.push(Shape::line(from, to, "thing-line"));
         }
         // Fill the rows from the bottom up.
-        let crates = (stock.max(&0) + each - 1) / each;
+        let crates = (stock.max(&0) + per_crate - 1) / per_crate;
         let row = across.min(7.0) as i64;
         let row = if crates > row * up as i64 { across as i64 } else { row };
         for index in 0..crates {
             let (x, y) = ((index % row) as f64 * STEP, (index / row + 1) as f64 * STEP);
-            let at = Point::new(left + x, room.bottom() - y);
+            let at = Point::new(left + x, area.bottom() - y);
             let class = "crate".into();
             shapes.push(Shape::Rect { at, width: SIDE, height: SIDE, r: 1.5, class });
         }
     }
-    if alone {
-        let at = Point::new(room.right(), room.bottom() - size * 0.36 - 1.0);
+    if is_single {
+        let at = Point::new(area.right(), area.bottom() - size * 0.36 - 1.0);
         shapes.push(numeral(&number, at, taken, false, Anchor::End));
     }
     shapes
@@ -293,38 +293,38 @@ fn price_tag(
     stage: &Stage<'_>,
     node: NodeId,
     (price, time): (&str, Option<&str>),
-    room: Area,
+    area: Area,
 ) -> Vec<Shape> {
     // If there is only one line, the price takes it and the bar has no label.
-    let is_thin = room.is_tag() || !room.has_two_lines();
+    let is_thin = area.is_tag() || !area.has_two_lines();
     let bar = if is_thin { 6.0 } else { 13.0 };
     let with_bar = time.is_some();
-    let high = if with_bar { room.height - bar - 1.0 } else { room.height };
-    let at = Point::new(room.at.x, room.at.y + high / 2.0);
-    let mut shapes = vec![numeral(price, at, room.width, high > 36.0, Anchor::Start)];
+    let high = if with_bar { area.height - bar - 1.0 } else { area.height };
+    let at = Point::new(area.at.x, area.at.y + high / 2.0);
+    let mut shapes = vec![numeral(price, at, area.width, high > 36.0, Anchor::Start)];
     let Some(time) = time else { return shapes };
-    let at = Point::new(room.at.x, room.bottom() - bar);
+    let at = Point::new(area.at.x, area.bottom() - bar);
     let track = "level-track".into();
-    shapes.push(Shape::Rect { at, width: room.width, height: bar, r: 2.0, class: track });
-    if let Some(wait) = stage.trace.wait(node, stage.cursor) {
+    shapes.push(Shape::Rect { at, width: area.width, height: bar, r: 2.0, class: track });
+    if let Some(wait) = stage.trace.countdown(node, stage.cursor) {
         let now = stage.now();
         let left = Dial {
             track: Track::Line,
             at: Point::new(at.x, at.y + bar / 2.0),
-            r: room.width / TAU,
+            r: area.width / TAU,
             start: wait.start,
             due: wait.due,
             now,
             class: if is_thin { "fuse low" } else { "fuse" }.into(),
         };
         shapes.push(Shape::Group(Group {
-            label: Some(wait.words(now)),
+            label: Some(wait.describe(now)),
             shapes: vec![Shape::Dial(left)],
             ..Group::default()
         }));
     }
     if !is_thin {
-        let text = fit(time, room.width - 8.0, SMALL, Face::Sans);
+        let text = fit(time, area.width - 8.0, SMALL, Face::Sans);
         let at = Point::new(at.x + 5.0, at.y + bar - 2.5);
         shapes.push(Shape::text(at, Anchor::Start, text, "fuse-text"));
     }
@@ -337,7 +337,7 @@ pub fn gauge(picture: &Picture, middle: Point, r: f64) -> Vec<Shape> {
     /// The arc runs from the lower left over the top to the lower right.
     const FROM: f64 = 0.85 * PI;
     const TO: f64 = 2.15 * PI;
-    let angle = |share: u8| FROM + (TO - FROM) * f64::from(share.min(100)) / 100.0;
+    let angle = |percent: u8| FROM + (TO - FROM) * f64::from(percent.min(100)) / 100.0;
     let point_at = |angle: f64, r: f64| {
         Point::new(middle.x + r * libm::cos(angle), middle.y + r * libm::sin(angle))
     };
@@ -360,13 +360,13 @@ pub fn gauge(picture: &Picture, middle: Point, r: f64) -> Vec<Shape> {
 }
 
 /// Draws a database cylinder with its value and the value's age.
-fn data((value, about): (&str, &str), room: Area) -> Vec<Shape> {
-    let r = (room.height * 0.42).clamp(10.0, 17.0);
-    let at = Point::new(room.at.x + r, room.middle().y);
-    let left = room.at.x + 2.0 * r + 8.0;
-    let wide = room.right() - left;
+fn data((value, about): (&str, &str), area: Area) -> Vec<Shape> {
+    let r = (area.height * 0.42).clamp(10.0, 17.0);
+    let at = Point::new(area.at.x + r, area.middle().y);
+    let left = area.at.x + 2.0 * r + 8.0;
+    let wide = area.right() - left;
     let mut shapes = cylinder(at, r);
-    let both = !value.is_empty() && !about.is_empty() && room.height >= 30.0;
+    let both = !value.is_empty() && !about.is_empty() && area.height >= 30.0;
     let lines = match (both, value.is_empty()) {
         (true, _) => vec![(value, "thing-value", -3.0), (about, "thing-note", 13.0)],
         (false, true) => vec![(about, "thing-note", 4.0)],

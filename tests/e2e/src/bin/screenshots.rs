@@ -54,8 +54,8 @@ fn capture_all(page: &Page, folder: &Path) {
 }
 
 fn show_tab(page: &Page, link_name: &str) {
-    for (_, room) in TABS.iter().filter(|(name, _)| *name == link_name) {
-        let tab = format!("[data-test=tab-{room}]");
+    for (_, tab_name) in TABS.iter().filter(|(name, _)| *name == link_name) {
+        let tab = format!("[data-test=tab-{tab_name}]");
         page.wait_for("[data-test=stage] .node");
         if page.exec(&format!("return document.querySelector('{tab}').checkVisibility()")) == true {
             page.click(&tab);

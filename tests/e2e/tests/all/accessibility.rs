@@ -25,14 +25,14 @@ fn check_every_state(size: (u32, u32), scheme: ColorScheme, check: impl Fn(&Page
     let page = Page::open_sized("#/", size.0, size.1);
     page.set_color_scheme(scheme);
     let mut problems = Vec::new();
-    for (moment, link) in STATES {
+    for (state, link) in STATES {
         page.visit(link);
         page.wait_for("h1");
-        let pattern = link.contains("quorum");
-        if pattern {
+        let is_pattern = link.contains("quorum");
+        if is_pattern {
             page.wait_for("[data-test=stage] .node");
         }
-        let views: Vec<&str> = match (pattern, size == PHONE) {
+        let views: Vec<&str> = match (is_pattern, size == PHONE) {
             (false, _) => vec!["all"],
             (true, false) => ["all"].into_iter().chain(PANELS).collect(),
             (true, true) => TABS.into_iter().chain(PANELS).collect(),
@@ -43,7 +43,7 @@ fn check_every_state(size: (u32, u32), scheme: ColorScheme, check: impl Fn(&Page
             } else if PANELS.contains(&view) {
                 panels::open(&page, view);
             }
-            compare(&page);
+            open_comparison(&page);
             // A node's forms would cover other content, which would then count as hidden. They stay
             // closed here and have their own test.
             page.exec(
@@ -51,14 +51,14 @@ fn check_every_state(size: (u32, u32), scheme: ColorScheme, check: impl Fn(&Page
                     one.open = one.checkVisibility() && !one.closest('.picked, .progress')",
             );
             let found = check(&page).into_iter();
-            problems.extend(found.map(|what| format!("{moment}, {view}, {scheme:?}: {what}")));
+            problems.extend(found.map(|what| format!("{state}, {view}, {scheme:?}: {what}")));
         }
     }
     assert!(problems.is_empty(), "{} things are wrong:\n{}", problems.len(), problems.join("\n"));
 }
 
 /// Opens the full comparison, if it is offered.
-fn compare(page: &Page) {
+fn open_comparison(page: &Page) {
     if page.exec("return document.querySelector('[data-test=variants-run]')?.checkVisibility()")
         == true
     {
@@ -90,7 +90,7 @@ fn axe_finds_nothing_on_a_phone_in_dark_mode() {
 
 /// A script that lists the controls that are smaller than WCAG 2.2 requires, except for inline
 /// links.
-const SMALL: &str = "
+const SMALL_TARGETS: &str = "
     const all = document.querySelectorAll(
         'a[href], button, input, select, textarea, summary, [tabindex=\"0\"]');
     const inText = (one) => one.matches('.inline.mono, p > a, li > a')
@@ -103,7 +103,7 @@ const SMALL: &str = "
     });";
 
 fn small_targets(page: &Page) -> Vec<String> {
-    let found = page.exec(SMALL);
+    let found = page.exec(SMALL_TARGETS);
     found.as_array().into_iter().flatten().map(ToString::to_string).collect()
 }
 
@@ -146,21 +146,21 @@ const FOCUSED: &str = "
     return [tops.indexOf(one), look(one) !== plain.get(one), name]";
 
 #[track_caller]
-fn check_tab_order(link: &str, last_to_come: &str) {
+fn check_tab_order(link: &str, ready_selector: &str) {
     let page = Page::open(link);
-    page.wait_for(last_to_come);
+    page.wait_for(ready_selector);
     page.exec("for (const one of document.querySelectorAll('details')) one.open = true");
     let stops = page.exec(RECORD_TAB_STOPS).as_i64().expect("a number");
     let (mut next, mut unseen) = (0, Vec::new());
     for _ in 0..stops + 10 {
         page.press(Key::Tab);
-        let here = page.exec(FOCUSED);
-        if here[0] == -1 {
+        let focused = page.exec(FOCUSED);
+        if focused[0] == -1 {
             continue;
         }
-        assert_eq!(here[0], next, "after stop {} of {stops} comes {}", next - 1, here[2]);
-        if here[1] == false {
-            unseen.push(here[2].to_string());
+        assert_eq!(focused[0], next, "after stop {} of {stops} comes {}", next - 1, focused[2]);
+        if focused[1] == false {
+            unseen.push(focused[2].to_string());
         }
         next += 1;
         if next == stops {

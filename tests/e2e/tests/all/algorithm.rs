@@ -117,12 +117,12 @@ fn on_a_phone_the_algorithm_has_a_tab() {
     let page = Page::open_sized("#/quorum?at=2", 390, 844);
     page.click("[data-test=tab-code]");
     page.wait_for("[data-test=line-send-write].now");
-    let in_sight = "(() => {
+    let is_visible = "(() => {
         const line = document.querySelector('.line.now').getBoundingClientRect();
         const list = document.querySelector('.listing').getBoundingClientRect();
         return line.height > 10 && line.top >= list.top - 1 && line.bottom <= list.bottom + 1;
     })()";
-    page.wait_until("the line that runs in sight", in_sight);
+    page.wait_until("the line that runs in sight", is_visible);
     page.click("[data-test=switch-read-repair]");
     page.wait_for("[data-test=line-read-repair].off");
 }

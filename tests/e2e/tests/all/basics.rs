@@ -112,9 +112,9 @@ fn playing_moves_messages_and_stops_at_a_question() {
     page.wait_until("a stop", "document.querySelector('[data-test=play]').title == 'Play'");
     page.click("[data-test=option]");
     page.wait_text("[data-test=predict]", "You said");
-    let place = "document.querySelector('[data-test=stage] .letter > rect')?.getAttribute('y')";
-    let before = page.exec(&format!("return {place}"));
-    let moved = format!("{place} != {before}");
+    let message_y = "document.querySelector('[data-test=stage] .letter > rect')?.getAttribute('y')";
+    let before = page.exec(&format!("return {message_y}"));
+    let moved = format!("{message_y} != {before}");
     page.wait_during("a message move", &moved, || page.click("[data-test=beat-next]"));
     page.wait_for("[data-test=answer]");
     page.assert_no_console_errors();
@@ -154,7 +154,7 @@ fn a_parameter_is_changed_undone_and_redone() {
 }
 
 #[test]
-fn what_cannot_be_used_is_complained_about_and_kept() {
+fn invalid_link_parts_are_reported_and_kept() {
     let page = Page::open("#/quorum?n=77&r=abc&flavour=mint&do=12ms.crash.Z&at=soon");
     for part in ["n=77", "r=abc", "flavour=mint", "12ms.crash.Z", "at=soon"] {
         page.wait_text("[data-test=complaints]", part);
@@ -166,7 +166,7 @@ fn what_cannot_be_used_is_complained_about_and_kept() {
 }
 
 #[test]
-fn a_crash_by_hand_is_listed_linked_and_taken_back() {
+fn a_manual_crash_is_listed_linked_and_undone() {
     let page = Page::open("#/quorum?skip=all&do=6ms.write.A.penicillin&at=2");
     wait_event(&page, 2);
     page.click("[data-test=stage] .node[data-target=n2]");
@@ -262,15 +262,15 @@ fn a_shared_link_reports_whether_its_run_is_reproduced() {
 fn the_theme_is_remembered() {
     let page = Page::open("#/quorum");
     page.set_color_scheme(ColorScheme::Light);
-    let ground = "getComputedStyle(document.body).backgroundColor";
+    let background = "getComputedStyle(document.body).backgroundColor";
     page.wait_for("[data-test=theme]");
-    let light = page.exec(&format!("return {ground}"));
+    let light = page.exec(&format!("return {background}"));
     page.click("[data-test=theme]");
     page.click("[data-test=theme]");
-    page.wait_until("dark", &format!("{ground} != {light}"));
+    page.wait_until("dark", &format!("{background} != {light}"));
     page.reload();
     page.wait_for("[data-test=theme]");
-    page.wait_until("dark", &format!("{ground} != {light}"));
+    page.wait_until("dark", &format!("{background} != {light}"));
 }
 
 #[test]

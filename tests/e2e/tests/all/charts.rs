@@ -69,8 +69,8 @@ fn the_legend_of_a_chart_shows_values_at_the_playhead() {
     page.wait_text("div[data-test=beside] .gaps", "Gaps between heartbeats of Service 3");
     page.wait_until("the address", "location.hash.includes('select=S3')");
     page.wait_for("[data-test=chart] .curve.chosen");
-    let words = page.text("div[data-test=beside] .gaps");
-    assert!(words.contains("P(gap >") && !words.contains("e-"), "{words}");
+    let text = page.text("div[data-test=beside] .gaps");
+    assert!(text.contains("P(gap >") && !text.contains("e-"), "{text}");
     let before = page.text("div[data-test=beside] .legend");
     page.press(Key::End);
     let now = "document.querySelector('div[data-test=beside] .legend').textContent";
@@ -95,8 +95,8 @@ fn a_setting_is_offered_only_where_it_applies() {
     assert_eq!(page.count("[data-test=param-heartbeat]"), 0, "nor the monitor's");
     // A parameter in the link is kept even if it does not apply, and is marked as having no effect.
     page.wait_text("[data-test=param-phi]", "Does nothing here.");
-    let words = "[...document.querySelectorAll('#param-mistake option')].map(it => it.value)";
-    let offered = page.exec(&format!("return {words}.join()"));
+    let options = "[...document.querySelectorAll('#param-mistake option')].map(it => it.value)";
+    let offered = page.exec(&format!("return {options}.join()"));
     assert_eq!(offered, "none,raise-others,no-refutation,alive-again,same-life");
     page.assert_no_console_errors();
 }

@@ -45,8 +45,8 @@ impl Site {
         let end = format!("-{pattern}.wasm");
         let files = fs::read_dir(&self.folder).expect("a folder").flatten();
         let mut paths = files.map(|file| file.path());
-        let is_part = |path: &PathBuf| path.to_string_lossy().ends_with(&end);
-        paths.find(is_part).unwrap_or_else(|| panic!("{pattern} has no part of its own"))
+        let is_chunk = |path: &PathBuf| path.to_string_lossy().ends_with(&end);
+        paths.find(is_chunk).unwrap_or_else(|| panic!("{pattern} has no part of its own"))
     }
 
     /// Returns the sorted names of the loaded chunks, such as `common quorum`. Omits the chunks

@@ -206,7 +206,7 @@ fn fields_and_frames_keep_their_own_history() {
 }
 
 #[test]
-fn the_plan_says_what_the_answer_is_and_shows_its_rows() {
+fn the_query_plan_shows_its_result_rows() {
     let page = open("#/federated-query");
     page.wait_for("[data-test=algorithm] .line");
     panels::open(&page, "tree");

@@ -50,7 +50,7 @@ const COVERED: &str = "
 
 /// One tab shows at a time, nothing overlaps, and every tab and button can be tapped.
 #[test]
-fn on_a_phone_nothing_lies_over_anything_else() {
+fn on_a_phone_nothing_overlaps() {
     let page = Page::open("#/quorum");
     let mut problems: Vec<String> = Vec::new();
     for (width, height) in PHONES {
@@ -70,16 +70,16 @@ fn on_a_phone_nothing_lies_over_anything_else() {
                     &format!("{tab} of {pattern} chosen"),
                     &format!("document.querySelector('[data-test={tab}]').ariaPressed === 'true'"),
                 );
-                let rooms = "return ['.column', '.diagram', '.base', '.opened']
+                let visible_panes = "return ['.column', '.diagram', '.base', '.opened']
                     .filter((css) => document.querySelector(css)?.checkVisibility()).length";
-                let here = format!("{pattern} at {width}×{height}, {tab}");
-                if page.exec(rooms) != json!(1) {
-                    problems.push(format!("{here}: not one room"));
+                let label = format!("{pattern} at {width}×{height}, {tab}");
+                if page.exec(visible_panes) != json!(1) {
+                    problems.push(format!("{label}: not one room"));
                 }
                 let covered = page.exec(COVERED);
                 let covered = covered.as_array().expect("a list").iter();
                 problems.extend(
-                    covered.map(|one| format!("{here}: {}", one.as_str().unwrap_or_default())),
+                    covered.map(|one| format!("{label}: {}", one.as_str().unwrap_or_default())),
                 );
             }
         }
@@ -137,18 +137,18 @@ fn a_drag_is_one_history_entry_and_updates_the_url_on_release() {
     panels::open(&page, "settings");
     page.exec(COUNT_HISTORY_WRITES);
     let before = page.link();
-    let done = drag(&page);
-    assert_eq!(done[2], 1, "one entry: {done}");
-    let most = 4 + done[4].as_u64().expect("a duration") / 400;
-    assert!(done[3].as_u64().is_some_and(|count| count <= most), "few changes of it: {done}");
+    let result = drag(&page);
+    assert_eq!(result[2], 1, "one entry: {result}");
+    let most = 4 + result[4].as_u64().expect("a duration") / 400;
+    assert!(result[3].as_u64().is_some_and(|count| count <= most), "few changes of it: {result}");
     let link = page.link();
     assert_ne!(link, before);
-    assert_eq!(done[0], json!(link), "nothing is written later");
+    assert_eq!(result[0], json!(link), "nothing is written later");
     page.reload();
     panels::open(&page, "settings");
     assert_eq!(
         page.prop("[data-test=params] .slider", "value"),
-        done[1].as_str().map(str::to_owned)
+        result[1].as_str().map(str::to_owned)
     );
     page.back();
     page.wait_until("the run before", &format!("location.hash == {before:?}"));
@@ -172,17 +172,17 @@ fn playing_and_stepping_rarely_write_the_address() {
             }
             return Date.now() - begin;
         })()";
-    let took = page.exec(steps).as_u64().expect("a time");
+    let elapsed_ms = page.exec(steps).as_u64().expect("a time");
     let count = page.exec(written).as_u64().expect("a number");
     // Allow half of Safari's rate limit.
-    assert!((1..=3 + took / 200).contains(&count), "{count} times in {took} ms");
+    assert!((1..=3 + elapsed_ms / 200).contains(&count), "{count} times in {elapsed_ms} ms");
     page.wait_text("[data-test=position]", "event 90 /");
     page.wait_until("the address", "location.hash.includes('at=90')");
 }
 
 /// If the browser rejects history writes, only the URL is affected.
 #[test]
-fn a_history_that_refuses_breaks_nothing() {
+fn rejected_history_writes_break_nothing() {
     let page = Page::open("#/quorum");
     panels::open(&page, "settings");
     page.exec(COUNT_HISTORY_WRITES);
@@ -217,16 +217,16 @@ fn a_frame_with_scripts_only_works() {
     let run = format!("{}#/quorum?at=4&embed=1", host.url());
     let frame = format!("<iframe sandbox='allow-scripts' width='700' height='500' src='{run}'>");
     let inner = frame.replace('&', "&amp;").replace('\'', "&quot;").replace('<', "&lt;");
-    let written =
+    let srcdoc_frame =
         format!("<iframe sandbox='allow-scripts' width='760' height='560' srcdoc='{inner}'>");
-    for (name, text, deep) in [("frame", frame, 1), ("written", written, 2)] {
+    for (name, text, depth) in [("frame", frame, 1), ("written", srcdoc_frame, 2)] {
         let folder = env::temp_dir().join(format!("patternscope-{name}-{}", process::id()));
         fs::create_dir_all(&folder).expect("a folder");
         fs::write(folder.join("index.html"), format!("<!doctype html>{text}</iframe>"))
             .expect("a page");
         let page = Page::start_at(folder.clone()).expect("a browser");
         page.visit("");
-        (0..deep).for_each(|_| page.enter_frame());
+        (0..depth).for_each(|_| page.enter_frame());
         page.wait_for("[data-test=stage] .node");
         assert_eq!(page.exec("return origin"), "null", "{name}: it is nobody's page");
         page.click("[data-test=forward]");

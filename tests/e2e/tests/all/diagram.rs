@@ -24,7 +24,7 @@ fn wait_event(page: &Page, event: u32) {
 }
 
 #[test]
-fn pointing_at_a_thing_marks_it_in_every_view() {
+fn hovering_highlights_an_item_in_every_view() {
     let page = open_zoomed_out("#/quorum?at=12");
     page.hover("[data-test=stage] .node[data-target=n1]");
     page.wait_for("[data-test=diagram] .lane[data-target=n1].hovered");
@@ -99,11 +99,11 @@ fn the_diagram_zooms_and_pans() {
     page.wait_until("the whole run", &format!("{ticks} == {whole}"));
     page.wheel("[data-test=diagram] .drawing", 0, -400);
     page.wait_until("closer ticks", &format!("{ticks} != {whole}"));
-    let near = page.exec(&format!("return {ticks}"));
+    let zoomed = page.exec(&format!("return {ticks}"));
     let (x, y, width, height) = page.rect("[data-test=diagram] .drawing");
-    let ground = (x + width * 0.7, y + height - 8.0);
-    page.drag_from_to(ground, (ground.0 - 240.0, ground.1));
-    page.wait_until("other ticks", &format!("{ticks} != {near}"));
+    let background = (x + width * 0.7, y + height - 8.0);
+    page.drag_from_to(background, (background.0 - 240.0, background.1));
+    page.wait_until("other ticks", &format!("{ticks} != {zoomed}"));
     wait_event(&page, 14);
     page.press('t');
     page.wait_text("[data-test=axis]", "by step");
@@ -199,8 +199,8 @@ fn the_page_never_scrolls_while_it_plays() {
     let last = page.prop("[data-test=scrub]", "max").and_then(|max| max.parse::<u32>().ok());
     for event in 0..last.expect("the last event") {
         wait_event(&page, event);
-        let beyond = page.exec("return document.documentElement.scrollHeight - innerHeight");
-        assert_eq!(beyond, 0, "at event {event} there is more than the window");
+        let overflow = page.exec("return document.documentElement.scrollHeight - innerHeight");
+        assert_eq!(overflow, 0, "at event {event} there is more than the window");
         page.press(Key::Right);
     }
 }

@@ -197,9 +197,9 @@ fn a_custom_exercise_is_created_solved_and_graded() {
     lecturer.type_keys("[data-test=make-note]", "Who can hear Clinic A?");
     lecturer.click("[data-test=add-note]");
     lecturer.wait_text("[data-test=make-tab-notes]", "Notes (1)");
-    let made = lecturer.prop("[data-test=made-link]", "value").expect("a link");
+    let exercise_url = lecturer.prop("[data-test=made-link]", "value").expect("a link");
     lecturer.assert_no_console_errors();
-    let (_, exercise) = made.split_once("#/").expect("a link");
+    let (_, exercise) = exercise_url.split_once("#/").expect("a link");
 
     let student = open(&format!("#/{exercise}"));
     student.wait_text("[data-test=task]", "Find a <b>stale</b> read, please.");
@@ -210,13 +210,13 @@ fn a_custom_exercise_is_created_solved_and_graded() {
     student.assert_no_console_errors();
 
     let list = format!("Student 1, https://lab.example.edu/{solved}\nStudent 2, nothing\n");
-    let marks = patternscope(&["--grade", exercise, "-"], &list);
-    assert!(marks.contains("\n1,Student 1,yes,1,"), "{marks}");
-    assert!(marks.contains("\n2,Student 2 nothing,no,,no link found,"), "{marks}");
+    let grades = patternscope(&["--grade", exercise, "-"], &list);
+    assert!(grades.contains("\n1,Student 1,yes,1,"), "{grades}");
+    assert!(grades.contains("\n2,Student 2 nothing,no,,no link found,"), "{grades}");
 }
 
 #[test]
-fn hand_ins_are_marked_in_the_page() {
+fn hand_ins_are_graded_in_the_page() {
     let page = open("#/mark-hand-ins");
     page.type_keys("[data-test=mark-exercise]", "quorum?exercise=stale-read");
     page.type_keys(

@@ -77,18 +77,19 @@ fn a_gif_is_the_same_from_a_worker_and_from_the_page() {
         terminate() { super.terminate(); window.busy -= 1; }
     };";
     let refused = "window.Worker = function () { throw new DOMException('none here') };";
-    let [beside, here] = [(counted, true), (refused, false)].map(|(script, is_beside)| {
-        let page = open("#/quorum?at=5");
-        page.exec(&format!("window.busy = window.answers = 0; {script}"));
-        choose(&page, "film-from", 3);
-        choose(&page, "film-to", 4);
-        page.click("[data-test=film-make]");
-        page.wait_until("a film, and no worker left", "saved.length == 1 && busy == 0");
-        assert_eq!(page.exec("return answers > 5"), is_beside);
-        page.assert_no_console_errors();
-        page.exec("return saved[0].bytes.join()")
-    });
-    assert!(beside == here, "the two files differ");
+    let [from_worker, from_page] =
+        [(counted, true), (refused, false)].map(|(script, uses_worker)| {
+            let page = open("#/quorum?at=5");
+            page.exec(&format!("window.busy = window.answers = 0; {script}"));
+            choose(&page, "film-from", 3);
+            choose(&page, "film-to", 4);
+            page.click("[data-test=film-make]");
+            page.wait_until("a film, and no worker left", "saved.length == 1 && busy == 0");
+            assert_eq!(page.exec("return answers > 5"), uses_worker);
+            page.assert_no_console_errors();
+            page.exec("return saved[0].bytes.join()")
+        });
+    assert!(from_worker == from_page, "the two files differ");
 }
 
 /// Each browser records in its own video format.
@@ -102,8 +103,8 @@ fn a_video_is_one_that_the_browser_plays() {
     page.wait_until("a film", "window.saved.length == 1");
     page.assert_no_console_errors();
     let file = page.exec("const { name, type, bytes } = saved[0]; return [name, type, [...bytes]]");
-    let ending = file[0].as_str().and_then(|name| name.strip_prefix("quorum.")).expect("a name");
-    assert_eq!(file[1], format!("video/{ending}"));
+    let extension = file[0].as_str().and_then(|name| name.strip_prefix("quorum.")).expect("a name");
+    assert_eq!(file[1], format!("video/{extension}"));
     // The lab's content security policy blocks video playback, so use another document.
     page.visit("icon.svg");
     page.exec(&format!(

@@ -28,8 +28,8 @@ fn wait_live(page: &Page, text: &str, gone: &str) {
              && getComputedStyle(one).visibility == 'visible')"
         )
     };
-    let rests = "document.getAnimations().every((one) => one.playState != 'running')";
-    page.wait_until(text, &format!("{rests} && {} && !{}", shows(text), shows(gone)));
+    let is_still = "document.getAnimations().every((one) => one.playState != 'running')";
+    page.wait_until(text, &format!("{is_still} && {} && !{}", shows(text), shows(gone)));
 }
 
 #[test]
@@ -37,8 +37,11 @@ fn the_live_scene_is_crashed_and_replayed_without_the_engine() {
     for (width, height) in [(1366, 650), (390, 750)] {
         let page = Page::open_sized("#/", width, height);
         wait_live(&page, "$1,500", "$4,000");
-        let (_, top, _, high) = page.rect("[data-test=live-crash]");
-        assert!(top + high <= f64::from(height), "the button is in view at {width}×{height}");
+        let (_, top, _, button_height) = page.rect("[data-test=live-crash]");
+        assert!(
+            top + button_height <= f64::from(height),
+            "the button is in view at {width}×{height}"
+        );
         page.exec("document.querySelector('[data-test=live-crash]').focus()");
         page.press(Key::Enter);
         wait_live(&page, "$4,000", "$5,000");
@@ -74,7 +77,7 @@ fn with_reduced_motion_the_live_scene_starts_where_it_waits() {
 }
 
 #[test]
-fn a_story_ends_with_what_was_seen_and_what_comes_next() {
+fn a_story_ends_with_a_summary_and_next_steps() {
     let page = Page::open("#/quorum?at=26");
     page.wait_text("[data-test=beat-next]", "Next chapter");
     page.click("[data-test=beat-next]");
@@ -107,8 +110,8 @@ fn a_story_ends_with_what_was_seen_and_what_comes_next() {
 fn the_summary_of_a_modified_run_describes_that_run() {
     let page = Page::open("#/quorum?r=1&w=1&at=end");
     page.wait_for("[data-test=closing]");
-    let seen = page.text("[data-test=closing] .seen-parts");
-    assert!(!seen.contains("W = 3") && seen.len() > 100, "{seen}");
+    let summary = page.text("[data-test=closing] .seen-parts");
+    assert!(!summary.contains("W = 3") && summary.len() > 100, "{summary}");
     page.wait_count("button[data-test=seen] svg.picture", 3);
 }
 
@@ -150,13 +153,13 @@ fn a_question_is_answered_compared_and_comes_again() {
     let written = page.prop("[data-test=own-answer]", "value");
     assert_eq!(written.as_deref(), Some("<b>I ask the others</b>"));
     page.click("[data-test=went-badly]");
-    let asked = "document.querySelector('[data-test=asked]').textContent";
-    page.wait_until("another question", &format!("{asked} != {first:?}"));
+    let question = "document.querySelector('[data-test=asked]').textContent";
+    page.wait_until("another question", &format!("{question} != {first:?}"));
     for _ in 0..2 {
         page.click("[data-test=compare]");
         page.click("[data-test=went-well]");
     }
-    page.wait_until("the first again", &format!("{asked} == {first:?}"));
+    page.wait_until("the first again", &format!("{question} == {first:?}"));
     page.assert_no_console_errors();
 }
 
@@ -165,14 +168,14 @@ fn back_from_a_run_keeps_the_topic_and_the_open_answers() {
     let page = Page::open("#/interview?topic=quorum");
     page.click("[data-test=topic] option[value=lease]");
     page.wait_text("[data-test=practice] .eyebrow", "Leases");
-    let asked = page.text("[data-test=asked]");
+    let question = page.text("[data-test=asked]");
     page.click("[data-test=compare]");
     page.click("[data-test=one-minute] .question > summary");
     page.click("[data-test=one-minute] .question .see");
     page.wait_for("[data-test=stage] .node");
     page.back();
     page.wait_for("[data-test=one-minute] .question[open]");
-    assert_eq!(page.text("[data-test=asked]"), asked);
+    assert_eq!(page.text("[data-test=asked]"), question);
     assert_eq!(page.prop("[data-test=topic]", "value").as_deref(), Some("lease"));
     page.assert_no_console_errors();
 }
@@ -200,7 +203,7 @@ fn an_unknown_topic_asks_about_all_patterns() {
 }
 
 #[test]
-fn a_term_is_explained_where_it_stands() {
+fn a_term_is_explained_inline() {
     let page = Page::open("#/lease?at=2");
     page.click("[data-test=term]");
     page.wait_text("[data-test=meaning]", "See it happen");

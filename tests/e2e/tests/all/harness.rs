@@ -27,8 +27,8 @@ fn errors_of_every_kind_are_seen_once() {
     let page = open("errors", body);
     page.wait_until("the last of it", "window.late && window.fetched");
     let errors = page.console_errors();
-    for words in ["said aloud", "rejected", "thrown", "gone.js", "absent.json"] {
-        assert!(errors.iter().any(|error| error.contains(words)), "no {words} in {errors:#?}");
+    for text in ["said aloud", "rejected", "thrown", "gone.js", "absent.json"] {
+        assert!(errors.iter().any(|error| error.contains(text)), "no {text} in {errors:#?}");
     }
     assert!(!errors.iter().any(|error| error.contains("mere")), "{errors:#?}");
     if page.browser() == Browser::Chromium {
@@ -129,11 +129,11 @@ fn viewport_zoom_media_features_and_print_are_emulated() {
 /// The second page usually reuses the browser of the first.
 #[test]
 fn a_reused_browser_keeps_no_state_of_the_previous_page() {
-    let traces = "return [localStorage.length, sessionStorage.length, history.length > 5,
+    let leftovers = "return [localStorage.length, sessionStorage.length, history.length > 5,
         innerWidth == 360, matchMedia('(prefers-reduced-motion: reduce)').matches].join()";
     for _ in 0..2 {
         let page = open("traces", "<body>");
-        assert_eq!(page.exec(traces), "0,0,false,false,false");
+        assert_eq!(page.exec(leftovers), "0,0,false,false,false");
         assert!(page.console_errors().iter().all(|error| !error.contains("left behind")));
         page.set_viewport(360, 640);
         page.emulate_media(&[("prefers-reduced-motion", "reduce")]);

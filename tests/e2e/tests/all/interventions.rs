@@ -19,18 +19,18 @@ fn an_arrow_is_dragged_along_its_lane() {
     let page = open(&format!("{WRITE}&at=2"));
     let head = "[data-test=diagram] .letter[data-target=l1] .grip";
     let from = page.center(head);
-    let arrives = |page: &Page| {
+    let arrival_time = |page: &Page| {
         let script = "const t = document.querySelector(\
                       '[data-test=diagram] .letter[data-target=l1] title').textContent;\
                       return parseFloat(t.split('arrives ')[1])";
         page.exec(script).as_f64().unwrap_or_default()
     };
-    let before = arrives(&page);
+    let before = arrival_time(&page);
     page.drag_from_to(from, (from.0 + 160.0, from.1));
     page.wait_until("the address", "location.hash.includes('.delay.A-B.1.')");
     panels::open(&page, "settings");
     page.wait_text("[data-test=acts]", "is slow");
-    assert!(arrives(&page) > before + 1.0, "{} is not after {before}", arrives(&page));
+    assert!(arrival_time(&page) > before + 1.0, "{} is not after {before}", arrival_time(&page));
     let from = page.center(head);
     page.drag_from_to(from, (from.0 - 60.0, from.1));
     page.wait_until("one order", "location.hash.split('delay').length == 2");
@@ -120,7 +120,7 @@ fn a_node_gets_a_command_and_a_clock_offset_from_its_menu() {
 }
 
 #[test]
-fn a_disk_is_set_where_writes_are_forced() {
+fn disk_speed_can_be_set_in_a_pattern_that_uses_fsync() {
     let page = open("#/two-phase-commit?at=0");
     page.click("[data-test=stage] .node[data-target=n1]");
     page.click("[data-test=selected] [data-test=more] summary");

@@ -24,8 +24,8 @@ const PANELS: [&str; 4] = ["settings", "guarantees", "inspect", "measure"];
 const NARROW: u32 = 960;
 
 /// Returns the current layout problems, each prefixed with `label`.
-fn layout_problems(page: &Page, is_paper: bool, label: &str) -> Vec<String> {
-    let found = page.exec(&format!("return (function () {{ {FIND_PROBLEMS} }})({is_paper})"));
+fn layout_problems(page: &Page, is_print: bool, label: &str) -> Vec<String> {
+    let found = page.exec(&format!("return (function () {{ {FIND_PROBLEMS} }})({is_print})"));
     let lines = found.as_array().expect("layout.js returns a list");
     lines.iter().map(|line| format!("{label}: {}", line.as_str().unwrap_or_default())).collect()
 }
@@ -125,11 +125,11 @@ fn the_story_and_both_drawings_come_out_on_paper() {
         let hidden = "['.transport', '.tabs', '.tools', '.share', '.menu']
             .every((css) => !document.querySelector(css).checkVisibility())";
         page.wait_until("no controls on paper", hidden);
-        let cut = "return [...document.querySelectorAll('.lab, .lab *:not(svg *, .hidden)')]
+        let clipped = "return [...document.querySelectorAll('.lab, .lab *:not(svg *, .hidden)')]
             .filter((one) => getComputedStyle(one).overflowY !== 'visible'
                 && one.checkVisibility() && one.scrollHeight > one.clientHeight + 1)
             .map((one) => one.getAttribute('class'))";
-        assert_eq!(page.exec(cut), json!([]), "what scrolls on the screen is whole on paper");
+        assert_eq!(page.exec(clipped), json!([]), "what scrolls on the screen is whole on paper");
         assert_no_problems(&layout_problems(&page, true, &format!("paper {width} wide")));
         let tops = "return ['stage', 'caption', 'diagram', 'printed', 'guarantees']
             .map((part) => document.querySelector(`[data-test=${part}]`))
@@ -139,8 +139,8 @@ fn the_story_and_both_drawings_come_out_on_paper() {
             tops.as_array().into_iter().flatten().filter_map(|y| y.as_f64()).collect();
         assert!(tops.len() == 5 && tops.is_sorted(), "what is seen, told, measured: {tops:?}");
         assert_eq!(page.exec(lanes), on_screen, "lanes are as far apart as on the screen");
-        let ink = "return getComputedStyle(document.body).colorScheme";
-        assert_ne!(page.exec(ink), "dark", "paper is white");
+        let color_scheme = "return getComputedStyle(document.body).colorScheme";
+        assert_ne!(page.exec(color_scheme), "dark", "paper is white");
     }
 }
 
@@ -195,9 +195,9 @@ fn frames_of_usual_sizes_show_cards_and_every_lane() {
             (document.querySelector('[data-test=diagram] .room'))";
         let room = page.exec(room);
         assert_eq!(room[0], room[1], "the diagram is whole at {label}");
-        let (_, top, _, high) = page.rect("[data-test=diagram] .room");
-        let (_, drawn_top, _, drawn) = page.rect("[data-test=diagram] .drawing");
-        let free = top + high - drawn_top - drawn;
+        let (_, top, _, pane_height) = page.rect("[data-test=diagram] .room");
+        let (_, drawn_top, _, drawn_height) = page.rect("[data-test=diagram] .drawing");
+        let free = top + pane_height - drawn_top - drawn_height;
         assert!(free < 40.0 || width == 1000, "{free} px are unused at {label}");
         assert_no_problems(&layout_problems(&page, false, &label));
     }

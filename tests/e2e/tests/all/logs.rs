@@ -54,7 +54,7 @@ fn a_pasted_log_is_drawn_and_its_contradiction_is_reported() {
 }
 
 #[test]
-fn a_table_says_how_it_is_read_and_can_be_read_otherwise() {
+fn a_table_shows_its_column_mapping_which_can_be_changed() {
     let page = open();
     page.type_keys("[data-test=log-text]", "service,msg,job\nshop,asks,7\nbank,pays,7\n");
     page.click("[data-test=log-open]");
@@ -108,14 +108,14 @@ fn a_log_of_ten_thousand_events_is_searched_without_waiting() {
          })()",
     );
     page.wait_text("[data-test=log-event]", "Event 20");
-    let took = (cpu_ms(&page) - begin) / 20.0;
-    assert!(took > 0.0 && took < 100.0, "a step takes {took} ms");
+    let step_ms = (cpu_ms(&page) - begin) / 20.0;
+    assert!(step_ms > 0.0 && step_ms < 100.0, "a step takes {step_ms} ms");
     fs::remove_file(path).expect("removed");
     page.assert_no_console_errors();
 }
 
 #[test]
-fn among_many_hosts_what_is_found_has_a_lane() {
+fn a_search_match_gets_a_lane_among_many_hosts() {
     let rows: Vec<String> = (0..300).map(|at| format!("h{at},works on #{at}.")).collect();
     let (page, path) = (open(), file("hosts.csv", &format!("host,event\n{}", rows.join("\n"))));
     choose(&page, &path);

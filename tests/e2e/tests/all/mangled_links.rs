@@ -38,7 +38,7 @@ fn every_form_of_a_shared_link_shows_its_run() {
 /// The URL stays as typed until the first change, which makes it canonical. Back still returns to
 /// the previous page.
 #[test]
-fn the_address_becomes_exact_with_the_first_change() {
+fn the_url_becomes_canonical_with_the_first_change() {
     let page = Page::open("#/");
     page.wait_for("[data-test=catalog]");
     page.exec("location.hash = '#/Quorum?N=7&amp;do=12ms.crash.e%7E40ms.restart.e.'");
@@ -46,8 +46,8 @@ fn the_address_becomes_exact_with_the_first_change() {
     assert!(page.link().starts_with("#/Quorum?N=7"), "{}", page.link());
     let entries = page.exec("return history.length");
     page.press(Key::Right);
-    let exact = "#/quorum?n=7&do=12ms.crash.E~40ms.restart.E&at=1";
-    page.wait_until("an exact address", &format!("location.hash == '{exact}'"));
+    let canonical = "#/quorum?n=7&do=12ms.crash.E~40ms.restart.E&at=1";
+    page.wait_until("an exact address", &format!("location.hash == '{canonical}'"));
     assert_eq!(page.exec("return history.length"), entries, "looking is no entry");
     page.back();
     page.wait_for("[data-test=catalog]");

@@ -148,11 +148,11 @@ fn exactly_the_files_of_the_build_are_cached() {
     let site = Site::start();
     site.visit_cached("#/quorum");
     assert_eq!(site.caches().len(), 1);
-    let kept = site.page.exec(
+    let cached = site.page.exec(
         "return caches.keys().then(([name]) => caches.open(name)).then(cache => cache.keys())\
          .then(requests => requests.map(request => request.url))",
     );
-    let kept = strings(&kept);
+    let cached = strings(&cached);
     let name = |url: &String| url.strip_prefix(&site.url).expect("a file of this host").to_owned();
     let mut built = names(&site.folder);
     assert!(built.remove("service-worker.js"), "a worker does not keep itself");
@@ -160,8 +160,8 @@ fn exactly_the_files_of_the_build_are_cached() {
     built.retain(|name| !name.starts_with("preview"));
     assert!(built.contains("index.html.br") && built.contains("index.html.gz"));
     built.retain(|name| !name.ends_with(".br") && !name.ends_with(".gz"));
-    assert_eq!(kept.iter().map(name).collect::<BTreeSet<_>>(), built);
-    assert_eq!(kept.len(), built.len());
+    assert_eq!(cached.iter().map(name).collect::<BTreeSet<_>>(), built);
+    assert_eq!(cached.len(), built.len());
     for (file, status) in [("./index.html?a#b", 200), ("icon.svg", 200), ("elsewhere/", 404)] {
         let fetched = site.page.exec(&format!("return fetch('{file}').then(r => r.status)"));
         assert_eq!(fetched, json!(status), "{file}");
@@ -170,7 +170,7 @@ fn exactly_the_files_of_the_build_are_cached() {
 
 #[test]
 fn a_newer_version_is_offered_and_never_forced() {
-    const PLACE: &str = "return JSON.stringify([performance.timeOrigin, \
+    const SNAPSHOT: &str = "return JSON.stringify([performance.timeOrigin, \
         document.querySelector('[data-test=stage]').getBoundingClientRect()])";
     let site = Site::start();
     site.visit_cached("#/quorum?at=5");
@@ -178,7 +178,7 @@ fn a_newer_version_is_offered_and_never_forced() {
     site.page.wait_for("[data-test=share]");
     site.page.wait_still("[data-test=stage]");
     let (old, new) = (site.version(), "0123456789abcdef");
-    let (place, caches) = (site.page.exec(PLACE), site.caches());
+    let (snapshot, caches) = (site.page.exec(SNAPSHOT), site.caches());
     site.page.exec("return navigator.serviceWorker.ready.then(r => r.update()).then(() => 0)");
     assert_eq!(site.page.count("[data-test=update]"), 0, "nothing is new yet");
 
@@ -187,7 +187,7 @@ fn a_newer_version_is_offered_and_never_forced() {
     }
     site.check_for_update_until("the offer", "document.querySelector('[data-test=update]')");
     site.page.wait_text("[data-test=update]", "A new version is ready.");
-    assert_eq!(site.page.exec(PLACE), place, "nothing moves and nothing is loaded");
+    assert_eq!(site.page.exec(SNAPSHOT), snapshot, "nothing moves and nothing is loaded");
     site.page.click("[data-test=forward]");
     site.wait_event(6);
     site.page.wait_until("the address", "location.hash == '#/quorum?at=6'");
@@ -244,10 +244,11 @@ fn the_page_makes_no_third_party_request_and_violates_no_csp_rule() {
     site.page.click("[data-test=play]");
     site.page.wait_for("[data-test=beat-text]");
     site.page.exec("return navigator.serviceWorker.ready.then(() => true)");
-    let asked = "return performance.getEntries().map(e => e.name).filter(n => n.includes('://'))";
-    let asked = strings(&site.page.exec(asked));
-    assert!(asked.len() >= 5, "{asked:?}");
-    assert!(asked.iter().all(|name| name.starts_with(&site.url)), "{asked:?}");
+    let requests =
+        "return performance.getEntries().map(e => e.name).filter(n => n.includes('://'))";
+    let requests = strings(&site.page.exec(requests));
+    assert!(requests.len() >= 5, "{requests:?}");
+    assert!(requests.iter().all(|name| name.starts_with(&site.url)), "{requests:?}");
     assert_eq!(site.page.exec("return refused"), json!([]));
 }
 
@@ -306,14 +307,14 @@ fn the_theme_is_applied_before_the_engine_loads() {
 #[test]
 fn a_failed_engine_download_is_reported_and_retried() {
     let site = Site::start();
-    let (engine, away) = (site.file("_bg.wasm"), site.folder.join("away"));
-    fs::rename(&engine, &away).expect("a file to move");
+    let (engine, hidden) = (site.file("_bg.wasm"), site.folder.join("away"));
+    fs::rename(&engine, &hidden).expect("a file to move");
     site.visit("#/quorum?at=5");
     site.page.wait_text("[data-test=failure]", "The engine did not arrive");
     assert!(!site.page.text("[data-test=arrival]").contains("Loading"));
     let registered = "return navigator.serviceWorker.getRegistrations().then(all => all.length)";
     assert_eq!(site.page.exec(registered), json!(0), "a broken page is not kept");
-    fs::rename(&away, &engine).expect("a file to move");
+    fs::rename(&hidden, &engine).expect("a file to move");
     site.page.click("[data-test=failure] button");
     site.wait_event(5);
 }

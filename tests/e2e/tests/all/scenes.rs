@@ -139,7 +139,7 @@ fn only_the_running_handler_is_shown_until_the_whole_algorithm_is_opened() {
 
 #[test]
 fn the_code_gives_way_to_the_story_and_has_a_heading_only_above_code() {
-    let faults = "const [column, title, line] = ['.column', '.algorithm h2', '.line.now']
+    let problems = "const [column, title, line] = ['.column', '.algorithm h2', '.line.now']
             .map((css) => document.querySelector(css));
         const hasCode = Boolean(line?.checkVisibility());
         return Object.entries({
@@ -154,12 +154,12 @@ fn the_code_gives_way_to_the_story_and_has_a_heading_only_above_code() {
         };
         page.visit(&format!("#/{pattern}?at={event}"));
         page.wait_for(".option");
-        assert_eq!(page.exec(faults), json!([]), "{pattern}, before the answer");
+        assert_eq!(page.exec(problems), json!([]), "{pattern}, before the answer");
         page.click(".option");
         page.wait_gone(".option");
         for (width, height) in [(1366, 650), (1440, 790)] {
             page.set_viewport(width, height);
-            assert_eq!(page.exec(faults), json!([]), "{pattern} at {width}×{height}");
+            assert_eq!(page.exec(problems), json!([]), "{pattern} at {width}×{height}");
         }
     }
 }

@@ -113,7 +113,7 @@ fn pictures_are_saved_as_svg_and_png() {
              const side = name => Number(picture.documentElement.getAttribute(name));
              window.size = { width: side('width'), height: side('height') }",
         );
-        let says = format!(
+        let condition = format!(
             "(() => {{ const view = new DataView(file.bytes.buffer);
              const [width, height] = {size};
              return file.type == 'image/png' && view.getUint32(0) == 0x89504e47
@@ -124,7 +124,7 @@ fn pictures_are_saved_as_svg_and_png() {
             &page,
             &format!("save-{picture}-png"),
             &format!("quorum.{picture}.png"),
-            &says,
+            &condition,
         );
     };
     for picture in ["diagram", "stage"] {

@@ -20,8 +20,8 @@ fn part(page: &Page) -> (usize, usize) {
     let text = page.text("[data-test=beat-count]");
     let numbers: Vec<usize> = text.split(' ').filter_map(|word| word.parse().ok()).collect();
     match numbers.as_slice() {
-        [now, of] => (*now, *of),
-        [of] => (0, *of),
+        [now, total] => (*now, *total),
+        [total] => (0, *total),
         _ => panic!("no part in “{text}”"),
     }
 }
@@ -31,12 +31,12 @@ fn part(page: &Page) -> (usize, usize) {
 fn next_skips_no_part_and_shows_each() {
     let page = Page::open("#/state-machine-replication?seed=1");
     page.wait_for("[data-test=diagram] .lane");
-    let (mut now, of) = part(&page);
-    assert!(of > 10, "{of} parts are a long story");
-    let over = "document.querySelector('[data-test=forward]').disabled";
+    let (mut now, total) = part(&page);
+    assert!(total > 10, "{total} parts are a long story");
+    let is_at_end = "document.querySelector('[data-test=forward]').disabled";
     for _ in 0..60 {
-        if page.exec(&format!("return {over}")) == true {
-            assert_eq!(now, of, "the story ends before its last part");
+        if page.exec(&format!("return {is_at_end}")) == true {
+            assert_eq!(now, total, "the story ends before its last part");
             return;
         }
         // The first press plays to the next part, and a second press jumps there.
@@ -44,10 +44,10 @@ fn next_skips_no_part_and_shows_each() {
         let next = "document.querySelector('[data-test=beat-count]').textContent";
         page.wait_until(
             "the next part, or the end",
-            &format!("{next} == 'Part {} of {of}' || {over}", now + 1),
+            &format!("{next} == 'Part {} of {total}' || {is_at_end}", now + 1),
         );
         let visibility = page.exec(PART_VISIBILITY);
-        assert_eq!(visibility[1], true, "part {now} of {of} is out of sight");
+        assert_eq!(visibility[1], true, "part {now} of {total} is out of sight");
         now = part(&page).0;
     }
     panic!("the story does not end");
@@ -140,9 +140,9 @@ fn a_lecture_is_large_and_led_by_keys() {
         let sizes = page.exec(sizes);
         let size = |at: usize| sizes[at].as_f64().expect("a size");
         assert!(size(0) >= 28.0 && size(1) >= 20.0 && size(2) >= 18.0, "{width}: {sizes}");
-        let cut = "return [...document.querySelectorAll('.lecture, .lecture .run, .speech')]
+        let clipped = "return [...document.querySelectorAll('.lecture, .lecture .run, .speech')]
             .filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.className)";
-        assert_eq!(page.exec(cut), serde_json::json!([]), "{width}");
+        assert_eq!(page.exec(clipped), serde_json::json!([]), "{width}");
         page.press(Key::Escape);
         page.wait_gone("[data-test=lecture]");
     }
@@ -160,7 +160,7 @@ fn a_lecture_is_large_and_led_by_keys() {
 
 /// Two answers, a part and a verdict all fit, along with the Next button.
 #[test]
-fn much_to_read_leaves_the_button_of_a_lecture_in_sight() {
+fn long_text_keeps_the_lecture_button_visible() {
     let page = Page::open("#/quorum?seed=1&at=11");
     page.wait_for("[data-test=stage] .node");
     page.press('f');
@@ -192,7 +192,7 @@ fn much_to_read_leaves_the_button_of_a_lecture_in_sight() {
 
 /// The space bar does the same as the button, including at the end.
 #[test]
-fn a_lecture_ends_with_what_was_seen() {
+fn a_lecture_ends_with_the_summary() {
     let page = Page::open("#/quorum?seed=1&at=26");
     page.wait_for("[data-test=stage] .node");
     page.press('f');

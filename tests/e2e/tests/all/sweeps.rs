@@ -29,14 +29,14 @@ fn a_sweep_is_measured_drawn_and_leads_to_its_runs() {
     let marks = page.exec(&format!("return new Set({marks}).size"));
     assert_eq!(marks, 2, "lines are told apart by their marks, too");
     page.exec("document.querySelectorAll('[data-test=sweep-dot]')[2].scrollIntoView()");
-    let goal = page
+    let href = page
         .exec("return document.querySelectorAll('[data-test=sweep-dot]')[2].getAttribute('href')");
     page.exec(
         "document.querySelectorAll('[data-test=sweep-dot] circle')[2]
             .dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true }))",
     );
     page.wait_until("a run of that point", "location.hash.includes('lease=5s')");
-    assert_eq!(goal.as_str(), Some(page.link().as_str()));
+    assert_eq!(href.as_str(), Some(page.link().as_str()));
     assert!(page.link().contains("seed="), "{}", page.link());
     page.wait_count("[data-test=sweep-dot]", 24); // the results are kept
     page.assert_no_console_errors();

@@ -13,14 +13,14 @@ fn open(link: &str) -> Page {
 }
 
 fn choose(page: &Page, css: &str, option: &str) {
-    let done = page.exec(&format!(
+    let error = page.exec(&format!(
         "const select = document.querySelector({css:?});
          const option = [...select.options].find((one) => one.textContent == {option:?});
          if (!option) return [...select.options].map((one) => one.textContent).join(', ');
          select.value = option.value;
          select.dispatchEvent(new Event('change', {{ bubbles: true }}));"
     ));
-    assert!(done.is_null(), "{css} has no “{option}”: {done}");
+    assert!(error.is_null(), "{css} has no “{option}”: {error}");
 }
 
 #[test]

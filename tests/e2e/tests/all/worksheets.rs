@@ -5,7 +5,7 @@ use crate::grading::{capture_downloads, paste, save};
 use e2e::{ColorScheme, Key, Page};
 use serde_json::json;
 
-const OWN_EXERCISE: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
+const CUSTOM_EXERCISE: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
     &given=1ms.split.A.B,C~5ms.write.A.latex&goal=break.fresh&may=read.1&task=Read+stale+data";
 const ESSAY: &str =
     "=Any two majorities of the same clinics share a clinic, and <b>that one</b> has the write.";
@@ -61,7 +61,11 @@ fn build() -> (String, String) {
     page.click_text("Choose R and W while clinics are down");
     page.click_text("The problem");
     page.click(&item(2, &by_test_id("move-up")));
-    paste(&page, "item-link", &format!("https://lab.example.edu/#/{OWN_EXERCISE}&do=40ms.read.B"));
+    paste(
+        &page,
+        "item-link",
+        &format!("https://lab.example.edu/#/{CUSTOM_EXERCISE}&do=40ms.read.B"),
+    );
     page.click(&by_test_id("add-link"));
     page.wait_for(&item(3, &by_test_id("item-title")));
     paste(&page, "item-title", "A stale read");
@@ -130,7 +134,7 @@ fn solve_honestly(link: &str) -> String {
     page.reload();
     page.wait_text(&by_test_id("item-state"), "3 of 5");
     assert_eq!(page.count(&by_test_id("recorded")), 0);
-    go(&page, &format!("{OWN_EXERCISE}&do=40ms.read.B"));
+    go(&page, &format!("{CUSTOM_EXERCISE}&do=40ms.read.B"));
     page.wait_for(&by_test_id("recorded"));
     page.click(&by_test_id("next-item"));
     page.wait_until("the next item in focus", "document.activeElement.dataset.item === '4'");
@@ -149,7 +153,8 @@ fn solve_honestly(link: &str) -> String {
 
 /// Solves an easier goal than that of item 3, and writes that run into the hand-in.
 fn forge_the_goal(link: &str) -> String {
-    let forged = format!("{}&do=40ms.read.A", OWN_EXERCISE.replace("break.fresh", "least.reads.1"));
+    let forged =
+        format!("{}&do=40ms.read.A", CUSTOM_EXERCISE.replace("break.fresh", "least.reads.1"));
     let page = start(link, "s1003", "Cy");
     page.click(&item(2, &by_test_id("open-item")));
     choose_quorum(&page);

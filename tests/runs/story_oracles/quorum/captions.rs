@@ -40,9 +40,9 @@ const NEEDS_RULE: &[(&str, &str)] = &[
 ];
 
 /// Checks one kind of caption: `None` if the run has none, otherwise whether it is true.
-type Oracle = fn(&Trace) -> Option<bool>;
+type CaptionOracle = fn(&Trace) -> Option<bool>;
 
-const ORACLES: &[(&str, Oracle)] = &[
+const ORACLES: &[(&str, CaptionOracle)] = &[
     ("a writer had read what is said", had_read),
     ("a question calls only a crashed clinic down", clinic_is_down),
     ("no text relies on a rule that is off", rules_are_on),
@@ -96,16 +96,16 @@ fn had_read(trace: &Trace) -> Option<bool> {
         |at: u32, phrase: &str| trace.record(at).notes.iter().any(|n| n.text.contains(phrase));
     let has_read = |read: usize, written: usize| {
         let (phrase, clinic) = &writes[written];
-        let is_it = |at: &u32| trace.record(*at).node == *clinic && mentions(*at, phrase);
-        let sent = announced(trace, "writes").find(is_it).expect("a write");
+        let is_this_write = |at: &u32| trace.record(*at).node == *clinic && mentions(*at, phrase);
+        let sent = announced(trace, "writes").find(is_this_write).expect("a write");
         announced(trace, "answered").any(|at| {
             at < super::request_event(trace, sent)
                 && trace.record(at).node == *clinic
                 && mentions(at, &format!("sees {}.", writes[read].0))
         })
     };
-    let is_so = has_read(0, 1) || has_read(1, 0);
-    Some(text.contains("had read") == is_so && !text.contains("had seen"))
+    let expected = has_read(0, 1) || has_read(1, 0);
+    Some(text.contains("had read") == expected && !text.contains("had seen"))
 }
 
 fn clinic_is_down(trace: &Trace) -> Option<bool> {
@@ -116,9 +116,9 @@ fn clinic_is_down(trace: &Trace) -> Option<bool> {
 fn rules_are_on(trace: &Trace) -> Option<bool> {
     let algorithm = &trace.algorithm;
     let is_off = |rule: &str| algorithm.line(rule).is_some_and(|it| algorithm.off.meets(it.line));
-    let barred: Vec<_> = NEEDS_RULE.iter().filter(|(_, rule)| is_off(rule)).collect();
-    barred.first()?;
-    Some(texts(trace).iter().all(|text| barred.iter().all(|(phrase, _)| !text.contains(phrase))))
+    let forbidden: Vec<_> = NEEDS_RULE.iter().filter(|(_, rule)| is_off(rule)).collect();
+    forbidden.first()?;
+    Some(texts(trace).iter().all(|text| forbidden.iter().all(|(phrase, _)| !text.contains(phrase))))
 }
 
 fn grammar(trace: &Trace) -> Option<bool> {

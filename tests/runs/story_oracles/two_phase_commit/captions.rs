@@ -2,7 +2,7 @@
 //! runs under the nemesis. Set `NEMESIS_RUNS` to search further than CI does.
 
 use super::super::queries::{announced, of_kind};
-use super::{C, has_one_ballot, log, majority_has_commit, subject, transaction};
+use super::{C, has_one_ballot, log, majority_has_commit, transaction, transaction_named_in};
 use crate::support::grammar::{disagreement, texts};
 use crate::support::nemesis::{with_faults, with_rules_off};
 use crate::support::{link, pick, seeded_rng, with_random_acts};
@@ -51,9 +51,9 @@ const NEEDS_RULE: &[(&str, &str)] = &[
 ];
 
 /// Checks one kind of caption: `None` if the run has none, otherwise whether it is true.
-type Oracle = fn(&Trace) -> Option<bool>;
+type CaptionOracle = fn(&Trace) -> Option<bool>;
 
-const ORACLES: &[(&str, Oracle)] = &[
+const ORACLES: &[(&str, CaptionOracle)] = &[
     ("the commit point is the first majority on disk", commit_point),
     ("missing money is in no message that arrives", missing_money),
     ("a crash says whether money is in flight", money_at_crash),
@@ -149,11 +149,11 @@ fn missing_money(trace: &Trace) -> Option<bool> {
 
 fn money_at_crash(trace: &Trace) -> Option<bool> {
     let (at, text) = part(trace, "crash").filter(|(_, text)| text.contains("has left one"))?;
-    let mut letters =
-        in_flight(trace, at).filter(|message| transaction(&message.label) == subject(trace, text));
+    let mut messages = in_flight(trace, at)
+        .filter(|message| transaction(&message.label) == transaction_named_in(trace, text));
     Some(match text.contains("in flight") {
-        true => letters.any(|it| ["CREDIT", "COMPENSATE"].iter().any(|w| it.label.starts_with(w))),
-        false => letters.all(|message| effect(trace, message) <= 0),
+        true => messages.any(|it| ["CREDIT", "COMPENSATE"].iter().any(|w| it.label.starts_with(w))),
+        false => messages.all(|message| effect(trace, message) <= 0),
     })
 }
 
@@ -167,13 +167,18 @@ fn closed_saga(trace: &Trace) -> Option<bool> {
         .into_iter()
         .flat_map(|fact| announced(trace, fact).filter(move |event| *event > at));
     let mut notes = later.flat_map(|event| &trace.record(event).notes);
-    Some(notes.all(|note| subject(trace, &note.text) != subject(trace, text)))
+    Some(
+        notes.all(|note| {
+            transaction_named_in(trace, &note.text) != transaction_named_in(trace, text)
+        }),
+    )
 }
 
 fn refusal(trace: &Trace) -> Option<bool> {
     let (at, text) = part(trace, "no").filter(|(_, text)| text.starts_with("Node"))?;
-    let (node, tx) = (NodeId(text.split(' ').nth(1)?.parse().ok()?), subject(trace, text));
-    let has_refused = |at| log(trace, at, node).any(|(what, _)| what == format!("REFUSED {tx}"));
+    let (node, tx) =
+        (NodeId(text.split(' ').nth(1)?.parse().ok()?), transaction_named_in(trace, text));
+    let has_refused = |at| log(trace, at, node).any(|(entry, _)| entry == format!("REFUSED {tx}"));
     let written = (1..=at).rev().find(|at| has_refused(*at) && !has_refused(at - 1))?;
     let trigger = trace.record(written).message.map(|id| &trace.letters[id as usize].label);
     let is_asked = trigger.is_some_and(|label| label.starts_with("DECISION"));
@@ -182,14 +187,14 @@ fn refusal(trace: &Trace) -> Option<bool> {
         is_request && message.name.to == node && transaction(&message.label) == tx
     });
     let needs = request.and_then(|message| dollars(&message.label)).unwrap_or(0).abs();
-    let is_poor = balance(trace, written, node) < needs;
+    let lacks_funds = balance(trace, written, node) < needs;
     let rows = trace.stage().card(written, node).rows;
     let reasons = [
-        ("did not hold enough", is_poor && !is_asked),
-        ("was pending", !is_poor && rows.iter().any(|row| row.name == "pending")),
+        ("did not hold enough", lacks_funds && !is_asked),
+        ("was pending", !lacks_funds && rows.iter().any(|row| row.name == "pending")),
         ("asked it", is_asked),
     ];
-    reasons.into_iter().find(|(phrase, _)| text.contains(phrase)).map(|(_, is_so)| is_so)
+    reasons.into_iter().find(|(phrase, _)| text.contains(phrase)).map(|(_, is_true)| is_true)
 }
 
 fn coordinator_is_down(trace: &Trace) -> Option<bool> {
@@ -203,9 +208,9 @@ fn is_off(trace: &Trace, rule: &str) -> bool {
 }
 
 fn rules_are_on(trace: &Trace) -> Option<bool> {
-    let barred: Vec<_> = NEEDS_RULE.iter().filter(|(_, rule)| is_off(trace, rule)).collect();
-    barred.first()?;
-    Some(texts(trace).iter().all(|text| barred.iter().all(|(phrase, _)| !text.contains(phrase))))
+    let forbidden: Vec<_> = NEEDS_RULE.iter().filter(|(_, rule)| is_off(trace, rule)).collect();
+    forbidden.first()?;
+    Some(texts(trace).iter().all(|text| forbidden.iter().all(|(phrase, _)| !text.contains(phrase))))
 }
 
 fn grammar(trace: &Trace) -> Option<bool> {

@@ -19,7 +19,7 @@ const LANES: [(&str, Color, Sign); 3] = [
 pub(super) fn members_by_belief(group: &Group<'_>, subject: NodeId) -> [Vec<NodeId>; 3] {
     let mut lanes = [Vec::new(), Vec::new(), Vec::new()];
     for (id, member) in group.active_members().filter(|(id, _)| *id != subject) {
-        match member.roster.get(&subject).map(|standing| standing.state) {
+        match member.roster.get(&subject).map(|status| status.state) {
             Some(State::Alive) => lanes[0].push(id),
             Some(State::Suspect) => lanes[1].push(id),
             Some(State::Dead | State::Left) => lanes[2].push(id),
@@ -33,7 +33,7 @@ pub(super) fn members_by_belief(group: &Group<'_>, subject: NodeId) -> [Vec<Node
 /// Returns `None` if no member suspects it.
 fn time_to_refute(group: &Group<'_>, subject: NodeId) -> Option<Span> {
     let left = group.active_members().filter_map(|(id, member)| {
-        let now = group.shot.world.slot(id).clock.stopwatch(group.shot.now());
+        let now = group.shot.world.slot(id).clock.monotonic(group.shot.now());
         Some(member.suspicions.get(&subject)?.left(now))
     });
     left.min()
@@ -60,12 +60,12 @@ pub(super) fn inset(group: &Group<'_>, subject: NodeId) -> Item {
         inset.shapes[1] = label(frame.at(8.0, 11.0), title, Color::Soft).anchor(Anchor::Start);
     }
     let has_left = group.active_members().any(|(_, member)| {
-        member.roster.get(&subject).is_some_and(|standing| standing.state == State::Left)
+        member.roster.get(&subject).is_some_and(|status| status.state == State::Left)
     });
     let sorted = members_by_belief(group, subject);
     let is_undecided = sorted[2].is_empty();
     let lanes = LANES.into_iter().zip(sorted);
-    let mut discs = Vec::new();
+    let mut member_icons = Vec::new();
     for (index, ((word, color, icon), ids)) in (0_u8..).zip(lanes) {
         let shift = f64::from(index);
         let lane = first.part(step.0 * shift, step.1 * shift, first.width, first.height);
@@ -85,13 +85,13 @@ pub(super) fn inset(group: &Group<'_>, subject: NodeId) -> Item {
             let number = label(center, (id.0 + 1).to_string(), Color::Ink);
             let item =
                 Item::new(format!("member-{}", id.0 + 1), Rect::around(center, pitch, pitch));
-            discs.push(item.shapes([disc.stroke(Color::Ink, 1.0), number]));
+            member_icons.push(item.shapes([disc.stroke(Color::Ink, 1.0), number]));
         }
     }
     let countdown = time_to_refute(group, subject).filter(|_| is_undecided).map(|left| {
         let at = frame.at(frame.width - 10.0, if is_narrow { 11.0 } else { frame.height - 12.0 });
-        let words = label(at, format!("{} left to refute", seconds(left)), Color::Warn);
-        Item::of_text("countdown", words.anchor(Anchor::End))
+        let text = label(at, format!("{} left to refute", seconds(left)), Color::Warn);
+        Item::of_text("countdown", text.anchor(Anchor::End))
     });
-    inset.children(discs).children(countdown)
+    inset.children(member_icons).children(countdown)
 }

@@ -24,7 +24,7 @@ fn lines(group: &Group<'_>, key: &str, pairs: &[(NodeId, NodeId)], style: (Color
 
 /// Returns faint lines for the routine traffic of the last period: one line for each member's ping,
 /// or a full mesh with all-to-all heartbeats.
-pub(super) fn recent(group: &Group<'_>) -> Item {
+pub(super) fn recent_traffic(group: &Group<'_>) -> Item {
     let (shot, config) = (group.shot, &group.detector.swim);
     let is_recent = |event: u32| shot.now().since(shot.trace.record(event).time) < config.period;
     let mut pairs = Vec::new();
@@ -49,6 +49,6 @@ pub(super) fn add_cuts(group: &Group<'_>, scene: &mut Scene) {
         return;
     }
     scene.add(lines(group, "cuts", &cuts, (Color::Bad, Dash::Dashed)));
-    let words = format!("{} connections cut", cuts.len());
-    add_chip(scene, "cut-count", &[group.ring.center], (&words, Color::Bad, Some(Sign::Cross)));
+    let text = format!("{} connections cut", cuts.len());
+    add_chip(scene, "cut-count", &[group.ring.center], (&text, Color::Bad, Some(Sign::Cross)));
 }

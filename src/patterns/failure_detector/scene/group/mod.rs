@@ -55,7 +55,7 @@ pub(super) fn draw(
         scene.add(group.member(id, member, if is_prober { Color::Request } else { Color::Ink }));
     }
     scene.add(beliefs::inset(&group, subject).part_of(subject));
-    scene.add(connections::recent(&group));
+    scene.add(connections::recent_traffic(&group));
     connections::add_cuts(&group, &mut scene);
     if let Some((id, decision)) = decided {
         group.add_decision(id, decision, &mut scene);
@@ -109,9 +109,9 @@ fn add_chip(scene: &mut Scene, key: &str, candidates: &[Point], (text, color, ic
     let is_free = |chip: &Item| {
         let solid = scene.items.iter().filter(|item| !item.is_backdrop).map(|item| item.bounds);
         let labeled = scene.visible_capsules().filter(|capsule| capsule.form != Form::Dot);
-        let mut taken = solid.chain(labeled.map(Capsule::bounds));
+        let mut occupied = solid.chain(labeled.map(Capsule::bounds));
         scene.room.area().contains(chip.bounds)
-            && !taken.any(|bounds| bounds.grown(2.0).overlaps(chip.bounds))
+            && !occupied.any(|bounds| bounds.grown(2.0).overlaps(chip.bounds))
     };
     let chip = candidates.iter().map(|at| things::chip(key, *at, text, color, icon)).find(is_free);
     scene.items.extend(chip);

@@ -34,11 +34,12 @@ impl<'s> Probe<'s> {
     /// the prober's protocol period has not ended.
     pub(super) fn in_progress(group: &Group<'s>, target: NodeId) -> Option<Probe<'s>> {
         let (shot, config) = (group.shot, &group.detector.swim);
-        let lasts = config.period.0 - config.answer().0 + config.period.0 / 100;
-        let is_recent = |event: u32| shot.now().since(shot.trace.record(event).time).0 <= lasts;
+        let max_age_us = config.period.0 - config.ping_timeout().0 + config.period.0 / 100;
+        let is_recent =
+            |event: u32| shot.now().since(shot.trace.record(event).time).0 <= max_age_us;
         let recent = shot.notes().iter().rev().take_while(|(event, ..)| is_recent(*event));
         let probes = recent.filter_map(|(event, prober, note)| match swim_note(note)? {
-            Note::AsksOthers { target: asked, relays } if *asked == target => {
+            Note::AsksOthers { target: probed, relays } if *probed == target => {
                 Some(Probe { event: *event, prober: *prober, target, relays })
             }
             _ => None,
@@ -62,7 +63,7 @@ impl<'s> Probe<'s> {
 
     fn hops(&self, group: &Group<'_>) -> Vec<Hop> {
         let shot = group.shot;
-        let hop = |from, to, words, color| Hop { from, to, label: words, color };
+        let hop = |from, to, text, color| Hop { from, to, label: text, color };
         let mut hops = vec![hop(self.prober, self.target, "Ping: no ack", Color::Bad)];
         let mut add = |new: Hop| {
             // Remove any earlier hop between the same two members, so that an ack replaces the
@@ -71,8 +72,9 @@ impl<'s> Probe<'s> {
             hops.retain(|old| !ends.contains(&(old.from, old.to)));
             hops.push(new);
         };
-        let since: Vec<_> = shot.deliveries().rev().take_while(|it| it.0 > self.event).collect();
-        for (event, sent) in since.iter().rev() {
+        let deliveries: Vec<_> =
+            shot.deliveries().rev().take_while(|it| it.0 > self.event).collect();
+        for (event, sent) in deliveries.iter().rev() {
             let message::Message::Swim(message) = sent.message else { continue };
             if !self.includes(sent.sent_by, (sent.from, sent.to), message) {
                 continue;
@@ -100,13 +102,13 @@ impl<'s> Probe<'s> {
         busy: &[(NodeId, NodeId)],
         scene: &mut Scene,
     ) {
-        for Hop { from, to, label: words, color } in self.hops(group) {
+        for Hop { from, to, label: text, color } in self.hops(group) {
             let track = group.ring.track(from, to);
             let key = format!("hop-{}-{}", from.0, to.0);
             scene.add(arrow(&key, &track, color));
             if !busy.contains(&(from, to)) && !busy.contains(&(to, from)) {
                 let candidates = LABEL_POSITIONS.map(|share| track.at(share));
-                super::add_chip(scene, &format!("{key}-label"), &candidates, (words, color, None));
+                super::add_chip(scene, &format!("{key}-label"), &candidates, (text, color, None));
             }
         }
     }

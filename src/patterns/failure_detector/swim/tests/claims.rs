@@ -16,7 +16,7 @@ use crate::patterns::failure_detector::swim::theory::{
 use crate::patterns::failure_detector::tests::count;
 use crate::patterns::testing::{
     assert_holds, assert_no_violations, assert_violated, badges, experiment, metric, notes,
-    promised, run, standing,
+    promised, property_status, run,
 };
 use crate::run::trace::{PropertyStatus, Trace};
 
@@ -155,8 +155,8 @@ fn indirect_probes_survive_a_bad_link() {
     assert_holds(&trace, LIVE);
     assert_eq!(metric(&trace, "false_deaths"), Some(0.0));
     assert!(count(&trace, "asks-others") > 0);
-    let around = trace.letters.iter().filter(|message| message.label.starts_with("PING-REQ"));
-    assert!(around.count() >= 3);
+    let ping_reqs = trace.letters.iter().filter(|message| message.label.starts_with("PING-REQ"));
+    assert!(ping_reqs.count() >= 3);
     let trace = run_claim("nobody-asked");
     let why = assert_violated(&trace, LIVE);
     assert!(why.contains("Member 1") && why.contains("Member 2"), "{why}");
@@ -166,8 +166,8 @@ fn indirect_probes_survive_a_bad_link() {
             "detector=swim&suspicion=0&skip=all&do=0.cut.M1-M2~0.cut.M2-M1~20s.heal&seed={seed}"
         );
         assert_holds(&run::<L>(&query), LIVE);
-        let alone = run::<L>(&format!("{query}&k=0"));
-        assert!(matches!(standing(&alone, LIVE), PropertyStatus::Broken(..)), "{seed}");
+        let no_relays = run::<L>(&format!("{query}&k=0"));
+        assert!(matches!(property_status(&no_relays, LIVE), PropertyStatus::Broken(..)), "{seed}");
     }
 }
 
@@ -201,8 +201,8 @@ fn suspicion_protects_slow_members() {
         let refutations = metric(&trace, "refutations").expect("counted");
         assert_eq!(suspicions > 0.0, refutations > 0.0, "{seed}");
         refuted += u32::from(refutations > 0.0);
-        let hasty = run::<L>(&format!("{base}&suspicion=0"));
-        died += u32::from(metric(&hasty, "false_deaths") > Some(0.0));
+        let no_suspicion = run::<L>(&format!("{base}&suspicion=0"));
+        died += u32::from(metric(&no_suspicion, "false_deaths") > Some(0.0));
     }
     assert!(refuted > 80 && died > 80 && late < 5, "{refuted} {died} {late}");
 }
@@ -219,16 +219,16 @@ fn both_sides_of_a_partition_find_each_other() {
 #[test]
 fn a_restarted_member_rejoins() {
     let link = |script: &str| format!("detector=swim&members=4&skip=all&do={script}");
-    let back = |script: &str| run::<L>(&link(script));
+    let run_script = |script: &str| run::<L>(&link(script));
     let script = "2s.crash.M4~3s.restart.M4";
-    let trace = back(script);
+    let trace = run_script(script);
     assert!(badges(&trace).iter().all(|badge| badge == "4 up"), "{:?}", badges(&trace));
     assert_eq!(count(&trace, "lets-in"), 1);
     assert!(has_note(&link(script), |note| matches!(note, Note::Begins { of } if of.life == 2)));
     let script = "2s.crash.M4~2s.crash.M1~2s.crash.M2~30s.restart.M4";
     assert!(has_note(&link(script), |note| matches!(note, Note::Joined { known: 3 })));
     let trace =
-        back("2s.crash.M1~2s.crash.M2~2s.crash.M3~2s.crash.M4~3s.restart.M2~20s.restart.M4");
+        run_script("2s.crash.M1~2s.crash.M2~2s.crash.M3~2s.crash.M4~3s.restart.M2~20s.restart.M4");
     assert_eq!(count(&trace, "starts-a-group"), 1);
     let all = badges(&trace);
     assert_eq!((&*all[1], &*all[3]), ("2 up", "2 up"));

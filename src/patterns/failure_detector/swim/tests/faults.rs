@@ -6,15 +6,15 @@ use crate::link::Link;
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::swim::guarantees::{LEARN, bound};
 use crate::patterns::failure_detector::tests::count;
-use crate::patterns::testing::{assert_no_violations, badges, run, standing};
+use crate::patterns::testing::{assert_no_violations, badges, property_status, run};
 use crate::run::trace::{PropertyStatus, Stretch, StretchKind};
 use crate::sim::random::{Random, Tag, below};
 use rand_pcg::Pcg32;
 
 type L = FailureDetector;
 
-fn choose<'w>(rng: &mut Pcg32, words: &[&'w str]) -> &'w str {
-    words[below(rng, words.len() as u64) as usize]
+fn choose<'w>(rng: &mut Pcg32, options: &[&'w str]) -> &'w str {
+    options[below(rng, options.len() as u64) as usize]
 }
 
 /// Returns a link query and the size of its group. The query has random settings, and random faults
@@ -59,7 +59,7 @@ fn random_faults(number: u64, loss: &[&str]) -> (String, u64) {
 /// enough to put completeness (`LEARN`) to the test.
 #[test]
 fn guarantees_hold_under_random_faults() {
-    let (mut judged, mut deaths) = (0, 0);
+    let (mut checked, mut deaths) = (0, 0);
     for number in 0..1_200 {
         let (query, _) = random_faults(number, &["0", "0", "5", "30"]);
         let trace = run::<L>(&query);
@@ -69,10 +69,10 @@ fn guarantees_hold_under_random_faults() {
         }
         let is_down = |one: &Stretch| matches!(one.kind, StretchKind::Down(_));
         let crashed = trace.stretches.iter().any(is_down);
-        judged += u32::from(crashed && *standing(&trace, LEARN) == PropertyStatus::Held);
+        checked += u32::from(crashed && *property_status(&trace, LEARN) == PropertyStatus::Held);
         deaths += u32::from(count(&trace, "declares-dead") > 0);
     }
-    assert!(judged > 300 && deaths > 500, "{judged} {deaths}");
+    assert!(checked > 300 && deaths > 500, "{checked} {deaths}");
 }
 
 /// Once all faults are repaired and no messages are lost, all members list each other as alive.

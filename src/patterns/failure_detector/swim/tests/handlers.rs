@@ -13,7 +13,7 @@ use crate::sim::random::{Random, Tag};
 use crate::sim::{Context, Effect, LocalTime, NodeId};
 
 const ME: NodeId = NodeId(0);
-const YOU: NodeId = NodeId(1);
+const PEER: NodeId = NodeId(1);
 const THIRD: NodeId = NodeId(2);
 
 fn swim(query: &str) -> FailureDetector {
@@ -45,9 +45,12 @@ impl Fixture {
         io.finish().0
     }
 
-    fn receive_ping(&mut self, from: NodeId, news: &[Update]) -> Vec<Effect<FailureDetector>> {
+    fn receive_ping(&mut self, from: NodeId, updates: &[Update]) -> Vec<Effect<FailureDetector>> {
         let (number, of) = (1, Incarnation::FIRST);
-        self.step(Input::Message { from, message: Message::Ping { number, of, news: news.into() } })
+        self.step(Input::Message {
+            from,
+            message: Message::Ping { number, of, news: updates.into() },
+        })
     }
 }
 
@@ -67,8 +70,8 @@ fn has_note(effects: &[Effect<FailureDetector>], wanted: fn(&Note) -> bool) -> b
         .any(|effect| matches!(effect, Effect::Note(message::Note::Swim(note)) if wanted(note)))
 }
 
-fn news(about: NodeId, standing: MemberStatus, by: NodeId) -> Update {
-    Update { about, standing, by }
+fn update(about: NodeId, status: MemberStatus, by: NodeId) -> Update {
+    Update { about, standing: status, by }
 }
 
 fn incarnation(life: u32, number: u32) -> Incarnation {
@@ -79,27 +82,27 @@ fn incarnation(life: u32, number: u32) -> Incarnation {
 fn a_suspicion_is_refuted_in_the_ack() {
     let mut fixture = Fixture::new("");
     let effects =
-        fixture.receive_ping(YOU, &[news(ME, MemberStatus::suspect(incarnation(1, 0)), THIRD)]);
+        fixture.receive_ping(PEER, &[update(ME, MemberStatus::suspect(incarnation(1, 0)), THIRD)]);
     assert!(has_note(&effects, |note| matches!(note, Note::Refutes { of } if of.number == 1)));
     let (to, Message::Ack { of, news, .. }) = &sent(&effects)[0] else { panic!("no ack") };
-    assert_eq!((*to, *of), (YOU, incarnation(1, 1)));
+    assert_eq!((*to, *of), (PEER, incarnation(1, 1)));
     assert_eq!(news[0].standing, MemberStatus::alive(incarnation(1, 1)));
     // Suspicions of an older incarnation or of another instance are ignored.
     for old in [incarnation(1, 0), incarnation(0, 7)] {
         let effects =
-            fixture.receive_ping(YOU, &[self::news(ME, MemberStatus::suspect(old), THIRD)]);
+            fixture.receive_ping(PEER, &[self::update(ME, MemberStatus::suspect(old), THIRD)]);
         assert!(!has_note(&effects, |note| matches!(note, Note::Refutes { .. })), "{old}");
     }
     let effects = fixture
-        .receive_ping(YOU, &[self::news(ME, MemberStatus::suspect(incarnation(1, 1)), THIRD)]);
+        .receive_ping(PEER, &[self::update(ME, MemberStatus::suspect(incarnation(1, 1)), THIRD)]);
     assert!(has_note(&effects, |note| matches!(note, Note::Refutes { of } if of.number == 2)));
 }
 
 #[test]
 fn a_member_declared_dead_persists_one_new_instance() {
     let mut fixture = Fixture::new("");
-    let dead = [news(ME, MemberStatus::dead(incarnation(1, 0)), THIRD)];
-    let effects = fixture.receive_ping(YOU, &dead);
+    let dead = [update(ME, MemberStatus::dead(incarnation(1, 0)), THIRD)];
+    let effects = fixture.receive_ping(PEER, &dead);
     assert!(effects.contains(&Effect::Force(2)), "{effects:?}");
     assert_eq!(fixture.member.incarnation, incarnation(1, 0), "not before it is on the disk");
     let again = fixture.receive_ping(THIRD, &dead);
@@ -114,34 +117,37 @@ fn a_member_declared_dead_persists_one_new_instance() {
 #[test]
 fn only_the_instance_number_survives_a_crash() {
     let mut fixture = Fixture::new("");
-    fixture.receive_ping(YOU, &[news(THIRD, MemberStatus::suspect(incarnation(1, 0)), YOU)]);
-    let back = boot(&fixture.detector, ME, Some(&fixture.member));
-    assert_eq!((back.life_on_disk, back.phase, back.roster.len()), (1, Phase::Starting, 0));
-    fixture.member = back;
+    fixture.receive_ping(PEER, &[update(THIRD, MemberStatus::suspect(incarnation(1, 0)), PEER)]);
+    let restarted = boot(&fixture.detector, ME, Some(&fixture.member));
+    assert_eq!(
+        (restarted.life_on_disk, restarted.phase, restarted.roster.len()),
+        (1, Phase::Starting, 0)
+    );
+    fixture.member = restarted;
     assert_eq!(fixture.step(Input::Boot), [Effect::Force(2)], "silent until that is written");
-    assert_eq!(fixture.receive_ping(YOU, &[]), [], "nor does it answer");
+    assert_eq!(fixture.receive_ping(PEER, &[]), [], "nor does it answer");
     let effects = fixture.step(Input::Forced(2));
-    assert_eq!(sent(&effects), [(YOU, Message::Join { of: incarnation(2, 0) })]);
+    assert_eq!(sent(&effects), [(PEER, Message::Join { of: incarnation(2, 0) })]);
 }
 
 /// Each accuser counts once, regardless of which member relayed its update.
 #[test]
 fn confirmations_count_accusers() {
     let mut fixture = Fixture::new("members=8");
-    let suspect = |by| [news(THIRD, MemberStatus::suspect(incarnation(1, 0)), NodeId(by))];
-    fixture.receive_ping(YOU, &suspect(3));
+    let suspect = |by| [update(THIRD, MemberStatus::suspect(incarnation(1, 0)), NodeId(by))];
+    fixture.receive_ping(PEER, &suspect(3));
     let confirmed = |fixture: &Fixture| fixture.member.suspicions[&THIRD].confirmations();
     assert_eq!(confirmed(&fixture), 0);
     assert_eq!(fixture.member.suspicions[&THIRD].timeout().0, 24_000_000);
     fixture.receive_ping(NodeId(4), &suspect(3));
     assert_eq!(confirmed(&fixture), 0, "the same accuser through another member");
-    fixture.receive_ping(YOU, &suspect(4));
+    fixture.receive_ping(PEER, &suspect(4));
     assert_eq!(confirmed(&fixture), 1);
-    fixture.receive_ping(YOU, &suspect(5));
+    fixture.receive_ping(PEER, &suspect(5));
     assert_eq!(fixture.member.suspicions[&THIRD].timeout().0, 4_000_000);
-    fixture.receive_ping(YOU, &suspect(6));
+    fixture.receive_ping(PEER, &suspect(6));
     assert_eq!(confirmed(&fixture), 2, "more do not make it shorter");
-    fixture.receive_ping(YOU, &[news(THIRD, MemberStatus::alive(incarnation(1, 1)), THIRD)]);
+    fixture.receive_ping(PEER, &[update(THIRD, MemberStatus::alive(incarnation(1, 1)), THIRD)]);
     assert!(fixture.member.suspicions.is_empty(), "refuted");
 }
 
@@ -149,17 +155,17 @@ fn confirmations_count_accusers() {
 #[test]
 fn a_paused_member_extends_the_suspicion_timeout() {
     let mut fixture = Fixture::new("members=3");
-    fixture.receive_ping(YOU, &[news(THIRD, MemberStatus::suspect(incarnation(1, 0)), YOU)]);
-    let up = Input::Timer(Timer::Suspicion(THIRD));
+    fixture.receive_ping(PEER, &[update(THIRD, MemberStatus::suspect(incarnation(1, 0)), PEER)]);
+    let timeout = Input::Timer(Timer::Suspicion(THIRD));
     fixture.now = LocalTime(9_000_000);
-    let effects = fixture.step(up.clone());
+    let effects = fixture.step(timeout.clone());
     assert!(has_note(
         &effects,
         |note| matches!(note, Note::Asleep { late } if late.0 == 5_000_000)
     ));
     assert!(fixture.member.roster[&THIRD].is_living());
     fixture.now = LocalTime(10_000_000);
-    fixture.step(up);
+    fixture.step(timeout);
     assert!(!fixture.member.roster[&THIRD].is_living());
 }
 
@@ -167,8 +173,8 @@ fn a_paused_member_extends_the_suspicion_timeout() {
 #[test]
 fn a_ping_req_is_forwarded_and_its_ack_relayed() {
     let mut fixture = Fixture::new("members=4");
-    let ask = Message::PingReq { number: 9, target: THIRD, news: Vec::new() };
-    let effects = fixture.step(Input::Message { from: YOU, message: ask });
+    let request = Message::PingReq { number: 9, target: THIRD, news: Vec::new() };
+    let effects = fixture.step(Input::Message { from: PEER, message: request });
     let (to, Message::Ping { number: own, .. }) = sent(&effects).remove(0) else {
         panic!("no ping")
     };
@@ -176,7 +182,8 @@ fn a_ping_req_is_forwarded_and_its_ack_relayed() {
     let of = incarnation(1, 3);
     let ack = Message::Ack { number: own, by: THIRD, of, news: Vec::new() };
     let effects = fixture.step(Input::Message { from: THIRD, message: ack.clone() });
-    let [(YOU, Message::Ack { number: 9, by: THIRD, of: passed, .. })] = &sent(&effects)[..] else {
+    let [(PEER, Message::Ack { number: 9, by: THIRD, of: passed, .. })] = &sent(&effects)[..]
+    else {
         panic!("not passed on: {effects:?}")
     };
     assert_eq!(*passed, of);
@@ -188,11 +195,11 @@ fn a_ping_req_is_forwarded_and_its_ack_relayed() {
 #[test]
 fn messages_to_a_suspect_carry_the_suspicion() {
     let mut fixture = Fixture::new("gossip=0");
-    let suspect = news(THIRD, MemberStatus::suspect(incarnation(1, 0)), YOU);
-    fixture.receive_ping(YOU, &[suspect]);
+    let suspect = update(THIRD, MemberStatus::suspect(incarnation(1, 0)), PEER);
+    fixture.receive_ping(PEER, &[suspect]);
     let effects = fixture.receive_ping(THIRD, &[]);
     let (_, Message::Ack { news, .. }) = &sent(&effects)[0] else { panic!("no ack") };
     assert_eq!((news.len(), news[0].standing), (1, suspect.standing));
     let effects = fixture.receive_ping(NodeId(5), &[]);
-    assert_eq!(sent(&effects)[0].1.news(), [], "other members get no update");
+    assert_eq!(sent(&effects)[0].1.updates(), [], "other members get no update");
 }

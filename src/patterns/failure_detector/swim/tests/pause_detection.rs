@@ -42,12 +42,12 @@ fn a_moved_deadline_is_not_reported_as_an_ignored_pause() {
 
 #[test]
 fn setting_a_clock_changes_nothing_that_members_do() {
-    let calm = notes::<FailureDetector>(CRASH);
+    let baseline = notes::<FailureDetector>(CRASH);
     for offset in ["400ms", "5s", "-5s"] {
         for time in ["2500ms", "6s"] {
             let query = format!("{CRASH}~{time}.clock.M1.{offset},100%");
             let set = notes::<FailureDetector>(&query);
-            assert!(set.starts_with(&calm), "{query}");
+            assert!(set.starts_with(&baseline), "{query}");
         }
     }
 }

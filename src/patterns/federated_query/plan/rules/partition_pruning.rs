@@ -23,7 +23,7 @@ pub(in super::super) fn excludes(condition: &Expr, label: &Name, range: &Range) 
                 is_unsatisfiable(*comparison, value, range)
             }
             (Expr::Literal(value), column) if is_column(column) => {
-                is_unsatisfiable(comparison.turned(), value, range)
+                is_unsatisfiable(comparison.flipped(), value, range)
             }
             _ => false,
         },

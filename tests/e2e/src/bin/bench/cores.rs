@@ -32,9 +32,10 @@ pub fn measure(command: &Path, engine: &Results) -> Result<Vec<Row>, String> {
         vec!["--seeds", "1..10000", "quorum"],
     ];
     let row = |args: Vec<&str>| {
-        let gain = |_| Ok(seconds("0", command, &args)? / seconds("0,1", command, &args)?);
-        let gains = (0..ROUNDS).map(gain).collect::<Result<Vec<f64>, String>>()?;
-        Ok(Row::new(&format!("two cores / one: {}", args.join(" ")), "ratio", gains).at_least(1.6))
+        let speedup = |_| Ok(seconds("0", command, &args)? / seconds("0,1", command, &args)?);
+        let speedups = (0..ROUNDS).map(speedup).collect::<Result<Vec<f64>, String>>()?;
+        Ok(Row::new(&format!("two cores / one: {}", args.join(" ")), "ratio", speedups)
+            .at_least(1.6))
     };
     let single = SINGLE.into_iter().map(|[number, pattern]| vec!["--check", number, pattern]);
     single.chain(checks).chain(runs).map(row).collect()

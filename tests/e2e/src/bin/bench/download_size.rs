@@ -21,8 +21,8 @@ pub fn measure(folder: &Path) -> Result<Vec<Row>, String> {
 }
 
 fn size_rows(folder: &Path) -> io::Result<Vec<Row>> {
-    let row = |what: &str, bytes: usize| Row::new(what, "bytes", vec![bytes as f64]);
-    let (mut files, mut parts) = (Vec::new(), Vec::new());
+    let row = |label: &str, bytes: usize| Row::new(label, "bytes", vec![bytes as f64]);
+    let (mut files, mut chunks) = (Vec::new(), Vec::new());
     let (mut all, mut home, mut engine) = (0, 0, 0);
     for path in files_below(folder)? {
         let bytes = fs::read(&path)?;
@@ -33,7 +33,7 @@ fn size_rows(folder: &Path) -> io::Result<Vec<Row>> {
         match Visit::that_loads(&name) {
             Some(Visit::Home) => home += zipped,
             Some(Visit::AnyPattern) => engine += zipped,
-            Some(Visit::Pattern(name)) => parts.push((name, zipped)),
+            Some(Visit::Pattern(name)) => chunks.push((name, zipped)),
             None => {}
         }
     }
@@ -42,7 +42,7 @@ fn size_rows(folder: &Path) -> io::Result<Vec<Row>> {
         row("first visit, gzipped: home", home).at_most(HOME_MAX),
         row("  any pattern, without its own part", home + engine),
     ];
-    for (name, size) in parts {
+    for (name, size) in chunks {
         rows.push(row(&format!("  {name}"), home + engine + size));
     }
     rows.extend(files);
@@ -61,10 +61,10 @@ impl Visit {
     /// Returns the smallest visit that needs the file `name`, or `None` if the page is usable
     /// before the file is requested.
     fn that_loads(name: &str) -> Option<Visit> {
-        if let Some(part) = name.strip_prefix("page-") {
+        if let Some(chunk) = name.strip_prefix("page-") {
             // `page-1f_bg.wasm`, `page-1f-common.wasm`, `page-1f-two-phase-commit.wasm`
-            let part = part.split_once('-').map(|(_, part)| part.trim_end_matches(".wasm"));
-            return match part {
+            let chunk = chunk.split_once('-').map(|(_, chunk)| chunk.trim_end_matches(".wasm"));
+            return match chunk {
                 None | Some("common") => Some(Visit::AnyPattern),
                 Some("later" | "ring" | "search" | "your-log" | "worksheet") => None,
                 Some(checks) if checks.ends_with("-checks") => None,

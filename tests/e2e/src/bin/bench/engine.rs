@@ -63,20 +63,20 @@ pub fn measure(table: &Table, native: &Path, folder: &Path) -> Results {
     eprintln!("the engine at ten times the usual size");
     natively.append(&run(native, &["scale"]));
     in_wasm.append(&in_browser("scale"));
-    for (side, platform) in [(&natively, "native"), (&in_wasm, "wasm")] {
-        let what = format!("grading 1,200 hand-ins, {platform}: time / that of 120");
-        table.add(&side.row(&what, RATIO, "grading_growth").at_most(12.0));
+    for (results, platform) in [(&natively, "native"), (&in_wasm, "wasm")] {
+        let label = format!("grading 1,200 hand-ins, {platform}: time / that of 120");
+        table.add(&results.row(&label, RATIO, "grading_growth").at_most(12.0));
     }
-    for (side, what, name, most_mb) in [
+    for (results, label, name, most_mb) in [
         (&natively, "200,000 runs, native", "runs", 2_000.0),
         (&in_wasm, "200,000 runs, wasm", "runs", 500.0),
         (&natively, "2,000,000 states, native", "states", 2_000.0),
         (&natively, "2,000,000 states, two threads", "parallel_states", 2_000.0),
         (&in_wasm, "200,000 states, wasm", "states", 500.0),
     ] {
-        let what = format!("{what}: time / that of a tenth");
-        table.add(&side.row(&what, RATIO, &format!("{name}_growth")));
-        table.add(&side.row("  memory", "MB", &format!("{name}_mb")).at_most(most_mb));
+        let label = format!("{label}: time / that of a tenth");
+        table.add(&results.row(&label, RATIO, &format!("{name}_growth")));
+        table.add(&results.row("  memory", "MB", &format!("{name}_mb")).at_most(most_mb));
     }
     natively
 }

@@ -54,7 +54,7 @@ pub fn measure(page: &Page, minutes: f64) -> Result<Vec<Row>, String> {
 
 /// Plays every frame of ten minutes at 4× without waiting for the clock. The engine's memory is a
 /// high-water mark, so it grows at first, and should then level off.
-pub fn ten_minutes(page: &Page) -> Result<Vec<Row>, String> {
+pub fn measure_ten_minutes(page: &Page) -> Result<Vec<Row>, String> {
     eprintln!("the page, playing the frames of ten minutes");
     page.visit(LINK);
     page.wait_until("the play button react", "watch.interactive");

@@ -53,7 +53,7 @@ pub fn measure(table: &Table, minutes: f64) {
     table.measure("proving a par", || crate::proofs::measure(page));
     table.measure("opening a large log", || crate::logs::measure(page));
     table.measure("memory while playing", || memory::measure(page, minutes));
-    table.measure("memory over ten minutes", || memory::ten_minutes(page));
+    table.measure("memory over ten minutes", || memory::measure_ten_minutes(page));
 }
 
 fn start() -> Result<Page, String> {
@@ -110,7 +110,7 @@ fn measure_seek(page: &Page) -> Row {
 /// the input until the next frame is painted, so it includes up to 17 ms of waiting for that frame.
 /// Unsupported gestures are skipped.
 fn measure_zoom_and_pan(page: &Page) -> Vec<Row> {
-    let (mut rows, mut most) = (Vec::new(), Vec::new());
+    let (mut rows, mut element_counts) = (Vec::new(), Vec::new());
     for (what, kind) in [
         ("zoom in 10,000 events by button, until painted", "buttons"),
         ("zoom in 10,000 events by wheel, until painted", "wheel"),
@@ -122,14 +122,16 @@ fn measure_zoom_and_pan(page: &Page) -> Vec<Row> {
             eprintln!("-- the page does not do that");
             continue;
         }
-        let spent = numbers(&found["spent"]);
-        let p95 = percentile_95(&spent);
-        rows.push(Row::new(what, "ms", spent).at_most(TWO_FRAMES));
+        let durations = numbers(&found["spent"]);
+        let p95 = percentile_95(&durations);
+        rows.push(Row::new(what, "ms", durations).at_most(TWO_FRAMES));
         rows.push(Row::new("  p95", "ms", vec![p95]).at_most(TWO_FRAMES));
-        most.extend(numbers(&found["elements"]));
+        element_counts.extend(numbers(&found["elements"]));
     }
     let all = page.exec("return document.querySelectorAll('*').length");
-    rows.push(Row::new("elements of the diagram meanwhile", "nodes", most).at_most(5_000.0));
+    rows.push(
+        Row::new("elements of the diagram meanwhile", "nodes", element_counts).at_most(5_000.0),
+    );
     rows.push(Row::new("  of the whole page, at the end", "nodes", numbers(&json!([all]))));
     rows
 }
@@ -164,9 +166,9 @@ fn measure_drag(page: &Page, (name, link, slider): (&str, &str, &str)) -> Row {
     page.wait_until("the play button react", "watch.interactive");
     page.click("[data-test=panel-settings]");
     page.wait_for(slider);
-    let spent = numbers(&page.exec(&format!("return watch.drag('{slider}', {GESTURES})")));
+    let durations = numbers(&page.exec(&format!("return watch.drag('{slider}', {GESTURES})")));
     let what = format!("dragging {name}, until painted: p95");
-    Row::new(&what, "ms", vec![percentile_95(&spent)]).at_most(TWO_FRAMES)
+    Row::new(&what, "ms", vec![percentile_95(&durations)]).at_most(TWO_FRAMES)
 }
 
 /// Measures frame times while all sweeps and model checks of a pattern run concurrently.

@@ -19,8 +19,8 @@ pub struct Results {
 impl Results {
     pub fn append(&mut self, round: &Result<Samples, String>) {
         match round {
-            Ok(figures) => {
-                for (name, samples) in figures {
+            Ok(measurements) => {
+                for (name, samples) in measurements {
                     self.by_name.entry(name.clone()).or_default().extend(samples);
                 }
             }
@@ -70,15 +70,15 @@ pub fn run(program: &Path, args: &[&str]) -> Result<Samples, String> {
 
 /// Parses a report in which each line has a name followed by samples.
 pub fn parse(report: &str) -> Result<Samples, String> {
-    let mut figures = Samples::new();
+    let mut measurements = Samples::new();
     for line in report.lines() {
         let mut words = line.split_whitespace();
         let name = words.next().unwrap_or_default().to_owned();
         let samples: Result<Vec<f64>, _> = words.map(str::parse).collect();
         let samples = samples.map_err(|error| format!("`{line}` is no figure: {error}."))?;
-        figures.insert(name, samples);
+        measurements.insert(name, samples);
     }
-    Ok(figures)
+    Ok(measurements)
 }
 
 pub fn median(samples: &[f64]) -> f64 {
@@ -93,9 +93,9 @@ mod tests {
 
     #[test]
     fn a_line_is_a_name_and_its_samples() {
-        let figures = parse("seek_ms 0.5 1.5 0.7\nchecks/quorum 81234.5\n").unwrap();
-        assert_eq!(figures["seek_ms"], [0.5, 1.5, 0.7]);
-        assert_eq!(figures["checks/quorum"], [81234.5]);
+        let measurements = parse("seek_ms 0.5 1.5 0.7\nchecks/quorum 81234.5\n").unwrap();
+        assert_eq!(measurements["seek_ms"], [0.5, 1.5, 0.7]);
+        assert_eq!(measurements["checks/quorum"], [81234.5]);
         assert!(parse("thread 'main' panicked").unwrap_err().contains("`thread 'main' panicked`"));
     }
 
@@ -107,8 +107,8 @@ mod tests {
 
     #[test]
     fn figures_are_found_by_the_start_of_their_names() {
-        let mut side = Results::default();
-        side.append(&parse("checks/lease 1\nchecks/quorum 2\nseek_ms 3"));
-        assert_eq!(side.names_with_prefix("checks/").collect::<Vec<_>>(), ["lease", "quorum"]);
+        let mut results = Results::default();
+        results.append(&parse("checks/lease 1\nchecks/quorum 2\nseek_ms 3"));
+        assert_eq!(results.names_with_prefix("checks/").collect::<Vec<_>>(), ["lease", "quorum"]);
     }
 }

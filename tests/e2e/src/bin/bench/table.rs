@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn an_aim_is_met_by_the_median() {
+    fn a_target_is_met_by_the_median() {
         assert_eq!(spread(&[3.0, 1.0, 9.0]), [1.0, 3.0, 9.0]);
         let row = || Row::new("a", "ms", vec![3.0, 1.0, 9.0]);
         for (row, target) in [
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn a_figure_that_cannot_be_had_is_one_line_with_the_reason() {
+    fn a_failed_measurement_is_one_line_with_the_reason() {
         let line = Row::missing("memory", "It exports\n  none.".to_owned()).at_most(1.0).line();
         assert!(line.starts_with("memory "), "{line}");
         assert!(line.ends_with("not measured: It exports none."), "{line}");

@@ -13,9 +13,9 @@ use yew::prelude::*;
 /// answer, so they are kept when the class is graded again, but never apply to an answer that has
 /// changed.
 #[derive(Clone, Default)]
-pub(super) struct Marks(pub(super) SortedMap<String, String>);
+pub(super) struct ManualPoints(pub(super) SortedMap<String, String>);
 
-impl Marks {
+impl ManualPoints {
     fn typed(&self, book: &Gradebook, student: usize, item: usize) -> &str {
         self.0.get(&key(book, student, item)).map_or("", String::as_str)
     }
@@ -51,7 +51,7 @@ impl Marks {
         let is_invalid = parse(typed, item).is_none() && !typed.trim().is_empty();
         let automatic = grade.overruled.or(grade.points).filter(|_| grade.status != Status::Manual);
         let oninput = link.callback(move |event: InputEvent| {
-            Msg::Mark(at, index, event.target_unchecked_into::<HtmlInputElement>().value())
+            Msg::SetPoints(at, index, event.target_unchecked_into::<HtmlInputElement>().value())
         });
         html! {
             if item.points > 0 {

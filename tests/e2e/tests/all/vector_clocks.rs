@@ -87,19 +87,19 @@ fn model_checks_run_in_the_page_and_a_counterexample_opens() {
     let page = open("#/vector-clock");
     panels::open(&page, "measure");
     let checks = texts(&page, "[data-test=check] .row > span");
-    let at = |words: &str| {
-        let found = checks.iter().position(|title| title.contains(words));
-        found.unwrap_or_else(|| panic!("no check says {words}: {checks:?}")) + 1
+    let at = |text: &str| {
+        let found = checks.iter().position(|title| title.contains(text));
+        found.unwrap_or_else(|| panic!("no check says {text}: {checks:?}")) + 1
     };
     let run = |number: usize| {
         page.click(&format!("[data-test=check]:nth-child({number}) [data-test=check-run]"));
     };
     run(1);
     page.wait_text("[data-test=check]:nth-child(1) [data-test=proved]", "The search covered all");
-    let wins = at("If the last writer wins");
-    run(wins);
-    page.wait_for(&format!("[data-test=check]:nth-child({wins}) [data-test=refuted]"));
-    page.click(&format!("[data-test=check]:nth-child({wins}) [data-test=counterexample]"));
+    let lww_check = at("If the last writer wins");
+    run(lww_check);
+    page.wait_for(&format!("[data-test=check]:nth-child({lww_check}) [data-test=refuted]"));
+    page.click(&format!("[data-test=check]:nth-child({lww_check}) [data-test=counterexample]"));
     page.wait_until("the address", "location.hash.includes('merge=last-writer-wins')");
     page.click("[data-test=last]");
     panels::open(&page, "guarantees");

@@ -92,7 +92,7 @@ impl Session {
         let typed = typed.split(SEPARATOR).filter(|name| !name.is_empty() && *name != "none");
         let mut off: Vec<&str> = typed.filter(|name| *name != id).collect();
         // The ids of all optional lines that the same parameter enables, including this one.
-        let together = || {
+        let same_param = || {
             let all = algorithm.lines().filter(|line| {
                 rule.on.is_some() && line.rule.is_some_and(|other| other.on == rule.on)
             });
@@ -113,16 +113,16 @@ impl Session {
                 && link.param(name) != Some(value)
             {
                 link = link.with_param(name, Some(value));
-                off.extend(together().filter(|other| *other != id));
+                off.extend(same_param().filter(|other| *other != id));
             }
         } else {
             off.push(id);
             if let Some((name, value)) = rule.on
                 && link.param(name) == Some(value)
-                && together().all(|line| off.contains(&line))
+                && same_param().all(|line| off.contains(&line))
             {
                 link = link.with_param(name, None);
-                off.retain(|name| together().all(|line| line != *name));
+                off.retain(|name| same_param().all(|line| line != *name));
             }
         }
         // List the lines in pseudocode order, so that the same set of lines always gives the same
@@ -144,7 +144,7 @@ mod tests {
         let at = |event: u32| {
             session.cursor = event;
             let declared = &session.declared;
-            let words = |line: &super::Line| line.words(&declared.params, &declared.values);
+            let words = |line: &super::Line| line.text(&declared.params, &declared.values);
             let first = words(session.running_handler().first()?);
             Some([session.running_heading()?, first, words(session.line_now()?)])
         };

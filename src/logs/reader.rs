@@ -114,12 +114,12 @@ async fn read(
     columns: Option<Columns>,
     mailbox: Rc<RefCell<Mailbox>>,
 ) -> Result<Log, String> {
-    let is_alone = sources.len() == 1;
-    let name = if is_alone { sources[0].name() } else { "The selection" };
+    let is_single = sources.len() == 1;
+    let name = if is_single { sources[0].name() } else { "The selection" };
     if let Some(why) = size_error(name, sources.iter().map(|it| it.bytes.len() as u64).sum()) {
         return Err(why);
     }
-    let guess = if is_alone { Guess::Columns } else { Guess::ColumnsOrFile };
+    let guess = if is_single { Guess::Columns } else { Guess::ColumnsOrFile };
     let (mut merger, mut files, mut offset) = (Merger::default(), Files::default(), 0);
     let mut refused: Vec<(Vec<&str>, String)> = Vec::new();
     for source in &sources {
@@ -139,14 +139,14 @@ async fn read(
         };
         match parsed.await {
             Ok(parsed) => {
-                let file = (!is_alone).then(|| source.name());
+                let file = (!is_single).then(|| source.name());
                 files.starts.extend(file.map(|name| (offset, name.to_string())));
                 merger.notes.append(notes, offset);
                 let origin = file.map_or(Origin::OnlyFile(source.name()), Origin::OneOfSeveral);
                 merger.add(parsed, origin, offset).await;
                 offset += lines;
             }
-            Err(why) if is_alone => return Err(why),
+            Err(why) if is_single => return Err(why),
             Err(why) => match refused.iter_mut().find(|(_, other)| *other == why) {
                 Some((names, _)) => names.push(source.name()),
                 None => refused.push((vec![source.name()], why)),
@@ -165,7 +165,7 @@ async fn read(
             refusals.join(" ")
         });
     }
-    refusals.into_iter().for_each(|text| merger.notes.general(text));
+    refusals.into_iter().for_each(|text| merger.notes.add_general(text));
     merger.notes.files = Rc::new(files);
     merger.finish(columns).await
 }
@@ -237,7 +237,7 @@ impl Merger {
                         entry.line += offset;
                         if let Some(lane) = origin.lane().filter(|_| entry.host.is_empty()) {
                             entry.host = lane.to_string();
-                            notes.general(HOST_IS_FILE);
+                            notes.add_general(HOST_IS_FILE);
                         }
                     }
                     draft.notes = notes;
@@ -250,17 +250,17 @@ impl Merger {
     }
 
     pub(super) async fn finish(mut self, chosen: Option<Columns>) -> Result<Log, String> {
-        let (mut shown, is_alone) = (None, self.tables.len() == 1);
+        let (mut log_columns, is_single) = (None, self.tables.len() == 1);
         for (_, table) in self.tables {
             let columns = match &chosen {
-                Some(columns) if is_alone => columns.clone(),
+                Some(columns) if is_single => columns.clone(),
                 _ => Columns::infer(&table, &mut self.notes).await,
             };
-            if [Meaning::Host, Meaning::Event].iter().any(|it| columns.place(*it).is_none()) {
+            if [Meaning::Host, Meaning::Event].iter().any(|it| columns.index_of(*it).is_none()) {
                 return Err(formats::missing_columns_error(table.names.iter().map(String::as_str)));
             }
             self.parts.push(table.into_draft(&columns, &self.lanes).await);
-            shown = is_alone.then_some(columns);
+            log_columns = is_single.then_some(columns);
         }
         if !self.spans.is_empty() {
             self.parts.push(spans::draft(self.spans).await);
@@ -276,7 +276,7 @@ impl Merger {
             document.notes = self.notes.clone().finish();
             executions.push(document);
         }
-        Ok(Log { executions, columns: shown })
+        Ok(Log { executions, columns: log_columns })
     }
 }
 

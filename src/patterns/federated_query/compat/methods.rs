@@ -1,0 +1,26 @@
+//! Keeps the released names of renamed methods. Each forwards to the method that replaced it.
+
+mod relation_expr {
+    use crate::patterns::federated_query::relation::expr::Comparison;
+
+    impl Comparison {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `flipped`")]
+        pub fn turned(self) -> Comparison {
+            self.flipped()
+        }
+    }
+}
+
+mod relation_schema {
+    use crate::patterns::federated_query::relation::error::Error;
+    use crate::patterns::federated_query::relation::schema::Schema;
+
+    impl Schema {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `concat`")]
+        pub fn beside(&self, other: &Schema) -> Result<Schema, Error> {
+            self.concat(other)
+        }
+    }
+}

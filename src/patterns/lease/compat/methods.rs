@@ -1,0 +1,40 @@
+//! Keeps the released names of renamed methods. Each forwards to the method that replaced it.
+
+mod roles {
+    use crate::patterns::lease::Lease;
+    use crate::sim::Span;
+
+    impl Lease {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `reply_timeout`")]
+        pub fn patience(&self) -> Span {
+            self.reply_timeout()
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "now called `skewed_rate_ppm`")]
+        pub fn skewed(&self) -> u32 {
+            self.skewed_rate_ppm()
+        }
+    }
+}
+
+mod timing {
+    use crate::patterns::lease::timing::Window;
+    use crate::sim::LocalTime;
+    use crate::sim::Span;
+
+    impl Window {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `for_holder`")]
+        pub fn believed(asked: LocalTime, deadline: Span) -> Window {
+            Self::for_holder(asked, deadline)
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "now called `for_coordinator`")]
+        pub fn kept(granted: LocalTime, lease: Span) -> Window {
+            Self::for_coordinator(granted, lease)
+        }
+    }
+}

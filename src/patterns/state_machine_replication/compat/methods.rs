@@ -1,0 +1,52 @@
+//! Keeps the released names of renamed methods. Each forwards to the method that replaced it.
+
+mod deliveries {
+    use crate::patterns::state_machine_replication::deliveries::Deliveries;
+    use crate::sim::NodeId;
+
+    impl Deliveries {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `last_consumed`")]
+        pub fn taken(&self, who: NodeId) -> u32 {
+            self.last_consumed(who)
+        }
+    }
+}
+
+mod machine {
+    use crate::patterns::state_machine_replication::machine::View;
+
+    impl View {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `describe_difference`")]
+        pub fn unlike(&self, other: &View) -> String {
+            self.describe_difference(other)
+        }
+    }
+}
+
+mod state {
+    use crate::patterns::state_machine_replication::log::Position;
+    use crate::patterns::state_machine_replication::state::Server;
+
+    impl Server {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `last_for_voting`")]
+        pub fn vouches(&self) -> Position {
+            self.last_for_voting()
+        }
+    }
+}
+
+mod timings {
+    use crate::patterns::state_machine_replication::timings::Timings;
+    use crate::sim::Time;
+
+    impl Timings {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `leaderless_since`")]
+        pub fn vacant(&self) -> Option<Time> {
+            self.leaderless_since()
+        }
+    }
+}

@@ -1,0 +1,47 @@
+//! Keeps the released names of renamed methods. Each forwards to the method that replaced it.
+
+mod feed {
+    use crate::patterns::vector_clock::feed::Post;
+    use crate::patterns::vector_clock::feed::VersionOrder;
+    use crate::sim::Lines;
+
+    impl Post {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `merge`")]
+        pub fn absorb(&mut self, other: &Post, off: Lines) -> VersionOrder {
+            self.merge(other, off)
+        }
+    }
+}
+
+mod history {
+    use crate::patterns::vector_clock::history::History;
+    use crate::patterns::vector_clock::slot::PostClock;
+    use crate::sim::NodeId;
+
+    impl History {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `first_regression`")]
+        pub fn fallen(&self) -> Option<&(NodeId, PostClock, PostClock)> {
+            self.first_regression()
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "now called `first_concurrent`")]
+        pub fn apart(&self) -> Option<&[(NodeId, PostClock); 2]> {
+            self.first_concurrent()
+        }
+    }
+}
+
+mod likes {
+    use crate::patterns::vector_clock::likes::Likes;
+
+    impl Likes {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `describe`")]
+        pub fn told(&self) -> String {
+            self.describe()
+        }
+    }
+}

@@ -1,0 +1,90 @@
+//! Keeps the released names of renamed methods. Each forwards to the method that replaced it.
+
+mod history {
+    use crate::patterns::version_vector::history::Dots;
+    use crate::patterns::version_vector::history::History;
+    use crate::patterns::version_vector::version::Vector;
+    use crate::sim::Dot;
+    use crate::sim::NodeId;
+    use crate::sim::Time;
+
+    impl History {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `seen_by`")]
+        pub fn heard(&self, who: NodeId) -> Dots {
+            self.seen_by(who)
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "now called `expected_versions`")]
+        pub fn standing(&self, who: NodeId) -> Vec<Dot> {
+            self.expected_versions(who)
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "now called `true_stock`")]
+        pub fn due(&self, opening: i64) -> i64 {
+            self.true_stock(opening)
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "now called `first_lost_update`")]
+        pub fn forgotten(&self) -> Option<(NodeId, Dot)> {
+            self.first_lost_update()
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "now called `first_regression`")]
+        pub fn fallen(&self) -> Option<&(NodeId, Vector, Vector)> {
+            self.first_regression()
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "now called `max_versions`")]
+        pub fn most(&self) -> u32 {
+            self.max_versions()
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "now called `last_write_at`")]
+        pub fn booked_at(&self) -> Option<Time> {
+            self.last_write_at()
+        }
+    }
+}
+
+mod record {
+    use crate::patterns::version_vector::record::Record;
+    use crate::patterns::version_vector::record::Tag;
+    use crate::sim::LocalTime;
+    use crate::sim::NodeId;
+
+    impl Record {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `record_tag`")]
+        pub fn newness(&self) -> Option<Tag> {
+            self.record_tag()
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "now called `note_write_time`")]
+        pub fn counted(&mut self, who: NodeId, at: LocalTime) {
+            self.note_write_time(who, at);
+        }
+    }
+}
+
+mod warehouse {
+    use crate::patterns::version_vector::VersionVectors;
+    use crate::patterns::version_vector::message::ShownStock;
+    use crate::patterns::version_vector::warehouse::Warehouse;
+    use crate::sim::NodeId;
+
+    impl VersionVectors {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `shown_stock`")]
+        pub fn shows(&self, warehouse: &Warehouse, me: NodeId) -> ShownStock {
+            self.shown_stock(warehouse, me)
+        }
+    }
+}

@@ -32,7 +32,8 @@ pub enum Progress {
     Lost,
 }
 
-/// The id and delivery status of a message that is drawn in a scene. `CapsuleContent` has its content.
+/// The id and delivery status of a message that is drawn in a scene. `CapsuleContent` has its
+/// content.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Flight {
     /// Its index in the trace.
@@ -109,8 +110,8 @@ impl Capsule {
     /// Creates a capsule at its preferred position. A moving or held message is around the middle
     /// of the track, and any other message is at the receiver's end.
     ///
-    /// If the track has a fixed position for messages (`Track::fixed_position`), moving, held and arrived
-    /// messages are placed there instead.
+    /// If the track has a fixed position for messages (`Track::fixed_position`), moving, held and
+    /// arrived messages are placed there instead.
     pub(super) fn new(flight: Flight, track: Track, content: CapsuleContent) -> Capsule {
         let fraction = match flight.progress {
             Progress::Moving(elapsed) => track.fixed_position().unwrap_or(0.45 + 0.35 * elapsed),

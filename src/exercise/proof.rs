@@ -33,8 +33,8 @@ pub fn method(lesson: &dyn AnyLesson, exercise: &Exercise) -> Option<Method> {
     }
 }
 
-/// Starts a search that ends with [`CheckResult::Holds`] only if `count` or fewer interventions cannot
-/// solve `exercise`. Returns `None` if there is no [`method`] for it.
+/// Starts a search that ends with [`CheckResult::Holds`] only if `count` or fewer interventions
+/// cannot solve `exercise`. Returns `None` if there is no [`method`] for it.
 pub fn begin(
     lesson: &'static dyn AnyLesson,
     exercise: &Exercise,

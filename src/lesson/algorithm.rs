@@ -299,8 +299,8 @@ impl Algorithm {
         highlights
     }
 
-    /// Like [`current_line`](Algorithm::current_line), but returns the line's second occurrence if `reached`
-    /// contains `SECOND_OCCURRENCE`.
+    /// Like [`current_line`](Algorithm::current_line), but returns the line's second occurrence if
+    /// `reached` contains `SECOND_OCCURRENCE`.
     pub(crate) fn current(&self, reached: Lines) -> Option<&Line> {
         let line = self.current_line(reached)?;
         let is_second = |it: &&Line| it.line == line.line.with(SECOND_OCCURRENCE);

@@ -106,8 +106,8 @@ impl Catalog {
         }
     }
 
-    /// Replaces an alias with the pattern's name, as `normalize` does. It does not look up the link's
-    /// exercise, so the pattern's code need not be loaded.
+    /// Replaces an alias with the pattern's name, as `normalize` does. It does not look up the
+    /// link's exercise, so the pattern's code need not be loaded.
     pub fn resolve_alias(&self, link: Link) -> Link {
         let Some((entry, settings)) = self.lookup(&link.pattern) else { return link };
         if link.pattern == entry.about.name {

@@ -72,8 +72,8 @@ impl Trace {
         })
     }
 
-    /// Returns the vector clock after event `at`, in the order of [`Trace::clock_nodes`], with 0 for
-    /// missing entries. Returns `None` if the event has no clock.
+    /// Returns the vector clock after event `at`, in the order of [`Trace::clock_nodes`], with 0
+    /// for missing entries. Returns `None` if the event has no clock.
     pub fn clock_entries(&self, at: u32) -> Option<Vec<u64>> {
         let clock = self.record(at).clock.as_ref()?;
         Some(self.clock_nodes().iter().map(|node| clock.get(*node)).collect())

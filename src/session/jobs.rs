@@ -4,8 +4,8 @@
 //! back each `Report`, both serialized as text. Without a worker, the page runs the same scheduler
 //! between frames.
 //!
-//! Each call of `Scheduler::run_slice` runs one job for a time slice and returns a report. A job's last
-//! report is its result.
+//! Each call of `Scheduler::run_slice` runs one job for a time slice and returns a report. A job's
+//! last report is its result.
 
 use super::alternatives;
 use super::survey::Tally;

@@ -14,7 +14,7 @@ mod tally;
 
 use crate::lesson::statement::violation_by_title;
 use crate::lesson::{
-    AnyLesson, Kind, MetricKind, Param, Params, Plot, Spacing, Sweep, Theory, Value, Values,
+    AnyLesson, Kind, MetricKind, Params, Plot, Spacing, Sweep, Theory, Value, Values,
 };
 use crate::link::Link;
 use crate::run::Summary;

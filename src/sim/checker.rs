@@ -29,8 +29,8 @@ pub struct Checker<P: Protocol> {
     /// User commands. Each is issued once, in this order, at any moment.
     pub commands: Vec<(NodeId, P::Command)>,
     /// A fixed prefix of moves that leads to the state where the search starts. Each move is given
-    /// by its [`Move::code`] or its [`Move::describe`]. The prefix does not count against the bounds
-    /// below.
+    /// by its [`Move::code`] or its [`Move::describe`]. The prefix does not count against the
+    /// bounds below.
     pub opening: &'static [&'static str],
     /// Maximum total number of crashes.
     pub crashes: u8,

@@ -118,8 +118,8 @@ pub fn message_label(trace: &Trace, message: &Message) -> String {
     format!("{name}, sent {}{held}, {end}", message.sent)
 }
 
-/// Returns a message's label as of `now`, without revealing its outcome. `is_waiting` is true if the
-/// message is waiting for a paused receiver.
+/// Returns a message's label as of `now`, without revealing its outcome. `is_waiting` is true if
+/// the message is waiting for a paused receiver.
 pub fn message_label_so_far(
     trace: &Trace,
     message: &Message,

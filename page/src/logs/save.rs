@@ -40,8 +40,8 @@ enum Format {
 
 /// Lane height in an exported picture, in pixels.
 const LANE_HEIGHT: f64 = 48.0;
-/// Caption metrics in pixels: `LINE_HEIGHT` is the line height, and `CHAR_WIDTH` is an upper bound on the
-/// average character width.
+/// Caption metrics in pixels: `LINE_HEIGHT` is the line height, and `CHAR_WIDTH` is an upper bound
+/// on the average character width.
 const LINE_HEIGHT: f64 = 22.0;
 const CHAR_WIDTH: f64 = 8.0;
 

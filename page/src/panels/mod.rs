@@ -28,8 +28,8 @@ use yew::prelude::*;
 /// A panel in the tool menu.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Tool {
-    /// The algorithm listing or the node state (see `DefaultView`). The menu opens it when the layout has
-    /// no separate column for it.
+    /// The algorithm listing or the node state (see `DefaultView`). The menu opens it when the
+    /// layout has no separate column for it.
     Algorithm,
     /// Parameters, network settings, the seed and interventions.
     Settings,

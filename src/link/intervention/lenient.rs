@@ -72,8 +72,8 @@ fn time_guesses(text: &str) -> Option<(Vec<String>, &str)> {
         None => return None,
     };
     let verb = after.trim_start_matches(['.', ' ', ':', '+']);
-    // Map the position in `head` back to `text`. `to_halfwidth` preserves the number of characters but
-    // not of bytes, so count characters.
+    // Map the position in `head` back to `text`. `to_halfwidth` preserves the number of characters
+    // but not of bytes, so count characters.
     let consumed = head.chars().count() - verb.chars().count();
     let (at, _) = text.char_indices().nth(consumed)?;
     (verb.len() < after.len()).then_some((guesses, &text[at..]))

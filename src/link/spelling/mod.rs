@@ -42,7 +42,8 @@ pub fn to_halfwidth(c: char) -> char {
     }
 }
 
-/// Normalizes `text` with `to_halfwidth`, and removes invisible characters and surrounding punctuation.
+/// Normalizes `text` with `to_halfwidth`, and removes invisible characters and surrounding
+/// punctuation.
 pub fn normalize_text(text: &str) -> String {
     let visible = text.chars().filter(|c| !is_invisible(*c) && !is_format_control(*c));
     let text: String = visible.map(to_halfwidth).collect();

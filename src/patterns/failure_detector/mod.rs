@@ -22,9 +22,9 @@
 //! - [`watch`]: a standalone accrual detector that takes heartbeats and returns a suspicion level.
 //! - [`phi`]: φ as a function of silence for each model, and its inverse. [`gaps::Gaps`] is the
 //!   sampling window, which holds the most recent gaps.
-//! - [`swim::member_status`]: which of two membership updates wins. [`swim::suspicion`]: the suspicion
-//!   timeout. [`swim::gossip::retransmit_limit`]: how often an update is retransmitted. [`swim::round`]:
-//!   the round-robin choice of the next member to probe.
+//! - [`swim::member_status`]: which of two membership updates wins. [`swim::suspicion`]: the
+//!   suspicion timeout. [`swim::gossip::retransmit_limit`]: how often an update is retransmitted.
+//!   [`swim::round`]: the round-robin choice of the next member to probe.
 //! - [`swim::theory`]: the expected time to the first probe of a crashed member, and the false
 //!   positive rate.
 //!

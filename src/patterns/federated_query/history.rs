@@ -120,8 +120,8 @@ impl History {
         }
     }
 
-    /// Returns the price updates that make up a version of a source: `INITIAL_TICK`, followed by `version`
-    /// − 1 later updates. Returns fewer if the source never reached that version.
+    /// Returns the price updates that make up a version of a source: `INITIAL_TICK`, followed by
+    /// `version` − 1 later updates. Returns fewer if the source never reached that version.
     pub fn version(&self, source: u8, version: u32) -> Vec<Tick> {
         let later = self.ticks.get(&source).map_or(&[][..], Vec::as_slice);
         let all = [INITIAL_TICK].into_iter().chain(later.iter().copied());

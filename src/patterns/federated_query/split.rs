@@ -2,10 +2,10 @@
 //! sub-queries (called *parts*), their dependencies, and a final step that combines their rows.
 //! This module does three conversions:
 //!
-//! 1. `SplitQuery::new` turns a physical plan (`Federated`) into a `SplitQuery`, which lists the parts, their
-//!    dependencies and the pruned sources.
-//! 2. `SplitQuery::bind_request` turns a part, with any join keys that it needs, into the `Request` that is
-//!    sent to a source.
+//! 1. `SplitQuery::new` turns a physical plan (`Federated`) into a `SplitQuery`, which lists the
+//!    parts, their dependencies and the pruned sources.
+//! 2. `SplitQuery::bind_request` turns a part, with any join keys that it needs, into the `Request`
+//!    that is sent to a source.
 //! 3. `SplitQuery::finish` turns the rows of all parts into the query's result.
 
 use super::Federation;

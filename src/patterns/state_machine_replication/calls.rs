@@ -57,8 +57,8 @@ impl Model for SingleMachine {
         (after, after)
     }
 
-    /// Whether the effect of `action` could be visible in `reply`. A sensor reading is visible only if
-    /// the reply contains its value. Once a later reading overwrites that value, no trace of it
+    /// Whether the effect of `action` could be visible in `reply`. A sensor reading is visible only
+    /// if the reply contains its value. Once a later reading overwrites that value, no trace of it
     /// remains.
     fn explains(&self, action: &Action, reply: &View) -> bool {
         match action {
@@ -121,8 +121,8 @@ impl Calls {
     /// bounds passes here, and [`Calls::judged`] reports it.
     pub fn linearizable(&self) -> Result<(), String> {
         // Skip the search after an invocation, which cannot make a linearizable history
-        // non-linearizable. Also skip it once the history has more than `MAX_CHECKED_OPS` requests. Its
-        // first `MAX_CHECKED_OPS` requests were checked in earlier steps.
+        // non-linearizable. Also skip it once the history has more than `MAX_CHECKED_OPS` requests.
+        // Its first `MAX_CHECKED_OPS` requests were checked in earlier steps.
         if !self.last_was_response || self.calls.len() + self.conflicting.len() > MAX_CHECKED_OPS {
             return Ok(());
         }

@@ -82,8 +82,8 @@ fingerprints! {
     enum ProbeSent { Yes, No }
 }
 
-// Fields of type `HashIfSet` were added after links with digests had been shared. They are hashed only
-// when they are not empty, so that those digests stay valid.
+// Fields of type `HashIfSet` were added after links with digests had been shared. They are hashed
+// only when they are not empty, so that those digests stay valid.
 
 impl<T: Fingerprint> Fingerprint for HashIfSet<Option<T>> {
     fn feed(&self, hasher: &mut FastHasher) {

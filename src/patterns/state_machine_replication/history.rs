@@ -65,8 +65,9 @@ pub struct History {
     /// The leader that a higher term has just deposed, and the term that it led.
     deposed: DisplayOnly<Option<(NodeId, u32)>>,
     /// A copy of `deposed` that takes part in equality and hashing, unlike fields wrapped in
-    /// `DisplayOnly`. It is set only after a voter has been removed. The model checks about removed nodes
-    /// test whether the leader is deposed, so they must not merge states that differ in this field.
+    /// `DisplayOnly`. It is set only after a voter has been removed. The model checks about removed
+    /// nodes test whether the leader is deposed, so they must not merge states that differ in this
+    /// field.
     deposed_after_removal: Option<(NodeId, u32)>,
     /// The leader that has just changed the configuration. Equality can safely ignore this field.
     /// The field is used to detect a new voter with an empty log, and such a state can only be

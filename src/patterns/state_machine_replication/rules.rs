@@ -125,8 +125,8 @@ pub struct Voter {
     pub vote: Option<NodeId>,
     /// The position of its last log entry.
     pub last: Position,
-    /// Whether it has heard from a leader recently. The caller passes `LeaderContact::Nobody` if leader
-    /// stickiness does not apply to this request.
+    /// Whether it has heard from a leader recently. The caller passes `LeaderContact::Nobody` if
+    /// leader stickiness does not apply to this request.
     pub hears: LeaderContact,
 }
 

@@ -222,8 +222,8 @@ impl TwoPhaseCommit {
     }
 
     /// Three-phase: arms the timer after which this participant takes over from a silent
-    /// coordinator. Each participant waits longer than the one before it in `PreparedTx::peers`, so they
-    /// take over one at a time.
+    /// coordinator. Each participant waits longer than the one before it in `PreparedTx::peers`, so
+    /// they take over one at a time.
     pub(super) fn arm_silence_timer(&self, bank: &Bank, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(prepared_tx) = bank.held.get(&tx) else { return };
         let rank = prepared_tx.peers.iter().position(|peer| *peer == io.me()).unwrap_or(0) as u64;

@@ -46,8 +46,8 @@ fn payload(
 }
 
 /// Whether the coordinator still knows the outstanding changes of `tx`, from its log in a saga or
-/// from its memory with `protocol=none`. If so, [`total_money`] already counts them, and the messages
-/// that carry them must not be counted again.
+/// from its memory with `protocol=none`. If so, [`total_money`] already counts them, and the
+/// messages that carry them must not be counted again.
 fn is_tracked(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, tx: Tx) -> bool {
     let slot = world.slot(COORDINATOR);
     match lesson.variant {

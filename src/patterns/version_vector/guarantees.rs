@@ -139,8 +139,8 @@ pub(super) fn have_same_record(lesson: &VersionVectors, world: &World<VersionVec
     all.all(|record| Some(record) == first)
 }
 
-/// Whether all warehouses have the same versions and vectors. Unlike `have_same_record`, this ignores
-/// `Record::ages`, because those times are only used for pruning and are never displayed.
+/// Whether all warehouses have the same versions and vectors. Unlike `have_same_record`, this
+/// ignores `Record::ages`, because those times are only used for pruning and are never displayed.
 pub(super) fn have_same_versions(lesson: &VersionVectors, world: &World<VersionVectors>) -> bool {
     let mut all = all_warehouses(lesson, world).map(|(_, one)| &one.record.kind);
     let first = all.next();

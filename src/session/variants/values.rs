@@ -2,8 +2,8 @@
 
 use crate::lesson::{Kind, Param, Value, Values};
 
-/// A range with at most `FULL_RANGE_MAX` values is listed in full. From a larger one, up to `PICKED_MAX` values
-/// are picked.
+/// A range with at most `FULL_RANGE_MAX` values is listed in full. From a larger one, up to
+/// `PICKED_MAX` values are picked.
 const FULL_RANGE_MAX: i64 = 9;
 const PICKED_MAX: usize = 5;
 
@@ -70,7 +70,8 @@ fn around(now: i64, least: i64, most: i64) -> Vec<i64> {
     all
 }
 
-/// Returns up to `PICKED_MAX` values that start at `least` and grow tenfold, without exceeding `most`.
+/// Returns up to `PICKED_MAX` values that start at `least` and grow tenfold, without exceeding
+/// `most`.
 fn powers(least: i64, most: i64) -> Vec<i64> {
     let next = |at: &i64| at.checked_mul(10).filter(|at| *at <= most);
     std::iter::successors(Some(least), next).take(PICKED_MAX).collect()

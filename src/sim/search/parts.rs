@@ -1,7 +1,7 @@
 //! Defines the two forms of a state in a model checker's search.
 //!
-//! The full form is `SearchState`. It consists of parts, such as one node's state or the messages in
-//! flight. `Parts` stores each distinct part once and gives it an id. The compact form, called a
+//! The full form is `SearchState`. It consists of parts, such as one node's state or the messages
+//! in flight. `Parts` stores each distinct part once and gives it an id. The compact form, called a
 //! key, is the list of the ids of a state's parts.
 
 use super::Space;

@@ -185,8 +185,8 @@ impl Ring {
 
     /// Spaces the nodes evenly along the curve, because equal angles crowd the ends of a flat
     /// ellipse. Horizontal distance is measured in units of a box's width plus `spacing`, and
-    /// vertical distance in units of its height plus `spacing`. Boxes are wide, so vertical neighbors
-    /// end up closer than horizontal ones.
+    /// vertical distance in units of its height plus `spacing`. Boxes are wide, so vertical
+    /// neighbors end up closer than horizontal ones.
     fn spread(&mut self, angles: &[f64], curve: Curve, spacing: f64) {
         const STEPS: usize = 720;
         let (wide, high) = (self.width + spacing, self.height + spacing);

@@ -52,8 +52,8 @@ impl Placer<'_> {
     ///
     /// - `Hash`: the hash join wins.
     /// - `Cheapest`: the bind join wins if it is cheaper and pushdown is on.
-    /// - `Bind`: the bind join wins. With `PushdownMode::ShrinkingOnly`, it must also transfer fewer bytes, or be
-    ///   no slower within the tolerance of `exceeds`.
+    /// - `Bind`: the bind join wins. With `PushdownMode::ShrinkingOnly`, it must also transfer
+    ///   fewer bytes, or be no slower within the tolerance of `exceeds`.
     pub(super) fn place_join(&mut self, plan: &Plan, join: &Join) -> Result<Placement, Error> {
         let (left, right) = (self.place(&join.left)?, self.place(&join.right)?);
         let (left, right) = match (left, right) {

@@ -38,9 +38,9 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let to = Time(latest.clamp(now.0 + length / 25, now.0 + 2 * length));
     let from = Time(to.0.saturating_sub(length * 5 / 2));
     terms.retain(|term| term.to > from);
-    // `start_event` is part of a bar's item key, which must stay stable between scenes. For a long term,
-    // `start_event` keeps changing, because `terms::recent` looks back only a limited distance. So set
-    // `start_event` to 0 for every term that began before the visible range.
+    // `start_event` is part of a bar's item key, which must stay stable between scenes. For a long
+    // term, `start_event` keeps changing, because `terms::recent` looks back only a limited
+    // distance. So set `start_event` to 0 for every term that began before the visible range.
     terms.iter_mut().filter(|term| term.from < from).for_each(|term| term.start_event = 0);
     let terms = &terms[terms.len().saturating_sub(TERMS_MAX)..];
 

@@ -76,8 +76,8 @@ pub fn forgets_in_step(step: &str, forgotten: &Forgotten<'_>) -> String {
     format!("{step} It forgets {forgotten}, because it does not finish this step.")
 }
 
-/// Describes the reply to a sensor's alert. `applied_by` lists the nodes that have applied the alert, out
-/// of `running` nodes.
+/// Describes the reply to a sensor's alert. `applied_by` lists the nodes that have applied the
+/// alert, out of `running` nodes.
 pub fn alert_answered(
     sensor: &str,
     message: &Message,

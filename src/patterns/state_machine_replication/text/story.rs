@@ -809,7 +809,8 @@ pub fn voters(leader: NodeId, voters: Voters, index: u32) -> String {
     )
 }
 
-/// Narrates that the leader has appended a configuration at `index` that removes the node `removed_node`.
+/// Narrates that the leader has appended a configuration at `index` that removes the node
+/// `removed_node`.
 pub fn removed(leader: NodeId, removed_node: NodeId, voters: Voters, index: u32) -> String {
     let (whom, then) = match leader == removed_node {
         true => (
@@ -985,8 +986,8 @@ fn describe_survivors(survivors: Survivors, cluster: Cluster) -> String {
     }
 }
 
-/// Describes what is on a crashed node's disk. `is_replicated` is false without replication, where nodes
-/// have no terms or votes.
+/// Describes what is on a crashed node's disk. `is_replicated` is false without replication, where
+/// nodes have no terms or votes.
 fn describe_disk(OnDisk { old_term, has_vote, log }: OnDisk, is_replicated: bool) -> String {
     let log = match log {
         LogOnDisk::Whole => None,
@@ -1012,7 +1013,8 @@ fn describe_disk(OnDisk { old_term, has_vote, log }: OnDisk, is_replicated: bool
 }
 
 /// Narrates the crash of `who`. `led` is the term that it was leading, if any, and `disk` is what
-/// its disk holds. `is_replicated` is false without replication, where nodes have no terms or votes.
+/// its disk holds. `is_replicated` is false without replication, where nodes have no terms or
+/// votes.
 pub fn crash(
     (who, led): (NodeId, Option<u32>),
     disk: OnDisk,
@@ -1055,8 +1057,8 @@ pub fn takes_over(who: NodeId, term: u32, committed: usize, inherited: Inherited
     format!("{} has the votes of a majority and leads term {term}. {has}", node(who))
 }
 
-/// Narrates a new leader's commit. `unresponsive` is the node that the client tried first, if it never
-/// replied.
+/// Narrates a new leader's commit. `unresponsive` is the node that the client tried first, if it
+/// never replied.
 pub fn new_leader_commits(
     who: NodeId,
     term: u32,
@@ -1227,9 +1229,9 @@ pub fn figure_8_e_vote(who: NodeId, term: u32) -> String {
     )
 }
 
-/// Narrates a leader's crash in Figure 7. `appended` is the number of entries that the leader appended
-/// in its term. `committed` is how many of them are committed, and `alone` is how many are only on
-/// the leader's own disk.
+/// Narrates a leader's crash in Figure 7. `appended` is the number of entries that the leader
+/// appended in its term. `committed` is how many of them are committed, and `alone` is how many are
+/// only on the leader's own disk.
 pub fn figure_7_crash(
     who: NodeId,
     term: u32,

@@ -141,8 +141,8 @@ fn five_protocols_on_the_same_seed() {
     }
 }
 
-/// Checks `expected_max_round_trip`, the expected maximum of n round-trip times, against random samples and
-/// against the closed form for n = 2.
+/// Checks `expected_max_round_trip`, the expected maximum of n round-trip times, against random
+/// samples and against the closed form for n = 2.
 #[test]
 fn the_slowest_of_several_round_trips() {
     assert_eq!(expected_max_round_trip(1), 2.0);

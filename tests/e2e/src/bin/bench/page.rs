@@ -106,9 +106,9 @@ fn measure_seek(page: &Page) -> Row {
     Row::new("jump in a 10,000-event run, page and all", "ms", times)
 }
 
-/// Measures zooming and panning in the long run that [`measure_playback`] has opened. Each sample lasts from
-/// the input until the next frame is painted, so it includes up to 17 ms of waiting for that frame.
-/// Unsupported gestures are skipped.
+/// Measures zooming and panning in the long run that [`measure_playback`] has opened. Each sample
+/// lasts from the input until the next frame is painted, so it includes up to 17 ms of waiting for
+/// that frame. Unsupported gestures are skipped.
 fn measure_zoom_and_pan(page: &Page) -> Vec<Row> {
     let (mut rows, mut element_counts) = (Vec::new(), Vec::new());
     for (what, kind) in [

@@ -201,7 +201,8 @@ fn offending(is_wrong: impl Fn(&str, &str) -> bool) -> Vec<String> {
 fn leaves_import_only_the_kernel() {
     assert!(LEAVES.iter().all(|path| root().join(path).is_file()));
     assert_no_problems(&offending(|path, line| {
-        let line = line.replace("crate::sim::", "");
+        // A leaf may re-export the released names of its own items.
+        let line = line.replace("crate::sim::", "").replace("pub use crate::compat::renamed::", "");
         LEAVES.contains(&path)
             && (contains_word(&line, "crate::") || contains_word(&line, "super::"))
     }));

@@ -80,7 +80,8 @@ fn mode_tabs(panel: &Panel, modes: &Modes) -> Html {
             { tab("Story", "mode-story", is_following && !experiments,
                 Ok(if session.is_own_run() { Action::Tell } else { Action::BackToStory })) }
             { tab("Experiments", "mode-experiments",
-                experiments || browsing == Some(ListKind::Experiments), Err(ListKind::Experiments)) }
+                experiments || browsing == Some(ListKind::Experiments),
+                Err(ListKind::Experiments)) }
             { tab("Exercises", "mode-exercises", browsing == Some(ListKind::Exercises)
                 || browsing.is_none() && is_solving && !is_free_play, Err(ListKind::Exercises)) }
             { tab("Free play", "free-play", is_free_play, Ok(Action::Explore)) }

@@ -52,7 +52,8 @@ pub fn playback_controls(panel: &Panel) -> Html {
                 <span class="clock">{ text::time(now) }</span>
             </p>
             if session.embedded() {
-                <a class="button small" href={full_page_href(session)} target="_blank" rel="noopener"
+                <a class="button small" href={full_page_href(session)} target="_blank"
+                    rel="noopener"
                     data-test="whole-page">{ "Open in patternscope" }</a>
             } else if session.exercise.is_none() {
                 // Repeat the story's Next button here, because on a phone the story may be in a

@@ -203,7 +203,9 @@ impl Card {
                     }
                     @match progress {
                         StoryProgress::New => { span { "Not started" } }
-                        StoryProgress::Begun(..) => { span.begun { "Continue chapter " (finished + 1) } }
+                        StoryProgress::Begun(..) => {
+                            span.begun { "Continue chapter " (finished + 1) }
+                        }
                         StoryProgress::Done => { span.done { "Done ✓" } }
                     }
                     span { (entry.minutes) " min" }

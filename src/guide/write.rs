@@ -120,7 +120,9 @@ pub fn sources(all: &[Section<'_>]) -> Markup {
 pub fn sentences(context: UrlContext, section: &Section<'_>) -> Markup {
     html! {
         ul.said {
-            @for item in &section.items { li { (strip_citations(item.part(0))) (run_links(context, item)) } }
+            @for item in &section.items {
+                li { (strip_citations(item.part(0))) (run_links(context, item)) }
+            }
         }
     }
 }

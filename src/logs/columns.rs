@@ -55,8 +55,8 @@ const NAMES: &[(&str, Meaning)] = &[
 /// text, this one may hold a message ID instead.
 pub(super) const AMBIGUOUS_NAMES: [&str; 2] = ["message", "msg"];
 /// Fallback names for the column with the event's text, used only if no column has a better name.
-const FALLBACK_EVENT_NAMES: &str = "renderedmessage mt messagetemplate body content line payload type \
-    eventtype request operation op method command";
+const FALLBACK_EVENT_NAMES: &str = "renderedmessage mt messagetemplate body content line payload \
+    type eventtype request operation op method command";
 pub(super) const SENDERS: [&str; 5] = ["from", "sender", "src", "source", "producer"];
 pub(super) const RECEIVERS: [&str; 6] =
     ["to", "receiver", "recipient", "dst", "dest", "destination"];

@@ -115,7 +115,8 @@ impl Draft {
             _ => format!(" Some hosts have no lane at all, such as {}.", missing_hosts.join(", ")),
         };
         self.notes.add_general(format!(
-            "The log is too long, so only the first 50,000 events are shown. Left out: {}.{missing_hosts}",
+            "The log is too long, so only the first 50,000 events are shown. Left out: \
+             {}.{missing_hosts}",
             pluralize((rest.len() + self.omitted) as u64, "event"),
         ));
     }

@@ -112,8 +112,8 @@ fn for_each_event(
     let (nodes, messages) = (trace.cast.len(), trace.letters.len());
     if nodes > HOSTS_MAX || nodes * messages > LENGTH_MAX {
         return Err(format!(
-            "A log of {nodes} hosts and {messages} messages is too large for vector clocks. Save it \
-             as JSON."
+            "A log of {nodes} hosts and {messages} messages is too large for vector clocks. Save \
+             it as JSON."
         ));
     }
     let hosts = hosts(trace);

@@ -152,7 +152,11 @@ fn pattern(catalog: &Catalog, about: &About) -> Markup {
         article.guide data-page=(about.name) {
             h1 { (about.title) }
             p.lead { (about.idea) }
-            p { a.button.primary href=(story_url(about.name, UrlContext::Document)) { "Play the story" } }
+            p {
+                a.button.primary href=(story_url(about.name, UrlContext::Document)) {
+                    "Play the story"
+                }
+            }
             div.seen-parts { (recap::cards(catalog, about.name, UrlContext::Document)) }
             (interview_questions(about.name, UrlContext::Document))
             (when_to_use(catalog, about.name, UrlContext::Document))

@@ -163,7 +163,8 @@ impl Session {
             let Goal::Break(name) = goal else { return false };
             self.trace.verdicts.iter().any(|it| {
                 (it.id == Some(name.as_str()) || it.name == name.as_str())
-                    && matches!(it.standing, PropertyStatus::Broken(event, _) if event <= self.cursor)
+                    && matches!(it.standing, PropertyStatus::Broken(event, _)
+                        if event <= self.cursor)
             })
         };
         self.cursor < self.trace.last()

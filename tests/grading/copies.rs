@@ -188,7 +188,8 @@ fn a_simulated_class_has_few_false_flags() {
         let (solvers, copiers) = (SOLVERS as u64 * classes, COPIERS as u64 * classes);
         let total: u64 = detected.iter().sum();
         println!(
-            "{exercise}: {false_positives} of {solvers} solvers, {total} of {copiers} copiers {detected:?}"
+            "{exercise}: {false_positives} of {solvers} solvers, {total} of {copiers} copiers \
+             {detected:?}"
         );
         assert!(false_positives * 20 <= solvers, "{exercise}: {false_positives} false flags");
         assert!(exercise != LOST_WRITE || total * 3 >= copiers, "{total} copies found");

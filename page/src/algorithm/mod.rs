@@ -120,8 +120,10 @@ impl Component for Code {
                 <li class="role"><h3>{ role }</h3><span class="soft">{ nodes }</span></li>
             },
             Row::Line(line) => html! {
-                <ListingLine panel={panel.clone()} row={at} appearance={progress.appearance(&panel.session, line)}
-                    is_explained={self.explained == Some(line.id)} shows_optional={self.shows_optional}
+                <ListingLine panel={panel.clone()} row={at}
+                    appearance={progress.appearance(&panel.session, line)}
+                    is_explained={self.explained == Some(line.id)}
+                    shows_optional={self.shows_optional}
                     on_explain={explain.clone()} />
             },
         };

@@ -200,7 +200,8 @@ impl TreePanel {
             if !it.operators.is_empty() {
                 <div class="operator head" aria-hidden="true">
                     <span class="what" />{ for head }</div>
-                <ul role="tree" aria-label={it.title.clone()} onkeydown={Callback::from(move_focus)}>
+                <ul role="tree" aria-label={it.title.clone()}
+                    onkeydown={Callback::from(move_focus)}>
                     { for rows.map(|(at, (operator, row))| self.row(ctx, it, at, operator, row)) }
                 </ul>
             }

@@ -153,7 +153,8 @@ fn Lanes(props: &Props) -> Html {
             <div class="chart" ref={chart_container.clone()}>
                 if has_chart && chart.1 > 0.0 {
                     <RunChart drawing={props.clone()} options={render.options.clone()}
-                        chart={number} container={chart_container} height={chart.1} gestures={render.gestures()} />
+                        chart={number} container={chart_container} height={chart.1}
+                        gestures={render.gestures()} />
                 }
             </div>
             if has_chart {

@@ -37,7 +37,8 @@ pub fn of_pattern(panel: &Panel) -> Html {
             <h3>{ "For a course" }</h3>
             <ul class="links">
                 <li>{ page_link(Page::WORKSHEET) }</li>
-                <li><a href={href(&grading_link(panel))} data-test="to-marking">{ Page::Mark.title() }
+                <li><a href={href(&grading_link(panel))} data-test="to-marking">
+                    { Page::Mark.title() }
                 </a></li>
                 <li><a href={format!("#/{}", Page::Exercises.name())}>{ "All exercises" }</a></li>
             </ul>
@@ -139,7 +140,7 @@ pub fn AllExercises() -> Html {
                     }) }
                 </div>
                 <p class="hint assigning">{ ASSIGNMENT_HINT }</p>
-                <ProgressFile on_import={on_import} />
+                <ProgressFile {on_import} />
             </article>
         </main>
     }

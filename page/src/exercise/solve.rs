@@ -122,7 +122,8 @@ fn heading(panel: &Panel, exercise: &Exercise) -> Html {
                     Some(at) => {
                         let suffix = exercise.id.split_once('.').map(|(_, suffix)| suffix);
                         let variant = suffix.and_then(|suffix| suffix.parse::<u32>().ok());
-                        let variant = variant.map_or_else(String::new, |it| format!(", variant {it}"));
+                        let variant =
+                            variant.map_or_else(String::new, |it| format!(", variant {it}"));
                         format!("Exercise {} of {}{variant}", at + 1, all.len())
                     }
                     None => "Exercise, from the person who made this link".to_string(),
@@ -241,7 +242,8 @@ fn verdict(session: &Session, attempt: &Attempt, own_acts: &[(u32, &PlannedInter
     match &attempt.missing {
         None => html! {
             <p class="pinned good" data-test="solved">
-                <b>{ format!("Solved with {}", interventions(used)) }</b>{ play_prompt(session) }</p>
+                <b>{ format!("Solved with {}", interventions(used)) }</b>
+                    { play_prompt(session) }</p>
         },
         Some(_) if own_acts.is_empty() && used == 0 => html! {},
         Some(why) => html! {
@@ -355,7 +357,7 @@ fn next_buttons(panel: &Panel, solved: &Exercise) -> Html {
                     { format!("Next: {}", next.title) }</a>
             }
             if exercise::has_practice_variants(exercises_source(pattern), name) {
-                <super::variant::AnotherVariant pattern={pattern} id={solved.id.clone()} />
+                <super::variant::AnotherVariant {pattern} id={solved.id.clone()} />
             }
         </p>
     }

@@ -124,7 +124,9 @@ pub fn Embedded(panel: &Panel) -> Html {
             { identity(session) }
             <p role="status" data-test="embedded-verdict">
                 { match (&session.refused, &attempt.missing) {
-                    (Some(why), _) => html! { <>{ capitalize(why) }{ ". Nothing was changed." }</> },
+                    (Some(why), _) => html! {
+                        <>{ capitalize(why) }{ ". Nothing was changed." }</>
+                    },
                     (None, None) => html! { <><b>{ "Solved." }</b>{ play_prompt(session) }</> },
                     (None, Some(_)) if attempt.spent.count == 0 => html! {},
                     (None, Some(why)) => html! {

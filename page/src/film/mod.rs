@@ -232,8 +232,8 @@ impl Film {
         } else if self.ms > DURATION_MAX_MS {
             let (seconds, limit) = (self.ms.div_ceil(1_000), DURATION_MAX_MS / 1_000);
             Some(format!(
-                "This film would play for {seconds}\u{a0}s, but {limit}\u{a0}s is the limit. Choose \
-                 fewer events."
+                "This film would play for {seconds}\u{a0}s, but {limit}\u{a0}s is the limit. \
+                 Choose fewer events."
             ))
         } else if settings.format == Format::Video && video::mime_type().is_none() {
             Some("This browser cannot record a video. Choose GIF.".to_string())

@@ -52,7 +52,8 @@ pub fn columns(link: &Scope<LogViewer>, columns: &Columns) -> Html {
     };
     html! {
         <details class="columns-read" data-test="log-columns">
-            <summary>{ format!("Columns: {}", assigned.collect::<Vec<String>>().join(", ")) }</summary>
+            <summary>
+                { format!("Columns: {}", assigned.collect::<Vec<String>>().join(", ")) }</summary>
             <p class="row">{ for ROLES.into_iter().map(select) }</p>
             <p class="hint">{ "Events with the same message ID are its sending and its receipts. \
                 Events with the same request ID follow each other. With “Sent to”, each row is a \

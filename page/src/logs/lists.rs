@@ -90,7 +90,8 @@ fn list(link: &Scope<LogViewer>, pane: usize, execution: &Execution, events: &[u
         <>
             <ul class="events">{ for events.iter().take(EVENTS_MAX).map(item) }</ul>
             if events.len() > EVENTS_MAX {
-                <p class="soft">{ format!("{} more are not listed.", events.len() - EVENTS_MAX) }</p>
+                <p class="soft">
+                    { format!("{} more are not listed.", events.len() - EVENTS_MAX) }</p>
             }
         </>
     }

@@ -143,8 +143,8 @@ pub fn open_form(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
                 </ul>
                 { field(RegexField::Event, "Expression for an event", &expressions.event,
                     r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})", "log-expression") }
-                { field(RegexField::Separator, "Expression between two executions", &expressions.between,
-                    r"^=== (?<trace>.*) ===$", "log-between") }
+                { field(RegexField::Separator, "Expression between two executions",
+                    &expressions.between, r"^=== (?<trace>.*) ===$", "log-between") }
                 if !sample.trim().is_empty() {
                     <Preview text={sample.clone()} expressions={expressions.clone()} />
                 }

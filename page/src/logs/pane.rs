@@ -182,14 +182,17 @@ impl Pane {
         };
         html! {
             if !notes.is_empty() {
-                <section class={classes!("notice", if contradictions > 0 { "warn" } else { "info" })}
+                <section
+                    class={classes!("notice", if contradictions > 0 { "warn" } else { "info" })}
                     data-test="log-notes">
                     <h2>{ title }</h2>
                     <ul>{ for unfolded.map(item) }</ul>
                     if contradictions > CONTRADICTIONS_SHOWN {
                         <details>
                             <summary>{ "Show more contradictions" }</summary>
-                            <ul>{ for notes[CONTRADICTIONS_SHOWN..contradictions].iter().map(item) }</ul>
+                            <ul>
+                                { for notes[CONTRADICTIONS_SHOWN..contradictions].iter().map(item) }
+                            </ul>
                         </details>
                     }
                 </section>

@@ -48,7 +48,8 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
                     if !promised {
                         <span class="tag">{ "not guaranteed here" }</span>
                     }
-                    <span class="hidden">{ format!(" {}", with_period(status.words.clone())) }</span>
+                    <span class="hidden">
+                        { format!(" {}", with_period(status.words.clone())) }</span>
                 </summary>
                 <p class="hint">
                     if status.sign == Sign::Broken {
@@ -58,7 +59,8 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
                     { event_link.unwrap_or_default() }
                 </p>
                 if let Err(why) = &verdict.promised {
-                    <p class="hint"><em>{ "Not guaranteed here: " }</em>{ with_period(why.clone()) }</p>
+                    <p class="hint"><em>{ "Not guaranteed here: " }</em>
+                        { with_period(why.clone()) }</p>
                 }
                 if status.sign != Sign::Broken {
                     <p class="hint">{ verdict.about }</p>

@@ -42,7 +42,8 @@ pub fn inspector(panel: &Panel) -> Html {
                 <h2 id="inspector-title">{ session.trace.name(node) }</h2>
                 { node_picker(panel) }
             </div>
-            <p class="change" data-test="change">{ text::prose(&session.describe_changes(node)) }</p>
+            <p class="change" data-test="change">
+                { text::prose(&session.describe_changes(node)) }</p>
             { rows(panel, node, card, old) }
             { comparison(panel, node) }
             if let Some(Target::Letter(message)) = session.selected {

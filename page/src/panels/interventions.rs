@@ -21,7 +21,7 @@ pub fn Interventions(panel: &Panel) -> Html {
     sort_by_key(&mut acts, |act| (act.skipped, act.time.is_none(), act.time, act.event));
     let row = |act: &PlannedIntervention| match act.source {
         Source::Link(index) if *edited == Some(index) => html! {
-            <Editor key={format!("edit-{index}")} panel={panel.clone()} index={index}
+            <Editor key={format!("edit-{index}")} panel={panel.clone()} {index}
                 close={close(&edited)} />
         },
         _ => item(panel, act, &edited),
@@ -103,7 +103,8 @@ fn item(panel: &Panel, act: &PlannedIntervention, edited: &UseStateHandle<Option
                 { edit }
                 if !is_given {
                     <button class="button square small bare" aria-label={label.clone()}
-                        title={label} data-test={test} onclick={panel.on(change)}>{ icon(icon_name) }
+                        title={label} data-test={test} onclick={panel.on(change)}>
+                        { icon(icon_name) }
                     </button>
                 }
             </span>

@@ -153,7 +153,8 @@ impl Checks {
                 // Only a check that is expected to hold declares its number of states, so only it
                 // gets a progress bar.
                 if let (true, Expected::Holds(all)) = (running, check.expected) {
-                    <ProgressBar label="States tried" fraction={f64::from(states) / f64::from(all)} />
+                    <ProgressBar label="States tried"
+                        fraction={f64::from(states) / f64::from(all)} />
                 }
                 <div role="status">
                     if let Some(checked) = self.checked.get(&at) {

@@ -379,7 +379,8 @@ impl Surveys {
         html! {
             <div class="many" data-test="many-result">
                 <p class="hint" data-test="many-what">{ self.measured(survey, session) }</p>
-                <SurveyResults survey={survey.clone()} plots={vec![plot]} kind={SurveyKind::AdHoc} />
+                <SurveyResults survey={survey.clone()} plots={vec![plot]}
+                    kind={SurveyKind::AdHoc} />
                 { self.broken(survey) }
             </div>
         }

@@ -49,12 +49,13 @@ pub fn Clock(props: &Props) -> Html {
     let (reset, is_true) = (set.reform(|_: MouseEvent| TRUE_CLOCK), setting == TRUE_CLOCK);
     html! {
         <div class="timepiece" data-test="clock">
-            <ClockDial {name} dial={Dial::of(trace)} raw_time={raw_time} now={true_time} {setting} preview={preview} on_preview={on_preview}
+            <ClockDial {name} dial={Dial::of(trace)} {raw_time} now={true_time} {setting} {preview}
+                {on_preview}
                 set={set.clone()} />
             <div class="reads">
                 <p>{ "Its clock shows " }<b class="mono">{ text::local_time(reading) }</b>
                     { ", true is " }<span class="mono">{ text::local_time(true_time) }</span></p>
-                <ExactFields key={format!("{preview:?}")} props={props.clone()} preview={preview} />
+                <ExactFields key={format!("{preview:?}")} props={props.clone()} {preview} />
                 if !is_true {
                     <button class="inline" data-test="clock-true" onclick={reset}>
                         { "make it true" }</button>

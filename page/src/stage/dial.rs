@@ -140,7 +140,8 @@ pub fn ClockDial(props: &Props) -> Html {
             <circle class="dial-face" r="36" />
             <path class="dial-marks" d={marks()} />
             if offset != 0 {
-                <path class="dial-off" d={arc(20.0, true_angle, true_angle + rotation(true_angle, hand))} />
+                <path class="dial-off"
+                    d={arc(20.0, true_angle, true_angle + rotation(true_angle, hand))} />
             }
             <line class="dial-true" x2={svg(true_end.x)} y2={svg(true_end.y)} />
             <g class="dial-hand" role="slider" tabindex="0" aria-label="Offset"

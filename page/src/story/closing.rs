@@ -105,7 +105,8 @@ pub fn Closing(panel: &Panel) -> Html {
                     { raw(next_pattern_link(&catalog, pattern, UrlContext::Lab).into_string()) }
                 </div>
             </div>
-            <div class="further">{ raw(misconceptions_and_figures(pattern, UrlContext::Lab).into_string()) }</div>
+            <div class="further">
+                { raw(misconceptions_and_figures(pattern, UrlContext::Lab).into_string()) }</div>
             <Memo panel={panel.clone()} view={about::about as fn(&Panel) -> Html} />
         </main>
     }

@@ -100,7 +100,8 @@ fn divergence(panel: &Panel) -> Option<Html> {
     }
     let body = match differs {
         Some(event) if *event <= panel.session.trace.last() => html! { <>
-            { "This run differs from the one before from " }{ event_button(panel, *event) }{ " on." }
+            { "This run differs from the one before from " }{ event_button(panel, *event) }
+            { " on." }
         </> },
         Some(_) => html! { "This run ends sooner than the one before." },
         None => html! { "The run is the same as before the change." },

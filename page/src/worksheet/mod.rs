@@ -84,8 +84,7 @@ fn Route(RouteProps { context, link }: &RouteProps) -> Html {
     let address = use_memo(link.clone(), |_| hash());
     let key = address.as_str();
     let shown = if Submission::is_link(key) {
-        Submission::from_link(key)
-            .map(|submission| html! { <review::Review {key} submission={submission} /> })
+        Submission::from_link(key).map(|submission| html! { <review::Review {key} {submission} /> })
     } else if Worksheet::is_link(key) || link.param("v").is_some() {
         Worksheet::from_link(key)
             .map(|sheet| html! { <student::Student {key} sheet={Rc::new(sheet)} /> })

@@ -174,8 +174,10 @@ impl Student {
         html! {
             <section class="card" aria-label="About you">
                 <div class="identity">
-                    { text_field(label, "student-id", &submission.student, &link.callback(Msg::Id)) }
-                    { text_field("Name", "student-name", &submission.name, &link.callback(Msg::Name)) }
+                    { text_field(label, "student-id", &submission.student,
+                        &link.callback(Msg::Id)) }
+                    { text_field("Name", "student-name", &submission.name,
+                        &link.callback(Msg::Name)) }
                 </div>
                 <p class="status error" role="alert" data-test="id-error">
                     { error.map(|why| sentence(&with_id_label(sheet, &why))) }</p>

@@ -21,7 +21,8 @@ fingerprints! {
     struct Engine { queue, running, cache, versions, latencies, copies, copied, finished, last }
     struct Source { ticks, as_of, queue, serving, speed, served, sold }
     struct Answer {
-        number, started_at, finished_at, rows, origins, total, reads, names, missing, stale, absent, consistency,
+        number, started_at, finished_at, rows, origins, total, reads, names, missing, stale, absent,
+        consistency,
     }
     struct RunningQuery { arrived_at, started_at, sub_queries, bound }
     struct CacheEntry { reply, inserted_at }

@@ -45,12 +45,12 @@ fn names(labels: &[Name]) -> Vec<String> {
 /// Returns a name as an SQL identifier, quoted if it is a keyword or not a plain identifier.
 pub fn quoted(name: &str) -> String {
     // Keywords that SQLite or other databases do not accept as identifiers.
-    const KEYWORDS: &str = "add all alter and as asc autoincrement between by case cast check collate \
-        commit constraint create cross default deferrable delete desc distinct drop else end \
-        escape except exists false foreign from full group having in index indexed inner insert \
-        intersect into is isnull join left limit natural not nothing notnull null offset on or \
-        order outer primary references returning right select set table then to transaction true \
-        union unique update using values when where";
+    const KEYWORDS: &str = "add all alter and as asc autoincrement between by case cast check \
+        collate commit constraint create cross default deferrable delete desc distinct drop else \
+        end escape except exists false foreign from full group having in index indexed inner \
+        insert intersect into is isnull join left limit natural not nothing notnull null offset on \
+        or order outer primary references returning right select set table then to transaction \
+        true union unique update using values when where";
     let word = |c: char| c.is_ascii_alphanumeric() || c == '_';
     let plain = name.chars().all(word) && name.starts_with(|c: char| c.is_ascii_alphabetic());
     let is_keyword = KEYWORDS.split(' ').any(|word| word.eq_ignore_ascii_case(name));

@@ -340,7 +340,8 @@ impl Lease {
         io.line(Line::OnConfirm);
         let promised = matches!(
             &coordinator.table,
-            LeaseRecord::Kept(reservation) if reservation.holder == from && reservation.request == request
+            LeaseRecord::Kept(reservation)
+                if reservation.holder == from && reservation.request == request
         );
         if !promised {
             self.refuse(coordinator, from, (request, Why::Over), io);

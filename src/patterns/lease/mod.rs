@@ -93,11 +93,13 @@ settings! {
         /// clock.
         lease: Span, range(|_| (500_000, 60_000_000)), default(|_| Value::Span(Span::seconds(5)));
         /// The renewal interval, measured from one request to the next.
-        renew: Span, range(within_the_lease), default(|it| Value::Span(percent_of(it, "lease", 40))),
+        renew: Span, range(within_the_lease),
+            default(|it| Value::Span(percent_of(it, "lease", 40))),
             when(leased);
         /// How long a holder uses its lease, on its own clock, counted from just before its
         /// request.
-        deadline: Span, range(within_the_lease), default(|it| Value::Span(percent_of(it, "lease", 66))),
+        deadline: Span, range(within_the_lease),
+            default(|it| Value::Span(percent_of(it, "lease", 66))),
             when(leased);
         /// The timeout before a request is retried.
         retry: Span, group(Group::More), range(retry_range), default(default_retry), when(leased);

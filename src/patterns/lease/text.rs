@@ -414,8 +414,8 @@ pub(super) fn holds(lease: &Lease, who: NodeId, token: u32, deadline_rule: Deadl
              run at different speeds."
         ),
         DeadlineRule::Grant => format!(
-            "{stops} {used} after the grant has arrived. But {grantor_name} counts {reserved} from the \
-             moment of the grant, and a message can be slow."
+            "{stops} {used} after the grant has arrived. But {grantor_name} counts {reserved} from \
+             the moment of the grant, and a message can be slow."
         ),
         DeadlineRule::CoordinatorClock => format!(
             "{stops} when its own clock shows the time that it was told. That compares two clocks, \

@@ -347,8 +347,8 @@ pub(super) fn crash(node: NodeId, loses: CrashLoss) -> String {
     let node = clinic(node);
     match loses {
         CrashLoss::Nothing => format!(
-            "{node} crashes. The copy on its disk is safe, but the clinic misses every message that \
-             arrives while it is down."
+            "{node} crashes. The copy on its disk is safe, but the clinic misses every message \
+             that arrives while it is down."
         ),
         CrashLoss::Copy => format!(
             "{node} crashes. Its copy was only in memory, so a restart will begin with the record \
@@ -431,8 +431,8 @@ pub(super) fn restart(node: NodeId, copy: &Copy, saved: bool) -> String {
     let (node, copy) = (clinic(node), contents(copy));
     match saved {
         true => format!(
-            "{node} is back with the version on its disk, {copy}. It cannot know yet whether it has \
-             missed anything."
+            "{node} is back with the version on its disk, {copy}. It cannot know yet whether it \
+             has missed anything."
         ),
         false => format!("{node} is back, but its disk has no copy. It starts again with {copy}."),
     }

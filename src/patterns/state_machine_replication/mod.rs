@@ -107,7 +107,8 @@ settings! {
         election: Span, when(replicated), range(|_| (50_000, MAX_ELECTION_US)),
             default(|_| Value::Span(Span::ms(150)));
         /// The maximum election timeout.
-        election_most: Span, when(replicated), range(election_max_range), default(default_election_max);
+        election_most: Span, when(replicated), range(election_max_range),
+            default(default_election_max);
         /// The heartbeat interval.
         heartbeat: Span, when(replicated), range(heartbeat_range), default(default_heartbeat);
         /// The duration of an fsync, or `None` if writes are durable immediately.

@@ -321,8 +321,8 @@ pub(super) fn concurrent_likes(
         false => format!("They show {} and {}", likes(count_a), likes(count_b)),
     };
     format!(
-        "User {user} likes the post on {}. Now {} is at version {version_a}, and {} is at {version_b}. \
-         {shown}, and neither knows what the other has counted.",
+        "User {user} likes the post on {}. Now {} is at version {version_a}, and {} is at \
+         {version_b}. {shown}, and neither knows what the other has counted.",
         server(who),
         server(a),
         server(b)

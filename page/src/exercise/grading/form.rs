@@ -62,7 +62,9 @@ impl Grading {
                         <ProgressBar label="Grading" fraction={fraction(grader.progress())} />
                     }
                 </div>
-                if self.inputs.size() > 0 || !self.manual_points.0.is_empty() { { self.storage_notice(link) } }
+                if self.inputs.size() > 0 || !self.manual_points.0.is_empty() {
+                    { self.storage_notice(link) }
+                }
                 if let Some(error) = &self.error {
                     <p class="notice bad" role="alert" data-test="mark-error">
                         <span>{ error }</span></p>

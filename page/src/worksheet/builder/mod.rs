@@ -122,7 +122,8 @@ impl Component for Builder {
                 <div class="columns">
                     <div class="stack">
                         <section class="card stack" aria-label="Heading">
-                            { text_field("Title", "title", &sheet.title, &link.callback(Msg::Title)) }
+                            { text_field("Title", "title", &sheet.title,
+                                &link.callback(Msg::Title)) }
                             { text_area("Introduction (optional)", "intro", &sheet.intro,
                                 &link.callback(Msg::Intro)) }
                             { text_field("Ask students for (optional)", "id-label", &sheet.id_label,
@@ -146,7 +147,8 @@ impl Component for Builder {
                         <hand_out::HandOut sheet={sheet.clone()} problems={problems.clone()}
                             is_checked={self.is_checked} handed_out={Slot::HandedOut.get()}
                             notify={link.callback(|()| Msg::HandOut)} />
-                        <open::OpenPanel open={link.callback(|(it, text)| Msg::Replace(it, text))} />
+                        <open::OpenPanel
+                            open={link.callback(|(it, text)| Msg::Replace(it, text))} />
                     </div>
                 </div>
             </article>

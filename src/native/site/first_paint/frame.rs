@@ -54,7 +54,8 @@ fn header(session: &Session) -> Markup {
     let about = session.declared.about;
     html! {
         header.top {
-            a.brand href="#/" aria-label="patternscope: all patterns" data-live=(live_selector("brand")) {
+            a.brand href="#/" aria-label="patternscope: all patterns"
+                data-live=(live_selector("brand")) {
                 svg.logo viewBox="0 0 32 32" width="22" height="22" aria-hidden="true" {
                     path.lanes d="M3 8h26M3 24h26" {}
                     path.there d="M7 8l8 16" {}

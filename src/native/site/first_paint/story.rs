@@ -127,7 +127,8 @@ fn extras(session: &Session, part: &Part) -> Markup {
             div.offered {
                 @for (label, query) in part.runs {
                     @let link = Link::parse(&format!("{}?{query}", session.link.pattern));
-                    a.button href={ "#" (link.address()) } data-live=(live_selector("offered-run")) {
+                    a.button href={ "#" (link.address()) }
+                        data-live=(live_selector("offered-run")) {
                         (label)
                     }
                 }

@@ -101,9 +101,8 @@ impl History {
             Note::Probes { target, longest, waited, last } => {
                 self.periods += 1;
                 self.judged += u64::from(*last != ProbeOutcome::Unknown);
-                self.unanswered += u64::from(
-                    matches!(last, ProbeOutcome::Silent(who) if !self.disturbed_at.contains_key(who)),
-                );
+                self.unanswered += u64::from(matches!(last, ProbeOutcome::Silent(who)
+                        if !self.disturbed_at.contains_key(who)));
                 if self.longest.is_none_or(|(.., most)| *waited > most) {
                     self.longest = Some((who, *longest, *waited));
                 }

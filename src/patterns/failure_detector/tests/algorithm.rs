@@ -135,8 +135,8 @@ fn is_switched_on(query: &str, id: &str) -> Option<bool> {
 
 #[test]
 fn every_variant_lists_its_own_lines_within_the_column() {
-    let heartbeat_lines = "every-period send-heartbeat first-heartbeat on-heartbeat newer-only skip-outage \
-                learn-gap trust-again while-silent";
+    let heartbeat_lines = "every-period send-heartbeat first-heartbeat on-heartbeat newer-only \
+                skip-outage learn-gap trust-again while-silent";
     let failover = "two-thresholds fail-over replace repeat-orders fail-back latest-order \
                     ask-standby ready-first move-back start-instance";
     for (model, model_lines) in [

@@ -268,7 +268,8 @@ pub fn start(service: NodeId, startup_time: Span, was_heard: bool) -> String {
         ),
     };
     format!(
-        "{starts} The start takes {startup_time}, and until then the new instance answers no clients."
+        "{starts} The start takes {startup_time}, and until then the new instance answers no \
+         clients."
     )
 }
 

@@ -606,7 +606,8 @@ pub mod broken {
             None => "a value".to_string(),
         };
         format!(
-            "in the result of query {number}, {subject} is {got}, but a single database gives {expected}"
+            "in the result of query {number}, {subject} is {got}, but a single database gives \
+             {expected}"
         )
     }
 
@@ -616,8 +617,8 @@ pub mod broken {
 
     pub fn other_time(source: &str, claimed: LocalTime, until: LocalTime) -> String {
         format!(
-            "the result says that the rows of {source} were current at {claimed}, but newer ones came \
-             at {until}"
+            "the result says that the rows of {source} were current at {claimed}, but newer ones \
+             came at {until}"
         )
     }
 

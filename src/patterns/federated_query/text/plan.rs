@@ -181,7 +181,8 @@ pub fn fastest_replica(
     lag_us: Option<u64>,
 ) -> String {
     format!(
-        "Replica {replica} of {source} is asked. Of {eligible} replicas{} it is the fastest, with {}.",
+        "Replica {replica} of {source} is asked. Of {eligible} replicas{} it is the fastest, with \
+         {}.",
         within(lag_us),
         ms(latency_us)
     )

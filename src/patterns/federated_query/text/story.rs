@@ -467,8 +467,8 @@ pub fn pays(shares: i64, expected: i64, paid: i64, bound: Option<Span>) -> Strin
                 format!(" A freshness bound below {age} would have kept this replica out.")
             });
             format!(
-                "The exchange pays {paid} per share, not {expected}. Trusting the old price has cost \
-                 {}.{hint}",
+                "The exchange pays {paid} per share, not {expected}. Trusting the old price has \
+                 cost {}.{hint}",
                 money(loss)
             )
         }

@@ -26,7 +26,8 @@ fn the_story_says_whether_a_writer_had_read_the_write_that_is_lost() {
 #[test]
 fn a_write_replaces_the_siblings_of_its_clinic_and_the_texts_say_so() {
     let query = format!(
-        "{THREE_CLINICS}&conflict=siblings&do=5ms.write.A.latex~5ms.write.B.iodine~60ms.write.C.pollen"
+        "{THREE_CLINICS}&conflict=siblings\
+         &do=5ms.write.A.latex~5ms.write.B.iodine~60ms.write.C.pollen"
     );
     assert_eq!(badges(&run(&query)), ["v3"; 3], "although no doctor has read anything");
     let experiment = Entry::<Quorum>::new().experiment("siblings").expect("an experiment");

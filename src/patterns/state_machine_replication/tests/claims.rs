@@ -59,7 +59,8 @@ fn commits(to: u32) -> impl Fn(&Note) -> bool {
 /// Whether `note` reports that a retried alert was answered from the session table, which holds
 /// each client's last request.
 fn is_repeated_alert(note: &Note) -> bool {
-    matches!(note, Note::Replies { request, source: Source::Session } if request.ask == Action::Alert)
+    matches!(note, Note::Replies { request, source: Source::Session }
+        if request.ask == Action::Alert)
 }
 
 #[test]

@@ -163,8 +163,8 @@ pub const APPLIED_ALREADY: &str = "here a node applies entries without waiting f
 /// All running nodes have the same state.
 pub const SAME_STATE: &str = "The same log in the same order has led to the same state.";
 /// All running nodes know how far the log is committed.
-pub const COMMIT_IS_KNOWN: &str = "With its next messages the leader tells the others how far the log is \
-                        committed.";
+pub const COMMIT_IS_KNOWN: &str = "With its next messages the leader tells the others how far the \
+                        log is committed.";
 /// The machine has the same status on all running nodes.
 pub const EVERYWHERE: &str = ", as on every other running node";
 /// A new leader has every committed entry.
@@ -482,9 +482,9 @@ pub fn order(
     index: u32,
 ) -> String {
     format!(
-        "“{action}” from {other} reaches {} while “{first}” from {sensor} is not committed yet. The \
-         leader's log fixes their order: entry {}, then entry {index}. A node applies committed \
-         entries in the order of its log.",
+        "“{action}” from {other} reaches {} while “{first}” from {sensor} is not committed yet. \
+         The leader's log fixes their order: entry {}, then entry {index}. A node applies \
+         committed entries in the order of its log.",
         node(who),
         index - 1
     )
@@ -769,8 +769,8 @@ pub fn duplicate_request(who: NodeId, action: Action, how: Duplicate) -> String 
     let who = node(who);
     match how {
         Duplicate::InLog => format!(
-            "By its number {who} recognizes the request “{action}”, which is in its log already. It \
-             appends nothing."
+            "By its number {who} recognizes the request “{action}”, which is in its log already. \
+             It appends nothing."
         ),
         Duplicate::Answered => {
             format!("“{action}” has been applied before. {who} {REPEATS} and applies nothing.")

@@ -291,9 +291,8 @@ fn claim_11_no_vector_prevents_overselling() {
     assert_eq!(shown(&trace), ["−1"; 3]);
     assert!(promised(&trace, NOT_OVERSOLD).is_err());
     let at = events(&trace, "finds-concurrent")[0];
-    assert!(
-        matches!(property_status(&trace, NOT_OVERSOLD), PropertyStatus::Broken(found, _) if *found == at)
-    );
+    assert!(matches!(property_status(&trace, NOT_OVERSOLD), PropertyStatus::Broken(found, _)
+            if *found == at));
     let who = trace.record(at).node.expect("a warehouse finds it");
     assert_eq!(narration(&trace, "oversold"), story::oversold(who, &ShownStock::One(-1), true));
     assert_holds(&trace, STOCK);

@@ -28,7 +28,8 @@ pub(in super::super) fn excludes(condition: &Expr, label: &Name, range: &Range) 
             _ => false,
         },
         Expr::In(operand, members) if is_column(operand) => members.iter().all(|member| {
-            matches!(member, Expr::Literal(value) if is_unsatisfiable(Comparison::Equal, value, range))
+            matches!(member, Expr::Literal(value)
+                if is_unsatisfiable(Comparison::Equal, value, range))
         }),
         Expr::IsNull(operand) => is_column(operand) && range.nulls == Nullable::WithoutNull,
         Expr::Literal(value) => !value.is_true(),

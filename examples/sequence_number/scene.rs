@@ -22,8 +22,8 @@ pub(super) fn draw(pattern: &SequenceNumber, shot: &Shot<'_, SequenceNumber>, ro
         scene.add(node(shot, id, screen(id)));
     }
     for (flight, sent) in shot.flights() {
-        let cargo = CapsuleContent::new(sent.message.to_string(), sent.message.0.to_string());
-        scene.send(flight, track(sent.to), cargo);
+        let content = CapsuleContent::new(sent.message.to_string(), sent.message.0.to_string());
+        scene.send(flight, track(sent.to), content);
     }
     scene
 }

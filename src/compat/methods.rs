@@ -32,10 +32,8 @@ mod exercise_solver {
 }
 
 mod lesson_algorithm {
-    use crate::lesson::algorithm::Algorithm;
-    use crate::lesson::algorithm::Line;
-    use crate::link::params::Params;
-    use crate::link::params::Values;
+    use crate::lesson::algorithm::{Algorithm, Line};
+    use crate::link::params::{Params, Values};
     use crate::sim::lines::Lines;
 
     impl Line {
@@ -56,10 +54,7 @@ mod lesson_algorithm {
 }
 
 mod lesson_catalog {
-    use crate::lesson::AnyLesson;
-    use crate::lesson::Lesson;
-    use crate::lesson::catalog::Catalog;
-    use crate::lesson::catalog::CatalogEntry;
+    use crate::lesson::{AnyLesson, Catalog, CatalogEntry, Lesson};
     use crate::link::Link;
 
     impl Catalog {
@@ -86,15 +81,14 @@ mod lesson_catalog {
         #[doc(hidden)]
         #[deprecated(note = "now called `lazy`")]
         pub fn found_by<L: Lesson>(lesson: fn() -> &'static dyn AnyLesson) -> CatalogEntry {
-            Self::lazy(lesson)
+            Self::lazy::<L>(lesson)
         }
     }
 }
 
 mod lesson_chart {
     use crate::lesson::chart::Chart;
-    use crate::link::params::Param;
-    use crate::link::params::Values;
+    use crate::link::params::{Param, Values};
 
     impl Chart {
         #[doc(hidden)]
@@ -112,10 +106,8 @@ mod lesson_chart {
 }
 
 mod lesson_erased {
-    use crate::check::Check;
-    use crate::check::Checking;
-    use crate::lesson::erased::Entry;
-    use crate::lesson::interface::Lesson;
+    use crate::check::{Check, Checking};
+    use crate::lesson::{Entry, Lesson};
 
     impl<L: Lesson> Entry<L> {
         #[doc(hidden)]
@@ -127,8 +119,7 @@ mod lesson_erased {
 }
 
 mod lesson_inspect {
-    use crate::lesson::inspect::Cell;
-    use crate::lesson::inspect::Lasting;
+    use crate::lesson::inspect::{Cell, Lasting};
 
     impl Lasting {
         #[doc(hidden)]
@@ -160,8 +151,7 @@ mod link_params_resolve {
 }
 
 mod logs_columns {
-    use crate::logs::columns::Columns;
-    use crate::logs::columns::Meaning;
+    use crate::logs::{Columns, Meaning};
 
     impl Columns {
         #[doc(hidden)]
@@ -229,7 +219,7 @@ mod run_imported {
 }
 
 mod run_incremental {
-    use crate::run::incremental::IncrementalRun;
+    use crate::run::IncrementalRun;
 
     impl IncrementalRun {
         #[doc(hidden)]
@@ -259,10 +249,9 @@ mod run_statistics {
 }
 
 mod run_timers {
-    use crate::run::timers::Countdown;
+    use crate::run::Countdown;
     use crate::run::trace::Trace;
-    use crate::sim::time::NodeId;
-    use crate::sim::time::Time;
+    use crate::sim::time::{NodeId, Time};
 
     impl Trace {
         #[doc(hidden)]
@@ -312,9 +301,7 @@ mod session_imported {
 }
 
 mod session_jobs {
-    use crate::session::jobs::Report;
-    use crate::session::jobs::Request;
-    use crate::session::jobs::Scheduler;
+    use crate::session::jobs::{Report, Request, Scheduler};
 
     impl Request {
         #[doc(hidden)]
@@ -346,9 +333,7 @@ mod session_progress {
 }
 
 mod session_survey {
-    use crate::session::survey::Batch;
-    use crate::session::survey::Survey;
-    use crate::session::survey::tally::Tally;
+    use crate::session::survey::{Batch, Survey, Tally};
 
     impl Survey {
         #[doc(hidden)]
@@ -367,8 +352,7 @@ mod session_survey {
 
 mod session_variants {
     use crate::link::Link;
-    use crate::session::variants::Outcome;
-    use crate::session::variants::Variants;
+    use crate::session::variants::{Outcome, Variants};
 
     impl Variants {
         #[doc(hidden)]
@@ -400,8 +384,7 @@ mod session_verdict {
 }
 
 mod session_view_state {
-    use crate::session::Session;
-    use crate::session::view_state::Emphasis;
+    use crate::session::{Emphasis, Session};
     use crate::sim::time::NodeId;
     use crate::view::Target;
 
@@ -421,8 +404,7 @@ mod session_view_state {
 }
 
 mod sim_protocol {
-    use crate::sim::protocol::Context;
-    use crate::sim::protocol::Protocol;
+    use crate::sim::protocol::{Context, Protocol};
     use crate::sim::time::LocalTime;
 
     impl<'a, P: Protocol> Context<'a, P> {
@@ -473,9 +455,7 @@ mod sim_simulation {
 }
 
 mod sim_time {
-    use crate::sim::time::Clock;
-    use crate::sim::time::LocalTime;
-    use crate::sim::time::Time;
+    use crate::sim::time::{Clock, LocalTime, Time};
 
     impl Clock {
         #[doc(hidden)]
@@ -493,7 +473,7 @@ mod sim_time {
 }
 
 mod view_chart_y_axis {
-    use crate::view::chart::y_axis::YAxis;
+    use crate::view::YAxis;
 
     impl YAxis {
         #[doc(hidden)]

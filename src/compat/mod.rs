@@ -1,9 +1,11 @@
-//! Keeps the old import paths of items that have moved since a release.
+//! Keeps the paths and names of earlier releases working. The project itself does not use them.
 //!
-//! There is one file here for each module that lost such items. The file re-exports the moved items
-//! under their old names, and the old module re-exports the file's contents.
+//! - `intervention`, `lesson` and `view` list the items that have moved out of those modules.
+//! - `renamed` lists the old names of types, functions and constants.
+//! - `methods` has the old names of methods.
 //!
-//! These paths exist for programs written against earlier versions. The project does not use them.
+//! The module that used to have an item re-exports the list. A pattern keeps its old names in its
+//! own `compat.rs`.
 
 pub mod intervention;
 pub mod lesson;

@@ -3,10 +3,10 @@
 //!
 //! This example declares the guarantee with the id `FRESH`: the function `fresh` must always return
 //! `Ok`. The guarantee depends only on the history, and applies only to the settings that the
-//! function `quorums_meet` accepts.
+//! function `quorums_overlap` accepts.
 //!
 //! ```text
-//! guarantee(FRESH, Always, fresh).of_history().given(quorums_meet)
+//! guarantee(FRESH, Always, fresh).of_history().given(quorums_overlap)
 //! ```
 
 use crate::sim::protocol::{judged, promised};

@@ -14,6 +14,7 @@ mod dispatcher {
 }
 
 mod swim {
+    use crate::patterns::failure_detector::swim::Config;
     use crate::sim::Span;
 
     impl Config {
@@ -32,8 +33,7 @@ mod swim {
 }
 
 mod swim_gossip {
-    use crate::patterns::failure_detector::swim::gossip::Gossip;
-    use crate::patterns::failure_detector::swim::gossip::Update;
+    use crate::patterns::failure_detector::swim::gossip::{Gossip, Update};
 
     impl Gossip {
         #[doc(hidden)]
@@ -57,10 +57,9 @@ mod swim_gossip {
 }
 
 mod swim_history {
-    use crate::patterns::failure_detector::swim::history::History;
+    use crate::patterns::failure_detector::swim::History;
     use crate::patterns::failure_detector::swim::member_status::Incarnation;
-    use crate::sim::NodeId;
-    use crate::sim::Time;
+    use crate::sim::{NodeId, Time};
 
     impl History {
         #[doc(hidden)]
@@ -96,8 +95,8 @@ mod swim_member {
 }
 
 mod swim_message {
+    use crate::patterns::failure_detector::swim::Message;
     use crate::patterns::failure_detector::swim::gossip::Update;
-    use crate::patterns::failure_detector::swim::message::Message;
 
     impl Message {
         #[doc(hidden)]

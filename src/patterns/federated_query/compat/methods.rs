@@ -1,7 +1,7 @@
 //! Keeps the released names of renamed methods. Each forwards to the method that replaced it.
 
 mod relation_expr {
-    use crate::patterns::federated_query::relation::expr::Comparison;
+    use crate::patterns::federated_query::relation::Comparison;
 
     impl Comparison {
         #[doc(hidden)]
@@ -13,8 +13,7 @@ mod relation_expr {
 }
 
 mod relation_schema {
-    use crate::patterns::federated_query::relation::error::Error;
-    use crate::patterns::federated_query::relation::schema::Schema;
+    use crate::patterns::federated_query::relation::{Error, Schema};
 
     impl Schema {
         #[doc(hidden)]

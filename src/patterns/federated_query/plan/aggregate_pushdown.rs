@@ -87,7 +87,7 @@ impl Placer<'_> {
         self.explain_aggregation(&branches, if has_average { Some(is_rule_off) } else { None });
         let branches = partial_branches;
         let schema = branches.first().ok_or(Error::Empty)?.plan.schema()?;
-        let union = self.to_local(Placement::Remote(branches, schema))?;
+        let union = self.make_local(Placement::Remote(branches, schema))?;
         let keys = keys.iter().map(|key| key.reference().named(&key.name)).collect();
         let merged = Plan::Aggregate(Rc::new(union), keys, finals.into());
         Ok(Placement::Local(match has_average && !is_rule_off {
@@ -167,7 +167,7 @@ impl Placer<'_> {
         };
         let all = window.take == Window::ALL;
         if branches.is_empty() || all || !self.can_push(&branches, Operation::Limit) {
-            let below = self.to_local(Placement::Remote(branches, schema))?;
+            let below = self.make_local(Placement::Remote(branches, schema))?;
             return Ok(Placement::Local(plan.with_inputs(vec![ordered(below)])));
         }
         if let [branch] = &mut *branches {
@@ -181,7 +181,7 @@ impl Placer<'_> {
             let limit = Window { skip: 0, take };
             branch.plan = Plan::Limit(Rc::new(ordered(branch.plan.clone())), limit);
         }
-        let union = ordered(self.to_local(Placement::Remote(branches, schema))?);
+        let union = ordered(self.make_local(Placement::Remote(branches, schema))?);
         Ok(Placement::Local(match self.limits_again() {
             true => plan.with_inputs(vec![union]),
             false => union,

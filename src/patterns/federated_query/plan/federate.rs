@@ -69,7 +69,7 @@ fn plan_with(
     let mut placer =
         Placer { catalog, options: *options, mode: pushdown_mode, parts: Vec::new(), decisions };
     let placed = placer.place(&plan)?;
-    let finish = placer.to_local(placed)?;
+    let finish = placer.make_local(placed)?;
     let Placer { parts, decisions, .. } = placer;
     let estimate = CostModel { catalog, parts: &parts }.total(&finish, options.execution)?;
     Ok(Federated { query: query.clone(), parts, finish, decisions, estimate })

@@ -204,7 +204,7 @@ impl Placer<'_> {
             Side::Right => (left, right),
             Side::Left => (right, left),
         };
-        let keys = self.to_local(keys)?;
+        let keys = self.make_local(keys)?;
         let Placement::Remote(branches, schema) = probed else { return Err(Error::Empty) };
         let text = words::bind_join(&binding.keys, &self.names(&branches), &cost, &hash);
         self.record_decision(Rule::Join, text);
@@ -212,7 +212,7 @@ impl Placer<'_> {
         for branch in branches {
             bound.push(self.restrict_to_keys(branch, &binding, &keys)?);
         }
-        let probed = self.to_local(Placement::Remote(bound, schema))?;
+        let probed = self.make_local(Placement::Remote(bound, schema))?;
         let (left, right) = match binding.side {
             Side::Right => (keys, probed),
             Side::Left => (probed, keys),

@@ -22,7 +22,7 @@ pub(super) enum Trial {
 impl Placer<'_> {
     /// Returns a plan that produces the rows of `placed` in the engine. If `placed` is remote, its
     /// branches become parts.
-    pub(super) fn to_local(&mut self, placed: Placement) -> Result<Plan, Error> {
+    pub(super) fn make_local(&mut self, placed: Placement) -> Result<Plan, Error> {
         match placed {
             Placement::Local(plan) => Ok(plan),
             Placement::Remote(branches, schema) => self.make_parts(branches, schema, Trial::No),

@@ -160,7 +160,7 @@ impl Placer<'_> {
     ) -> Result<Placement, Error> {
         let mut locals = Vec::new();
         for input in inputs {
-            locals.push(self.to_local(input)?);
+            locals.push(self.make_local(input)?);
         }
         Ok(Placement::Local(plan.with_inputs(locals)))
     }
@@ -229,7 +229,7 @@ impl Placer<'_> {
             };
             self.record_decision(Rule::Filter, text);
         }
-        let plan = self.to_local(Placement::Remote(queried, schema))?;
+        let plan = self.make_local(Placement::Remote(queried, schema))?;
         Ok(Placement::Local(Plan::Filter(Rc::new(plan), all)))
     }
 

@@ -21,8 +21,7 @@ mod roles {
 
 mod timing {
     use crate::patterns::lease::timing::Window;
-    use crate::sim::LocalTime;
-    use crate::sim::Span;
+    use crate::sim::{LocalTime, Span};
 
     impl Window {
         #[doc(hidden)]

@@ -2,10 +2,7 @@
 
 mod history {
     use crate::patterns::two_phase_commit::abort_reasons::UnjustifiedAbort;
-    use crate::patterns::two_phase_commit::history::DirtyRead;
-    use crate::patterns::two_phase_commit::history::History;
-    use crate::patterns::two_phase_commit::history::Reversal;
-    use crate::patterns::two_phase_commit::history::TxHistory;
+    use crate::patterns::two_phase_commit::history::{DirtyRead, History, Reversal, TxHistory};
     use crate::patterns::two_phase_commit::record::Tx;
 
     impl History {
@@ -91,8 +88,7 @@ mod participant {
 }
 
 mod record {
-    use crate::patterns::two_phase_commit::record::Log;
-    use crate::patterns::two_phase_commit::record::Record;
+    use crate::patterns::two_phase_commit::record::{Log, Record};
 
     impl Log {
         #[doc(hidden)]

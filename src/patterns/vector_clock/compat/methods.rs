@@ -1,8 +1,7 @@
 //! Keeps the released names of renamed methods. Each forwards to the method that replaced it.
 
 mod feed {
-    use crate::patterns::vector_clock::feed::Post;
-    use crate::patterns::vector_clock::feed::VersionOrder;
+    use crate::patterns::vector_clock::feed::{Post, VersionOrder};
     use crate::sim::Lines;
 
     impl Post {

@@ -1,12 +1,9 @@
 //! Keeps the released names of renamed methods. Each forwards to the method that replaced it.
 
 mod history {
-    use crate::patterns::version_vector::history::Dots;
-    use crate::patterns::version_vector::history::History;
+    use crate::patterns::version_vector::history::{Dots, History};
     use crate::patterns::version_vector::version::Vector;
-    use crate::sim::Dot;
-    use crate::sim::NodeId;
-    use crate::sim::Time;
+    use crate::sim::{Dot, NodeId, Time};
 
     impl History {
         #[doc(hidden)]
@@ -54,10 +51,8 @@ mod history {
 }
 
 mod record {
-    use crate::patterns::version_vector::record::Record;
-    use crate::patterns::version_vector::record::Tag;
-    use crate::sim::LocalTime;
-    use crate::sim::NodeId;
+    use crate::patterns::version_vector::record::{Record, Tag};
+    use crate::sim::{LocalTime, NodeId};
 
     impl Record {
         #[doc(hidden)]

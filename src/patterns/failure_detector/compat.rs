@@ -18,7 +18,7 @@ pub mod params {
     };
 }
 
-/// The experiments, which [`Lesson`] now provides.
+/// The experiments, which `Lesson` now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
     use crate::lesson::{Lesson, Preset};

@@ -57,7 +57,7 @@ pub mod protocol {
     pub use crate::patterns::lease::roles::{A, B, FIRST_PRICE, FIRST_TOKEN};
 }
 
-/// The experiments, which [`Lesson`] now provides.
+/// The experiments, which `Lesson` now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
     use crate::lesson::Preset;

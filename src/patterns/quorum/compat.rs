@@ -24,7 +24,7 @@ pub mod protocol {
     pub use crate::patterns::quorum::replica::{Clinic, FALLBACK_NODES as STAND_INS};
 }
 
-/// The former location of the experiments, which [`Lesson`] now provides.
+/// The former location of the experiments, which `Lesson` now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
     use crate::lesson::Preset;

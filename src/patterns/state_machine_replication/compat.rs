@@ -16,7 +16,7 @@ pub mod params {
     pub use crate::patterns::state_machine_replication::{Mistake, Replication, Workload};
 }
 
-/// The experiments, which [`Lesson`] now provides.
+/// The experiments, which `Lesson` now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
     use crate::lesson::Preset;

@@ -10,7 +10,7 @@ pub mod params {
     pub use crate::patterns::two_phase_commit::{Mistake, Variant};
 }
 
-/// The former location of the experiments, which [`Lesson`] now provides.
+/// The former location of the experiments, which `Lesson` now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
     use crate::lesson::Preset;

@@ -26,7 +26,7 @@ pub mod protocol {
     pub use crate::patterns::vector_clock::server::{Round, Server};
 }
 
-/// The former location of the experiments, which [`Lesson`] now provides.
+/// The former location of the experiments, which `Lesson` now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
     use crate::lesson::Preset;

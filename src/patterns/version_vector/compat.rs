@@ -35,7 +35,7 @@ pub mod protocol {
     pub use crate::patterns::version_vector::warehouse::{Node, Round, Warehouse};
 }
 
-/// The former location of the experiments, which [`Lesson`] now provides.
+/// The former location of the experiments, which `Lesson` now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
     use crate::lesson::Preset;

@@ -2,12 +2,9 @@
 //! the user can switch off. The protocol reports a line's id whenever it executes that line. The
 //! pseudocode itself is in `pseudocode.rs`.
 
-use super::guarantees::{
-    BASE_PACE, CRASH_RESTART, CRASHING, FRESH, HIGHEST, HOLDER, LATE, ONE, PAUSED, SLOW, TOKENS,
-    ticking, timed,
-};
-use super::text;
-use super::{Coordination, Lease, Mistake};
+use super::guarantees::{FRESH, HIGHEST, HOLDER, ONE, TOKENS};
+use super::model_checks::{BASE_PACE, CRASH_RESTART, CRASHING, LATE, PAUSED, SLOW, ticking, timed};
+use super::{Coordination, Lease, Mistake, text};
 use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Bounds, Rule, lines};
 use crate::patterns::kit::tables::{Rules, shortest};
@@ -50,6 +47,13 @@ lines! {
         TellStore = "tell-store",
         ShowOwnCopy = "show-own-copy",
         TakePrice = "take-price",
+    }
+}
+
+impl Lease {
+    /// Whether this pseudocode line is switched on.
+    pub(super) fn is_enabled(&self, line: Line) -> bool {
+        !switched_off(self).meets(line.into())
     }
 }
 

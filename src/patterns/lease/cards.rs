@@ -9,7 +9,7 @@ use super::history::LateWrite;
 use super::message::Timer;
 use super::roles::{FIRST_PRICE, Node};
 use super::store::Store;
-use super::text::card::{self as words, TokenHandling};
+use super::text::cards::{self as words, TokenHandling};
 use super::text::{node, price};
 use super::timing::Window;
 use super::trader::Trader;

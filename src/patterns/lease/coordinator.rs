@@ -12,7 +12,7 @@
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Why};
-use super::roles::Boot;
+use super::roles::{Boot, FIRST_TOKEN};
 use super::timing::Window;
 use super::{Keeping, Lease};
 use crate::sim::sorted::{SortedMap, SortedSet};
@@ -193,6 +193,15 @@ impl Lease {
                 io.arm(Timer::Waited, self.lease);
                 io.note(Note::Back { holder: None, waits: Some(self.lease) });
             }
+        }
+    }
+
+    /// Returns the token for the next grant, which is `highest` plus one. With the `GrowingToken`
+    /// rule off, every grant gets the same token as the first.
+    pub(super) fn token_after(&self, highest: u32, io: &mut Context<'_, Self>) -> u32 {
+        match io.line(Line::GrowingToken) {
+            true => next_token(highest),
+            false => highest.max(next_token(FIRST_TOKEN)),
         }
     }
 

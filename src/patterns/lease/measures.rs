@@ -1,11 +1,9 @@
-//! Computes the metrics of a run, and the values that formulas predict for them. Also defines a
-//! sweep, which measures the metrics across a range of lease durations.
+//! Computes the metrics of a run, and the values that formulas predict for them.
 
 use super::roles::Node;
 use super::timing::margin_us;
 use super::{Keeping, Lease, Mistake, Workload, text};
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
+use crate::lesson::{Metric, Run, Theory};
 use crate::sim::time::TRUE_RATE_PPM;
 
 /// Returns the metrics of a run.
@@ -71,21 +69,3 @@ pub(super) fn theory(lease: &Lease) -> Vec<Theory> {
         Theory { metric: "renewals_per_min", mean: rate, source: text::RATE_EXPECTED },
     ]
 }
-
-/// A sweep over the lease duration, which shows the benefit and the cost of a shorter lease.
-pub(super) const SWEEPS: &[Sweep] = &[Sweep {
-    name: "duration",
-    title: phrase_by_id("duration", text::SWEEPS).title,
-    watch: phrase_by_id("duration", text::SWEEPS).text,
-    claim: 7,
-    base: "workload=crash",
-    over: "lease",
-    values: &["1s", "2s", "5s", "10s", "20s", "60s"],
-    spacing: Spacing::Log,
-    lines: &[
-        Setting { name: "one coordinator", link: "" },
-        Setting { name: "three coordinators", link: "coordinator=replicated" },
-    ],
-    plots: &[Plot::of("unavailable_ms").logarithmic(), Plot::of("renewals_per_min").logarithmic()],
-    seeds: 100,
-}];

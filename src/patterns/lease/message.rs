@@ -1,7 +1,12 @@
-//! Defines the messages, timers, commands and notes of the lease protocol. A note is something that
-//! a node reports during a step. The text that learners see for these types is in `text.rs`.
+//! Defines the messages, timers and commands of the lease protocol, and the size of each message.
+//! Also re-exports the notes from `note.rs`. The text that learners see for these types is in
+//! `text/events.rs`.
 
-use crate::sim::{LocalTime, NodeId, OpId, Span};
+use super::{Lease, text};
+use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec, MessageRole};
+use crate::sim::{LocalTime, NodeId};
+
+pub use super::note::{Loss, Note, Tenure};
 
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -91,95 +96,76 @@ pub enum Why {
     Waiting,
 }
 
-/// The reason why a node stopped holding the lease.
-#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Loss {
-    /// The lease expired by the node's own clock.
-    Expired,
-    /// A renewal was rejected.
-    Refused,
-    /// The node released the lease.
-    Released,
-    /// The store has seen a higher token.
-    Fenced,
+impl Message {
+    /// Returns whether this message is drawn as a request, a question or an answer.
+    pub(super) fn role(&self) -> MessageRole {
+        match self {
+            Message::Acquire { .. }
+            | Message::Renew { .. }
+            | Message::Confirm { .. }
+            | Message::Release { .. }
+            | Message::Write { .. } => MessageRole::Request,
+            Message::Promise { .. }
+            | Message::Grant { .. }
+            | Message::Refuse { .. }
+            | Message::Free
+            | Message::Loaded { .. }
+            | Message::Wrote { .. }
+            | Message::Reject { .. }
+            | Message::Fetched { .. }
+            | Message::Price { .. } => MessageRole::Answer,
+            Message::Load { .. } | Message::Ask { .. } | Message::Fetch { .. } => {
+                MessageRole::Question
+            }
+        }
+    }
+
+    /// Returns the size in bytes: a 20-byte header (sender, receiver, kind and number), plus 8 per
+    /// price or time, 4 per token and 2 per node id.
+    pub(super) fn bytes(&self) -> u64 {
+        20 + match self {
+            Message::Acquire { .. }
+            | Message::Release { .. }
+            | Message::Free
+            | Message::Wrote { .. }
+            | Message::Ask { .. } => 0,
+            Message::Renew { .. }
+            | Message::Promise { .. }
+            | Message::Confirm { .. }
+            | Message::Load { .. }
+            | Message::Grant { until: None, .. } => 4,
+            Message::Grant { until: Some(_), .. }
+            | Message::Loaded { .. }
+            | Message::Write { .. } => 12,
+            Message::Reject { .. } | Message::Price { .. } => 8,
+            Message::Refuse { .. } | Message::Fetch { .. } => 2,
+            Message::Fetched { .. } => 10,
+        }
+    }
 }
 
-/// Whether a grant starts a lease or extends one.
-#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Tenure {
-    /// A new lease with a new token.
-    New,
-    /// An extension of the current lease.
-    Renewed,
-}
+impl Command {
+    /// Returns the commands that a user can give under these settings.
+    pub(super) fn specs(lease: &Lease) -> Vec<CommandSpec> {
+        const PRICE: &[ArgSpec] =
+            &[ArgSpec { label: text::PRICE, kind: ArgKind::Number(1, 1_000_000, 95) }];
+        const AT: &[ArgSpec] = &[ArgSpec { label: text::AT, kind: ArgKind::Node("node") }];
+        let spec = |verb, label, to, args| CommandSpec { verb, label, to, args };
+        let mut all =
+            vec![spec("update", text::SET, "node", PRICE), spec("read", text::BUY, "trader", AT)];
+        if lease.is_leased() {
+            all.insert(1, spec("release", text::RELEASE, "node", &[]));
+        }
+        all
+    }
 
-/// An observation that a node announces.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Note {
-    /// A node holds the lease, with `left` remaining on its own clock.
-    Holds { token: u32, tenure: Tenure, left: Span },
-    /// A grant arrived so late that the holder's time, counted from its request, was already over.
-    TooLate { request: u32 },
-    /// A node stopped holding the lease.
-    Lost { token: u32, why: Loss },
-    /// A node's request was rejected by too many coordinators to succeed.
-    Denied { why: Why },
-    /// A node sends a renewal.
-    Renewing { token: u32 },
-    /// A coordinator grants the lease.
-    Granted { to: NodeId, token: u32 },
-    /// A coordinator renews a node's lease.
-    Extended { to: NodeId, token: u32 },
-    /// With replicated coordinators only: a coordinator reserves the lease for a node that has no
-    /// token yet.
-    Promised { to: NodeId },
-    /// A coordinator rejects a request.
-    Refused { to: NodeId, why: Why },
-    /// The lease of a node has expired at a coordinator.
-    RanOut { of: NodeId },
-    /// A coordinator frees the lease after a release.
-    Freed { by: NodeId },
-    /// A coordinator restarted. `holder` is the holder that it found on disk, and `waits` is how
-    /// long it will grant nothing because it has no record.
-    Back { holder: Option<NodeId>, waits: Option<Span> },
-    /// A node checks its lease and starts an update.
-    Checked { op: OpId, price: i64, token: u32 },
-    /// A node starts an update without checking its lease. The token is 0 if it has none.
-    Unchecked { op: OpId, price: i64, token: u32 },
-    /// A node refuses an update because it does not hold the lease.
-    NotHolder { op: OpId, price: i64 },
-    /// A node was asked to release a lease that it does not hold.
-    NothingToRelease,
-    /// A node was asked to release its lease, and finishes its updates first.
-    Finishes,
-    /// A node drops a prepared write because it has lost the lease.
-    Dropped { op: OpId, price: i64 },
-    /// A node sends a write without checking its lease again.
-    Writing { op: OpId, price: i64, token: u32 },
-    /// Without leases: a node sets its own copy.
-    Changed { op: OpId, price: i64 },
-    /// The store has set the price.
-    Accepted { op: OpId, price: i64, token: u32 },
-    /// Without leases: the store has saved a price, which no node will read.
-    Stored { op: OpId, price: i64 },
-    /// The store rejects a write.
-    Rejected { op: OpId, price: i64, token: u32, highest: u32 },
-    /// The store has learned of a holder with this token.
-    Fenced { token: u32 },
-    /// A node knows that its write was accepted.
-    Updated { op: OpId, price: i64 },
-    /// A node knows that its write was rejected.
-    Failed { op: OpId, price: i64 },
-    /// A node gives up on a write without knowing its outcome.
-    Unknown { op: OpId, price: i64 },
-    /// A node answers a trader from its cached copy.
-    Shown { price: i64 },
-    /// A trader asks for the price.
-    Asked { op: OpId, at: NodeId },
-    /// A trader trades.
-    Traded { op: OpId, at: NodeId, price: i64 },
-    /// A trader gets no answer.
-    Unanswered { op: OpId },
-    /// In the crash workload: a node reports a fatal error, upon which the script crashes it.
-    Fails,
+    /// Parses a command from its verb and arguments.
+    pub(super) fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
+        match (verb, args) {
+            ("update", [Arg::Number(price)]) => Ok(Command::Update(*price)),
+            ("release", []) => Ok(Command::Release),
+            ("read", [Arg::Node(at)]) => Ok(Command::Read(*at)),
+            _ => Err(text::no_command(verb)),
+        }
+    }
 }

@@ -13,10 +13,9 @@ use super::{Coordination, Keeping, Lease, guarantees};
 use crate::patterns::kit::names::letter;
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::SortedMap;
-use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{
-    Clock, Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span,
-    Time, World,
+    Clock, Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Time,
+    World,
 };
 
 /// Node A. The `skew` and `offset` settings apply to this node's clock.
@@ -207,16 +206,6 @@ impl Protocol for Lease {
 }
 
 impl Lease {
-    /// Whether this pseudocode line is switched on.
-    pub(super) fn is_enabled(&self, line: Line) -> bool {
-        !switched_off(self).meets(line.into())
-    }
-
-    /// Whether nodes use leases, which is false for `coordination=none`.
-    pub(super) fn is_leased(&self) -> bool {
-        self.coordination == Coordination::Lease
-    }
-
     /// Returns the ids of the clients.
     pub fn clients(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.nodes).map(NodeId)
@@ -251,11 +240,6 @@ impl Lease {
         NodeId(self.store().0 + number)
     }
 
-    /// Returns the initial rate of Node A's clock, in parts per million.
-    pub fn skewed_rate_ppm(&self) -> u32 {
-        TRUE_RATE_PPM.saturating_add_signed(self.skew_ppm)
-    }
-
     /// Returns the copy of the price with which a node starts. With leases it has none. With
     /// `coordination=none` it has a durable copy, which it always trusts.
     fn initial_cache(&self) -> Option<CachedPrice> {
@@ -263,10 +247,5 @@ impl Lease {
             Coordination::None => Some(CachedPrice { price: FIRST_PRICE, update: 0 }),
             Coordination::Lease => None,
         }
-    }
-
-    /// Returns the timeout for a client's write and for a trader's read.
-    pub fn reply_timeout(&self) -> Span {
-        self.delay.times(50).max(Span::ms(200))
     }
 }

@@ -1,58 +1,25 @@
-//! The story that is told alongside a run, as short captions called story parts. This file defines
-//! the trigger of each part, the scripted interventions, and the questions for the learner.
+//! Defines the story that narrates a run, as short captions called story parts. This file decides
+//! which event triggers each part.
 //!
-//! A story part is triggered only by what happens in the run, not by the script, so it can narrate
-//! any run. The wording is in `text.rs`.
+//! A part depends only on what happens in the run, not on the script (`script.rs`), so it can
+//! narrate any run. The wording is in `text/story.rs`, and the answers to the questions are in
+//! `story_questions.rs`.
 
 use super::cards::harmful_write;
 use super::guarantees::holders;
-use super::message::{Command, Loss, Message, Note, Tenure, Why};
-use super::roles::{A, B};
+use super::message::{Loss, Message, Note, Tenure};
+use super::story_questions::{
+    b_is_up, b_price_answer, has_one_holder, old_token_answer, second_request_answer,
+    takeover_answer,
+};
 use super::text::{self, DeadlineRule, TokenPolicy};
-use super::{Lease, Line, Workload};
-use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
+use super::{Lease, Line};
+use crate::lesson::{Beat, Moment};
 use crate::patterns::kit::faults::{crashed, fault};
 use crate::patterns::kit::story::part;
-use crate::patterns::kit::tables::when;
-use crate::sim::{DeliveryStatus, Envelope, Fault, Intervention, NodeId, Outcome, Span, Time};
+use crate::sim::{DeliveryStatus, Envelope, Fault, NodeId, Outcome};
 
-type Now<'m> = Moment<'m, Lease>;
-
-/// Returns the scripted interventions, whose schedule scales with the lease duration. Node A sets
-/// the price and renews its lease, and traders read the price at Nodes A and B. Node B is asked to
-/// set the price. Then Node A crashes, and the next holder sets the price.
-///
-/// With `workload=crash`, the script only crashes Node A when it reports a fatal error.
-pub(super) fn script(lease: &Lease) -> Vec<Cue<Lease>> {
-    if lease.workload == Workload::Crash && lease.is_leased() {
-        let fails = |now: &Now| now.notes().any(|note| *note.1 == Note::Fails);
-        return vec![Cue::once(fails, Span(0), Intervention::Fault(Fault::Crash(A)))];
-    }
-    let at = |twentieths: u64, intervention| {
-        Cue::at(Time(lease.lease.0 * twentieths / 20), intervention)
-    };
-    let later = Span(lease.lease.0 / 10);
-    let update = |node, price| Intervention::Command(node, Command::Update(price));
-    let read = |trader, node| Intervention::Command(lease.trader_id(trader), Command::Read(node));
-    let mut script = vec![
-        at(4, update(A, 95)),
-        at(6, read(1, A)),
-        at(7, read(2, B)),
-        at(10, update(B, 97)),
-        at(20, Intervention::Fault(Fault::Crash(A))),
-        at(26, read(2, B)),
-    ];
-    let others = lease.clients().filter(|id| *id != A);
-    let takes_over = |id| move |now: &Now| new_holder(now).is_some_and(|(who, _)| who == id);
-    script.extend(others.map(|id| Cue::once(takes_over(id), later, update(id, 96))));
-    script.push(Cue::once(has_new_writer, later, read(1, B)));
-    script
-}
-
-/// Whether the store has just accepted a price from a node other than Node A.
-fn has_new_writer(now: &Now) -> bool {
-    now.notes().any(|(_, note)| matches!(note, Note::Accepted { op, .. } if op.at != A))
-}
+pub(super) type Now<'m> = Moment<'m, Lease>;
 
 /// Returns all story parts that can occur.
 pub(super) fn parts() -> Vec<Beat<Lease>> {
@@ -82,32 +49,8 @@ pub(super) fn parts() -> Vec<Beat<Lease>> {
     ]
 }
 
-/// Runs in which a question has a different answer than in the default story. Each link opens at
-/// the event where the question is asked.
-pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
-    when("holds", 1, "off=one-at-a-time&at=2"),
-    when("update", 1, "coordination=none&at=1"),
-    when("update", 2, "do=1.2s.crash.B&at=10"),
-    when("crash", 0, "off=wait-after-crash&do=5.1s.crash.L~5.15s.restart.L&at=27"),
-    when("crash", 2, "do=6s.restart.A&at=27"),
-    when(
-        "old-token",
-        0,
-        "latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~6s.update.B.96~8s.resume.A&\
-         at=24",
-    ),
-    when(
-        "old-token",
-        1,
-        "fencing=off&latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~6s.update.B.96~\
-         8s.resume.A&at=24",
-    ),
-];
-
-// Triggers and captions of the parts.
-
 /// Returns the node that has just acquired a new lease, with its token.
-fn new_holder(now: &Now) -> Option<(NodeId, u32)> {
+pub(super) fn new_holder(now: &Now) -> Option<(NodeId, u32)> {
     now.notes().find_map(|(who, note)| match note {
         Note::Holds { token, tenure: Tenure::New, .. } => Some((who, *token)),
         _ => None,
@@ -323,72 +266,6 @@ fn stale_trade(now: &Now) -> Option<String> {
     let first = trades.first.filter(|_| trades.stale == 1)?;
     let is_unfenced = !now.protocol.fencing && harmful_write(now.protocol, now.world).is_some();
     Some(text::stale_trade(first, trades.off) + if is_unfenced { text::UNFENCED } else { "" })
-}
-
-// Each question has a precondition for asking it, and a function that returns the correct answer
-// once the run shows it. An answer is an index into the question's options in `text.rs`.
-
-fn has_one_holder(now: &Now) -> bool {
-    holders(now.protocol, now.world).len() == 1
-}
-
-fn second_request_answer(now: &Now) -> Option<usize> {
-    const IT_IS_REJECTED: usize = 0;
-    const IT_GETS_THE_LEASE: usize = 1;
-    now.notes().find_map(|(_, note)| match note {
-        Note::Denied { why: Why::Held(_) } => Some(IT_IS_REJECTED),
-        // This answer reads "It gets the lease too", so it is correct only if there are now two
-        // holders. A node that gets the lease after the holder has lost it does not count.
-        Note::Holds { tenure: Tenure::New, .. } if !has_one_holder(now) => Some(IT_GETS_THE_LEASE),
-        _ => None,
-    })
-}
-
-fn b_is_up(now: &Now) -> bool {
-    now.world.is_up(B)
-}
-
-fn b_price_answer(now: &Now) -> Option<usize> {
-    const THE_NEW_PRICE: usize = 0;
-    const AN_OLDER_PRICE: usize = 1;
-    const NOTHING: usize = 2;
-    let current = now.world.history().price();
-    now.notes().find_map(|(_, note)| match note {
-        Note::Traded { at: B, price, .. } if *price == current => Some(THE_NEW_PRICE),
-        Note::Traded { at: B, .. } => Some(AN_OLDER_PRICE),
-        Note::Unanswered { op } => {
-            let ask = Message::Ask { number: op.number };
-            let asks_b = |it: &Envelope<Lease>| (it.name.from, it.name.to) == (op.at, B);
-            now.flights.iter().any(|it| asks_b(it) && it.message == ask).then_some(NOTHING)
-        }
-        _ => None,
-    })
-}
-
-fn takeover_answer(now: &Now) -> Option<usize> {
-    const AS_SOON_AS_IT_ASKS: usize = 0;
-    const WHEN_IT_HAS_EXPIRED: usize = 1;
-    const WHEN_THE_OLD_HOLDER_IS_BACK: usize = 2;
-    now.notes().find_map(|(_, note)| match note {
-        Note::Holds { tenure: Tenure::New, .. } => Some(AS_SOON_AS_IT_ASKS),
-        Note::RanOut { .. } => Some(WHEN_IT_HAS_EXPIRED),
-        Note::Granted { to, .. } if now.world.history().holders.was_last(*to) => {
-            Some(WHEN_THE_OLD_HOLDER_IS_BACK)
-        }
-        _ => None,
-    })
-}
-
-fn old_token_answer(now: &Now) -> Option<usize> {
-    const IT_REJECTS: usize = 0;
-    const IT_ACCEPTS: usize = 1;
-    now.notes().find_map(|(_, note)| match note {
-        Note::Rejected { .. } => Some(IT_REJECTS),
-        Note::Accepted { token, .. } => {
-            now.world.history().holders.newer_than(*token).map(|_| IT_ACCEPTS)
-        }
-        _ => None,
-    })
 }
 
 /// Returns a custom description for two kinds of step: a user command, and a trader's receipt of a

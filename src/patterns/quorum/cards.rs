@@ -7,7 +7,7 @@ use super::coordinator::{Op, Phase};
 use super::guarantees::required_versions;
 use super::record::{Copy, Version, letter};
 use super::replica::Clinic;
-use super::text::{self, card as words};
+use super::text::{self, cards as words};
 use super::{Line, Quorum};
 use crate::lesson::{Card, Durability, MessageRole, Outline, Row, Tone};
 use crate::sim::{NodeId, Status, World};

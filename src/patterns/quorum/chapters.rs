@@ -2,7 +2,7 @@
 //! how overlapping quorums prevent it. In the third, a read returns older data than the read before
 //! it.
 
-use super::scene::{
+use super::scene::cue::{
     CHOICES, NO_OVERLAP, NO_QUORUMS, NO_REPAIR, REPAIR, SETUP, TWO_WRITERS, WRITE_BACK,
 };
 use crate::draw::Color;

@@ -1,11 +1,11 @@
 //! The coordinator role, played by the clinic (node) that receives a client's request. The
-//! coordinator sends the request to the replicas, counts distinct replies, answers the client, and
-//! repairs stale copies.
+//! coordinator sends the request to the replicas, counts distinct replies, and answers the client.
+//! It also starts read repair (`read_repair.rs`) and hinted handoff (`hinted_handoff.rs`).
 
 use super::algorithm::Line;
 use super::message::{Message, Note, OpKind, Timer};
 use super::record::{Copy, Item, Version};
-use super::replica::{Clinic, FALLBACK_NODES};
+use super::replica::Clinic;
 use super::{Conflict, Contact, Handoff, Latency, Quorum};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, NodeId, OpId};
@@ -305,37 +305,12 @@ impl Quorum {
     }
 
     /// Returns the merge of all read replies.
-    fn newest(&self, op: &Op) -> Copy {
+    pub(super) fn newest(&self, op: &Op) -> Copy {
         let mut newest = Copy::default();
         for copy in op.heard.values() {
             newest.merge(copy, self.conflict);
         }
         newest
-    }
-
-    /// Read repair: sends the newest copy to every replica that replied with an older one.
-    ///
-    /// `late` is set when this call handles a reply that arrived after the quorum, and names its
-    /// sender. Normally only that sender is repaired, because the others have been repaired
-    /// already. If the late reply has something newer than all other replies, the others are
-    /// repaired again.
-    fn repair(&self, op: &Op, late: Option<NodeId>, io: &mut Context<'_, Self>) {
-        let newest = self.newest(op);
-        let late_is_newest = late.is_some_and(|late| {
-            let mut others = Copy::default();
-            for (_, copy) in op.heard.iter().filter(|(from, _)| **from != late) {
-                others.merge(copy, self.conflict);
-            }
-            others != newest
-        });
-        for (owner, had) in &op.heard {
-            let is_target = late_is_newest || late.is_none_or(|late| late == *owner);
-            if is_target && *had != newest && io.line(Line::ReadRepair) {
-                let (had, owner) = (had.clone(), *owner);
-                io.note(Note::Stale { owner, had, newest: newest.clone() });
-                io.send(owner, Message::Repair { copy: newest.clone() });
-            }
-        }
     }
 
     /// Handles an acknowledgment on behalf of the replica `owner`. Its sender, `last`, is that
@@ -404,26 +379,5 @@ impl Quorum {
         let (ask, had, sent) = (op.ask, op.counted, op.phase == Phase::Update);
         op.phase = Phase::Over;
         io.note(Note::Refused { op: id, ask, had, needs, sent });
-    }
-
-    /// Hinted handoff: creates a hint for each replica that has not acknowledged.
-    pub(super) fn hand_off(&self, clinic: &mut Clinic, number: u32, io: &mut Context<'_, Self>) {
-        let Some(op) = clinic.ops.get(&number) else { return };
-        let Some(copy) = op.copy.clone() else { return };
-        let id = OpId { at: io.me(), number };
-        let missing: Vec<NodeId> = op.asked.difference(&op.acks).copied().collect();
-        if !missing.is_empty() && !io.line(Line::KeepHint) {
-            return;
-        }
-        for (index, owner) in (0_u16..).zip(missing) {
-            match self.handoff {
-                Handoff::Off => {}
-                Handoff::Hints => self.keep_hint(clinic, owner, &copy, io),
-                Handoff::Sloppy => {
-                    let fallback = NodeId(self.n + index % FALLBACK_NODES);
-                    io.send(fallback, Message::Hint { op: id, copy: copy.clone(), owner });
-                }
-            }
-        }
     }
 }

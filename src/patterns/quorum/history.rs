@@ -1,15 +1,11 @@
 //! The ordered history of client requests and results, against which the guarantees are checked.
+//! The linearizability check is in `linearizability.rs`.
 
+use super::Conflict;
 use super::message::{Note, OpKind};
-use super::record::{Copy, INITIAL_VERSION, Version};
-use super::{Conflict, text};
-use crate::lesson::text::{not_linearizable, too_long};
-use crate::patterns::kit::history::{
-    DisplayOnly, MAX_CHECKED_OPS, SHORT, judged, non_linearizable_ops,
-};
-use crate::sim::linearizable::{Operation, Register, RegisterCall};
-use crate::sim::sorted::SortedMap;
-use crate::sim::sorted::sort_by_key;
+use super::record::{Copy, Version};
+use crate::patterns::kit::history::DisplayOnly;
+use crate::sim::sorted::{SortedMap, sort_by_key};
 use crate::sim::{NodeId, OpId, Span, Time};
 use std::rc::Rc;
 
@@ -47,7 +43,7 @@ pub struct Entry {
 /// The history of all operations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
-    entries: SortedMap<OpId, Rc<Entry>>,
+    pub(super) entries: SortedMap<OpId, Rc<Entry>>,
     /// The confirmed writes, in order of confirmation. Each has its version and the logical time at
     /// which it was confirmed.
     saved: Vec<(Version, u32)>,
@@ -59,17 +55,11 @@ pub struct History {
     /// The highest confirmed version.
     highest: Option<Version>,
     /// The operation that just ended. It is reset to `None` when the next invocation is recorded.
-    just_ended: Option<OpId>,
+    pub(super) just_ended: Option<OpId>,
     /// The replies to the most recently completed read. Cleared when the next request begins.
     last_replies: DisplayOnly<Vec<(NodeId, Copy)>>,
     clock: u32,
 }
-
-/// An operation in the form that the linearizability checker takes, with versions mapped to
-/// integers.
-type RegisterOp = Operation<RegisterCall<u32>, Option<u32>>;
-/// The integer that stands for the initial record in the linearizability checker's input.
-const INITIAL_VALUE_ID: u32 = 0;
 
 impl History {
     pub(super) fn record(&mut self, now: Time, node: NodeId, note: &Note) {
@@ -230,56 +220,6 @@ impl History {
         let before = self.saved.iter().take_while(|(_, saved)| *saved < position).count();
         self.confirmed().take(before).filter(later).filter_map(|write| write.version).collect()
     }
-
-    /// Checks that the history is linearizable. The error describes the smallest set of operations
-    /// that has no valid order. If the history is too large to check, this returns `Ok`, and
-    /// [`judged`](History::within_limits) reports the limit.
-    pub fn linearizable(&self) -> Result<(), String> {
-        // Skip the check unless an operation just completed, because an invocation cannot break
-        // linearizability. Also skip a history that is too long: its prefix was checked earlier.
-        if self.just_ended.is_none() || self.entries.len() > MAX_CHECKED_OPS {
-            return Ok(());
-        }
-        let (entries, ops) = self.operations();
-        let set = non_linearizable_ops(&Register { start: INITIAL_VALUE_ID }, &ops);
-        let descriptions: Vec<String> = set.iter().map(|at| entries[*at].describe()).collect();
-        if descriptions.is_empty() { Ok(()) } else { Err(not_linearizable(&descriptions)) }
-    }
-
-    /// Whether the whole history could be checked. The error names the limit that was reached.
-    pub fn within_limits(&self) -> Result<(), String> {
-        match self.entries.len() {
-            count if count <= SHORT => Ok(()),
-            count if count > MAX_CHECKED_OPS => Err(too_long(MAX_CHECKED_OPS)),
-            _ => judged(&Register { start: INITIAL_VALUE_ID }, &self.operations().1),
-        }
-    }
-
-    /// Returns the operations that matter for linearizability, sorted by invocation. The two lists
-    /// are parallel: the first has the history entries, and the second has the same operations as
-    /// input for the checker.
-    fn operations(&self) -> (Vec<&Entry>, Vec<RegisterOp>) {
-        let mut entries: Vec<&Entry> = self.entries.values().map(|entry| &**entry).collect();
-        sort_by_key(&mut entries, |entry| entry.began);
-        entries.retain(|entry| match (&entry.ended, entry.ask) {
-            // An unanswered read and a write that was never sent constrain nothing.
-            (None | Some((_, _, Outcome::Refused)), OpKind::Read) => false,
-            (Some((_, _, Outcome::Refused)), OpKind::Write) => entry.version.is_some(),
-            _ => true,
-        });
-        // Values may repeat, so identify a read's result by its set of versions. Intern the sets as
-        // integers, which compare quickly.
-        let mut interned = vec![vec![INITIAL_VERSION.id()]];
-        let mut intern = |versions: Vec<(u32, u16)>| {
-            let known = interned.iter().position(|intern| *intern == versions);
-            known.unwrap_or_else(|| {
-                interned.push(versions);
-                interned.len() - 1
-            }) as u32
-        };
-        let ops = entries.iter().map(|entry| entry.operation(&mut intern)).collect();
-        (entries, ops)
-    }
 }
 
 impl Entry {
@@ -292,34 +232,6 @@ impl Entry {
             }
             _ => false,
         }
-    }
-
-    fn operation(&self, intern: &mut impl FnMut(Vec<(u32, u16)>) -> u32) -> RegisterOp {
-        let call = match (self.ask, self.version) {
-            (OpKind::Write, Some(version)) => RegisterCall::Write(intern(vec![version.id()])),
-            // A write that has not been sent has no version, so no read can have seen it. Give it a
-            // value that no read returns.
-            (OpKind::Write, None) => RegisterCall::Write(u32::MAX),
-            (OpKind::Read, _) => RegisterCall::Read,
-        };
-        let returned = match &self.ended {
-            Some((position, _, Outcome::Saved)) => Some((*position, None)),
-            Some((position, _, Outcome::Answered { copy, .. })) => {
-                let versions = copy.items().iter().map(|item| item.version.id());
-                Some((*position, Some(intern(versions.collect()))))
-            }
-            Some((_, _, Outcome::Refused)) | None => None,
-        };
-        Operation { call, invoked: self.began, returned }
-    }
-
-    fn describe(&self) -> String {
-        let (returned, ended_at) = match &self.ended {
-            Some((_, at, Outcome::Saved)) => (None, Some(*at)),
-            Some((_, at, Outcome::Answered { copy, .. })) => (Some(copy), Some(*at)),
-            Some((_, _, Outcome::Refused)) | None => (None, None),
-        };
-        text::broken::operation(returned, self.version, self.began_at, ended_at)
     }
 
     /// Returns the latency, if the operation succeeded.

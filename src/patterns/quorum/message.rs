@@ -1,12 +1,16 @@
-//! Defines the messages, timers, commands and notes of a clinic (a node of the quorum store). A
-//! note is something that a clinic reports during a step. The text that learners see for these
-//! types is in `text.rs`.
+//! Defines the messages, timers and commands of the quorum protocol, and the size of each message.
+//! Also re-exports the notes from `note.rs`. The text that learners see for these types is in
+//! `text/events.rs`.
 
 use super::record::{Copy, Version};
+use super::text;
+use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec, MessageRole};
 use crate::sim::{NodeId, OpId};
 
 #[doc(hidden)]
 pub use super::compat::renamed::message::*;
+
+pub use super::note::Note;
 
 /// A message between clinics. `near` marks a message to or from the one replica that has short
 /// delays under `latency=wan`.
@@ -67,38 +71,52 @@ pub enum OpKind {
     Write,
 }
 
-/// An event that a clinic reports. `needs` is the number of replies that the operation requires.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Note {
-    /// A read begins.
-    Reading { op: OpId, needs: u16 },
-    /// A write begins by asking for the newest version (`write_back` only).
-    Asking { op: OpId, value: String, needs: u16 },
-    /// A write with this version is sent. `to` is the number of replicas that it goes to.
-    Writing { op: OpId, version: Version, value: String, to: u16, needs: u16 },
-    /// A read has reached its quorum and writes back before it returns.
-    WritingBack { op: OpId, copy: Copy, needs: u16 },
-    /// A write is confirmed; the acknowledgment from `last` completed the quorum.
-    Saved { op: OpId, version: Version, last: NodeId, needs: u16 },
-    /// A read returns `copy`. `newest` is the newest copy among its replies, and the reply from
-    /// `last` completed the quorum.
-    Answered {
-        op: OpId,
-        copy: Copy,
-        newest: Copy,
-        last: NodeId,
-        needs: u16,
-        /// The replies received so far, with their senders.
-        heard: Vec<(NodeId, Copy)>,
-    },
-    /// Timeout: an operation received only `had` replies. `sent` is true if it had already sent a
-    /// copy to the replicas, which may therefore have stored it.
-    Refused { op: OpId, ask: OpKind, had: u16, needs: u16, sent: bool },
-    /// Read repair found that the replica `owner` replied with the stale copy `had`. The
-    /// coordinator sends `newest` to that replica.
-    Stale { owner: NodeId, had: Copy, newest: Copy },
-    /// This node stores a hint for `owner`.
-    Hinted { owner: NodeId, version: Version },
-    /// The replica `owner` has acknowledged the delivery of its hint.
-    HandedOver { owner: NodeId, version: Version },
+impl Message {
+    /// Returns whether this message is drawn as a request, a question or an answer.
+    pub(super) fn role(&self) -> MessageRole {
+        match self {
+            Message::Write { .. }
+            | Message::Hint { .. }
+            | Message::Repair { .. }
+            | Message::Replay { .. } => MessageRole::Request,
+            Message::Ack { .. } | Message::Has { .. } | Message::Replayed { .. } => {
+                MessageRole::Answer
+            }
+            Message::Read { .. } | Message::Sync { .. } => MessageRole::Question,
+        }
+    }
+
+    /// Returns the size in bytes: a 24-byte header (sender, receiver, kind, operation) plus the
+    /// payload.
+    pub(super) fn bytes(&self) -> u64 {
+        24 + match self {
+            Message::Write { copy, .. }
+            | Message::Has { copy, .. }
+            | Message::Repair { copy }
+            | Message::Replay { copy }
+            | Message::Sync { copy, .. } => copy.bytes(),
+            Message::Hint { copy, .. } => copy.bytes() + 2,
+            Message::Ack { .. } | Message::Replayed { .. } => 6,
+            Message::Read { .. } => 0,
+        }
+    }
+}
+
+impl Command {
+    /// Returns the commands that a user can give.
+    pub(super) fn specs() -> Vec<CommandSpec> {
+        const VALUE: &[ArgSpec] =
+            &[ArgSpec { label: text::ALLERGY, kind: ArgKind::Word(text::ALLERGIES) }];
+        let spec = |verb, label, args| CommandSpec { verb, label, to: "clinic", args };
+        vec![spec("write", text::WRITE, VALUE), spec("read", text::READ, &[])]
+    }
+
+    /// Parses a command from its verb and arguments.
+    pub(super) fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
+        match (verb, args) {
+            ("write", [Arg::Word(value)]) => Ok(Command::Write(value.clone())),
+            ("read", []) => Ok(Command::Read),
+            _ => Err(text::no_command(verb)),
+        }
+    }
 }

@@ -1,147 +1,25 @@
-//! Defines the story that narrates a run of the quorum pattern. The script supplies the run's
-//! requests and faults. Each story part is a short text that appears when a certain event occurs.
-//! Some parts also ask the learner to predict what happens next.
+//! Defines the story that narrates a run, as short captions called story parts. This file decides
+//! which event triggers each part.
 //!
-//! A story part depends only on the events of the run, not on the script, so it can narrate any
-//! run. The wording of the parts is in `text.rs`.
+//! A part depends only on what happens in the run, not on the script (`script.rs`), so it can
+//! narrate any run. The wording is in `text/story.rs`, and the answers to the questions are in
+//! `story_questions.rs`.
 
 use super::history::Entry;
-use super::message::{Command, Message, Note, OpKind};
+use super::message::{Message, Note, OpKind};
 use super::record::{Copy, INITIAL_VERSION, Version};
+use super::story_questions::{caught_up, copies_differ, read_ended, some_are_down, write_ended};
 use super::text::{self, CrashLoss, MissReason};
-use super::{Conflict, Line, Quorum, Workload};
-use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
+use super::{Conflict, Line, Quorum};
+use crate::lesson::{Beat, Moment};
 use crate::patterns::kit::faults::{crashed, restarted};
 use crate::patterns::kit::story::part;
-use crate::patterns::kit::tables::when;
 use crate::sim::simulation::DeliveryStatus;
-use crate::sim::{
-    Fault, Intervention, MessageFault, NodeId, Outcome, Protocol, Span, Status, Time,
-};
+use crate::sim::{NodeId, Outcome, Protocol, Status};
 
 pub(super) type Now<'m> = Moment<'m, Quorum>;
 
-const A: NodeId = NodeId(0);
-
-/// Returns the scripted interventions of the selected workload.
-pub(super) fn script(quorum: &Quorum) -> Vec<Cue<Quorum>> {
-    match quorum.workload {
-        Workload::Scenario => scenario(quorum),
-        Workload::Probe => probe(quorum),
-        Workload::Busy => busy(quorum),
-        Workload::Empty => Vec::new(),
-    }
-}
-
-/// Returns the value for a scripted write. Values may repeat, since versions distinguish the
-/// copies.
-fn allergy(number: u64) -> &'static str {
-    const ALL: [&str; 7] =
-        ["penicillin", "latex", "peanuts", "aspirin", "pollen", "bee stings", "iodine"];
-    ALL[(number % 7) as usize]
-}
-
-fn write(at: NodeId, value: &str) -> Intervention<Quorum> {
-    Intervention::Command(at, Command::Write(value.to_string()))
-}
-
-fn read(at: NodeId) -> Intervention<Quorum> {
-    Intervention::Command(at, Command::Read)
-}
-
-/// The default scenario. One clinic is down and, with five or more clinics, another is slow. A
-/// write is confirmed without those clinics. Then the crashed clinic restarts, and other doctors
-/// read.
-fn scenario(quorum: &Quorum) -> Vec<Cue<Quorum>> {
-    let n = quorum.n;
-    let last = NodeId(n - 1);
-    let mut cues = Vec::new();
-    let slow = (n >= 5).then(|| NodeId(n - 2));
-    if let Some(to) = slow {
-        let delay = quorum.delay.times(12);
-        let is_slow_write = move |from, to_, message: &Message| {
-            (from, to_) == (A, to) && matches!(message, Message::Write { .. })
-        };
-        cues.push(Cue::sent(
-            is_slow_write,
-            MessageFault::Delay(delay),
-            text::slow_write(to, delay),
-        ));
-    }
-    if n >= 3 {
-        cues.push(Cue::at(Time(3_000), Intervention::Fault(Fault::Crash(last))));
-    }
-    cues.push(Cue::at(Time(6_000), write(A, "penicillin")));
-    if n >= 3 {
-        let restart = Intervention::Fault(Fault::Restart(last));
-        cues.push(Cue::once(ended(OpKind::Write, 1), Span::ms(2), restart));
-    }
-    let first = match (quorum.clients, slow) {
-        (1, _) => A,
-        (_, Some(slow)) => slow,
-        (_, None) => NodeId(1 % n),
-    };
-    cues.push(Cue::once(ended(OpKind::Write, 1), Span::ms(6), read(first)));
-    for doctor in 3..=quorum.clients {
-        let at = NodeId((doctor - 2) % n);
-        let earlier = usize::from(doctor - 2);
-        cues.push(Cue::once(ended(OpKind::Read, earlier), Span::ms(6), read(at)));
-    }
-    cues
-}
-
-/// The probe workload: sequential writes, then one read. The setting `after` is the time from the
-/// end of the last write to the start of the read. This is the experiment of Probabilistically
-/// Bounded Staleness (Bailis and others 2012).
-fn probe(quorum: &Quorum) -> Vec<Cue<Quorum>> {
-    let Quorum { writes, after, .. } = *quorum;
-    let reader = NodeId(1 % quorum.n);
-    let mut cues = vec![Cue::at(Time(0), write(A, allergy(0)))];
-    for number in 1..writes {
-        let earlier = number as usize;
-        let next = write(A, allergy(number.into()));
-        cues.push(Cue::once(ended(OpKind::Write, earlier), Span(0), next));
-    }
-    cues.push(Cue::once(ended(OpKind::Write, writes as usize), after, read(reader)));
-    cues
-}
-
-/// The busy workload. Each doctor alternates between writes and reads. With d as the mean message
-/// delay, she makes a request every 4d. Doctor k works at clinic k (modulo N), and makes each
-/// request d later than doctor k − 1.
-fn busy(quorum: &Quorum) -> Vec<Cue<Quorum>> {
-    const TURNS: u64 = 6;
-    let mut cues = Vec::new();
-    for turn in 0..TURNS {
-        for doctor in 0..u64::from(quorum.clients) {
-            let at = NodeId((doctor % u64::from(quorum.n)) as u16);
-            let time = Time(quorum.delay.0 * (turn * 4 + doctor) + 1_000);
-            let request = match (turn + doctor) % 2 {
-                0 => write(at, allergy(turn * u64::from(quorum.clients) + doctor)),
-                _ => read(at),
-            };
-            cues.push(Cue::at(time, request));
-        }
-    }
-    cues
-}
-
-/// Returns a trigger that fires once `count` operations of this kind have succeeded or failed.
-fn ended(kind: OpKind, count: usize) -> impl Fn(&Now) -> bool {
-    move |now| {
-        let has_ended = now.notes().any(|(_, note)| match note {
-            Note::Saved { .. } => kind == OpKind::Write,
-            Note::Answered { .. } => kind == OpKind::Read,
-            Note::Refused { ask: failed, .. } => kind == *failed,
-            _ => false,
-        });
-        let ended = || {
-            let entries = now.world.history().entries();
-            entries.filter(|(_, entry)| entry.ask == kind && entry.ended.is_some()).count()
-        };
-        has_ended && ended() >= count
-    }
-}
+pub(super) const A: NodeId = NodeId(0);
 
 /// Returns the story parts that can occur under these settings.
 pub(super) fn parts(quorum: &Quorum) -> Vec<Beat<Quorum>> {
@@ -296,13 +174,13 @@ fn copy_at(now: &Now, id: NodeId) -> Copy {
 }
 
 /// Whether a clinic has this version, or one that has replaced it.
-fn has_version(now: &Now, id: NodeId, version: Version) -> bool {
+pub(super) fn has_version(now: &Now, id: NodeId, version: Version) -> bool {
     copy_at(now, id).covers(version, now.protocol.conflict)
 }
 
 /// Whether the read that completed in this step saw every write confirmed before it began. Returns
 /// `None` if there is no such read or no such write.
-fn fresh(now: &Now) -> Option<bool> {
+pub(super) fn fresh(now: &Now) -> Option<bool> {
     now.notes().find(|(_, note)| matches!(note, Note::Answered { .. }))?;
     let history = now.world.history();
     let (_, entry, copy, _) = history.last_read()?;
@@ -376,75 +254,6 @@ fn converged(now: &Now) -> Option<String> {
     let same = now.protocol.replicas().all(|id| copy(id) == copy(A));
     let new = copy(A).newest() != INITIAL_VERSION;
     (same && new).then(|| text::converged(now.protocol.n, &copy(A)))
-}
-
-/// For each question, runs in which the correct answer differs from that of the default run. Each
-/// link opens at the moment of the question.
-pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
-    when("write", 1, "w=5&do=0.delay.A-E.1.40ms~20ms.restart.E&at=3"),
-    when("write", 2, "w=5&at=2"),
-    when("restart", 1, "anti_entropy=10ms&skip=5&at=23"),
-    when("restart", 2, "read_repair=off&skip=2~4~5&do=11ms.crash.E~21ms.restart.E&at=12"),
-    when("read", 1, "r=2&seed=2&at=12"),
-    when("read", 2, "r=5&do=24ms.crash.B&at=13"),
-];
-
-// The functions below give each question's precondition, and its correct answer as an index into
-// the options in `text.rs`.
-
-fn some_are_down(now: &Now) -> bool {
-    now.protocol.replicas().any(|id| now.world.slot(id).status == Status::Down)
-}
-
-/// Whether some copies are older than others.
-fn copies_differ(now: &Now) -> bool {
-    now.protocol.replicas().any(|id| now.world.node(id).copy != now.world.node(A).copy)
-}
-
-fn write_ended(now: &Now) -> Option<usize> {
-    const OTHERS_ARE_ENOUGH: usize = 0;
-    const IT_WAITS_FOR_EVERY_CLINIC: usize = 1;
-    const IT_FAILS: usize = 2;
-    now.notes().find_map(|(_, note)| match note {
-        Note::Saved { version, .. } => {
-            let waited = |id| now.world.is_up(id) && has_version(now, id, *version);
-            let all = now.protocol.replicas().all(waited);
-            Some(if all { IT_WAITS_FOR_EVERY_CLINIC } else { OTHERS_ARE_ENOUGH })
-        }
-        Note::Refused { ask: OpKind::Write, .. } => Some(IT_FAILS),
-        _ => None,
-    })
-}
-
-/// Answers the question of how the stale clinics catch up. There are three answers: they are still
-/// stale when a read begins, a hint or anti-entropy updates them, or the write itself arrives late.
-fn caught_up(now: &Now) -> Option<usize> {
-    const NOT_BEFORE_A_READ: usize = 0;
-    const UNPROMPTED: usize = 1;
-    const LATE: usize = 2;
-    if copies_differ(now) {
-        let reads = now.notes().any(|(_, note)| matches!(note, Note::Reading { .. }));
-        return reads.then_some(NOT_BEFORE_A_READ);
-    }
-    match now.arrived()? {
-        (_, _, Message::Replay { .. } | Message::Sync { .. }) => Some(UNPROMPTED),
-        (_, to, Message::Write { copy, .. }) => (now.world.node(to).copy == *copy).then_some(LATE),
-        _ => None,
-    }
-}
-
-fn read_ended(now: &Now) -> Option<usize> {
-    const THE_LATEST: usize = 0;
-    const AN_OLD_VERSION: usize = 1;
-    const AN_ERROR: usize = 2;
-    now.notes().find_map(|(_, note)| match note {
-        // `fresh` is `None` if no write had been confirmed. Such a read cannot be stale, so it
-        // counts as showing the latest version.
-        Note::Answered { .. } if fresh(now) == Some(false) => Some(AN_OLD_VERSION),
-        Note::Answered { .. } => Some(THE_LATEST),
-        Note::Refused { ask: OpKind::Read, .. } => Some(AN_ERROR),
-        _ => None,
-    })
 }
 
 /// Returns a custom caption for two kinds of step: a doctor's request, and a clinic's message to

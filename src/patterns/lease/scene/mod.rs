@@ -3,6 +3,7 @@
 //! price. At the bottom is the store, which keeps the price. A gate in front of the store stands
 //! for its check of each write's fencing token.
 
+mod bill;
 mod callout;
 mod coordinator;
 pub(super) mod cue;
@@ -11,17 +12,19 @@ mod labels;
 mod layout;
 mod messages;
 mod node;
+mod poster;
 mod remarks;
+mod status_line;
 mod store;
+mod summary;
 mod terms;
 #[cfg(test)]
 mod tests;
 mod timeline;
 mod trader;
 mod trades;
-mod verdict;
 
-pub(super) use trader::poster;
+pub(super) use poster::poster;
 
 use super::Lease;
 use super::cards::harmful_write;
@@ -75,9 +78,9 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
     scene.items.extend(store::items(&ctx));
     scene.items.extend((1..=2).flat_map(|number| trader::items(&ctx, number)));
     scene.items.extend(timeline::item(&ctx));
-    scene.items.extend(trader::bill(&ctx).or_else(|| callout::item(&ctx)));
-    scene.summary = verdict::summary(&ctx);
-    scene.verdict = Some(verdict::verdict(&ctx));
+    scene.items.extend(bill::bill(&ctx).or_else(|| callout::item(&ctx)));
+    scene.summary = summary::summary(&ctx);
+    scene.verdict = Some(status_line::verdict(&ctx));
     scene
 }
 

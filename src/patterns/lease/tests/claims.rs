@@ -7,7 +7,7 @@ use crate::patterns::lease::Lease;
 use crate::patterns::lease::guarantees::{FRESH, HIGHEST, ONE, ORDER, TAKEOVER};
 use crate::patterns::lease::message::{Note, Tenure};
 use crate::patterns::lease::roles::{A, B};
-use crate::patterns::lease::text::{self, broken, card};
+use crate::patterns::lease::text::{self, broken, cards};
 use crate::patterns::testing::wording::common_suffix;
 use crate::patterns::testing::{
     assert_holds, assert_no_violations, assert_violated, metric, moments, promised, property_status,
@@ -206,9 +206,9 @@ fn claim_11_the_holder_stops_first() {
     assert_eq!(first!(observed, "A", Note::NotHolder { price: 95, .. }), 4_000_000);
     assert_eq!(first!(observed, "L", Note::RanOut { of: A }), 5_020_000);
     assert_eq!(first!(observed, "B", Note::Holds { token: 34, .. }), 5_080_000);
-    assert_eq!(bars(&observed, "A"), [(card::holds(33), 40_000, 3_300_000)]);
+    assert_eq!(bars(&observed, "A"), [(cards::holds(33), 40_000, 3_300_000)]);
     let kept = bars(&observed, "L").swap_remove(0);
-    assert_eq!(kept, (card::reserved_for(A, Some(33)), 20_000, 5_020_000));
+    assert_eq!(kept, (cards::reserved_for(A, Some(33)), 20_000, 5_020_000));
     assert_no_violations(&observed);
 }
 

@@ -7,7 +7,7 @@
 use super::{observe, run};
 use crate::lesson::{AnyLesson, Entry, Lesson};
 use crate::patterns::lease::message::{Note, Tenure};
-use crate::patterns::lease::{Lease, text};
+use crate::patterns::lease::{Lease, about, text};
 use crate::patterns::testing::support::{link, stories};
 use std::collections::BTreeSet;
 
@@ -58,7 +58,7 @@ fn every_part_occurs_in_some_run_and_no_text_is_too_long() {
             check(what, phrase.text, text);
         }
     }
-    check("the card", text::IDEA, 240);
+    check("the card", about::ABOUT.idea, 240);
     let lease = Entry::<Lease>::new();
     let mut occurred = BTreeSet::new();
     for link in
@@ -125,7 +125,7 @@ fn the_store_card_reflects_the_token_policy() {
     let highest = |query: &str, at: u32| {
         let observed = observe(&format!("latency=constant&skip=all&{query}"));
         let card = observed.stage().cards(at.min(observed.last())).swap_remove(3);
-        let row = card.rows.into_iter().find(|row| row.name == text::card::HIGHEST);
+        let row = card.rows.into_iter().find(|row| row.name == text::cards::HIGHEST);
         row.expect("the store tells it").value
     };
     assert_eq!(highest("do=1s.update.A.95", u32::MAX), "33, rejects lower ones");

@@ -1,7 +1,8 @@
 //! Draws a clinic as a building, with its copy of the patient's chart on a clipboard.
 
+use super::cue::NO_QUORUMS;
 use super::labels::{self, first_fitting};
-use super::{NO_QUORUMS, READ, SceneContext, WRITE};
+use super::{READ, SceneContext, WRITE};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
 use crate::patterns::quorum::record::{Copy, clinic as name, letter};

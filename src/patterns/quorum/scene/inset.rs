@@ -3,9 +3,10 @@
 //! each clinic that is in both the write quorum and a read quorum.
 
 use super::clinic::is_current;
+use super::cue::{NO_OVERLAP, NO_QUORUMS};
 use super::labels::{self, first_fitting};
 use super::requests::Request;
-use super::{NO_OVERLAP, NO_QUORUMS, READ, SceneContext, WRITE, repair};
+use super::{READ, SceneContext, WRITE, repair};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::patterns::quorum::Quorum;

@@ -2,8 +2,9 @@
 //! the most recent request, from its coordinator to the clinics.
 
 use super::clinic::is_current;
+use super::cue::{NO_QUORUMS, NO_REPAIR};
 use super::labels::{allergies, capitalized, contents, short_version, version};
-use super::{NO_QUORUMS, NO_REPAIR, SceneContext, WRITE, color};
+use super::{SceneContext, WRITE, color};
 use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene, Track};
 use crate::lesson::SentMessage;
 use crate::patterns::quorum::Quorum;

@@ -4,49 +4,37 @@
 //! The left coordinator shows the latest write, in purple. The right one shows the latest read, in
 //! teal.
 
-mod quorum_sizes;
-mod labels;
 mod clinic;
+mod concurrent_writes;
+mod coordinator;
+pub(super) mod cue;
 mod doctor;
 mod inset;
+mod labels;
 mod layout;
 mod messages;
 mod poster;
-mod write_back;
+mod quorum_sizes;
 mod repair;
 mod requests;
-mod concurrent_writes;
 mod rules_panel;
+mod status_line;
+mod summary;
 #[cfg(test)]
 mod tests;
+mod write_back;
 
 use super::Quorum;
 use super::message::OpKind;
-use super::record::{Copy, clinic};
-use crate::draw::{Color, Room, Scene, things};
+use super::record::Copy;
+use crate::draw::{Color, Room, Scene};
 use crate::lesson::Shot;
 use crate::sim::NodeId;
+use cue::{NO_QUORUMS, REPAIR, SETUP, TWO_WRITERS, WRITE_BACK};
 use layout::Layout;
 pub(super) use poster::poster;
 use requests::Requests;
 use write_back::WriteBack;
-
-/// Cue: show no quorums, because the story has not introduced them yet.
-pub(super) const NO_QUORUMS: &str = "no-quorums";
-/// Cue: do not mark the overlap of the read and write quorums yet.
-pub(super) const NO_OVERLAP: &str = "no-overlap";
-/// Cue: show the panel that states the chapter's rules, such as how many ACKs a write needs.
-pub(super) const SETUP: &str = "setup";
-/// Cue: do not show read repair yet.
-pub(super) const NO_REPAIR: &str = "no-repair";
-/// Cue: show the paths of read repair in place of the messages.
-pub(super) const REPAIR: &str = "repair";
-/// Cue: show the last two reads as they would have gone with write-back.
-pub(super) const WRITE_BACK: &str = "write-back";
-/// Cue: compare three choices of W and R, in place of the messages.
-pub(super) const CHOICES: &str = "choices";
-/// Cue: show an example of two concurrent writes, in place of the run's requests.
-pub(super) const TWO_WRITERS: &str = "two-writers";
 
 const WRITE: Color = Color::Id(0);
 const READ: Color = Color::Id(1);
@@ -105,17 +93,8 @@ pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Opti
     scene.items.extend(inset::items(&ctx));
     scene.items.extend(shot.has_cue(SETUP).then(|| rules_panel::rules(&ctx)));
     scene.summary = ctx.summary();
-    scene.verdict = (!shot.has_cue(NO_QUORUMS)).then(|| verdict(lesson));
+    scene.verdict = (!shot.has_cue(NO_QUORUMS)).then(|| status_line::verdict(lesson));
     Some(scene)
-}
-
-fn verdict(lesson: &Quorum) -> (String, Color) {
-    let Quorum { r, w, n, .. } = lesson;
-    if lesson.quorums_overlap() {
-        (format!("{r} + {w} > {n}: quorums overlap"), Color::Answer)
-    } else {
-        (format!("{r} + {w} ≤ {n}: a read can miss a write"), Color::Bad)
-    }
 }
 
 impl SceneContext<'_> {
@@ -141,22 +120,5 @@ impl SceneContext<'_> {
         self.written_back(id)
             .or(self.later_write.as_ref())
             .unwrap_or(&self.shot.world.node(id).copy)
-    }
-
-    fn summary(&self) -> String {
-        let state = |id: NodeId| {
-            let chart = labels::contents(self.copy(id));
-            let outage = things::outage(self.shot.status(id));
-            format!("{}: {}.", clinic(id), outage.map_or(chart, |(word, ..)| word.to_string()))
-        };
-        let says = |(side, name): (OpKind, &str)| {
-            Some(format!(
-                "{name} says: {}",
-                doctor::speech(self, side)?.wordings[0].replace('\n', " ")
-            ))
-        };
-        let doctors = [(OpKind::Write, "Doctor 1"), (OpKind::Read, "Doctor 2")].into_iter();
-        let sentences = self.lesson.replicas().map(state).chain(doctors.filter_map(says));
-        sentences.collect::<Vec<_>>().join(" ")
     }
 }

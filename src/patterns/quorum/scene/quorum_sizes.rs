@@ -1,8 +1,9 @@
 //! Draws a panel that compares three choices of read and write quorum sizes. While the panel is
 //! shown, the scene draws no messages.
 
+use super::SceneContext;
+use super::cue::CHOICES;
 use super::labels::first_fitting;
-use super::{CHOICES, SceneContext};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign};
 

@@ -4,8 +4,9 @@
 //! Also looks up the replies that came too late to count toward the quorum, so that the scene can
 //! show them.
 
+use super::cue::REPAIR;
 use super::requests::Request;
-use super::{READ, REPAIR, SceneContext};
+use super::{READ, SceneContext};
 use crate::draw::{Scene, Shape, things};
 use crate::patterns::quorum::message::{Message, OpKind};
 use crate::patterns::quorum::record::Copy;

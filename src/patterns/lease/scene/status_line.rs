@@ -1,15 +1,15 @@
-//! Writes two texts for the scene: a one-line verdict, and a summary for screen readers. The
-//! verdict names a current problem, such as a trade at an outdated price. If there is no problem,
-//! it gives the safety margin. That is the time between the holder's stop and the lease's expiry.
+//! Writes the status line, the live verdict above the scene. It names a current problem, such as a
+//! trade at an outdated price. If there is no problem, it gives the safety margin. That is the time
+//! between the holder's stop and the lease's expiry.
 
+use super::SceneContext;
 use super::labels::{amount, seconds};
-use super::{SceneContext, coordinator};
-use crate::draw::{Color, things};
+use crate::draw::Color;
 use crate::patterns::lease::algorithm::Line;
 use crate::patterns::lease::text::{node, price, role};
 use crate::patterns::lease::timing::margin_us;
 use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{NodeId, Span, Status};
+use crate::sim::{NodeId, Span};
 
 /// Returns the verdict and its color. It names any current problem, such as an outdated trade or
 /// two holders. If there is none, it gives the safety margin at the current clock speeds.
@@ -52,37 +52,4 @@ pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
         0 => ("No safety margin".to_string(), Color::Warn),
         1.. => (format!("Holder stops {length} early"), Color::Answer),
     }
-}
-
-pub(super) fn summary(ctx: &SceneContext<'_>) -> String {
-    let (lease, trace) = (ctx.lease, ctx.shot.trace);
-    let mut sentences = Vec::new();
-    for id in (0..=lease.trader_id(2).0).map(NodeId) {
-        let outage = things::outage(ctx.shot.status(id));
-        sentences.extend(outage.map(|(word, ..)| format!("{} has {word}.", trace.name(id))));
-    }
-    for id in lease.clients().filter(|id| ctx.shot.status(*id) != Status::Down) {
-        let client = ctx.client(id);
-        if let Some(held) = client.holding.filter(|_| ctx.holders.contains(&id)) {
-            sentences.push(format!("{} holds the lease with token {}.", node(id), held.token));
-        } else if let Some(copy) = client.copied.filter(|_| !lease.is_leased()) {
-            sentences.push(format!("{} shows {}.", node(id), price(copy.price)));
-        }
-    }
-    if let Some(id) = lease.coordinator_ids().next().filter(|_| ctx.holders.is_empty()) {
-        let record = &coordinator::record_view(ctx, id).wordings[0];
-        sentences.push(format!("No node uses the lease. {}: {record}.", trace.name(id)));
-    }
-    sentences.push(format!("The store has {}.", price(ctx.store().price)));
-    if let Some(late) = ctx.late_write {
-        let (writer, replaced) = (node(late.by), price(late.replaced));
-        sentences.push(format!("{writer} overwrote {replaced} without a valid lease."));
-    }
-    for (number, trade) in (1..).zip(ctx.trades) {
-        sentences.extend(trade.map(|trade| {
-            let remark = if trade.is_stale() { ", an outdated price" } else { "" };
-            format!("{} paid {}{remark}.", role::trader(number), price(trade.paid))
-        }));
-    }
-    sentences.join(" ")
 }

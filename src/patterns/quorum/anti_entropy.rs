@@ -1,0 +1,26 @@
+//! Anti-entropy: each replica periodically sends its copy to a random other one, so that the copies
+//! converge without any reads. The receiver handles `Sync` in `replica.rs`.
+
+use super::Quorum;
+use super::algorithm::Line;
+use super::message::{Message, Timer};
+use super::replica::Clinic;
+use crate::sim::{Context, NodeId, Span};
+
+impl Quorum {
+    pub(super) fn arm_anti_entropy(&self, io: &mut Context<'_, Self>) {
+        if let (Some(period), true) = (self.anti_entropy, self.is_replica(io.me())) {
+            io.arm_between(Timer::AntiEntropy, Span(period.0 / 2), Span(period.0 * 3 / 2));
+        }
+    }
+
+    /// Anti-entropy: pushes this copy to a random clinic, which replies with its own if it differs.
+    pub(super) fn run_anti_entropy(&self, clinic: &Clinic, io: &mut Context<'_, Self>) {
+        if io.line(Line::Compare) && self.n > 1 {
+            let other = io.roll(u32::from(self.n) - 1) as u16;
+            let other = NodeId(if other < io.me().0 { other } else { other + 1 });
+            io.send(other, Message::Sync { copy: clinic.copy.clone(), answer: false });
+        }
+        self.arm_anti_entropy(io);
+    }
+}

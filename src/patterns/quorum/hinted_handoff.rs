@@ -1,0 +1,81 @@
+//! Hinted handoff: keeps a write for a replica that has not acknowledged it, and delivers it later.
+//! The kept write is called a hint. With a sloppy quorum, a fallback node keeps the hint instead of
+//! the coordinator.
+
+use super::algorithm::Line;
+use super::message::{Message, Note, Timer};
+use super::record::{Copy, Version};
+use super::replica::{Clinic, FALLBACK_NODES};
+use super::{Handoff, Quorum};
+use crate::sim::{Context, NodeId, OpId, Span};
+
+impl Quorum {
+    /// The delay before hints are created, and the interval between attempts to deliver them.
+    pub fn hint_interval(&self) -> Span {
+        Span(self.timeout.0 / 4)
+    }
+
+    /// Hinted handoff: creates a hint for each replica that has not acknowledged.
+    pub(super) fn hand_off(&self, clinic: &mut Clinic, number: u32, io: &mut Context<'_, Self>) {
+        let Some(op) = clinic.ops.get(&number) else { return };
+        let Some(copy) = op.copy.clone() else { return };
+        let id = OpId { at: io.me(), number };
+        let missing: Vec<NodeId> = op.asked.difference(&op.acks).copied().collect();
+        if !missing.is_empty() && !io.line(Line::KeepHint) {
+            return;
+        }
+        for (index, owner) in (0_u16..).zip(missing) {
+            match self.handoff {
+                Handoff::Off => {}
+                Handoff::Hints => self.keep_hint(clinic, owner, &copy, io),
+                Handoff::Sloppy => {
+                    let fallback = NodeId(self.n + index % FALLBACK_NODES);
+                    io.send(fallback, Message::Hint { op: id, copy: copy.clone(), owner });
+                }
+            }
+        }
+    }
+
+    /// Stores a hint for `owner` and starts periodic attempts to deliver it.
+    pub(super) fn keep_hint(
+        &self,
+        clinic: &mut Clinic,
+        owner: NodeId,
+        copy: &Copy,
+        io: &mut Context<'_, Self>,
+    ) {
+        if clinic.hints.is_empty() {
+            io.arm(Timer::Replay, self.hint_interval());
+        }
+        let hint = clinic.hints.entry(owner).or_insert_with(|| copy.clone());
+        hint.merge(copy, self.conflict);
+        io.note(Note::Hinted { owner, version: copy.newest() });
+    }
+
+    pub(super) fn deliver_hints(&self, clinic: &Clinic, io: &mut Context<'_, Self>) {
+        io.line(Line::KeepHint);
+        for (owner, copy) in &clinic.hints {
+            io.send(*owner, Message::Replay { copy: copy.clone() });
+        }
+        if !clinic.hints.is_empty() {
+            io.arm(Timer::Replay, self.hint_interval());
+        }
+    }
+
+    pub(super) fn on_hint_ack(
+        &self,
+        clinic: &mut Clinic,
+        owner: NodeId,
+        version: Version,
+        io: &mut Context<'_, Self>,
+    ) {
+        let done = clinic.hints.get(&owner).is_some_and(|hint| hint.newest() == version);
+        if done {
+            clinic.hints.remove(&owner);
+            io.note(Note::HandedOver { owner, version });
+        }
+        if clinic.hints.is_empty() {
+            io.disarm(Timer::Replay);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+//! Defines the notes, which are facts that a node reports during a step. The text that learners see
+//! for them is in `text/events.rs`.
+
+use super::message::OpKind;
+use super::record::{Copy, Version};
+use crate::lesson::Milestone;
+use crate::sim::{NodeId, OpId};
+
+/// An event that a clinic reports. `needs` is the number of replies that the operation requires.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Note {
+    /// A read begins.
+    Reading { op: OpId, needs: u16 },
+    /// A write begins by asking for the newest version (`write_back` only).
+    Asking { op: OpId, value: String, needs: u16 },
+    /// A write with this version is sent. `to` is the number of replicas that it goes to.
+    Writing { op: OpId, version: Version, value: String, to: u16, needs: u16 },
+    /// A read has reached its quorum and writes back before it returns.
+    WritingBack { op: OpId, copy: Copy, needs: u16 },
+    /// A write is confirmed; the acknowledgment from `last` completed the quorum.
+    Saved { op: OpId, version: Version, last: NodeId, needs: u16 },
+    /// A read returns `copy`. `newest` is the newest copy among its replies, and the reply from
+    /// `last` completed the quorum.
+    Answered {
+        op: OpId,
+        copy: Copy,
+        newest: Copy,
+        last: NodeId,
+        needs: u16,
+        /// The replies received so far, with their senders.
+        heard: Vec<(NodeId, Copy)>,
+    },
+    /// Timeout: an operation received only `had` replies. `sent` is true if it had already sent a
+    /// copy to the replicas, which may therefore have stored it.
+    Refused { op: OpId, ask: OpKind, had: u16, needs: u16, sent: bool },
+    /// Read repair found that the replica `owner` replied with the stale copy `had`. The
+    /// coordinator sends `newest` to that replica.
+    Stale { owner: NodeId, had: Copy, newest: Copy },
+    /// This node stores a hint for `owner`.
+    Hinted { owner: NodeId, version: Version },
+    /// The replica `owner` has acknowledged the delivery of its hint.
+    HandedOver { owner: NodeId, version: Version },
+}
+
+impl Note {
+    /// Returns the operation that this note begins or completes.
+    pub(super) fn milestone(&self) -> Option<Milestone> {
+        match self {
+            Note::Reading { op, .. } | Note::Asking { op, .. } | Note::Writing { op, .. } => {
+                Some(Milestone::Begins(*op))
+            }
+            Note::Saved { op, .. } | Note::Answered { op, .. } => Some(Milestone::Completes(*op)),
+            _ => None,
+        }
+    }
+
+    /// Returns the stable id of the fact that this note reports.
+    pub(super) fn fact(&self) -> &'static str {
+        match self {
+            Note::Reading { .. } => "reads",
+            Note::Asking { .. } => "asks-first",
+            Note::Writing { .. } => "writes",
+            Note::WritingBack { .. } => "writes-back",
+            Note::Saved { .. } => "confirmed",
+            Note::Answered { .. } => "answered",
+            Note::Refused { ask: OpKind::Read, .. } => "read-fails",
+            Note::Refused { ask: OpKind::Write, .. } => "write-fails",
+            Note::Stale { .. } => "repairs",
+            Note::Hinted { .. } => "keeps-hint",
+            Note::HandedOver { .. } => "hint-delivered",
+        }
+    }
+}

@@ -1,0 +1,35 @@
+//! Read repair: the coordinator of a read updates the stale copies that the replies revealed.
+
+use super::Quorum;
+use super::algorithm::Line;
+use super::coordinator::Op;
+use super::message::{Message, Note};
+use super::record::Copy;
+use crate::sim::{Context, NodeId};
+
+impl Quorum {
+    /// Read repair: sends the newest copy to every replica that replied with an older one.
+    ///
+    /// `late` is set when this call handles a reply that arrived after the quorum, and names its
+    /// sender. Normally only that sender is repaired, because the others have been repaired
+    /// already. If the late reply has something newer than all other replies, the others are
+    /// repaired again.
+    pub(super) fn repair(&self, op: &Op, late: Option<NodeId>, io: &mut Context<'_, Self>) {
+        let newest = self.newest(op);
+        let late_is_newest = late.is_some_and(|late| {
+            let mut others = Copy::default();
+            for (_, copy) in op.heard.iter().filter(|(from, _)| **from != late) {
+                others.merge(copy, self.conflict);
+            }
+            others != newest
+        });
+        for (owner, had) in &op.heard {
+            let is_target = late_is_newest || late.is_none_or(|late| late == *owner);
+            if is_target && *had != newest && io.line(Line::ReadRepair) {
+                let (had, owner) = (had.clone(), *owner);
+                io.note(Note::Stale { owner, had, newest: newest.clone() });
+                io.send(owner, Message::Repair { copy: newest.clone() });
+            }
+        }
+    }
+}

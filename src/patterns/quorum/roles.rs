@@ -1,0 +1,110 @@
+//! Creates the clinics and dispatches each input to the handler for its role: replica or
+//! coordinator. This implements `Protocol`, which connects the pattern to the simulator.
+
+use super::algorithm::{Line, switched_off};
+use super::history::History;
+use super::message::{Command, Message, Note, Timer};
+use super::record::{Copy, clinic, letter};
+use super::replica::{Clinic, FALLBACK_NODES};
+use super::{Handoff, Quorum, guarantees, symmetry};
+use crate::sim::fingerprint::fingerprint;
+use crate::sim::{
+    Context, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Symmetry, Time, World,
+};
+
+impl Protocol for Quorum {
+    type Node = Clinic;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Command;
+    type Note = Note;
+    type History = History;
+
+    fn cast(&self) -> Vec<Role> {
+        let fallbacks = if self.handoff == Handoff::Sloppy { FALLBACK_NODES } else { 0 };
+        let role = |at: u16| Role {
+            code: letter(at).to_string(),
+            name: clinic(NodeId(at)),
+            kind: if at < self.n { "clinic" } else { "stand-in" },
+        };
+        (0..self.n + fallbacks).map(role).collect()
+    }
+
+    fn boot(&self, _me: NodeId, before: Option<&Clinic>) -> Clinic {
+        let Some(before) = before else { return Clinic::default() };
+        let copy = match self.is_enabled(Line::SaveFirst) {
+            true => before.copy.clone(),
+            false => Copy::default(),
+        };
+        let Clinic { issued, stamped, numbered, .. } = *before;
+        Clinic { copy, issued, stamped, numbered, ..Clinic::default() }
+    }
+
+    fn fingerprint(node: &Clinic) -> u64 {
+        fingerprint(node)
+    }
+
+    fn switched_off(&self) -> Lines {
+        switched_off(self)
+    }
+
+    fn step(&self, clinic: &mut Clinic, input: Input<Self>, io: &mut Context<'_, Self>) {
+        match input {
+            Input::Boot => self.arm_anti_entropy(io),
+            Input::Command(Command::Read) => self.begin_read(clinic, io),
+            Input::Command(Command::Write(value)) => self.begin_write(clinic, value, io),
+            Input::Message { from, message } => self.receive(clinic, from, message, io),
+            Input::Timer(Timer::Deadline(number)) => self.give_up(clinic, number, io),
+            Input::Timer(Timer::Handoff(number)) => self.hand_off(clinic, number, io),
+            Input::Timer(Timer::Replay) => self.deliver_hints(clinic, io),
+            Input::Timer(Timer::AntiEntropy) => self.run_anti_entropy(clinic, io),
+            Input::Forced(_) => {}
+        }
+    }
+
+    fn remember(history: &mut History, now: Time, node: NodeId, note: &Note) {
+        history.record(now, node, note);
+    }
+
+    /// Whether timestamps order versions. This is false with siblings, which are ordered by causal
+    /// history. It is also false with write-back: a writer first learns every confirmed version
+    /// from a read quorum, so counters are enough and clock skew has no effect.
+    fn goes_by_clocks(&self) -> bool {
+        self.uses_timestamps()
+    }
+
+    fn symmetry(&self, _commands: &[(NodeId, Command)]) -> Option<Symmetry<Self>> {
+        symmetry::of(self)
+    }
+
+    fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
+        guarantees::excuse(world, property)
+    }
+
+    fn properties(&self) -> Vec<Property<Self>> {
+        guarantees::all()
+    }
+
+    fn leg(&self, message: &Message) -> usize {
+        let (leg, near) = match message {
+            Message::Write { near, .. } => (0, *near),
+            Message::Hint { .. } | Message::Repair { .. } | Message::Replay { .. } => (0, false),
+            Message::Ack { near, .. } => (1, *near),
+            Message::Replayed { .. } => (1, false),
+            Message::Read { near, .. } => (2, *near),
+            Message::Has { near, .. } => (3, *near),
+            Message::Sync { .. } => (0, false),
+        };
+        leg + if near { 4 } else { 0 }
+    }
+
+    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+        match activity {
+            PendingActivity::Timer(timer) => matches!(timer, Timer::AntiEntropy | Timer::Replay),
+            PendingActivity::Message(message) => {
+                use Message::{Replay, Replayed, Sync};
+                matches!(message, Sync { .. } | Replay { .. } | Replayed { .. })
+            }
+        }
+    }
+}

@@ -1,0 +1,19 @@
+//! Defines the scene's cues. A cue is a flag that a part of the story can set. It adds an
+//! explanation to the scene, or hides something that would distract from that part.
+
+/// Show no quorums, because the story has not introduced them yet.
+pub(crate) const NO_QUORUMS: &str = "no-quorums";
+/// Do not mark the overlap of the read and write quorums yet.
+pub(crate) const NO_OVERLAP: &str = "no-overlap";
+/// Show the panel that states the chapter's rules, such as how many ACKs a write needs.
+pub(crate) const SETUP: &str = "setup";
+/// Do not show read repair yet.
+pub(crate) const NO_REPAIR: &str = "no-repair";
+/// Show the paths of read repair in place of the messages.
+pub(crate) const REPAIR: &str = "repair";
+/// Show the last two reads as they would have gone with write-back.
+pub(crate) const WRITE_BACK: &str = "write-back";
+/// Compare three choices of W and R, in place of the messages.
+pub(crate) const CHOICES: &str = "choices";
+/// Show an example of two concurrent writes, in place of the run's requests.
+pub(crate) const TWO_WRITERS: &str = "two-writers";

@@ -1,0 +1,14 @@
+//! Writes the status line, the live verdict above the scene. It says whether the read and write
+//! quorums overlap.
+
+use crate::draw::Color;
+use crate::patterns::quorum::Quorum;
+
+pub(super) fn verdict(lesson: &Quorum) -> (String, Color) {
+    let Quorum { r, w, n, .. } = lesson;
+    if lesson.quorums_overlap() {
+        (format!("{r} + {w} > {n}: quorums overlap"), Color::Answer)
+    } else {
+        (format!("{r} + {w} ≤ {n}: a read can miss a write"), Color::Bad)
+    }
+}

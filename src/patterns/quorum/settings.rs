@@ -1,0 +1,165 @@
+//! Declares the pattern's settings, with their ranges, defaults and options. Also computes values
+//! that depend only on the settings. The labels and help texts are in `text/settings.rs`.
+
+use super::Latency;
+use super::algorithm::{self, Line};
+use super::text::{CONFLICT, CONTACT, HANDOFF, MISTAKE, SETTINGS, WORKLOAD};
+use crate::lesson::algorithm::off;
+use crate::lesson::{Choice, Group, Param, Params, Switch, Value, Values, choice};
+use crate::patterns::kit::settings::settings;
+use crate::sim::{Lines, NodeId, Span};
+
+settings! {
+    /// The pattern with its settings.
+    pub struct Quorum with SETTINGS {
+        /// N, the number of replicas.
+        n: u16, range(|_| (1, 9)), default(|_| Value::Number(5));
+        /// R, the number of replies that a read waits for.
+        r: u16, range(up_to_n), default(majority);
+        /// W, the number of acknowledgments that a write waits for.
+        w: u16, range(up_to_n), default(majority);
+        /// Whether a read repairs the stale copies it finds.
+        read_repair: bool, default(|_| Value::Choice(Switch::On.word()));
+        /// Whether to use the ABD algorithm (Attiya, Bar-Noy, Dolev): a read writes its result back
+        /// before it answers, and a write first asks for the newest version.
+        write_back: bool;
+        /// The handling of writes to unresponsive clinics.
+        handoff: Handoff;
+        /// The conflict resolution policy.
+        conflict: Conflict;
+        /// The mean interval between a clinic's anti-entropy exchanges, or `None` for no
+        /// anti-entropy.
+        anti_entropy: Option<Span>, range(|_| (5_000, 60_000_000));
+        /// Number of doctors.
+        clients: u16, group(Group::More), range(|_| (1, 4)), default(|_| Value::Number(2));
+        /// The distribution of message delays.
+        latency: Latency, group(Group::Network),
+            default(|_| Value::Choice(Latency::Uniform.word()));
+        /// The mean one-way delay of the constant, uniform and exponential distributions.
+        delay: Span, group(Group::Network), range(|_| (100, 1_000_000)),
+            default(|_| Value::Span(Span::ms(5)));
+        /// The request timeout.
+        timeout: Span, group(Group::More), range(|_| (1_000, 60_000_000)), default(default_timeout);
+        /// Whether a request goes to all replicas or only to a quorum.
+        contact: Contact, group(Group::More);
+        /// The scripted workload.
+        workload: Workload, group(Group::More);
+        /// Number of consecutive writes in the probe workload.
+        writes: u32, group(Group::More), range(|_| (1, 20)), default(|_| Value::Number(1)),
+            when(is_probe);
+        /// Delay between the last write and the read in the probe workload.
+        after: Span, group(Group::More), range(|_| (0, 60_000_000)),
+            default(|_| Value::Span(Span(0))), when(is_probe);
+        /// A deliberately disabled rule. Links from the first release use this setting instead of
+        /// `off`.
+        mistake: Mistake, group(Group::Mistake);
+    }
+    and {
+        /// Lines of the algorithm that are switched off.
+        off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
+    }
+}
+
+/// Returns the parameters that describe the settings in links and forms.
+pub(super) fn params() -> Params {
+    Quorum::settings()
+}
+
+/// Builds the pattern from the values of its parameters.
+pub(super) fn from_values(values: &Values) -> Quorum {
+    Quorum::set(values)
+}
+
+fn majority(values: &Values) -> Value {
+    Value::Number(values.number("n") / 2 + 1)
+}
+
+fn up_to_n(values: &Values) -> (i64, i64) {
+    (1, values.number("n"))
+}
+
+fn default_timeout(values: &Values) -> Value {
+    Value::Span(match values.choice("latency") {
+        Latency::Constant | Latency::Uniform | Latency::Exponential => {
+            values.span("delay").times(20)
+        }
+        _ => Span::seconds(10),
+    })
+}
+
+fn is_probe(values: &Values) -> bool {
+    values.choice::<Workload>("workload") == Workload::Probe
+}
+
+choice! {
+    /// The handling of writes to unresponsive clinics (hinted handoff).
+    pub enum Handoff with HANDOFF {
+        Off = "off";
+        Hints = "hints";
+        Sloppy = "sloppy";
+    }
+}
+
+choice! {
+    /// The conflict resolution policy.
+    pub enum Conflict with CONFLICT {
+        LastWriterWins = "last-writer-wins";
+        Siblings = "siblings";
+    }
+}
+
+choice! {
+    /// Whether a request goes to all replicas or only to a quorum.
+    pub enum Contact with CONTACT {
+        All = "all";
+        Quorum = "quorum";
+    }
+}
+
+choice! {
+    /// The scripted workload.
+    pub enum Workload with WORKLOAD {
+        Scenario = "scenario";
+        Probe = "probe";
+        Busy = "busy";
+        Empty = "empty";
+    }
+}
+
+choice! {
+    /// A deliberately disabled rule. The `off` parameter can disable any rule of the algorithm.
+    pub enum Mistake with MISTAKE {
+        None = "none";
+        CountDuplicates = "count-duplicates";
+        FirstReply = "first-reply";
+        ArrivalOrder = "arrival-order";
+        Forgetful = "forgetful";
+    }
+}
+
+impl Quorum {
+    /// Whether versions carry timestamps in addition to counters.
+    pub(super) fn uses_timestamps(&self) -> bool {
+        !self.keeps_siblings() && !self.is_enabled(Line::AskFirst)
+    }
+
+    /// Whether concurrent values are all kept as siblings, instead of the last writer winning.
+    pub(super) fn keeps_siblings(&self) -> bool {
+        self.conflict == Conflict::Siblings
+    }
+
+    /// Whether this node is a replica rather than a fallback node.
+    pub fn is_replica(&self, node: NodeId) -> bool {
+        node.0 < self.n
+    }
+
+    /// Returns the N replicas.
+    pub fn replicas(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.n).map(NodeId)
+    }
+
+    /// Whether every read quorum intersects every write quorum.
+    pub fn quorums_overlap(&self) -> bool {
+        self.r + self.w > self.n
+    }
+}

@@ -1,0 +1,49 @@
+//! Holds the quorum pattern's text for learners, with one file for each kind of text.
+//!
+//! Fixed text is in tables keyed by stable ids, so the wording is free to change. Text that depends
+//! on a run comes from functions that take the relevant facts as arguments. The callers decide when
+//! a text is shown.
+//!
+//! | File | Text |
+//! |---|---|
+//! | `settings` | Labels and help of the settings and their options |
+//! | `experiments` | Titles and hints of the experiments and sweeps |
+//! | `story` | The story parts and their questions |
+//! | `events` | Messages, timers, notes and flags in the diagram and the event list |
+//! | `names` | Names of versions and copies |
+//! | `guarantees` | Guarantees, their violations, and the titles of model checks |
+//! | `rules` | The reason for each rule of the algorithm |
+//! | `cards` | Cards in the inspector |
+//! | `metrics` | Labels of the metrics |
+//!
+//! The pattern's `about.rs`, `chapters.rs`, `verdicts.rs` and `scene` folder hold their own text.
+
+pub(super) mod cards;
+mod events;
+mod experiments;
+mod guarantees;
+mod metrics;
+mod names;
+mod rules;
+mod settings;
+mod story;
+
+pub(super) use events::*;
+pub(super) use experiments::*;
+pub(super) use guarantees::*;
+pub(super) use metrics::*;
+pub(super) use names::*;
+pub(super) use rules::*;
+pub(super) use settings::*;
+pub(super) use story::*;
+
+use crate::lesson::Phrases;
+
+pub(super) const PHRASES: Phrases = Phrases {
+    guarantees: GUARANTEES,
+    parts: PARTS,
+    experiments: EXPERIMENTS,
+    checks: CHECKS,
+    exported: EXPORTED,
+    elsewhere: &[],
+};

@@ -2,7 +2,7 @@
 
 use super::Idempotency;
 use super::guarantees::{LOSS_AND_CRASH, ONCE, ONE_PARCEL, PAID, PAY, SHIPPED, with_timers};
-use super::phone::Backoff;
+use super::settings::Backoff;
 use crate::lesson::algorithm::{Pseudocode, rule_options};
 use crate::lesson::{Algorithm, Rule, lines};
 use crate::patterns::kit::tables::{CRASH, LOSS, Rules, TWICE, shortest};

@@ -1,10 +1,11 @@
 //! Prepares each node's state for display in the inspector and in the diagram.
 
+use super::Idempotency;
+use super::algorithm::Line;
 use super::message::Note;
 use super::phone::{Phase, Phone};
 use super::protocol::{ANA, Node};
 use super::service::Service;
-use super::{Idempotency, Line};
 use crate::lesson::{Card, Lasting, Row, Tone, pluralize};
 use crate::patterns::kit::cards::with_status;
 use crate::sim::{NodeId, Status, World};

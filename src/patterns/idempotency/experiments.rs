@@ -1,7 +1,8 @@
-//! Defines the experiments, which are prepared runs. Each one demonstrates a numbered claim about
-//! the pattern, or shows what breaks when one rule is switched off.
+//! Defines the experiments (prepared runs), the sweeps and the study. A sweep is a series of runs
+//! over the values of one setting. Each experiment demonstrates a numbered claim about the pattern,
+//! or shows what breaks when one rule is switched off.
 
-use crate::lesson::{Phrase, Preset, phrase};
+use crate::lesson::{Phrase, Plot, Preset, Setting, Spacing, Study, Sweep, phrase};
 use crate::patterns::kit::tables::Experiments;
 
 const EXPERIMENTS: Experiments = Experiments(PHRASES);
@@ -137,3 +138,66 @@ pub(super) const PHRASES: &[Phrase] = &[
          is saved with the charge. It is sent after the restart, and the parcel ships.",
     ),
 ];
+
+const LOSS_RATES: &[&str] = &["0%", "10%", "20%", "30%", "40%", "50%"];
+
+pub(super) const SWEEPS: &[Sweep] = &[
+    Sweep {
+        name: "requests",
+        title: "How many requests does a purchase take?",
+        watch: "An attempt succeeds only if both its request and its reply arrive. More attempts \
+                cost few extra requests, and far more customers learn that they have paid.",
+        claim: 1,
+        base: "workload=probe",
+        over: "loss",
+        values: LOSS_RATES,
+        spacing: Spacing::Linear,
+        lines: &[
+            Setting { name: "2 attempts", link: "attempts=2" },
+            Setting { name: "5 attempts", link: "attempts=5" },
+        ],
+        plots: &[Plot::of("requests"), Plot::share("paid")],
+        seeds: 200,
+    },
+    Sweep {
+        name: "charges",
+        title: "How often is the card charged?",
+        watch: "The right number is 1. A single attempt falls below it, and retries without keys \
+                rise above it. Retries with keys stay close to 1 and never exceed it.",
+        claim: 2,
+        base: "workload=probe",
+        over: "loss",
+        values: LOSS_RATES,
+        spacing: Spacing::Linear,
+        lines: &[
+            Setting { name: "one attempt", link: "keys=off&attempts=1" },
+            Setting { name: "retries without keys", link: "keys=off" },
+            Setting { name: "retries with keys", link: "keys=on" },
+        ],
+        plots: &[Plot::of("charges")],
+        seeds: 200,
+    },
+    Sweep {
+        name: "load",
+        title: "How much load do retries add?",
+        watch: "Without jitter, requests grow with the square of the customers, and doubling only \
+                adds time. Jitter has no closed form, but it needs far fewer requests.",
+        claim: 4,
+        base: "workload=probe&attempts=20&key_ttl=off",
+        over: "customers",
+        values: &["4", "12", "20", "40", "60"],
+        spacing: Spacing::Linear,
+        lines: &[
+            Setting { name: "no backoff", link: "backoff=none" },
+            Setting { name: "doubling", link: "backoff=doubling" },
+            Setting { name: "jitter", link: "backoff=jitter" },
+        ],
+        plots: &[Plot::of("requests"), Plot::of("finish_ms")],
+        seeds: 20,
+    },
+];
+
+/// Returns the study: the setting to compare, and the settings under which to measure.
+pub(super) fn study() -> Study {
+    Study { compare: Some("keys"), measure: "workload=probe" }
+}

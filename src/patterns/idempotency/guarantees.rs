@@ -6,6 +6,7 @@ use super::message::{ChargeId, Key, Note, Timer};
 use super::phone::{Phase, Purchase};
 use super::protocol::{ANA, SERVICE, can_relay, phones, service, warehouse};
 use crate::lesson::phrase::phrase_by_id;
+use crate::lesson::statement::{Statement, statement};
 use crate::lesson::{Bounds, Check, DeliveryMode, Phrase, Timers, phrase, pluralize};
 use crate::patterns::kit::guarantees::{Finding, guarantee, require};
 use crate::patterns::kit::tables::{CRASH, Commands, LOSS, TWICE, breaks, holds};
@@ -231,4 +232,12 @@ pub(super) const CHECKS: &[Check] = &[
     breaks(title("no-keys"), "keys=off&backoff=none", PAY, with_timers(LOSS), ONCE, 6),
     breaks(title("duplicate"), "keys=off&attempts=1", PAY, with_timers(TWICE), ONCE, 6),
     breaks(title("expiry"), "attempts=1&timeout=10s&key_ttl=1s", PAY, LATE_COPY, ONCE, 9),
+];
+
+/// The sentences with which summaries and exercises report a guarantee.
+pub(super) const STATEMENTS: &[Statement] = &[
+    statement("once", "a purchase was charged twice", "no purchase has been charged twice"),
+    statement("shipped", "a charge never got its parcel", "every charge got its parcel"),
+    statement("one_parcel", "a charge got two parcels", "no charge has had two parcels"),
+    statement("paid", "a customer was left without an answer", "every customer saw “Paid”"),
 ];

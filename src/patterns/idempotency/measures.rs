@@ -1,13 +1,13 @@
-//! Computes the metrics of a run, and the values that formulas predict for them. Also defines the
-//! sweeps. A sweep varies one setting, and compares the measured metrics with the predicted ones.
+//! Computes the metrics of a run, and the values that formulas predict for them.
 
 use super::message::{Answer, Message};
-use super::phone::Backoff;
 use super::protocol::{phones, service, warehouse};
 use super::service::WORKERS;
-use super::story::Workload;
+use super::settings::{Backoff, Workload};
 use super::{DELAY, Idempotency};
-use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
+use crate::lesson::statement::Unit::{Count, Millis};
+use crate::lesson::statement::{Quantity, quantity};
+use crate::lesson::{Metric, Run, Theory};
 use crate::sim::{DeliveryStatus, SortedSet, Span};
 
 pub(super) fn metrics(settings: &Idempotency, run: &Run<'_, Idempotency>) -> Vec<Metric> {
@@ -102,60 +102,14 @@ fn in_waves(settings: &Idempotency, round_trip: Span) -> Vec<Theory> {
     all
 }
 
-const LOSS_RATES: &[&str] = &["0%", "10%", "20%", "30%", "40%", "50%"];
-
-pub(super) const SWEEPS: &[Sweep] = &[
-    Sweep {
-        name: "requests",
-        title: "How many requests does a purchase take?",
-        watch: "An attempt succeeds only if both its request and its reply arrive. More attempts \
-                cost few extra requests, and far more customers learn that they have paid.",
-        claim: 1,
-        base: "workload=probe",
-        over: "loss",
-        values: LOSS_RATES,
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "2 attempts", link: "attempts=2" },
-            Setting { name: "5 attempts", link: "attempts=5" },
-        ],
-        plots: &[Plot::of("requests"), Plot::share("paid")],
-        seeds: 200,
-    },
-    Sweep {
-        name: "charges",
-        title: "How often is the card charged?",
-        watch: "The right number is 1. A single attempt falls below it, and retries without keys \
-                rise above it. Retries with keys stay close to 1 and never exceed it.",
-        claim: 2,
-        base: "workload=probe",
-        over: "loss",
-        values: LOSS_RATES,
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "one attempt", link: "keys=off&attempts=1" },
-            Setting { name: "retries without keys", link: "keys=off" },
-            Setting { name: "retries with keys", link: "keys=on" },
-        ],
-        plots: &[Plot::of("charges")],
-        seeds: 200,
-    },
-    Sweep {
-        name: "load",
-        title: "How much load do retries add?",
-        watch: "Without jitter, requests grow with the square of the customers, and doubling only \
-                adds time. Jitter has no closed form, but it needs far fewer requests.",
-        claim: 4,
-        base: "workload=probe&attempts=20&key_ttl=off",
-        over: "customers",
-        values: &["4", "12", "20", "40", "60"],
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "no backoff", link: "backoff=none" },
-            Setting { name: "doubling", link: "backoff=doubling" },
-            Setting { name: "jitter", link: "backoff=jitter" },
-        ],
-        plots: &[Plot::of("requests"), Plot::of("finish_ms")],
-        seeds: 20,
-    },
+/// The sentences with which exercises report a metric.
+pub(super) const QUANTITIES: &[Quantity] = &[
+    quantity("paid", Count("purchase", "purchases"), "the phones show “Paid” for {}")
+        .if_zero("no customer has seen a confirmation yet"),
+    quantity("requests", Count("request", "requests"), "the phones sent {}"),
+    quantity("charges", Count("charge", "charges"), "the service made {}")
+        .if_zero("no card has been charged yet"),
+    quantity("parcels", Count("parcel", "parcels"), "the warehouse shipped {}")
+        .if_zero("no parcel has been shipped yet"),
+    quantity("retry_window_ms", Millis, "a phone may keep retrying for {}"),
 ];

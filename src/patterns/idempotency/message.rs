@@ -1,7 +1,8 @@
 //! Defines the protocol's data types: idempotency keys, messages, timers, the command, and notes. A
 //! note is something that a node reports during a step.
 
-use crate::lesson::pluralize;
+use super::protocol::CROWD;
+use crate::lesson::{MessageRole, Milestone, pluralize};
 use crate::sim::{OpId, Span};
 use std::fmt::{self, Display};
 
@@ -78,6 +79,23 @@ impl Message {
             Message::Reply(_, Answer::Busy) => "Busy",
             Message::OrderPaid(_) => "OrderPaid",
             Message::Ack(_) => "ACK",
+        }
+    }
+
+    /// Returns the message's role, which determines how it is drawn.
+    pub(super) fn role(&self) -> MessageRole {
+        match self {
+            Message::Charge(_) | Message::OrderPaid(_) => MessageRole::Request,
+            Message::Reply(..) | Message::Ack(_) => MessageRole::Answer,
+        }
+    }
+
+    /// Returns a 24-byte header plus the payload: 16 bytes for a key, 8 for an amount or an id.
+    pub(super) fn bytes(&self) -> u64 {
+        24 + match self {
+            Message::Charge(_) => 16 + 8,
+            Message::Reply(_, Answer::InProgress | Answer::Busy) => 0,
+            Message::Reply(..) | Message::OrderPaid(_) | Message::Ack(_) => 8,
         }
     }
 }
@@ -196,6 +214,18 @@ impl Note {
             Note::Relays => "relays",
             Note::Ships(_) => "ships",
             Note::Skips(_) => "skips",
+        }
+    }
+
+    /// Only Ana's purchases are reported as completed. The other customers (the crowd) are left
+    /// out, because all of their purchases start in one step.
+    pub(super) fn milestone(&self) -> Option<Milestone> {
+        match *self {
+            Note::Pays(purchase) => Some(Milestone::Begins(purchase)),
+            Note::Confirmed(purchase) if purchase.at != CROWD => {
+                Some(Milestone::Completes(purchase))
+            }
+            _ => None,
         }
     }
 }

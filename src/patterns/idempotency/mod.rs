@@ -13,6 +13,7 @@
 //! A charge is a row in the service's own database. A database transaction runs within one
 //! simulation step, and it is durable before that step sends any message.
 
+mod about;
 mod algorithm;
 mod cards;
 mod chapters;
@@ -26,98 +27,40 @@ mod phone;
 mod protocol;
 mod scene;
 mod service;
+mod settings;
 mod story;
 #[cfg(test)]
 mod tests;
-mod text;
 mod warehouse;
 
+pub use settings::Idempotency;
+
 use crate::draw::{Item, Room, Scene};
-use crate::lesson::algorithm::off;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, Check, Choice, CommandSpec, Cue, Group, Lasting, Lesson,
-    MessageRole, Metric, Milestone, Moment, Param, Params, Phrase, Phrases, Preset, Run, Shot,
-    Study, Sweep, Switch, Theory, Tone, Value, Values,
+    About, Algorithm, Arg, Beat, Card, Check, CommandSpec, Cue, Lasting, Lesson, MessageRole,
+    Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory,
+    Tone, Values,
 };
-use crate::patterns::kit::settings::settings;
-use crate::sim::{Delay, Lines, Network, NodeId, Span, World};
-use algorithm::Line;
-use message::{Answer, Message, Note, Pay, Timer};
-use phone::Backoff;
-use protocol::{ANA, CROWD, SERVICE};
-use story::Workload;
-use text::SETTINGS;
+use crate::sim::{Delay, Network, NodeId, Span, World};
+use message::{Message, Note, Pay, Timer};
+use protocol::{ANA, SERVICE};
 
 /// The one-way delay of every message.
 const DELAY: Span = Span::ms(50);
 
-settings! {
-    /// The pattern with its settings.
-    pub struct Idempotency with SETTINGS {
-        /// Whether requests carry idempotency keys.
-        keys: bool, default(|_| Value::Choice(Switch::On.word()));
-        /// Maximum number of requests for one purchase.
-        attempts: u32, range(|_| (1, 20)), default(|_| Value::Number(5));
-        /// The sleep between a timeout and the retry.
-        backoff: Backoff, default(|_| Value::Choice(Backoff::Jitter.word()));
-        /// How long a phone waits for a reply.
-        timeout: Span, range(|_| (100_000, 10_000_000)), default(|_| Value::Span(Span::seconds(1)));
-        /// How long a charge takes.
-        work: Span, range(|_| (10_000, 10_000_000)), default(|_| Value::Span(Span::ms(300)));
-        /// How long the service keeps a key, or `None` for no limit.
-        key_ttl: Option<Span>, range(|_| (1_000_000, 3_600_000_000)),
-            default(|_| Value::Span(Span::seconds(60))), when(|values| values.is_on("keys"));
-        /// Number of customers, including Ana.
-        customers: u32, range(|_| (1, 60)), default(|_| Value::Number(1));
-        /// The scripted workload.
-        workload: Workload, group(Group::More);
-    }
-    and {
-        /// Lines of the algorithm that are switched off.
-        off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
-    }
-    so {
-        /// The network's loss rate in thousandths. Only the closed forms read it.
-        loss: u32 = |values: &Values| values.count("loss");
-        /// The network's duplication rate in thousandths. Only the closed forms read it.
-        duplication: u32 = |values: &Values| values.count("dup");
-    }
-}
-
-impl Idempotency {
-    fn is_on(&self, rule: Line) -> bool {
-        !self.off.meets(rule.into())
-    }
-
-    fn has_crowd(&self) -> bool {
-        self.customers > 1
-    }
-
-    /// Returns the longest time from the first attempt at a purchase to the last.
-    fn retry_window(&self) -> Span {
-        let gap = |attempt| self.timeout.0 + self.backoff.limit(attempt).0;
-        Span((1..self.attempts).map(gap).sum())
-    }
-
-    /// Returns how long keys are kept, but only if that is less than the retry window.
-    fn short_ttl(&self) -> Option<Span> {
-        self.key_ttl.filter(|ttl| self.keys && *ttl < self.retry_window())
-    }
-}
-
 impl Lesson for Idempotency {
     fn about() -> About {
-        text::ABOUT
+        about::ABOUT
     }
 
     fn params() -> Params {
-        Idempotency::settings()
+        settings::params()
     }
 
     fn new(values: &Values) -> Idempotency {
-        Idempotency::set(values)
+        settings::read(values)
     }
 
     fn network(&self) -> Network {
@@ -153,19 +96,11 @@ impl Lesson for Idempotency {
     }
 
     fn look(message: &Message) -> MessageRole {
-        match message {
-            Message::Charge(_) | Message::OrderPaid(_) => MessageRole::Request,
-            Message::Reply(..) | Message::Ack(_) => MessageRole::Answer,
-        }
+        message.role()
     }
 
-    /// Returns a 24-byte header plus the payload: 16 bytes for a key, 8 for an amount or an id.
     fn bytes(message: &Message) -> u64 {
-        24 + match message {
-            Message::Charge(_) => 16 + 8,
-            Message::Reply(_, Answer::InProgress | Answer::Busy) => 0,
-            Message::Reply(..) | Message::OrderPaid(_) | Message::Ack(_) => 8,
-        }
+        message.bytes()
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
@@ -183,7 +118,7 @@ impl Lesson for Idempotency {
     }
 
     fn statements() -> Statements {
-        text::STATEMENTS
+        Statements::new(guarantees::STATEMENTS, measures::QUANTITIES)
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
@@ -253,24 +188,16 @@ impl Lesson for Idempotency {
         guarantees::CHECKS
     }
 
-    /// Only Ana's purchases are reported as completed. The other customers (the crowd) are left
-    /// out, because all of their purchases start in one step.
     fn milestone(&self, note: &Note) -> Option<Milestone> {
-        match *note {
-            Note::Pays(purchase) => Some(Milestone::Begins(purchase)),
-            Note::Confirmed(purchase) if purchase.at != CROWD => {
-                Some(Milestone::Completes(purchase))
-            }
-            _ => None,
-        }
+        note.milestone()
     }
 
     fn study() -> Study {
-        Study { compare: Some("keys"), measure: "workload=probe" }
+        experiments::study()
     }
 
     fn sweeps() -> &'static [Sweep] {
-        measures::SWEEPS
+        experiments::SWEEPS
     }
 
     fn theory(&self) -> Vec<Theory> {

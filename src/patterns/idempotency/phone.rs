@@ -1,23 +1,15 @@
 //! Implements the client, which is the app on a customer's phone. It sends a payment request to the
 //! service, and retries after each timeout until it hears “Paid” or runs out of attempts.
 
+use super::Idempotency;
+use super::algorithm::Line;
 use super::message::{Answer, Key, Message, Note, Request, Timer};
 use super::protocol::{CROWD, Io, SERVICE};
-use super::{Idempotency, Line};
-use crate::lesson::choice;
+use super::settings::Backoff;
 use crate::sim::{Input, OpId, Span};
 
 /// The time at which every scripted purchase starts.
 pub const PURCHASE_DELAY: Span = Span::ms(100);
-
-choice! {
-    /// The sleep between a timeout and the retry.
-    pub enum Backoff {
-        None = "none", "it retries at once";
-        Doubling = "doubling", "it waits 1, 2, 4 and then always 8 seconds";
-        Jitter = "jitter", "it waits a random time of up to 1, 2, 4 and then 8 seconds";
-    }
-}
 
 impl Backoff {
     /// Returns the longest sleep after attempt number `attempt`.

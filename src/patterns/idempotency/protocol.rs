@@ -1,12 +1,13 @@
 //! Implements `Protocol`, which connects the pattern to the simulator. It creates the nodes, passes
 //! each input to its node, and decides when a run ends.
 
+use super::Idempotency;
+use super::algorithm::Line;
 use super::guarantees::{self, History};
 use super::message::{Message, Note, Pay, Timer};
 use super::phone::Phone;
 use super::service::Service;
 use super::warehouse::Warehouse;
-use super::{Idempotency, Line};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
     Context, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span, Time, World,

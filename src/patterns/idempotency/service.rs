@@ -6,9 +6,10 @@
 //! with which a node reports what it did. Every handler therefore emits its notes before it sends a
 //! message.
 
+use super::Idempotency;
+use super::algorithm::Line;
 use super::message::{Answer, ChargeId, Key, Message, Note, Request, Timer};
 use super::protocol::{Io, WAREHOUSE};
-use super::{Idempotency, Line};
 use crate::sim::{Input, LocalTime, NodeId, SortedMap, SortedSet, Span};
 
 /// Number of requests that can run at the same time.

@@ -2,23 +2,17 @@
 //! happen without any action by the learner. The story parts are captions that narrate a run
 //! outside a chapter.
 
+use super::Idempotency;
+use super::algorithm::Line;
 use super::message::{Answer, Message, Note, Pay};
 use super::phone::PURCHASE_DELAY;
 use super::protocol::{ANA, SERVICE, service, warehouse};
 use super::service::WORKERS;
-use super::{Idempotency, Line};
-use crate::lesson::{Beat, Cue, Moment, Phrase, choice, phrase};
+use super::settings::Workload;
+use crate::lesson::{Beat, Cue, Moment, Phrase, phrase};
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::{command_at, find_note, part};
 use crate::sim::{Event, Fault, MessageFault, NodeId};
-
-choice! {
-    /// The scripted workload.
-    pub enum Workload {
-        Scenario = "scenario", "Ana pays, and the first “Paid” is lost";
-        Probe = "probe", "Ana pays, without any scripted fault";
-    }
-}
 
 pub(super) fn script(settings: &Idempotency) -> Vec<Cue<Idempotency>> {
     let mut script = vec![command_at(PURCHASE_DELAY, ANA, Pay)];

@@ -1,8 +1,9 @@
 //! The warehouse: an idempotent consumer that ships one parcel for each charge.
 
+use super::Idempotency;
+use super::algorithm::Line;
 use super::message::{ChargeId, Message, Note};
 use super::protocol::Io;
-use super::{Idempotency, Line};
 use crate::sim::{Input, SortedMap};
 
 /// The state of the warehouse, all of it on disk.

@@ -1,7 +1,7 @@
-//! Defines the experiments, which are prepared runs that each demonstrate one behavior of the
-//! pattern.
+//! Defines the experiments (prepared runs), the sweeps and the study. A sweep is a series of runs
+//! over the values of one setting. Each experiment demonstrates one behavior of the pattern.
 
-use crate::lesson::{Phrase, Preset, phrase};
+use crate::lesson::{Phrase, Plot, Preset, Setting, Spacing, Study, Sweep, phrase};
 use crate::patterns::kit::tables::Experiments;
 
 /// The title of each experiment, and what to watch for.
@@ -121,3 +121,59 @@ pub(super) const STAY_AVAILABLE: &str = "latency=constant&skip=all&\
     do=50ms.split.A,Ana~100ms.failover.M~200ms.save.Ana.elm~200ms.save.Ben.pine~600ms.heal";
 pub(super) const STAY_CONSISTENT: &str = "replication=semi&latency=constant&skip=all&\
     do=50ms.split.A,Ana~100ms.failover.M~200ms.save.Ana.elm~200ms.save.Ben.pine~600ms.heal";
+
+const MODES: &[Setting] = &[
+    Setting { name: "asynchronous", link: "replication=async" },
+    Setting { name: "semi-synchronous", link: "replication=semi" },
+    Setting { name: "synchronous", link: "replication=sync" },
+];
+
+pub(super) const SWEEPS: &[Sweep] = &[
+    Sweep {
+        name: "stale",
+        title: "How often is a reload stale?",
+        watch: "Ana reloads at a random follower 100 ms after “Saved”, without a session. Waiting \
+                for one of the two followers only halves her risk.",
+        claim: 2,
+        base: "workload=reload&reads=any&latency=exponential&timeout=60s",
+        over: "lag",
+        values: &["50ms", "100ms", "200ms", "400ms", "800ms"],
+        spacing: Spacing::Log,
+        lines: MODES,
+        plots: &[Plot::share("stale")],
+        seeds: 200,
+    },
+    Sweep {
+        name: "latency",
+        title: "What does saving cost?",
+        watch: "More followers make a semi-synchronous save faster, because it waits for the \
+                fastest one. A synchronous save waits for the slowest.",
+        claim: 2,
+        base: "workload=reload&latency=exponential&timeout=60s",
+        over: "nodes",
+        values: &["2", "3", "4", "5"],
+        spacing: Spacing::Linear,
+        lines: MODES,
+        plots: &[Plot::of("save_latency_ms")],
+        seeds: 200,
+    },
+    Sweep {
+        name: "lost",
+        title: "How many saved changes does a failover lose?",
+        watch: "Ana saves 20 times per second until the leader is cut off. Asynchronous \
+                replication loses every change that was still on its way.",
+        claim: 3,
+        base: "workload=writes&latency=constant&timeout=60s",
+        over: "lag",
+        values: &["25ms", "100ms", "200ms", "400ms"],
+        spacing: Spacing::Linear,
+        lines: MODES,
+        plots: &[Plot::of("lost_writes")],
+        seeds: 40,
+    },
+];
+
+/// Returns the study: the setting to compare, and the settings under which to measure.
+pub(super) fn study() -> Study {
+    Study { compare: Some("replication"), measure: "workload=reload&latency=exponential" }
+}

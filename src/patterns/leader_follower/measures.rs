@@ -1,5 +1,4 @@
-//! Computes the metrics of a run, and the values that formulas predict for them. Also defines the
-//! sweeps. A sweep varies one setting, and compares the measured metrics with the predicted ones.
+//! Computes the metrics of a run, and the values that formulas predict for them.
 
 use super::history::Reply;
 use super::protocol::{Cluster, newest_leader};
@@ -8,7 +7,7 @@ use super::story::{THINK_TIME, WRITE_INTERVAL, WRITE_PERIOD};
 use super::{HOP, LeaderFollower};
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, quantity};
-use crate::lesson::{Latency, Metric, Plot, Setting, Spacing, Sweep, Theory};
+use crate::lesson::{Latency, Metric, Theory};
 
 pub(super) fn metrics(world: &Cluster) -> Vec<Metric> {
     let history = world.history();
@@ -89,54 +88,3 @@ fn lost_writes(config: &LeaderFollower) -> Theory {
     };
     Theory { metric: "lost_writes", mean, source }
 }
-
-const MODES: &[Setting] = &[
-    Setting { name: "asynchronous", link: "replication=async" },
-    Setting { name: "semi-synchronous", link: "replication=semi" },
-    Setting { name: "synchronous", link: "replication=sync" },
-];
-
-pub(super) const SWEEPS: &[Sweep] = &[
-    Sweep {
-        name: "stale",
-        title: "How often is a reload stale?",
-        watch: "Ana reloads at a random follower 100 ms after “Saved”, without a session. Waiting \
-                for one of the two followers only halves her risk.",
-        claim: 2,
-        base: "workload=reload&reads=any&latency=exponential&timeout=60s",
-        over: "lag",
-        values: &["50ms", "100ms", "200ms", "400ms", "800ms"],
-        spacing: Spacing::Log,
-        lines: MODES,
-        plots: &[Plot::share("stale")],
-        seeds: 200,
-    },
-    Sweep {
-        name: "latency",
-        title: "What does saving cost?",
-        watch: "More followers make a semi-synchronous save faster, because it waits for the \
-                fastest one. A synchronous save waits for the slowest.",
-        claim: 2,
-        base: "workload=reload&latency=exponential&timeout=60s",
-        over: "nodes",
-        values: &["2", "3", "4", "5"],
-        spacing: Spacing::Linear,
-        lines: MODES,
-        plots: &[Plot::of("save_latency_ms")],
-        seeds: 200,
-    },
-    Sweep {
-        name: "lost",
-        title: "How many saved changes does a failover lose?",
-        watch: "Ana saves 20 times per second until the leader is cut off. Asynchronous \
-                replication loses every change that was still on its way.",
-        claim: 3,
-        base: "workload=writes&latency=constant&timeout=60s",
-        over: "lag",
-        values: &["25ms", "100ms", "200ms", "400ms"],
-        spacing: Spacing::Linear,
-        lines: MODES,
-        plots: &[Plot::of("lost_writes")],
-        seeds: 40,
-    },
-];

@@ -21,7 +21,7 @@
 //! A follower's log lags behind the leader's, so their positions can differ. Positions decide
 //! whether a read may be answered, when a write counts as saved, and who leads next.
 //!
-//! This file declares the settings and connects the other files to the lab:
+//! This file connects the other files to the lab:
 //!
 //! | Part | Files |
 //! |---|---|
@@ -55,56 +55,22 @@ mod story;
 mod tests;
 mod user;
 
+pub use settings::LeaderFollower;
+
 use crate::draw::{Item, Room, Scene};
-use crate::lesson::algorithm::off;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, Check, CommandSpec, Cue, Group, Lasting, Latency, Lesson,
-    MessageRole, Metric, Milestone, Moment, Param, Params, Phrase, Phrases, Preset, Run, Shot,
-    Study, Sweep, Theory, Tone, Value, Values,
+    About, Algorithm, Arg, Beat, Card, Check, CommandSpec, Cue, Lasting, Lesson, MessageRole,
+    Metric, Milestone, Moment, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory,
+    Tone, Values,
 };
-use crate::patterns::kit::settings::settings;
-use crate::sim::{Delay, Lines, Network, NodeId, Span, World};
-use algorithm::Line;
+use crate::sim::{Delay, Network, NodeId, Span, World};
 use message::{Command, Message};
 use note::Note;
-use settings::{Reads, Replication, SETTINGS, Workload};
 
 /// The one-way delay of every message except `Replicate`, which takes `lag`.
 const HOP: Span = Span::ms(10);
-
-settings! {
-    /// The pattern with its settings.
-    pub struct LeaderFollower with SETTINGS {
-        /// The acknowledgments that the leader waits for before it confirms a write.
-        replication: Replication;
-        /// The routing of reads, and whether they carry a session.
-        reads: Reads;
-        /// The mean time that a log takes to reach a follower.
-        lag: Span, range(|_| (10_000, 5_000_000)), default(|_| Value::Span(Span::ms(200)));
-        /// Number of nodes, including the leader.
-        nodes: u16, range(|_| (2, 5)), default(|_| Value::Number(3));
-        /// The distribution of the lag.
-        latency: Latency, group(Group::Network), default(|_| Value::Choice("uniform"));
-        /// The time that a user waits for a reply.
-        timeout: Span, group(Group::More), range(|_| (100_000, 60_000_000)),
-            default(|_| Value::Span(Span::seconds(2)));
-        /// The scripted commands and faults.
-        workload: Workload, group(Group::More);
-    }
-    and {
-        /// The rules that the `off` setting switches off.
-        off: Lines = Param::off(algorithm::RULE_OPTIONS), |it| off::<Line>(&algorithm::RULES, it);
-    }
-    so {
-        /// The run's seed, from which the `writes` workload draws its moment of failure.
-        seed: u64 = |it: &Values| it.number("seed").unsigned_abs();
-        /// Whether the network neither loses nor duplicates messages. The formulas that predict the
-        /// metrics assume this.
-        is_reliable: bool = |it: &Values| it.count("loss") == 0 && it.count("dup") == 0;
-    }
-}
 
 impl Lesson for LeaderFollower {
     fn about() -> About {
@@ -112,11 +78,11 @@ impl Lesson for LeaderFollower {
     }
 
     fn params() -> Params {
-        LeaderFollower::settings()
+        settings::params()
     }
 
     fn new(values: &Values) -> LeaderFollower {
-        LeaderFollower::set(values)
+        settings::read(values)
     }
 
     fn network(&self) -> Network {
@@ -253,10 +219,10 @@ impl Lesson for LeaderFollower {
     }
 
     fn sweeps() -> &'static [Sweep] {
-        measures::SWEEPS
+        experiments::SWEEPS
     }
 
     fn study() -> Study {
-        Study { compare: Some("replication"), measure: "workload=reload&latency=exponential" }
+        experiments::study()
     }
 }

@@ -1,12 +1,15 @@
-//! Defines the options, labels and help texts of the pattern's settings. It also computes values
-//! that depend on the settings, such as the number of followers.
+//! Declares the pattern's settings, with their options, ranges, defaults and help texts. It also
+//! computes values that depend on the settings, such as the number of followers.
 
-use super::LeaderFollower;
-use crate::lesson::{Phrase, choice, phrase};
-use crate::sim::Span;
+use super::algorithm;
+use super::algorithm::Line;
+use crate::lesson::algorithm::off;
+use crate::lesson::{Group, Latency, Param, Params, Phrase, Value, Values, choice, phrase};
+use crate::patterns::kit::settings::settings;
+use crate::sim::{Lines, Span};
 
 /// The label and help of each setting.
-pub(super) const SETTINGS: &[Phrase] = &[
+const SETTINGS: &[Phrase] = &[
     phrase("replication", "Replication", "How many followers must have a change before “Saved”"),
     phrase("reads", "Reads", "Which node answers a reload, and whether it may have to wait"),
     phrase("lag", "Lag", "How long a change takes to reach a follower, on average"),
@@ -15,6 +18,38 @@ pub(super) const SETTINGS: &[Phrase] = &[
     phrase("timeout", "Timeout", "How long a user waits; the leader resends after half that time"),
     phrase("workload", "Workload", "Which saves, reloads and faults happen without your help"),
 ];
+
+settings! {
+    /// The pattern with its settings.
+    pub struct LeaderFollower with SETTINGS {
+        /// The acknowledgments that the leader waits for before it confirms a write.
+        replication: Replication;
+        /// The routing of reads, and whether they carry a session.
+        reads: Reads;
+        /// The mean time that a log takes to reach a follower.
+        lag: Span, range(|_| (10_000, 5_000_000)), default(|_| Value::Span(Span::ms(200)));
+        /// Number of nodes, including the leader.
+        nodes: u16, range(|_| (2, 5)), default(|_| Value::Number(3));
+        /// The distribution of the lag.
+        latency: Latency, group(Group::Network), default(|_| Value::Choice("uniform"));
+        /// The time that a user waits for a reply.
+        timeout: Span, group(Group::More), range(|_| (100_000, 60_000_000)),
+            default(|_| Value::Span(Span::seconds(2)));
+        /// The scripted commands and faults.
+        workload: Workload, group(Group::More);
+    }
+    and {
+        /// The rules that the `off` setting switches off.
+        off: Lines = Param::off(algorithm::RULE_OPTIONS), |it| off::<Line>(&algorithm::RULES, it);
+    }
+    so {
+        /// The run's seed, from which the `writes` workload draws its moment of failure.
+        seed: u64 = |it: &Values| it.number("seed").unsigned_abs();
+        /// Whether the network neither loses nor duplicates messages. The formulas that predict the
+        /// metrics assume this.
+        is_reliable: bool = |it: &Values| it.count("loss") == 0 && it.count("dup") == 0;
+    }
+}
 
 choice! {
     /// The acknowledgments that the leader waits for before it confirms a write.
@@ -62,4 +97,14 @@ impl LeaderFollower {
     pub(super) fn resend_interval(&self) -> Span {
         Span(self.timeout.0 / 2)
     }
+}
+
+/// Returns the pattern's parameters.
+pub(super) fn params() -> Params {
+    LeaderFollower::settings()
+}
+
+/// Builds the pattern from parameter values.
+pub(super) fn read(values: &Values) -> LeaderFollower {
+    LeaderFollower::set(values)
 }

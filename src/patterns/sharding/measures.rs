@@ -1,5 +1,4 @@
-//! Computes the metrics of a run and predicts them with formulas. Also defines sweeps, which vary
-//! one setting and compare the measured values with the predicted ones.
+//! Computes the metrics of a run, and the values that formulas predict for them.
 //!
 //! The formulas give averages over random hashes, and use three symbols. N is the number of nodes
 //! before a new node joins. V is the number of points that each node has on the hash ring. K is the
@@ -10,7 +9,7 @@ use super::algorithm::Line;
 use super::message::{Message, Origin};
 use super::protocol::shards;
 use super::settings::{Hashes, Placement};
-use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
+use crate::lesson::{Metric, Run, Theory};
 
 pub(super) fn metrics(store: &Sharding, run: &Run<'_, Sharding>) -> Vec<Metric> {
     let history = run.world.history();
@@ -91,56 +90,3 @@ pub(super) fn theory(store: &Sharding) -> Vec<Theory> {
     }
     all
 }
-
-const NODES: &[&str] = &["2", "3", "4", "5", "6", "7"];
-
-pub(super) const SWEEPS: &[Sweep] = &[
-    Sweep {
-        name: "moved",
-        title: "What share of the carts moves when a node joins?",
-        watch: "On a ring, only the new node's share moves, so growing gets cheaper. With hash mod \
-                N, almost every cart moves, and the share rises with each node.",
-        claim: 1,
-        base: "carts=1000",
-        over: "nodes",
-        values: NODES,
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "ring", link: "vnodes=16" },
-            Setting { name: "mod N", link: "placement=mod" },
-        ],
-        plots: &[Plot::of("moved_percent")],
-        seeds: 40,
-    },
-    Sweep {
-        name: "balance",
-        title: "How uneven are the nodes?",
-        watch: "A variance of 0.6 means that a node is typically 78% off its fair share. Four \
-                times the points halve that error, until the number of carts limits it.",
-        claim: 2,
-        base: "nodes=4&carts=1000&skip=all",
-        over: "vnodes",
-        values: &["1", "4", "16", "64", "256"],
-        spacing: Spacing::Log,
-        lines: &[],
-        plots: &[Plot::of("variance").logarithmic()],
-        seeds: 100,
-    },
-    Sweep {
-        name: "hot-key",
-        title: "What share of the requests goes to the hot cart's node?",
-        watch: "More nodes spread the other carts, but the share of the hot cart's node never \
-                falls below that of the hot cart itself.",
-        claim: 5,
-        base: "placement=mod&carts=20&traffic=20",
-        over: "nodes",
-        values: NODES,
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "half for one cart", link: "hot=50%" },
-            Setting { name: "no hot cart", link: "hot=0%" },
-        ],
-        plots: &[Plot::of("hot_node_percent")],
-        seeds: 40,
-    },
-];

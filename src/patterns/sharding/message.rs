@@ -1,9 +1,10 @@
 //! Defines the protocol's messages, commands, timers and notes, and the text that learners see for
 //! them. A note is something that a node reports during a step.
 
-use super::placement::{Key, Map, name};
+use super::placement::{APP, Key, Map, name};
+use crate::lesson::{MessageRole, Milestone};
 use crate::patterns::kit::words::{listed, pluralize};
-use crate::sim::{NodeId, SortedMap, SortedSet};
+use crate::sim::{NodeId, OpId, SortedMap, SortedSet};
 use std::fmt::{self, Display, Formatter};
 use std::rc::Rc;
 
@@ -82,6 +83,17 @@ impl Message {
             Message::Handoff { carts, .. } => 4 + carts.values().map(size).sum::<usize>(),
         };
         24 + payload as u64
+    }
+
+    /// Returns the message's role, which determines how it is drawn.
+    pub(super) fn role(&self) -> MessageRole {
+        match self {
+            Message::Ask { request, .. } if request.item.is_none() => MessageRole::Question,
+            Message::Ask { .. } | Message::NewMap(_) | Message::Handoff { .. } => {
+                MessageRole::Request
+            }
+            _ => MessageRole::Answer,
+        }
     }
 }
 
@@ -164,6 +176,16 @@ impl Note {
             Note::HandedOff { .. } => "hands-off",
             Note::Imported(_) => "imports",
             Note::Deleted(_) => "deletes",
+        }
+    }
+
+    /// Returns the start or completion of an operation that the note reports, if any.
+    pub(super) fn milestone(&self) -> Option<Milestone> {
+        let op = |number| OpId { at: APP, number };
+        match self {
+            Note::Asked { request, .. } => Some(Milestone::Begins(op(request.id))),
+            Note::Answered { request, .. } => Some(Milestone::Completes(op(request.id))),
+            _ => None,
         }
     }
 }

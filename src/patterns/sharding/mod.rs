@@ -17,11 +17,14 @@
 //! does not own, and it deletes a moved cart only after the new owner has acknowledged it. State is
 //! durable as soon as a step ends, so no fsync is counted.
 
+mod about;
 mod algorithm;
 mod app_server;
 mod cards;
 mod chapters;
+mod commands;
 mod coordinator;
+mod experiments;
 mod fingerprint;
 mod guarantees;
 pub(super) mod guide;
@@ -36,22 +39,20 @@ mod shard;
 mod story;
 #[cfg(test)]
 mod tests;
-mod text;
 mod verdicts;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Lasting, Lesson,
-    MessageRole, Metric, Milestone, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep,
-    Theory, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, Check, CommandSpec, Cue, Lasting, Lesson, MessageRole,
+    Metric, Milestone, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory, Tone,
+    Values,
 };
-use crate::sim::{Context, Delay, Network, NodeId, OpId, Span, World};
-use message::{Change, Command, Message, Note, Origin};
-use placement::{APP, Hashing, KEY_MAX, Key};
-use protocol::{APP_KIND, COORDINATOR_KIND, SHARD_KIND};
-use settings::{Hashes, Settings};
+use crate::sim::{Context, Delay, Network, NodeId, Span, World};
+use message::{Command, Message, Note, Origin};
+use placement::Hashing;
+use settings::Settings;
 use std::rc::Rc;
 
 /// The sharding pattern with its settings.
@@ -66,18 +67,9 @@ type Io<'a> = Context<'a, Sharding>;
 /// The mean delay of an ordinary message, and that of a handoff. `Protocol::leg` picks one.
 const DELAYS: [Span; 2] = [Span::ms(10), Span::ms(100)];
 
-/// Returns the argument specs of the `add` command: a cart number in `first..=last`, and an item.
-/// The `view` command takes only the cart number.
-const fn cart_and_item(first: i64, last: i64, default: i64) -> [ArgSpec; 2] {
-    [
-        ArgSpec { label: "Cart", kind: ArgKind::Number(first, last, default) },
-        ArgSpec { label: "Item", kind: ArgKind::Word(&["tea", "socks", "lamp"]) },
-    ]
-}
-
 impl Lesson for Sharding {
     fn about() -> About {
-        text::ABOUT
+        about::ABOUT
     }
 
     fn params() -> Params {
@@ -109,37 +101,19 @@ impl Lesson for Sharding {
     }
 
     fn presets() -> &'static [Preset] {
-        text::PRESETS
+        experiments::PRESETS
     }
 
     fn topics() -> &'static [Phrase] {
-        text::TOPICS
+        experiments::TOPICS
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
-        const NODE: &[ArgSpec] = &[ArgSpec { label: "Node", kind: ArgKind::Node(SHARD_KIND) }];
-        let add: &[ArgSpec] = match self.settings.hashes {
-            Hashes::Story => &const { cart_and_item(0, 99, 63) },
-            Hashes::Random => &const { cart_and_item(1, KEY_MAX as i64, 2) },
-        };
-        vec![
-            CommandSpec { verb: "view", label: "View a cart", to: APP_KIND, args: &add[..1] },
-            CommandSpec { verb: "add", label: "Add an item", to: APP_KIND, args: add },
-            CommandSpec { verb: "join", label: "Add a node", to: COORDINATOR_KIND, args: NODE },
-            CommandSpec { verb: "leave", label: "Remove a node", to: COORDINATOR_KIND, args: NODE },
-        ]
+        commands::specs(self)
     }
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
-        match (verb, args) {
-            ("view", [Arg::Number(key)]) => Ok(Command::View(*key as Key)),
-            ("add", [Arg::Number(key), Arg::Word(item)]) => {
-                Ok(Command::Add(*key as Key, item.clone()))
-            }
-            ("join", [Arg::Node(node)]) => Ok(Command::Change(Change::Join(*node))),
-            ("leave", [Arg::Node(node)]) => Ok(Command::Change(Change::Leave(*node))),
-            _ => Err(format!("there is no command {verb} with these arguments")),
-        }
+        commands::parse(verb, args)
     }
 
     fn usual_node(&self, _verb: &str) -> Option<NodeId> {
@@ -159,13 +133,7 @@ impl Lesson for Sharding {
     }
 
     fn look(message: &Message) -> MessageRole {
-        match message {
-            Message::Ask { request, .. } if request.item.is_none() => MessageRole::Question,
-            Message::Ask { .. } | Message::NewMap(_) | Message::Handoff { .. } => {
-                MessageRole::Request
-            }
-            _ => MessageRole::Answer,
-        }
+        message.role()
     }
 
     fn is_routine(message: &Message) -> bool {
@@ -181,12 +149,7 @@ impl Lesson for Sharding {
     }
 
     fn milestone(&self, note: &Note) -> Option<Milestone> {
-        let op = |number| OpId { at: APP, number };
-        match note {
-            Note::Asked { request, .. } => Some(Milestone::Begins(op(request.id))),
-            Note::Answered { request, .. } => Some(Milestone::Completes(op(request.id))),
-            _ => None,
-        }
+        note.milestone()
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
@@ -198,15 +161,20 @@ impl Lesson for Sharding {
     }
 
     fn sweeps() -> &'static [Sweep] {
-        measures::SWEEPS
+        experiments::SWEEPS
     }
 
     fn study() -> Study {
-        Study { compare: Some("placement"), measure: "carts=1000" }
+        experiments::study()
     }
 
     fn phrases() -> Phrases {
-        text::PHRASES
+        Phrases {
+            guarantees: verdicts::GUARANTEES,
+            parts: story::PARTS,
+            experiments: experiments::EXPERIMENTS,
+            ..Phrases::exported(verdicts::EXPORTED)
+        }
     }
 
     fn statements() -> Statements {

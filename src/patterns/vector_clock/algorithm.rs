@@ -2,8 +2,7 @@
 //! line that the learner can switch off.
 
 use super::guarantees::{CAUSAL, COMPLETE, CONVERGED, GROWS, ORDERED, OWNER, SAME};
-use super::text;
-use super::{Delivery, Disk, Merge, Mistake, Topology, VectorClocks};
+use super::{Delivery, Disk, Merge, Mistake, Topology, VectorClocks, text};
 use crate::lesson::algorithm::{Pseudocode, rule_options};
 use crate::lesson::{Algorithm, Bounds, Rule, lines};
 use crate::patterns::kit::tables::{CRASH, Rules, shortest};
@@ -216,6 +215,13 @@ pub(super) fn switched_off(lesson: &VectorClocks) -> Lines {
         .with(mistake)
         .with(unless(lesson.gossip.is_some(), Line::SendAgain))
         .with(unless(lesson.delivery == Delivery::Causal, Line::ShowInOrder))
+}
+
+impl VectorClocks {
+    /// Whether the given line of the algorithm is enabled.
+    pub(super) fn is_enabled(&self, line: Line) -> bool {
+        !switched_off(self).meets(line.into())
+    }
 }
 
 /// The values that the `off` parameter accepts in links.

@@ -7,7 +7,7 @@ use super::guarantees::expected_likes;
 use super::likes::Likes;
 use super::server::Server;
 use super::slot::{PostClock, Slot, code, likes};
-use super::text::card as words;
+use super::text::cards as words;
 use super::{Disk, VectorClocks};
 use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone, clock_cells};
 use crate::sim::sorted::sort_by_key;

@@ -10,6 +10,8 @@
 //! - `last-writer-wins` keeps only the later write. Both servers count 1.
 //! - `add` adds the two counts, which is correct only on the first merge. S2 counts 1 + 1 = 2, but
 //!   S1 then counts 1 + 2 = 3.
+//!
+//! The steps that a server takes when a user clicks are in `server.rs`.
 
 use super::Merge;
 use super::crdt::{Dot, OrSet, PNCounter};

@@ -1,11 +1,8 @@
-//! Defines the metrics of a run, and one sweep. A sweep is a series of runs that vary one setting.
-//! This one varies the number of servers, and measures how the size of the clocks in messages grows
-//! with it.
+//! Computes the metrics of a run.
 
 use super::guarantees::expected_likes;
 use super::{VectorClocks, text};
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep};
+use crate::lesson::{Metric, Run};
 
 /// Returns the metrics of a run. Like counts come from the servers that are up at the end.
 pub(super) fn metrics(lesson: &VectorClocks, run: &Run<'_, VectorClocks>) -> Vec<Metric> {
@@ -47,23 +44,3 @@ pub(super) fn metrics(lesson: &VectorClocks, run: &Run<'_, VectorClocks>) -> Vec
     let named = text::METRICS.iter().zip(values);
     named.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
-
-/// The only sweep. It measures clock bytes per message and convergence time for 2 to 6 servers in
-/// each topology.
-pub(super) const SWEEPS: &[Sweep] = &[Sweep {
-    name: "clock-size",
-    title: phrase_by_id("clock-size", text::SWEEPS).title,
-    watch: phrase_by_id("clock-size", text::SWEEPS).text,
-    claim: 9,
-    base: "users=8&gossip=200ms&latency=exponential",
-    over: "servers",
-    values: &["2", "3", "4", "5", "6"],
-    spacing: Spacing::Linear,
-    lines: &[
-        Setting { name: "full", link: "topology=full" },
-        Setting { name: "ring", link: "topology=ring" },
-        Setting { name: "line", link: "topology=line" },
-    ],
-    plots: &[Plot::of("clock_bytes"), Plot::of("converge_ms")],
-    seeds: 60,
-}];

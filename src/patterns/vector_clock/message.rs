@@ -1,6 +1,6 @@
 //! Defines the messages, timers, user commands and notes of the vector clock pattern. A note is
 //! something that a server reports during a step. The text that learners see for these types is in
-//! `text.rs`.
+//! `text/events.rs`.
 //!
 //! The comments below use three terms. A server's *copy* is its replica of the post. The copy's
 //! *version* is its version vector, which counts likes and unlikes. The server's *vector clock* is
@@ -11,6 +11,7 @@ use super::feed::{Comment, Feed, VersionOrder};
 use super::likes::Change;
 use super::slot::{PostClock, Slot};
 use super::{Disk, Merge};
+use crate::lesson::{MessageRole, Milestone};
 use crate::sim::{NodeId, OpId, OrderedClock, VectorClock};
 
 pub use super::text::{dotted, named, servers};
@@ -77,6 +78,14 @@ impl Message {
         };
         24 + 12 * self.stamp.0.len() as u64 + carried
     }
+
+    /// Returns the message's role, which determines how it is drawn.
+    pub(super) fn role(&self) -> MessageRole {
+        match self.body {
+            Body::State { .. } | Body::Comment(_) => MessageRole::Request,
+            Body::Have { .. } => MessageRole::Answer,
+        }
+    }
 }
 
 /// A server's timer.
@@ -127,6 +136,33 @@ pub enum Note {
     /// The server restarted with the version vector `clock`, and now counts likes in the entry
     /// `slot`. `disk` says whether its disk survived the crash.
     Booted { slot: Slot, clock: PostClock, disk: Disk },
+}
+
+impl Note {
+    /// Returns the name by which chapters and exercises refer to this kind of note.
+    pub(super) fn fact(&self) -> &'static str {
+        match self {
+            Note::Liked(_) => "likes",
+            Note::Unliked(_) => "unlikes",
+            Note::NotLiked { .. } => "nothing-to-undo",
+            Note::Pushed { .. } => "sends",
+            Note::Compared(comparison) => comparison.found.fact(),
+            Note::Commented { comment, .. } if comment.answers.is_some() => "replies",
+            Note::Commented { .. } => "comments",
+            Note::Shown { early: Early::Yes, .. } => "shows-early",
+            Note::Shown { .. } => "shows",
+            Note::HeldBack { .. } => "holds-back",
+            Note::Booted { .. } => "restarts",
+        }
+    }
+
+    /// Returns the start or completion of an operation that the note reports, if any.
+    pub(super) fn milestone(&self) -> Option<Milestone> {
+        match self {
+            Note::Liked(counted) | Note::Unliked(counted) => Some(Milestone::Completes(counted.op)),
+            _ => None,
+        }
+    }
 }
 
 /// A like or an unlike (a "click") that a server has counted.

@@ -1,28 +1,27 @@
-//! The server, which keeps a copy of the post, counts likes and exchanges state with its neighbors.
+//! The server, which keeps a copy of the post, counts likes and handles each input.
 //!
 //! A server counts a like immediately and without coordination, in its own entry of the post's
 //! version vector. It sends its state to its neighbors on a `Sync` command. It also sends the state
 //! periodically (gossip) until every neighbor has acknowledged it. This follows Almeida, Shoker and
 //! Baquero (2018), except that the full state is sent instead of deltas. The receiver compares
-//! version vectors and merges the state if it contains anything new.
+//! version vectors and merges the state if it contains anything new. That exchange is in
+//! `gossip.rs`.
 //!
 //! Besides the post's version vector, each server keeps a vector clock that counts all of its
 //! events. The code calls it the event clock.
 
 use super::algorithm::{Line, switched_off};
 use super::causal_broadcast::HoldBackQueue;
-use super::feed::{Feed, VersionOrder};
+use super::feed::Feed;
 use super::history::History;
-use super::message::{
-    Body, Command, Comparison, CountedClick, MergeAction, Message, Note, Revision, Timer,
-};
+use super::message::{Body, Command, CountedClick, Message, Note, Revision, Timer};
 use super::slot::{Slot, code, server};
-use super::{Disk, Merge, Topology, VectorClocks, guarantees};
+use super::{Disk, Merge, VectorClocks, guarantees};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{
     Context, Input, Lines, NodeId, OpId, OrderedClock, PendingActivity, Property, Protocol, Role,
-    Span, Time, VectorClock,
+    Time, VectorClock,
 };
 
 /// The state of a server.
@@ -163,16 +162,6 @@ impl Protocol for VectorClocks {
 }
 
 impl VectorClocks {
-    /// Whether the given line of the algorithm is enabled.
-    pub(super) fn is_enabled(&self, line: Line) -> bool {
-        !switched_off(self).meets(line.into())
-    }
-
-    /// Returns the gossip period, or `None` if retransmission is off.
-    pub(super) fn gossip_period(&self) -> Option<Span> {
-        self.gossip.filter(|_| self.is_enabled(Line::SendAgain))
-    }
-
     /// Advances the event clock: merges the clock of a received message, then counts the event.
     fn tick(&self, server: &mut Server, input: &Input<Self>, io: &mut Context<'_, Self>) {
         if let Input::Message { message, .. } = input
@@ -190,27 +179,6 @@ impl VectorClocks {
     /// Returns the ids of all servers.
     pub fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.servers).map(NodeId)
-    }
-
-    /// Returns the neighbors of `me` in the configured topology.
-    pub fn neighbours(&self, me: NodeId) -> Vec<NodeId> {
-        let distance = |other: &NodeId| {
-            let distance = me.0.abs_diff(other.0);
-            match self.topology {
-                _ if distance == 0 => false,
-                Topology::Full => true,
-                Topology::Ring => distance == 1 || distance == self.servers - 1,
-                Topology::Line => distance == 1,
-            }
-        };
-        self.ids().filter(distance).collect()
-    }
-
-    /// Returns the neighbors that are not known to have this server's current state.
-    fn stale_neighbors(&self, server: &Server, me: NodeId) -> Vec<NodeId> {
-        let current = server.revision();
-        let behind = |id: &NodeId| server.known.get(id) != Some(&current);
-        self.neighbours(me).into_iter().filter(behind).collect()
     }
 
     /// Returns the version vector entry in which the server counts a click: its own, or Server 1's
@@ -263,113 +231,12 @@ impl VectorClocks {
         io.note(Note::Unliked(CountedClick { op, user, slot, clock, count, change, events }));
     }
 
-    /// Sends the full state to each server in `to`.
-    fn push(&self, server: &Server, to: Vec<NodeId>, io: &mut Context<'_, Self>) {
-        let (feed, revision) = (&server.feed, server.revision());
-        let (clock, count) = (feed.post.clock.clone(), feed.post.likes.count());
-        let comments = feed.thread.len() as u32;
-        io.note(Note::Pushed { to: to.clone(), clock, count, comments });
-        for id in to {
-            server.send(id, Body::State { feed: feed.clone(), revision }, io);
-        }
-    }
-
-    /// Handles a received state: compares the versions, and merges the state if it has anything
-    /// new.
-    fn receive(
-        &self,
-        server: &mut Server,
-        (from, stamp): (NodeId, VectorClock),
-        feed: &Feed,
-        revision: Revision,
-        io: &mut Context<'_, Self>,
-    ) {
-        io.line(Line::OnState);
-        io.line(Line::ByEntry);
-        let (local, count_before) =
-            (server.feed.post.clock.clone(), server.feed.post.likes.count());
-        let order = server.feed.post.merge(&feed.post, self.switched_off());
-        if matches!(order, VersionOrder::Newer | VersionOrder::Concurrent) {
-            io.line(Line::IfNews);
-            io.line(Line::KeepLarger);
-            io.line(Line::ShowLikes);
-        }
-        let comments = server.merge_thread(&feed.thread);
-        if matches!(order, VersionOrder::Newer | VersionOrder::Concurrent) || comments > 0 {
-            server.changes += 1;
-        }
-        let post = &server.feed.post;
-        let (received, clock) = (feed.post.clock.clone(), post.clock.clone());
-        let count = post.likes.count();
-        let merges = match self.is_enabled(Line::KeepLarger) {
-            true => MergeAction::By(self.merge),
-            false => MergeAction::Replaces,
-        };
-        io.note(Note::Compared(Comparison {
-            from,
-            found: order,
-            merges,
-            mine: local,
-            theirs: received,
-            clock,
-            had: count_before,
-            count,
-            comments,
-            stamp,
-            events: server.events.clone(),
-        }));
-        self.deliver_ready(server, io);
-        if self.gossip_period().is_some() {
-            // Record the sender as up to date only if the state that it sent contains everything
-            // that this server has after the merge.
-            if feed.covers(&server.feed, self.switched_off()) {
-                server.known.insert(from, server.revision());
-            } else {
-                server.known.remove(&from);
-            }
-            io.line(Line::SendAck);
-            server.send(from, Body::Have { revision }, io);
-        }
-    }
-
-    /// Handles an ACK by recording the sender as up to date. A stale ACK, for an earlier revision
-    /// or an earlier boot, is ignored unless the `ack-this-state` rule is off.
-    fn handle_ack(
-        &self,
-        server: &mut Server,
-        from: NodeId,
-        revision: Revision,
-        io: &mut Context<'_, Self>,
-    ) {
-        let current = server.revision();
-        if !io.line(Line::AckThisState) || revision == current {
-            server.known.insert(from, current);
-        }
-    }
-
     fn handle_restart(&self, server: &Server, io: &mut Context<'_, Self>) {
         if self.disk == Disk::Lost {
             io.line(Line::NewEntry);
         }
         let clock = server.feed.post.clock.clone();
         io.note(Note::Booted { slot: server.slot, clock, disk: self.disk });
-    }
-
-    /// Keeps the gossip timer armed while any neighbor is behind, and disarms it otherwise.
-    fn update_gossip_timer(&self, server: &mut Server, io: &mut Context<'_, Self>) {
-        let Some(period) = self.gossip_period() else { return };
-        let next = match self.stale_neighbors(server, io.me()).is_empty() {
-            true => Round::Idle,
-            false => Round::Armed,
-        };
-        match (server.round, next) {
-            (Round::Idle, Round::Armed) => {
-                io.arm_between(Timer::Gossip, Span(period.0 / 2), Span(period.0 * 3 / 2));
-            }
-            (Round::Armed, Round::Idle) => io.disarm(Timer::Gossip),
-            _ => {}
-        }
-        server.round = next;
     }
 }
 

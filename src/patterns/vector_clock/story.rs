@@ -3,15 +3,17 @@
 //! prediction questions.
 //!
 //! Each part is a function that returns its text if it applies to the current step. A part depends
-//! only on the events of the run, so it can narrate any run. The wording is in `text.rs`.
+//! only on the events of the run, so it can narrate any run. The wording is in `text/story.rs`.
 
+use super::algorithm::Line;
 use super::cards::has_lost_disk;
 use super::feed::{Comment, VersionOrder};
 use super::guarantees::expected_likes;
 use super::message::{Body, Command, Comparison, CountedClick, Early, Note};
+use super::settings::USERS;
 use super::slot::PostClock;
-use super::text::{self, NewerReason};
-use super::{Disk, Line, Merge, USERS, VectorClocks};
+use super::text::story::{self as text, NewerReason};
+use super::{Disk, Merge, VectorClocks};
 use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
 use crate::patterns::kit::faults::fault;
 use crate::patterns::kit::story::part;

@@ -8,7 +8,7 @@ use super::guarantees::has_seen_all;
 use super::message::ShownStock;
 use super::record::{Kind, Record, Tag};
 use super::resolve::merge_movements;
-use super::text::card as words;
+use super::text::cards as words;
 use super::version::{Vector, Version, dots, dotted, letter, listed, number, versions};
 use super::warehouse::{Node, Warehouse};
 use super::{Scheme, VersionVectors};

@@ -1,10 +1,8 @@
-//! Defines the metrics of a run and their theoretical values. Also defines the sweeps that measure
-//! vector size and sync traffic. A sweep is a series of runs over the values of one setting.
+//! Computes the metrics of a run, and the values that formulas predict for them.
 
 use super::message::{Message, ShownStock};
 use super::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload, text};
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
+use crate::lesson::{Metric, Run, Theory};
 
 /// Returns the metrics of a run. The stock metrics consider only the warehouses that are up at the
 /// end.
@@ -82,61 +80,3 @@ pub(super) fn theory(lesson: &VersionVectors) -> Vec<Theory> {
     };
     vec![Theory { metric: "vector_bytes", mean, source }]
 }
-
-/// Sweeps over many seeds that measure vector growth and the costs of pruning and syncing.
-pub(super) const SWEEPS: &[Sweep] = &[
-    Sweep {
-        name: "vectors",
-        title: phrase_by_id("vectors", text::SWEEPS).title,
-        watch: phrase_by_id("vectors", text::SWEEPS).text,
-        claim: 9,
-        base: "workload=busy&sync=200ms",
-        over: "warehouses",
-        values: &["2", "3", "4", "5", "6", "7"],
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "dotted", link: "scheme=dotted" },
-            Setting { name: "version vector", link: "scheme=version-vector" },
-            Setting { name: "last writer wins", link: "scheme=last-writer-wins" },
-        ],
-        plots: &[Plot::of("vector_bytes"), Plot::of("sync_vector_bytes")],
-        seeds: 12,
-    },
-    Sweep {
-        name: "pruning",
-        title: phrase_by_id("pruning", text::SWEEPS).title,
-        watch: phrase_by_id("pruning", text::SWEEPS).text,
-        claim: 9,
-        base: "workload=busy&sync=200ms&warehouses=5",
-        over: "prune",
-        values: &["2", "3", "4", "5", "off"],
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "dotted", link: "scheme=dotted" },
-            Setting { name: "version vector", link: "scheme=version-vector" },
-        ],
-        plots: &[
-            Plot::of("vector_bytes"),
-            Plot::of("sync_vector_bytes"),
-            Plot::of("false_conflicts"),
-        ],
-        seeds: 12,
-    },
-    Sweep {
-        name: "sync",
-        title: phrase_by_id("sync", text::SWEEPS).title,
-        watch: phrase_by_id("sync", text::SWEEPS).text,
-        claim: 10,
-        base: "workload=busy&scheme=dotted",
-        over: "sync",
-        values: &["100ms", "200ms", "500ms", "1s", "2s"],
-        spacing: Spacing::Log,
-        lines: &[
-            Setting { name: "3 warehouses", link: "warehouses=3" },
-            Setting { name: "4 warehouses", link: "warehouses=4" },
-            Setting { name: "5 warehouses", link: "warehouses=5" },
-        ],
-        plots: &[Plot::of("sync_bytes"), Plot::of("converge_ms")],
-        seeds: 12,
-    },
-];

@@ -8,6 +8,7 @@
 use super::record::{Record, Tag};
 use super::vectors::CausalOrder;
 use super::version::{Value, Vector, Version, Writer};
+use crate::lesson::MessageRole;
 use crate::sim::{Dot, NodeId, OpId};
 
 #[doc(hidden)]
@@ -76,6 +77,18 @@ impl Message {
             Message::Booked { .. } => 18,
         };
         24 + carried
+    }
+
+    /// Returns the message's role, which determines how it is drawn.
+    pub(super) fn role(&self) -> MessageRole {
+        match self {
+            Message::Sync { .. } | Message::Book { .. } => MessageRole::Request,
+            Message::Back { .. }
+            | Message::Have { .. }
+            | Message::Stock { .. }
+            | Message::Booked { .. } => MessageRole::Answer,
+            Message::Look { .. } => MessageRole::Question,
+        }
     }
 }
 

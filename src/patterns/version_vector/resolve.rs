@@ -11,6 +11,8 @@
 //!
 //! A rule depends only on the versions, not on which node applies it or on their arrival order. All
 //! nodes that hold the same versions therefore derive the same stock.
+//!
+//! `VersionVectors::value` in `warehouse.rs` applies the chosen rule, or a deliberately broken one.
 
 use super::Resolve;
 use super::version::{Value, Version};

@@ -1,13 +1,13 @@
-//! Defines the default story, in which two warehouses write concurrently. The script schedules the
-//! writes and syncs. The rest of the file triggers each part of the narration and answers its
-//! prediction questions.
+//! Narrates the default story, in which two warehouses write concurrently. This file triggers each
+//! part of the narration and answers its prediction questions. The writes and syncs are scheduled
+//! in `script.rs`.
 //!
 //! Each part is a function that returns its text if it applies to the current step. A part depends
 //! only on the events of the run, so it can narrate any run. The wording is in `text/story.rs`.
 
 use super::algorithm::Line;
 use super::clerk::Reading;
-use super::guarantees::{has_seen_all, have_same_record, have_same_versions};
+use super::guarantees::{has_seen_all, have_same_versions};
 use super::message::{
     Command, CompareBy, Comparison, Note, Read, ShownStock, StoredWrite, WriteKind,
 };
@@ -19,109 +19,17 @@ use super::text::story::{self as text, BlindWriteOutcome, LossCause, ReplaceReas
 use super::vectors::CausalOrder;
 use super::version::Writer;
 use super::warehouse::{Node, Warehouse};
-use super::{Resolve, Scheme, VersionVectors, Workload};
-use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
+use super::{Resolve, Scheme, VersionVectors};
+use crate::lesson::{AlternateAnswer, Beat, Moment};
 use crate::patterns::kit::faults::fault;
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
-use crate::sim::{Dot, Fault, Intervention, NodeId, Outcome, Span, Status, Time};
+use crate::sim::{Dot, Fault, NodeId, Outcome, Status};
 
-type Now<'m> = Moment<'m, VersionVectors>;
+pub(super) type Now<'m> = Moment<'m, VersionVectors>;
 
-const A: NodeId = NodeId(0);
-const B: NodeId = NodeId(1);
-
-/// Returns the script for the selected workload.
-pub(super) fn script(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
-    match lesson.workload {
-        Workload::Scenario => scenario(lesson),
-        Workload::Busy => busy(lesson),
-        Workload::Empty => Vec::new(),
-    }
-}
-
-fn command_at(at: NodeId, command: Command) -> Intervention<VersionVectors> {
-    Intervention::Command(at, command)
-}
-
-/// Number of writes that the default script makes before the conflict is detected.
-const WRITES: usize = 3;
-
-/// The default script. A receives two deliveries while B ships. A syncs, B detects the conflict and
-/// replies with the merged record, and A forwards it to the others. After all converge, the last
-/// warehouse ships some items. After that write has spread, A syncs once more.
-fn scenario(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
-    let last = NodeId(lesson.warehouses - 1);
-    let at = |ms: u64| Time(ms * 1_000);
-    vec![
-        Cue::at(at(10), command_at(A, Command::Receive(20))),
-        Cue::at(at(14), command_at(B, Command::Ship(40))),
-        Cue::at(at(18), command_at(A, Command::Receive(10))),
-        Cue::at(at(40), command_at(A, Command::Sync)),
-        Cue::once(got_merged_reply, Span::ms(16), command_at(A, Command::Sync)),
-        Cue::once(settled, Span::ms(24), command_at(last, Command::Ship(25))),
-        Cue::once(
-            move |now| wrote_after_conflict(now, last),
-            Span::ms(16),
-            command_at(last, Command::Sync),
-        ),
-        // From this last sync, the warehouses learn that their peers are up to date, so no periodic
-        // sync round is needed afterward.
-        Cue::once(
-            |now| settled(now) && write_count(now) > WRITES,
-            Span::ms(20),
-            command_at(A, Command::Sync),
-        ),
-    ]
-}
-
-/// The script for `workload=busy`. Each warehouse records three movements (deliveries or
-/// shipments), each slightly after the previous warehouse. After all converge, the first warehouse
-/// records one more.
-fn busy(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
-    const TURNS: u64 = 3;
-    let mut cues = Vec::new();
-    for turn in 0..TURNS {
-        for id in lesson.ids() {
-            let time = Time(10_000 + 300_000 * turn + 20_000 * u64::from(id.0));
-            let command = match (turn + u64::from(id.0)) % 3 {
-                2 => Command::Ship(3),
-                _ => Command::Receive(5),
-            };
-            cues.push(Cue::at(time, command_at(id, command)));
-        }
-    }
-    let expected = TURNS as usize * usize::from(lesson.warehouses);
-    let all = move |now: &Now| settled(now) && write_count(now) >= expected;
-    cues.push(Cue::once(all, Span::ms(50), command_at(A, Command::Receive(5))));
-    cues
-}
-
-/// Whether A has just received a record from B that changed A's versions.
-fn got_merged_reply(now: &Now) -> bool {
-    compared(now).is_some_and(|(node, comparison)| {
-        node == A && comparison.from == B && comparison.held.dots != comparison.had
-    })
-}
-
-/// Whether this step merged a received record, all warehouses now hold the same record, and at
-/// least one write exists.
-fn settled(now: &Now) -> bool {
-    compared(now).is_some()
-        && now.world.history().last_write_at().is_some()
-        && have_same_record(now.protocol, now.world)
-}
-
-/// Returns the number of acknowledged writes.
-fn write_count(now: &Now) -> usize {
-    now.world.history().acknowledged().count()
-}
-
-/// Whether `node` has just made a write that is not among the first `WRITES` writes. Those first
-/// writes cause the conflict.
-fn wrote_after_conflict(now: &Now, node: NodeId) -> bool {
-    stored_write(now).is_some_and(|(at, _)| at == node) && write_count(now) > WRITES
-}
+pub(super) const A: NodeId = NodeId(0);
+pub(super) const B: NodeId = NodeId(1);
 
 /// Returns the story parts that can occur.
 pub(super) fn parts() -> Vec<Beat<VersionVectors>> {
@@ -189,14 +97,14 @@ pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
 
 // Accessors for the current step and state.
 
-fn compared<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
+pub(super) fn compared<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
     now.notes().find_map(|(node, note)| match note {
         Note::Compared(comparison) => Some((node, comparison)),
         _ => None,
     })
 }
 
-fn stored_write<'m>(now: &Now<'m>) -> Option<(NodeId, &'m StoredWrite)> {
+pub(super) fn stored_write<'m>(now: &Now<'m>) -> Option<(NodeId, &'m StoredWrite)> {
     now.notes().find_map(|(node, note)| match note {
         Note::Booked(stored) => Some((node, stored)),
         _ => None,

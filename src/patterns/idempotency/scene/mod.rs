@@ -5,6 +5,7 @@
 //! Messages move along paths called tracks. Ana's first request and her latest request each have a
 //! pair of tracks, for the request and its reply.
 
+mod status_line;
 mod tables;
 mod customer;
 mod exchanges;
@@ -15,11 +16,12 @@ mod icons;
 mod service;
 mod warehouse;
 
+use super::Idempotency;
+use super::algorithm::Line;
 use super::message::{ChargeId, Message};
 use super::phone::{Phase, Purchase};
 use super::protocol::{self, ANA, SERVICE, WAREHOUSE};
 use super::service::Service;
-use super::{Idempotency, Line};
 use crate::draw::{Color, Item, Room, Scene, things};
 use crate::lesson::{Shot, pluralize};
 use crate::sim::{NodeId, Span, Status};
@@ -76,38 +78,12 @@ pub(super) fn draw(settings: &Idempotency, shot: &Shot<'_, Idempotency>, room: R
     scene.items.extend([service::item(&view), warehouse::item(&view), inset::item(&view)]);
     messages::add(&view, &mut scene);
     scene.summary = view.summary();
-    scene.verdict = (!shot.has_cue(ONLY_CHARGES)).then(|| verdict(&view));
+    scene.verdict = (!shot.has_cue(ONLY_CHARGES)).then(|| status_line::verdict(&view));
     scene
 }
 
 pub(super) fn poster(settings: &Idempotency, shot: &Shot<'_, Idempotency>) -> Vec<Item> {
     customer::poster(&View::new(settings, shot, Room::Wide))
-}
-
-/// Returns the scene's verdict: one line on what the settings mean for Ana's payment. The line
-/// changes once a key has expired.
-fn verdict(view: &View<'_>) -> (String, Color) {
-    let settings = view.settings;
-    let key_rules = [Line::SameKey, Line::Replay, Line::InProgress, Line::Atomic];
-    let (text, color) = if view.late_retry.is_some() {
-        ("Example: a late retry charges again", Color::Bad)
-    } else if settings.attempts == 1 || !settings.is_on(Line::Retry) {
-        ("A lost request is never charged", Color::Warn)
-    } else if !settings.keys || !key_rules.into_iter().all(|rule| settings.is_on(rule)) {
-        ("A purchase can be charged twice", Color::Bad)
-    } else if settings.short_ttl().is_some() {
-        ("Keys expire before retries end", Color::Bad)
-    } else if !view.shot.world.history().expired.is_empty() {
-        let color = if view.is_overcharged() { Color::Bad } else { Color::Warn };
-        ("An expired key can be charged again", color)
-    } else if !settings.off.is_empty() {
-        ("One charge, but parcels can go wrong", Color::Bad)
-    } else if let Some(lifetime) = settings.key_ttl {
-        return (format!("One charge if retried within {lifetime}"), Color::Answer);
-    } else {
-        ("Exactly one charge, despite retries", Color::Answer)
-    };
-    (text.to_string(), color)
 }
 
 impl<'s> View<'s> {

@@ -4,7 +4,7 @@ use super::icons::{Entry, Icon};
 use super::{ONLY_CHARGES, REMEDY, TRANSACTION, View};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
-use crate::patterns::idempotency::Line;
+use crate::patterns::idempotency::algorithm::Line;
 use crate::patterns::idempotency::message::{Key, Note};
 use crate::patterns::idempotency::protocol::SERVICE;
 use crate::patterns::idempotency::service::WORKERS;

@@ -8,20 +8,18 @@ mod layout;
 mod messages;
 mod replication_modes;
 mod nodes;
+mod status_line;
 mod timeline;
 mod users;
 mod what_if;
 
 use super::LeaderFollower;
-use super::algorithm::{Line, switched_off};
 use super::cast::{USERS, name};
 use super::history::Reply;
 use super::protocol::{Node, newest_leader, replicas};
 use super::replica::Replica;
-use super::settings::Reads;
-use crate::draw::{Color, Room, Scene, things};
+use crate::draw::{Room, Scene, things};
 use crate::lesson::Shot;
-use crate::patterns::kit::words::pluralize;
 use crate::sim::NodeId;
 pub(super) use icons::{ELM, OAK};
 use layout::Layout;
@@ -66,21 +64,8 @@ pub(super) fn draw(config: &LeaderFollower, shot: &Shot<'_, LeaderFollower>, roo
         scene.add(inset::inset(&view));
     }
     scene.summary = view.summary();
-    scene.verdict = view.shows_positions().then(|| verdict(config));
+    scene.verdict = view.shows_positions().then(|| status_line::verdict(config));
     scene
-}
-
-/// Returns the scene's one-line verdict, which says what saves and reads wait for. Its color is
-/// always neutral, because every setting is a trade-off.
-fn verdict(config: &LeaderFollower) -> (String, Color) {
-    let is_off = |line: Line| switched_off(config).meets(line.into());
-    let acks = if is_off(Line::WaitForAcks) { 0 } else { config.acks_needed() };
-    let reads = match config.reads {
-        Reads::Leader => "the leader reads",
-        _ if is_off(Line::WaitForPosition) => "reads never wait",
-        _ => "reads may wait",
-    };
-    (format!("Saves need {}; {reads}", pluralize(acks + 1, "node")), Color::Ink)
 }
 
 impl<'s> View<'s> {

@@ -4,6 +4,7 @@
 //! load on each node.
 
 mod cart;
+mod status_line;
 mod vnode_comparison;
 mod layout;
 mod load;
@@ -72,21 +73,8 @@ pub(super) fn draw(store: &Sharding, shot: &Shot<'_, Sharding>, room: Room) -> S
     };
     scene.add(inset);
     scene.summary = view.summary(&conclusion);
-    scene.verdict = (!shot.has_cue(NO_MOVE)).then(|| verdict(store));
+    scene.verdict = (!shot.has_cue(NO_MOVE)).then(|| status_line::verdict(store));
     scene
-}
-
-/// Returns the scene's verdict: how many carts move when a node joins. On a ring, this number may
-/// still be too high for the learner's goal, so it gets a neutral color instead of the color of
-/// success.
-fn verdict(store: &Sharding) -> (String, Color) {
-    let moving = store.hashing.moved_count(store.grown_map());
-    let all = pluralize(store.settings.carts, "cart");
-    let color = match store.settings.placement {
-        Placement::Ring => Color::Ink,
-        Placement::Mod => Color::Bad,
-    };
-    (format!("Adding a node moves {moving} of {all}"), color)
 }
 
 fn color(node: NodeId) -> Color {

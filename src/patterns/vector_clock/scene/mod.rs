@@ -15,6 +15,7 @@ mod seen_panel;
 mod server;
 mod intro_panel;
 mod server_layout;
+mod status_line;
 #[cfg(test)]
 mod tests;
 mod users;
@@ -53,9 +54,6 @@ pub(super) mod cue {
 const INSET: &str = "inset";
 /// The color of the heart beside a like count.
 const HEART: Color = Color::Id(3);
-/// Maximum length, in characters, of `Scene::verdict`, the summary that appears beside the
-/// settings.
-const VERDICT_MAX: usize = 32;
 
 /// The drawing context: one moment of a run, with its layout.
 struct SceneContext<'s> {
@@ -216,30 +214,6 @@ impl<'s> SceneContext<'s> {
                 }
             }
         }
-    }
-
-    fn verdict(&self) -> (String, Color) {
-        let up = || self.lesson.ids().filter(|id| !self.is_down(*id));
-        let counts = || up().map(|id| self.count(id));
-        let short = |count: i128| cells::fit_number(count, 40.0);
-        let given = format!("Likes given {}", short(self.expected_count()));
-        let (Some(least), Some(most)) = (counts().min(), counts().max()) else {
-            return (format!("{given} · no server up"), Color::Soft);
-        };
-        let each: Vec<String> = counts().map(short).collect();
-        let mut text = format!("{given} · shown {}", each.join(", "));
-        if text.chars().count() > VERDICT_MAX {
-            let upto = if least < most { format!(" to {}", short(most)) } else { String::new() };
-            text = format!("{given} · shown {}{upto}", short(least));
-        }
-        let color = if up().any(|id| self.accuracy(id) == Accuracy::Wrong) {
-            Color::Bad
-        } else if !self.clicks.is_empty() && up().all(|id| self.accuracy(id) == Accuracy::Right) {
-            Color::Answer
-        } else {
-            Color::Soft
-        };
-        (text, color)
     }
 
     fn summary(&self) -> String {

@@ -104,7 +104,7 @@ fn the_verdict_is_neutral_at_each_question_and_colored_at_the_end() {
         assert_eq!(part(id, Room::Wide).verdict.expect("a verdict").1, color, "{id}");
     }
     let (text, _) = last("servers=6&users=8").verdict.expect("a verdict");
-    assert!(text.chars().count() <= super::VERDICT_MAX, "{text}");
+    assert!(text.chars().count() <= super::status_line::VERDICT_MAX, "{text}");
 }
 
 #[test]

@@ -24,7 +24,7 @@ fn durable_state_survives_a_crash() {
         let disk = |trace: &crate::run::Trace, event: u32| {
             let card = trace.stage().cards(event).remove(0);
             let rows = card.rows.into_iter().filter(|row| row.keep == Durability::Durable);
-            let rows = rows.filter(|row| row.name != text::card::CLOCK);
+            let rows = rows.filter(|row| row.name != text::cards::CLOCK);
             rows.map(|row| (row.name, row.value)).collect::<Vec<_>>()
         };
         let before = events(&up, "likes")[1];
@@ -47,19 +47,19 @@ fn a_lost_disk_is_seen_on_the_card() {
     let story = "disk=lost&gossip=off&skip=all&do=10ms.like.S1.B~30ms.crash.S1";
     let trace = run(story);
     let before = &trace.stage().cards(1)[0];
-    for name in [text::card::LIKES, text::card::VERSION, text::card::LIKED_HERE] {
+    for name in [text::cards::LIKES, text::cards::VERSION, text::cards::LIKED_HERE] {
         let row = before.rows.iter().find(|row| row.name == name).expect(name);
         assert_eq!(row.keep, Durability::Volatile, "{name}");
     }
     let down = &trace.stage().cards(trace.last())[0];
-    assert_eq!((down.badge.as_str(), down.line.as_str()), ("lost", text::card::DISK_LOST));
+    assert_eq!((down.badge.as_str(), down.line.as_str()), ("lost", text::cards::DISK_LOST));
     assert!(down.cells.is_empty() && down.rows.iter().all(|row| row.name != "likes"));
     let back = run(&format!("{story}~40ms.restart.S1"));
     let card = &back.stage().cards(back.last())[0];
-    let clock = card.rows.iter().find(|row| row.name == text::card::VERSION).expect("a row");
+    let clock = card.rows.iter().find(|row| row.name == text::cards::VERSION).expect("a row");
     let own = clock.cells.last().expect("cells");
     assert_eq!((own.label.as_str(), own.value.as_str()), ("S1#2", "0"));
-    assert_eq!(own.about, text::card::entry(Slot { life: 1, server: NodeId(0) }, 0, true, false));
+    assert_eq!(own.about, text::cards::entry(Slot { life: 1, server: NodeId(0) }, 0, true, false));
 }
 
 #[test]

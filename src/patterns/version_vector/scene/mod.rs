@@ -6,6 +6,7 @@ mod crate_piles;
 mod labels;
 mod finding;
 mod history_graph;
+mod status_line;
 mod warehouse;
 mod inset;
 mod layout;
@@ -62,9 +63,6 @@ pub(super) mod cue {
 
 /// The item key of the inset. It stays the same when the inset's content changes.
 const INSET: &str = "inset";
-/// Maximum length, in characters, of `Scene::verdict`, the summary that appears beside the
-/// settings.
-const VERDICT_MAX: usize = 32;
 
 /// The drawing context: one moment of a run, with its layout.
 struct SceneContext<'s> {
@@ -215,32 +213,6 @@ impl<'s> SceneContext<'s> {
     fn rejects(&self, id: NodeId) -> bool {
         matches!(self.shot.notes().last(),
             Some((event, at, Note::TooFew { .. })) if (*event, *at) == (self.shot.event, id))
-    }
-
-    fn verdict(&self) -> (String, Color) {
-        let short = |stock: i64| labels::amount(stock, 40.0);
-        let known = || self.stocks.iter().filter_map(|it| it.shown);
-        let each = self.stocks.iter().map(|it| it.shown.map_or("?".to_string(), short));
-        let mut records = each.collect::<Vec<_>>().join(", ");
-        let start = format!("Stock {} · records", short(self.true_stock));
-        if start.chars().count() + 1 + records.chars().count() > VERDICT_MAX {
-            records = match (known().min(), known().max()) {
-                _ if known().count() < self.stocks.len() => "in conflict".to_string(),
-                (Some(least), Some(most)) if least < most => {
-                    format!("{} to {}", short(least), short(most))
-                }
-                (least, _) => format!("all {}", short(least.unwrap_or(0))),
-            };
-        }
-        let count = |accuracy| self.stocks.iter().filter(|it| it.accuracy == accuracy).count();
-        let color = if count(Accuracy::Wrong) > 0 {
-            Color::Bad
-        } else if count(Accuracy::Right) == self.stocks.len() && self.latest().is_some() {
-            Color::Answer
-        } else {
-            Color::Soft
-        };
-        (format!("{start} {records}"), color)
     }
 
     fn summary(&self) -> String {

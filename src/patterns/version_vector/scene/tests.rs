@@ -205,7 +205,7 @@ fn the_verdict_agrees_with_the_engine() {
         let (verdict, ink) = at(query, u32::MAX).verdict.expect("a verdict");
         assert!(verdict.starts_with(&format!("Stock {due} ")), "{verdict}");
         assert!(verdict.ends_with(&format!(" {most}")) && ink == color, "{verdict}");
-        assert!(verdict.chars().count() <= super::VERDICT_MAX, "{verdict}");
+        assert!(verdict.chars().count() <= super::status_line::VERDICT_MAX, "{verdict}");
     }
     for id in ["trucks", "sends-record", "first-sale"] {
         assert_eq!(part(id, Room::Wide).verdict.expect("a verdict").1, Color::Soft, "{id}");

@@ -1,5 +1,5 @@
 //! Tests the pattern's claims, the numbered statements that it makes about version vectors. Most
-//! tests run the experiment that demonstrates a claim. `TRADE_OFFS` in `text/mod.rs` lists the
+//! tests run the experiment that demonstrates a claim. `TRADE_OFFS` in `about.rs` lists the
 //! claims by number.
 
 use super::{
@@ -16,7 +16,7 @@ use crate::patterns::version_vector::guarantees::{
 use crate::patterns::version_vector::message::{Note, ShownStock, WriteKind};
 use crate::patterns::version_vector::record::Tag;
 use crate::patterns::version_vector::text::story::{self, Resolution};
-use crate::patterns::version_vector::text::{broken, card};
+use crate::patterns::version_vector::text::{broken, cards};
 use crate::patterns::version_vector::vectors::CausalOrder::{After, Concurrent};
 use crate::patterns::version_vector::version::Vector;
 use crate::patterns::version_vector::{Resolve, VersionVectors};
@@ -114,7 +114,7 @@ fn claim_4_a_rule_that_prefers_a_version_drops_movements() {
         assert_eq!(narration(&trace, "stock"), expected_text);
         let card = &trace.stage().cards(trace.last())[2];
         assert_eq!(card.line, "105, without B.1", "{id}");
-        let lost = card.rows.iter().find(|row| row.name == card::UNCOUNTED);
+        let lost = card.rows.iter().find(|row| row.name == cards::UNCOUNTED);
         assert_eq!(lost.expect("a row").value, "B.1 −40");
         assert_holds(&trace, CONVERGED);
         assert_no_violations(&trace);

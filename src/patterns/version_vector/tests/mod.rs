@@ -17,7 +17,7 @@ use super::VersionVectors;
 use super::message::{Comparison, Note, StoredWrite};
 use super::record::Tag;
 use super::stock_counts::ExpectedStock;
-use super::text::card::HAS_READ;
+use super::text::cards::HAS_READ;
 use super::vectors::CausalOrder;
 use super::version::parse_dot;
 use crate::patterns::testing::{experiment, notes};

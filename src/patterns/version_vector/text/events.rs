@@ -2,8 +2,8 @@
 //! reports during a step. This file also has the flags, the short labels that mark notes in the
 //! diagram.
 
-use super::card::stocks;
-use super::{
+use super::cards::stocks;
+use super::formatting::{
     describe_movement, items, letters, shipment, short_list, tag_label, vector_suffix, warehouses,
 };
 use crate::lesson::Symbol;

@@ -1,7 +1,6 @@
-//! Wording for the experiments, model checks, metrics and sweeps (many runs over the values of one
+//! Wording for the experiments (prepared runs) and the sweeps (many runs over the values of one
 //! setting).
 
-use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};
 
 // Experiments: titles and what to watch for.
@@ -187,57 +186,6 @@ pub const TOPICS: &[Phrase] = &[
     ),
     phrase("movements-once", "Broken rules", "Each run leaves out one rule of the algorithm."),
 ];
-
-// Titles of the model checks.
-
-pub const CHECKS: &[Phrase] = &[
-    phrase("keeps", "No write is lost unread, with a loss and a repeat", ""),
-    phrase("counted", "A warehouse that knows every movement is right", ""),
-    phrase("true-conflicts", "Three warehouses: nothing that was replaced comes back", ""),
-    phrase("laws", "Three warehouses with dots: syncs work in any order", ""),
-    phrase("converged", "After every exchange, both records are the same", ""),
-    phrase("grows", "A crash in between forgets no write", ""),
-    phrase("clerks-dotted", "With dots, two clerks at one warehouse lose nothing", ""),
-    phrase("blind-dotted", "With dots, writes without reading bring nothing back", ""),
-    phrase("last-writer-wins", "With last write wins, a write is lost", ""),
-    phrase("clerks", "Without dots, two clerks at one warehouse lose a write", ""),
-    phrase("blind", "Without dots, a write without reading replaces another", ""),
-    phrase("pruned", "A pruned vector reports a false conflict", ""),
-    phrase("priority", "Priority ignores a movement that all have heard of", ""),
-    phrase("last-piece", "Two warehouses ship the same last item", ""),
-    phrase("movements-once", "Broken rule: added stocks count the opening stock twice", ""),
-    phrase("replace-what-was-read", "Broken rule: a write replaces what was not read", ""),
-    phrase("same-for-all", "Broken rule: each warehouse prefers its own version", ""),
-    phrase("by-entry", "Broken rule: vectors compared by their sums lose a write", ""),
-];
-
-/// Returns the title of the check with the given id.
-pub const fn check(id: &str) -> &'static str {
-    phrase_by_id(id, CHECKS).title
-}
-
-// Metrics.
-
-/// The metrics of a run, each as its name in exports and its label on the page.
-pub const METRICS: &[(&str, &str)] = &[
-    ("converge_ms", "From the last write to equal records, ms"),
-    ("movements", "Movements confirmed"),
-    ("stock_due", "Right stock, by movements and counts"),
-    ("stock_least", "Stock shown, least"),
-    ("stock_most", "Stock shown, most"),
-    ("stock_off", "Largest error of a stock shown, items"),
-    ("writes_lost", "Writes lost unread"),
-    ("conflicts", "Conflicts found by a sync"),
-    ("false_conflicts", "Pairs of versions in a false conflict"),
-    ("versions_most", "Versions in one record, most"),
-    ("vector_bytes", "Bytes of vectors in a record at the end, mean"),
-    ("sync_vector_bytes", "Bytes of vectors in a record sent, mean"),
-    ("sync_messages", "Messages of syncs"),
-    ("sync_bytes", "Bytes of syncs"),
-];
-
-pub const TIMESTAMP_SIZE_SOURCE: &str = "one time and one writer";
-pub const VECTOR_SIZE_SOURCE: &str = "an entry of 12 bytes for each warehouse";
 
 /// The sweeps: titles and what to watch for.
 pub const SWEEPS: &[Phrase] = &[

@@ -1,6 +1,7 @@
-//! Wording for the guarantees, their preconditions and their violations, and for the rules of the
-//! algorithm on which the guarantees rely.
+//! Wording for the guarantees, their preconditions and their violations, and for the rules and
+//! model checks that support them.
 
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};
 
 // Guarantees: titles and explanations.
@@ -108,7 +109,7 @@ pub mod broken {
     use crate::patterns::version_vector::message::ShownStock;
     use crate::patterns::version_vector::record::Record;
     use crate::patterns::version_vector::stock_counts::ExpectedStock;
-    use crate::patterns::version_vector::text::{
+    use crate::patterns::version_vector::text::formatting::{
         counted_twice, describe_correct_stock, vector_suffix,
     };
     use crate::patterns::version_vector::version::{Vector, dots, dotted, number, warehouse};
@@ -278,3 +279,31 @@ pub const RULES: &[(&str, &str)] = &[
          the same movement (Helland 2012).",
     ),
 ];
+
+// Titles of the model checks.
+
+pub const CHECKS: &[Phrase] = &[
+    phrase("keeps", "No write is lost unread, with a loss and a repeat", ""),
+    phrase("counted", "A warehouse that knows every movement is right", ""),
+    phrase("true-conflicts", "Three warehouses: nothing that was replaced comes back", ""),
+    phrase("laws", "Three warehouses with dots: syncs work in any order", ""),
+    phrase("converged", "After every exchange, both records are the same", ""),
+    phrase("grows", "A crash in between forgets no write", ""),
+    phrase("clerks-dotted", "With dots, two clerks at one warehouse lose nothing", ""),
+    phrase("blind-dotted", "With dots, writes without reading bring nothing back", ""),
+    phrase("last-writer-wins", "With last write wins, a write is lost", ""),
+    phrase("clerks", "Without dots, two clerks at one warehouse lose a write", ""),
+    phrase("blind", "Without dots, a write without reading replaces another", ""),
+    phrase("pruned", "A pruned vector reports a false conflict", ""),
+    phrase("priority", "Priority ignores a movement that all have heard of", ""),
+    phrase("last-piece", "Two warehouses ship the same last item", ""),
+    phrase("movements-once", "Broken rule: added stocks count the opening stock twice", ""),
+    phrase("replace-what-was-read", "Broken rule: a write replaces what was not read", ""),
+    phrase("same-for-all", "Broken rule: each warehouse prefers its own version", ""),
+    phrase("by-entry", "Broken rule: vectors compared by their sums lose a write", ""),
+];
+
+/// Returns the title of the check with the given id.
+pub const fn check(id: &str) -> &'static str {
+    phrase_by_id(id, CHECKS).title
+}

@@ -1,6 +1,6 @@
 //! Wording for the story's parts and questions.
 
-use super::{
+use super::formatting::{
     counted_twice, describe_correct_stock, describe_movement, items, letters, shipment, short_list,
     tag_label, vector_suffix, warehouses,
 };

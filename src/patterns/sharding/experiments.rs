@@ -1,42 +1,10 @@
-//! Text that learners see: the pattern's overview, and the descriptions of its experiments
-//! (prepared runs).
+//! Defines the experiments (prepared runs), the sweeps and the study. A sweep is a series of runs
+//! over the values of one setting.
 
-use super::{story, verdicts};
-use crate::lesson::{About, Phrase, Phrases, Preset, phrase};
-use crate::patterns::kit::tables::{Experiments, bad, cited, good};
+use crate::lesson::{Phrase, Plot, Preset, Setting, Spacing, Study, Sweep, phrase};
+use crate::patterns::kit::tables::Experiments;
 
-pub(super) const ABOUT: About = About {
-    name: "sharding",
-    title: "Sharding and consistent hashing",
-    scenario: "Shopping carts",
-    idea: "A map gives every key one owner. A good map changes little when a node joins, and a \
-           careful handoff keeps each key to one owner while it moves.",
-    omitted: "Each cart has one copy, so there is no replication or failover, and the coordinator \
-              is a single node. A cart is unavailable during its whole handoff, while many real \
-              systems copy in the background. Key ranges, fixed slots, secondary indexes and \
-              transactions across shards are left out. The remedies for a hot key are drawn but \
-              not simulated.",
-    trade_offs: &[
-        good(1, "On a ring, a node that joins or leaves moves only its own share of the keys."),
-        good(2, "Virtual nodes even out the shares, and spread a move over many nodes."),
-        good(3, "A handoff that is safe to repeat survives crashes and lost messages."),
-        bad(4, "Sharding adds no copies, so a node that is down takes its keys with it."),
-        bad(5, "One hot key overloads its node, however many nodes there are."),
-    ],
-    sources: &[
-        cited("Karger and others", "Consistent hashing and random trees", 1997),
-        cited("DeCandia and others", "Dynamo: Amazon's highly available key-value store", 2007),
-    ],
-};
-
-pub(super) const PHRASES: Phrases = Phrases {
-    guarantees: verdicts::GUARANTEES,
-    parts: story::PARTS,
-    experiments: EXPERIMENTS,
-    ..Phrases::exported(verdicts::EXPORTED)
-};
-
-const EXPERIMENTS: &[Phrase] = &[
+pub(super) const EXPERIMENTS: &[Phrase] = &[
     phrase(
         "careful-mod",
         "Mod N with handoffs still moves most carts",
@@ -137,3 +105,61 @@ pub(super) const TOPICS: &[Phrase] = &[
     phrase("crash-in-move", "Crashes", "What a crash costs, during a move and at rest"),
     phrase("hot-key", "Load", "Even shares of carts are not even shares of requests"),
 ];
+
+const NODES: &[&str] = &["2", "3", "4", "5", "6", "7"];
+
+pub(super) const SWEEPS: &[Sweep] = &[
+    Sweep {
+        name: "moved",
+        title: "What share of the carts moves when a node joins?",
+        watch: "On a ring, only the new node's share moves, so growing gets cheaper. With hash mod \
+                N, almost every cart moves, and the share rises with each node.",
+        claim: 1,
+        base: "carts=1000",
+        over: "nodes",
+        values: NODES,
+        spacing: Spacing::Linear,
+        lines: &[
+            Setting { name: "ring", link: "vnodes=16" },
+            Setting { name: "mod N", link: "placement=mod" },
+        ],
+        plots: &[Plot::of("moved_percent")],
+        seeds: 40,
+    },
+    Sweep {
+        name: "balance",
+        title: "How uneven are the nodes?",
+        watch: "A variance of 0.6 means that a node is typically 78% off its fair share. Four \
+                times the points halve that error, until the number of carts limits it.",
+        claim: 2,
+        base: "nodes=4&carts=1000&skip=all",
+        over: "vnodes",
+        values: &["1", "4", "16", "64", "256"],
+        spacing: Spacing::Log,
+        lines: &[],
+        plots: &[Plot::of("variance").logarithmic()],
+        seeds: 100,
+    },
+    Sweep {
+        name: "hot-key",
+        title: "What share of the requests goes to the hot cart's node?",
+        watch: "More nodes spread the other carts, but the share of the hot cart's node never \
+                falls below that of the hot cart itself.",
+        claim: 5,
+        base: "placement=mod&carts=20&traffic=20",
+        over: "nodes",
+        values: NODES,
+        spacing: Spacing::Linear,
+        lines: &[
+            Setting { name: "half for one cart", link: "hot=50%" },
+            Setting { name: "no hot cart", link: "hot=0%" },
+        ],
+        plots: &[Plot::of("hot_node_percent")],
+        seeds: 40,
+    },
+];
+
+/// Returns the study: the setting to compare, and the settings under which to measure.
+pub(super) fn study() -> Study {
+    Study { compare: Some("placement"), measure: "carts=1000" }
+}

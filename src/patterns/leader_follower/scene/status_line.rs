@@ -1,0 +1,20 @@
+//! Words the live verdict above the scene: what saves and reads wait for.
+
+use crate::draw::Color;
+use crate::patterns::kit::words::pluralize;
+use crate::patterns::leader_follower::LeaderFollower;
+use crate::patterns::leader_follower::algorithm::{Line, switched_off};
+use crate::patterns::leader_follower::settings::Reads;
+
+/// Returns the scene's one-line verdict, which says what saves and reads wait for. Its color is
+/// always neutral, because every setting is a trade-off.
+pub(super) fn verdict(config: &LeaderFollower) -> (String, Color) {
+    let is_off = |line: Line| switched_off(config).meets(line.into());
+    let acks = if is_off(Line::WaitForAcks) { 0 } else { config.acks_needed() };
+    let reads = match config.reads {
+        Reads::Leader => "the leader reads",
+        _ if is_off(Line::WaitForPosition) => "reads never wait",
+        _ => "reads may wait",
+    };
+    (format!("Saves need {}; {reads}", pluralize(acks + 1, "node")), Color::Ink)
+}

@@ -1,0 +1,19 @@
+//! Words the live verdict above the scene: how many carts move when a node joins.
+
+use crate::draw::Color;
+use crate::lesson::pluralize;
+use crate::patterns::sharding::Sharding;
+use crate::patterns::sharding::settings::Placement;
+
+/// Returns the scene's verdict: how many carts move when a node joins. On a ring, this number may
+/// still be too high for the learner's goal, so it gets a neutral color instead of the color of
+/// success.
+pub(super) fn verdict(store: &Sharding) -> (String, Color) {
+    let moving = store.hashing.moved_count(store.grown_map());
+    let all = pluralize(store.settings.carts, "cart");
+    let color = match store.settings.placement {
+        Placement::Ring => Color::Ink,
+        Placement::Mod => Color::Bad,
+    };
+    (format!("Adding a node moves {moving} of {all}"), color)
+}

@@ -1,0 +1,36 @@
+//! Defines the commands that a learner can give, with their arguments, and parses them. Their
+//! labels are in `text/commands.rs`.
+
+use super::message::Command;
+use super::settings::USERS;
+use super::text;
+use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+
+const USER: ArgSpec = ArgSpec { label: text::USER, kind: ArgKind::Word(USERS) };
+const COMMENT: ArgSpec = ArgSpec { label: text::COMMENT, kind: ArgKind::Word(text::COMMENTS) };
+
+/// Returns the commands that the learner can give.
+pub(super) fn specs() -> Vec<CommandSpec> {
+    let spec = |verb, label, args| CommandSpec { verb, label, to: "server", args };
+    vec![
+        spec("like", text::LIKE, &[USER]),
+        spec("unlike", text::UNLIKE, &[USER]),
+        spec("double", text::DOUBLE, &[USER]),
+        spec("comment", text::WRITE_COMMENT, &[USER, COMMENT]),
+        spec("sync", text::SYNC, &[]),
+    ]
+}
+
+/// Builds the command for a verb and its arguments.
+pub(super) fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
+    match (verb, args) {
+        ("like", [Arg::Word(user)]) => Ok(Command::Like(user.clone())),
+        ("unlike", [Arg::Word(user)]) => Ok(Command::Unlike(user.clone())),
+        ("double", [Arg::Word(user)]) => Ok(Command::DoubleLike(user.clone())),
+        ("comment", [Arg::Word(user), Arg::Word(text)]) => {
+            Ok(Command::Comment { user: user.clone(), text: text.clone() })
+        }
+        ("sync", []) => Ok(Command::Sync),
+        _ => Err(text::no_command(verb)),
+    }
+}

@@ -1,0 +1,14 @@
+//! Labels of the commands and their arguments, and the errors for commands that are not understood.
+
+pub const USER: &str = "user";
+pub const COMMENT: &str = "comment";
+pub const COMMENTS: &[&str] = &["Where to?", "To the lake!", "Have fun!", "Me too!"];
+pub const LIKE: &str = "Like";
+pub const UNLIKE: &str = "Unlike";
+pub const DOUBLE: &str = "Double-click like";
+pub const WRITE_COMMENT: &str = "Comment";
+pub const SYNC: &str = "Sync";
+
+pub fn no_command(verb: &str) -> String {
+    format!("“{verb}” is not understood")
+}

@@ -1,0 +1,37 @@
+//! Text that this pattern shows to learners.
+//!
+//! Fixed text is stored in tables under stable ids, so its wording can change. Text that depends on
+//! a run is a function of the run's facts. Nothing here decides when a text is shown.
+
+pub(super) mod cards;
+mod commands;
+mod events;
+mod experiments;
+mod formatting;
+mod guarantees;
+mod metrics;
+mod settings;
+pub(super) mod story;
+
+use crate::lesson::Phrases;
+use guarantees::{CHECKS, EXPORTED, GUARANTEES};
+use story::PARTS;
+
+pub(super) use commands::{
+    COMMENT, COMMENTS, DOUBLE, LIKE, SYNC, UNLIKE, USER, WRITE_COMMENT, no_command,
+};
+pub(super) use events::{command_caption, flag, message_title, symbols};
+pub(super) use experiments::{EXPERIMENTS, SWEEPS, TOPICS};
+pub use formatting::{dotted, named, servers};
+pub(super) use guarantees::{RULES, broken, check, unless};
+pub(super) use metrics::METRICS;
+pub(super) use settings::{CAUSAL, DISK, MERGE, MISTAKE, SETTINGS, TOPOLOGY};
+
+pub(super) const PHRASES: Phrases = Phrases {
+    guarantees: GUARANTEES,
+    parts: PARTS,
+    experiments: EXPERIMENTS,
+    checks: CHECKS,
+    exported: EXPORTED,
+    elsewhere: &[],
+};

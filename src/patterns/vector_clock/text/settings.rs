@@ -1,0 +1,52 @@
+//! Labels and help texts of the settings and their options.
+
+use crate::lesson::{Phrase, phrase};
+
+pub const SETTINGS: &[Phrase] = &[
+    phrase("servers", "Servers", "How many servers keep a copy of the post and its likes"),
+    phrase(
+        "users",
+        "Users",
+        "How many users take part in the story; the first wrote the post, and you can name others",
+    ),
+    phrase("merge", "Merge", "How two counts of likes become one"),
+    phrase("gossip", "Gossip", "How often a server sends its copy to neighbours that lack it"),
+    phrase("topology", "Topology", "Which servers send their copies to each other"),
+    phrase(
+        "causal",
+        "Causal delivery",
+        "Whether a comment waits for the comments that it was written after",
+    ),
+    phrase("disk", "Disk", "What happens to the copy of the post when its server crashes"),
+];
+
+pub const MERGE: &[(&str, &str)] = &[
+    ("per-slot-max", "one count for each server, the larger one stays (PN-counter)"),
+    ("set-of-users", "the users who like the post (OR-set)"),
+    ("last-writer-wins", "one number, the one written later stays"),
+    ("add", "one number, the one that arrives is added"),
+];
+
+pub const TOPOLOGY: &[(&str, &str)] = &[
+    ("full", "every server sends to every other"),
+    ("ring", "every server sends to the two beside it, the last one to the first"),
+    ("line", "every server sends to the one or two beside it"),
+];
+
+pub const CAUSAL: &[(&str, &str)] = &[
+    ("on", "a comment waits until those it was written after are shown"),
+    ("off", "a comment is shown as soon as it arrives"),
+];
+
+pub const DISK: &[(&str, &str)] = &[
+    ("kept", "it is still there after a restart"),
+    ("lost", "it comes back without likes and comments"),
+];
+
+pub const MISTAKE: &[(&str, &str)] = &[
+    ("none", "every rule is kept"),
+    ("compare-by-sum", "versions are compared by their sums"),
+    ("overwrite", "a copy that arrives replaces the own one"),
+    ("reuse-slot", "a server that has lost its disk counts on in its old entry"),
+    ("shared-slot", "all servers count in the entry of the first one"),
+];

@@ -1,0 +1,37 @@
+//! Words the live verdict above the scene: the true stock, and the stocks that the warehouses'
+//! records show.
+
+use super::{Accuracy, SceneContext, labels};
+use crate::draw::Color;
+
+/// Maximum length, in characters, of `Scene::verdict`, the summary that appears beside the
+/// settings.
+pub(super) const VERDICT_MAX: usize = 32;
+
+impl SceneContext<'_> {
+    pub(super) fn verdict(&self) -> (String, Color) {
+        let short = |stock: i64| labels::amount(stock, 40.0);
+        let known = || self.stocks.iter().filter_map(|it| it.shown);
+        let each = self.stocks.iter().map(|it| it.shown.map_or("?".to_string(), short));
+        let mut records = each.collect::<Vec<_>>().join(", ");
+        let start = format!("Stock {} · records", short(self.true_stock));
+        if start.chars().count() + 1 + records.chars().count() > VERDICT_MAX {
+            records = match (known().min(), known().max()) {
+                _ if known().count() < self.stocks.len() => "in conflict".to_string(),
+                (Some(least), Some(most)) if least < most => {
+                    format!("{} to {}", short(least), short(most))
+                }
+                (least, _) => format!("all {}", short(least.unwrap_or(0))),
+            };
+        }
+        let count = |accuracy| self.stocks.iter().filter(|it| it.accuracy == accuracy).count();
+        let color = if count(Accuracy::Wrong) > 0 {
+            Color::Bad
+        } else if count(Accuracy::Right) == self.stocks.len() && self.latest().is_some() {
+            Color::Answer
+        } else {
+            Color::Soft
+        };
+        (format!("{start} {records}"), color)
+    }
+}

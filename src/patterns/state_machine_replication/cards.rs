@@ -8,7 +8,7 @@ use super::rules::Answer;
 use super::state::{
     Client, Disk, Health, Node, Role, Server, Stream, Subscriber, Subscription, Votes,
 };
-use super::text::{card as words, letter, node};
+use super::text::{cards as words, letter, node};
 use super::voters::Voters;
 use super::{Raft, Replication};
 use crate::lesson::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Tone};

@@ -4,7 +4,8 @@
 //! PreVote is a trial round that changes no node's term. With CheckQuorum, a leader steps down if
 //! it no longer hears from a majority.
 //!
-//! A candidate that wins calls `become_leader`, which is in `leader.rs`.
+//! A candidate that wins calls `become_leader`, which is in `leader.rs`. The conditions for
+//! granting a vote and for winning are in `rules/voting.rs`.
 
 use super::Raft;
 use super::algorithm::Line;
@@ -40,6 +41,17 @@ impl Raft {
             true => self.become_pre_candidate(s, io),
             false => self.become_candidate(s, io),
         }
+    }
+
+    /// Resets the election timer, or stops it if this node may not campaign.
+    pub(super) fn reset_election_timer(&self, s: &mut Server, io: &mut Context<'_, Self>) {
+        if !self.may_campaign(s, io.me()) {
+            return io.disarm(Timer::Election);
+        }
+        s.waits_since = io.monotonic_now();
+        let max_timeout =
+            if self.is_enabled(Line::RandomTimeout) { self.election_most } else { self.election };
+        io.arm_between(Timer::Election, self.election, max_timeout);
     }
 
     /// Starts a PreVote round: asks the other voters whether they would grant a vote in the next

@@ -1,5 +1,5 @@
-//! Computes the metrics of a run and predicts them from theory. Also defines sweeps, which vary one
-//! setting and compare the measured values with the predicted ones over many seeds.
+//! Computes the metrics of a run and predicts them from theory. The sweeps, which compare the two
+//! over many seeds, are in `experiments.rs`.
 //!
 //! For example, this predicts the probability of a split vote:
 //!
@@ -12,8 +12,7 @@
 
 use super::timings::ElectionOutcome;
 use super::{Mistake, Raft, Replication, Workload, text};
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Latency, Metric, Plot, Run, Setting, Spacing, Sweep, Switch, Theory};
+use crate::lesson::{Latency, Metric, Run, Switch, Theory};
 use crate::sim::Span;
 
 /// Returns the mean in milliseconds, or `None` without samples.
@@ -189,41 +188,3 @@ fn elections(raft: &Raft) -> Vec<Theory> {
     let time = theory("election_ms", before + round + win_time + split_time, text::ELECTION_TIME);
     [shares].into_iter().chain((split < 0.1).then_some(time)).collect()
 }
-
-/// Sweeps over many seeds: elections compared with theory, and the cost of consensus.
-pub(super) const SWEEPS: &[Sweep] = &[
-    Sweep {
-        name: "election",
-        title: phrase_by_id("election", text::SWEEPS).title,
-        watch: phrase_by_id("election", text::SWEEPS).text,
-        claim: 9,
-        base: "workload=election&latency=constant&delay=10ms&prevote=off&election=150ms",
-        over: "election_most",
-        values: &["180ms", "200ms", "225ms", "250ms", "300ms", "400ms", "600ms", "900ms"],
-        spacing: Spacing::Log,
-        lines: &[
-            Setting { name: "3 nodes", link: "nodes=3" },
-            Setting { name: "5 nodes", link: "nodes=5" },
-            Setting { name: "9 nodes", link: "nodes=9" },
-        ],
-        plots: &[Plot::share("split_share"), Plot::of("election_ms")],
-        seeds: 80,
-    },
-    Sweep {
-        name: "commit",
-        title: phrase_by_id("commit", text::SWEEPS).title,
-        watch: phrase_by_id("commit", text::SWEEPS).text,
-        claim: 12,
-        base: "workload=steady&sensors=1&delay=5ms&election=1s",
-        over: "nodes",
-        values: &["1", "2", "3", "5", "7", "9"],
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "constant", link: "latency=constant" },
-            Setting { name: "uniform", link: "latency=uniform" },
-            Setting { name: "exponential", link: "latency=exponential" },
-        ],
-        plots: &[Plot::of("commit_ms"), Plot::of("messages")],
-        seeds: 10,
-    },
-];

@@ -6,6 +6,7 @@ use super::machine::{Action, Machine, Occurrence, Request, Status, Transition, V
 use super::rules::{Answer, Refusal, Round};
 use super::state::{Health, Subscription};
 use super::voters::{Change, Voters};
+use crate::lesson::MessageRole;
 use crate::sim::{NodeId, OpId, Span};
 use std::rc::Rc;
 
@@ -323,6 +324,63 @@ impl Note {
                 ChangeStatus::NoProgress => "gives-up-change",
                 ChangeStatus::Dropped => "drops-change",
             },
+        }
+    }
+}
+
+impl Message {
+    /// Returns whether the message is drawn as a request, an answer or a question.
+    pub(super) fn role(&self) -> MessageRole {
+        match self {
+            Message::Append { .. }
+            | Message::Install { .. }
+            | Message::Request { .. }
+            | Message::Publish { .. }
+            | Message::Report { .. }
+            | Message::Reconfigure { .. }
+            | Message::Event { .. } => MessageRole::Request,
+            Message::Voted { .. }
+            | Message::Accepted { .. }
+            | Message::Rejected { .. }
+            | Message::Reply { .. }
+            | Message::Redirect { .. }
+            | Message::Published { .. }
+            | Message::Reported { .. }
+            | Message::Taken { .. }
+            | Message::Noted { .. } => MessageRole::Answer,
+            Message::Vote { .. } | Message::Subscribe { .. } | Message::Unsubscribe => {
+                MessageRole::Question
+            }
+        }
+    }
+
+    /// Returns the message size: 20 bytes of header (from, to, kind, term), 4 per index, term or
+    /// number, 16 per entry, 20 for the machine's view, 24 per session, 5 per transition, and 2 for
+    /// a configuration.
+    pub(super) fn bytes(&self) -> u64 {
+        20 + match self {
+            Message::Vote { .. } => 8,
+            Message::Voted { .. } | Message::Unsubscribe | Message::Noted { .. } => 1,
+            Message::Reconfigure { .. } => 3,
+            Message::Append { entries, .. } => 16 + 16 * entries.len() as u64,
+            Message::Accepted { .. } => 8,
+            Message::Rejected { .. } => 16,
+            Message::Install { snapshot, .. } => {
+                let machine = &snapshot.machine;
+                let sessions = 24 * machine.sessions.len() as u64;
+                let voters = if machine.voters.0.is_some() { 2 } else { 0 };
+                32 + sessions + 5 * machine.transitions.len() as u64 + voters
+            }
+            Message::Request { .. } => 9,
+            Message::Reply { .. } => 24,
+            Message::Redirect { .. } => 6,
+            Message::Publish { transitions, .. } => 4 + 5 * transitions.len() as u64,
+            Message::Published { .. }
+            | Message::Report { .. }
+            | Message::Reported { .. }
+            | Message::Subscribe { .. }
+            | Message::Taken { .. } => 4,
+            Message::Event { .. } => 9,
         }
     }
 }

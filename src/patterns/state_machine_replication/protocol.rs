@@ -1,5 +1,5 @@
-//! Implements `Protocol` for the Raft pattern. It defines the nodes of a run (servers, sensors,
-//! operators, event stream and database) and dispatches each input to its handler.
+//! Implements `Protocol` for the Raft pattern. It creates the nodes of a run, which `cast.rs`
+//! lists, and dispatches each input to its handler.
 //!
 //! A node can be driven without a cluster: it takes one input at a time and returns its effects.
 //!
@@ -38,19 +38,13 @@
 use super::algorithm::{Line, switched_off};
 use super::guarantees;
 use super::history::History;
-use super::log::Log;
 use super::message::{Command, Message, Note, Timer};
-use super::state::{
-    Client, Node, Operators, Role as Part, Server, Stream, Subscriber, Subscription,
-};
-use super::text::letter;
-use super::voters::HashIfSet;
+use super::state::{Client, Node, Operators, Stream, Subscriber, Subscription};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
-    Context, Fault, Input, Lines, LocalTime, NodeId, PendingActivity, Property, Protocol, Role,
-    Span, Time, World,
+    Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span, Time,
+    World,
 };
-use std::rc::Rc;
 
 pub use super::Raft;
 
@@ -63,19 +57,7 @@ impl Protocol for Raft {
     type History = History;
 
     fn cast(&self) -> Vec<Role> {
-        let role = |code: String, name: String, kind| Role { code, name, kind };
-        let servers = self.servers().map(|id| {
-            let letter = letter(id);
-            role(letter.to_string(), format!("Node {letter}"), "node")
-        });
-        let sensors =
-            (1..=self.sensors).map(|at| role(format!("S{at}"), format!("Sensor {at}"), "sensor"));
-        let others = [
-            role("ES".to_string(), "Event stream".to_string(), "stream"),
-            role("DB".to_string(), "Database".to_string(), "database"),
-            role("OP".to_string(), "Operator".to_string(), "operators"),
-        ];
-        servers.chain(sensors).chain(others).collect()
+        self.roles()
     }
 
     fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
@@ -163,48 +145,6 @@ impl Raft {
             .all(|line| self.is_enabled(line))
     }
 
-    /// Returns the ids of the servers (the nodes with a copy of the log).
-    pub fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
-        (0..self.nodes).map(NodeId)
-    }
-
-    /// Returns the ids of all servers except `me`.
-    pub fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
-        self.servers().filter(move |id| *id != me)
-    }
-
-    /// Returns the id of a sensor. Sensors are numbered from 1.
-    pub fn sensor(&self, number: u16) -> NodeId {
-        NodeId(self.nodes + number - 1)
-    }
-
-    /// Returns the id of the event stream.
-    pub fn stream(&self) -> NodeId {
-        NodeId(self.nodes + self.sensors)
-    }
-
-    /// Returns the id of the database.
-    pub fn database(&self) -> NodeId {
-        NodeId(self.stream().0 + 1)
-    }
-
-    /// Returns the id of the operators.
-    pub fn operators(&self) -> NodeId {
-        NodeId(self.stream().0 + 2)
-    }
-
-    /// Returns the servers that `client` sends to when there is no replication. The operators send
-    /// to all servers. Each server listens to one sensor, and servers are assigned to sensors
-    /// round-robin.
-    pub fn listeners(&self, client: NodeId) -> impl Iterator<Item = NodeId> + use<> {
-        let (nodes, sensors) = (self.nodes, self.sensors);
-        let listens = move |id: &NodeId| match client.0.checked_sub(nodes) {
-            Some(at) if at < sensors => id.0 % sensors == at,
-            _ => true,
-        };
-        self.servers().filter(listens)
-    }
-
     fn first_boot(&self, me: NodeId) -> Node {
         let client =
             Client { sequence: 0, open: None, queue: Vec::new(), leader: NodeId(0), told: None };
@@ -220,36 +160,5 @@ impl Raft {
             _ if me == self.database() => Node::Database(subscriber),
             _ => Node::Desk(Operators { client, subscriber }),
         }
-    }
-}
-
-impl Server {
-    /// Creates a server with an empty log.
-    pub fn new() -> Server {
-        Server {
-            term: 0,
-            vote: None,
-            log: Log::default(),
-            snapshot: Rc::default(),
-            disk: super::state::Disk::default(),
-            writing: None,
-            unsaved: None,
-            saved: 0,
-            waiting: Vec::new(),
-            later: Vec::new(),
-            role: Part::Follower(None),
-            commit: 0,
-            applied: 0,
-            machine: super::machine::Machine::default(),
-            waits_since: LocalTime(0),
-            heard: None,
-            restarted: HashIfSet(None),
-        }
-    }
-}
-
-impl Default for Server {
-    fn default() -> Server {
-        Server::new()
     }
 }

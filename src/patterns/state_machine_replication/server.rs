@@ -138,17 +138,6 @@ impl Raft {
         s.heard = None;
     }
 
-    /// Resets the election timer, or stops it if this node may not campaign.
-    pub(super) fn reset_election_timer(&self, s: &mut Server, io: &mut Context<'_, Self>) {
-        if !self.may_campaign(s, io.me()) {
-            return io.disarm(Timer::Election);
-        }
-        s.waits_since = io.monotonic_now();
-        let max_timeout =
-            if self.is_enabled(Line::RandomTimeout) { self.election_most } else { self.election };
-        io.arm_between(Timer::Election, self.election, max_timeout);
-    }
-
     /// Does the work that any step may have enabled: advances commitIndex, renews the lease,
     /// applies entries, answers reads, processes membership changes and persists dirty state.
     pub(super) fn make_progress(&self, s: &mut Server, io: &mut Context<'_, Self>) {

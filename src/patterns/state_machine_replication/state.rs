@@ -310,6 +310,29 @@ impl Node {
 }
 
 impl Server {
+    /// Creates a server with an empty log.
+    pub fn new() -> Server {
+        Server {
+            term: 0,
+            vote: None,
+            log: Log::default(),
+            snapshot: Rc::default(),
+            disk: Disk::default(),
+            writing: None,
+            unsaved: None,
+            saved: 0,
+            waiting: Vec::new(),
+            later: Vec::new(),
+            role: Role::Follower(None),
+            commit: 0,
+            applied: 0,
+            machine: Machine::default(),
+            waits_since: LocalTime(0),
+            heard: None,
+            restarted: HashIfSet(None),
+        }
+    }
+
     /// Returns the leader state, if this server is a leader.
     pub fn lead(&self) -> Option<&LeaderState> {
         match &self.role {
@@ -332,5 +355,11 @@ impl Server {
     /// new log has caught up.
     pub fn last_for_voting(&self) -> Position {
         self.log.last().max(self.disk.lost.unwrap_or_default())
+    }
+}
+
+impl Default for Server {
+    fn default() -> Server {
+        Server::new()
     }
 }

@@ -3,14 +3,13 @@
 //! voted yes and does not know the decision yet.
 
 use super::TwoPhaseCommit;
+use super::balances::{bank_state, money_in_transit};
 use super::coordinator::{Coordinator, Phase, Transaction};
-use super::guarantees::{bank_state, money_in_transit};
 use super::nodes::Node;
 use super::participant::{Bank, PreparedTx, Since, Stage};
 use super::record::{Decision, Log, Record, Tx, WriteMode, money};
 use super::replicas::Backup;
-use super::text::Names;
-use super::text::card as words;
+use super::text::{Names, cards as words};
 use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{NodeId, Status, World};

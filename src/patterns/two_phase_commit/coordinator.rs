@@ -1,5 +1,7 @@
 //! The coordinator: collects votes, makes its decision durable, and resends the decision until
 //! every participant has acknowledged it. To "force" a log record is to write and fsync it.
+//!
+//! Recovery after a crash is in `recovery.rs`.
 
 use super::algorithm::Line;
 use super::message::{Command, Message, Note, Timer, Why};
@@ -341,7 +343,7 @@ impl TwoPhaseCommit {
 
     /// Logs the decision. Presumed abort does not force an ABORT record, since a missing decision
     /// also means abort.
-    fn decide(
+    pub(super) fn decide(
         &self,
         coordinator: &mut Coordinator,
         tx: Tx,
@@ -548,70 +550,6 @@ impl TwoPhaseCommit {
             // proves that a commit is durable.
             Phase::Telling(Decision::Abort) => self.on_ack(coordinator, tx, decision, from, io),
             _ => {}
-        }
-    }
-
-    fn ask_participants(&self, coordinator: &Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(transaction) = coordinator.deals.get(&tx) else { return };
-        if transaction.phase == Phase::Asking {
-            self.highlight(Line::ReadLog, io);
-            for who in transaction.changes.keys() {
-                io.send(*who, Message::Ask { tx });
-            }
-            io.arm(Timer::Ask(tx), self.retry);
-        }
-    }
-
-    /// Returns the transactions that recovery must finish. A logged decision is resent, and a
-    /// missing one means abort. Presumed abort needs no recovery for aborted or undecided
-    /// transactions.
-    pub(super) fn open_transactions(&self, log: &Log) -> Vec<(Tx, Transaction)> {
-        let records: Vec<&Record> = log.durable().collect();
-        let mut open = Vec::new();
-        for record in &records {
-            let Record::Begin { tx, task, changes } = *record else { continue };
-            let mut own_records = records.iter().filter(|record| record.tx() == *tx);
-            let decision = own_records.clone().find_map(|record| record.decision());
-            if self.variant == Variant::PresumedAbort && decision != Some(Decision::Commit) {
-                continue;
-            }
-            // The coordinator may have proposed COMMIT, so it must not abort on its own. A backup
-            // determines the outcome.
-            if self.is_replicated() && decision.is_none() {
-                continue;
-            }
-            let phase = match decision {
-                Some(decision) => Phase::Deciding(decision),
-                None if own_records.any(|record| **record == Record::Precommit { tx: *tx }) => {
-                    Phase::Asking
-                }
-                None => Phase::Voting,
-            };
-            open.push((*tx, Transaction::new(*task, changes.clone(), phase, Why::Logged)));
-        }
-        open
-    }
-
-    /// Crash recovery: resumes every transaction that is open in the log.
-    fn recover_coordinator(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
-        let open = self.open_transactions(&coordinator.log);
-        if coordinator.boot == Boot::Again {
-            io.line(match self.variant {
-                Variant::Saga => Line::GoOn,
-                _ => Line::ReadLog,
-            });
-            io.note(Note::Recovered { open: open.len() as u32 });
-        }
-        let phases: Vec<(Tx, Phase)> =
-            open.iter().map(|(tx, transaction)| (*tx, transaction.phase)).collect();
-        coordinator.deals.extend(open);
-        for (tx, phase) in phases {
-            match phase {
-                _ if self.variant == Variant::Saga => self.resume_saga(coordinator, tx, phase, io),
-                Phase::Deciding(decision) => self.send_decision(coordinator, tx, decision, io),
-                Phase::Asking => self.ask_participants(coordinator, tx, io),
-                _ => self.decide(coordinator, tx, Decision::Abort, Why::Recovered, io),
-            }
         }
     }
 }

@@ -1,26 +1,23 @@
 //! Defines the guarantees that a commit protocol should give. For each guarantee, this file says
-//! how it is checked in a run and under which settings it is promised. It also lists the model
-//! checks, which test the guarantees in every order of events.
+//! how it is checked in a run and under which settings it is promised.
 //!
 //! Agreement, unanimity, non-triviality, stability and termination are the conditions AC1 to AC5 of
-//! Bernstein, Hadzilacos and Goodman (1987, chapter 7). The tests in `tests/runs/checker` run
-//! larger model checks, which would take too long in the browser.
+//! Bernstein, Hadzilacos and Goodman (1987, chapter 7).
 
+use super::balances::{bank_state, bank_states, initial_total, money_in_transit};
 use super::history::TxHistory;
 use super::message::Vote;
 use super::nodes::COORDINATOR;
-use super::participant::{Bank, Since};
-use super::record::{Changes, Decision, Record, Task, Tx};
+use super::participant::Since;
+use super::record::{Decision, Record, Task, Tx};
 use super::replicas::is_chosen;
-use super::text::{broken, check, open, tx_name, unless};
+use super::text::{broken, open, tx_name, unless};
 use super::{TwoPhaseCommit, Variant};
-use crate::lesson::{Bounds, Check, DeliveryMode, Timers};
 use crate::patterns::kit::guarantees::guarantee;
-use crate::patterns::kit::tables::{breaks, holds};
 use crate::sim::When::{Always, Finally, Sometimes};
-use crate::sim::sorted::SortedSet;
 use crate::sim::{NodeId, Property, Status, World};
-use std::borrow::Cow;
+
+pub use super::balances::total_money;
 
 #[doc(hidden)]
 pub use super::compat::renamed::guarantees::*;
@@ -147,108 +144,6 @@ fn aborts_are_justified(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) 
 fn stable(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     let Some(reversal) = world.history().reversal() else { return Ok(()) };
     Err(broken::stability(reversal, &tx_name(lesson, world, reversal.tx)))
-}
-
-/// Returns a participant's current state or, if it is down, the state that it would recover from
-/// disk.
-pub(super) fn bank_state<'w>(
-    lesson: &TwoPhaseCommit,
-    world: &'w World<TwoPhaseCommit>,
-    id: NodeId,
-) -> Cow<'w, Bank> {
-    let slot = world.slot(id);
-    let bank = slot.node.bank().expect("a participant");
-    match slot.status {
-        Status::Down => Cow::Owned(lesson.replay_log(bank.log.after_crash())),
-        Status::Up | Status::Paused => Cow::Borrowed(bank),
-    }
-}
-
-type Banks<'w> = Vec<(NodeId, Cow<'w, Bank>)>;
-
-fn bank_states<'w>(lesson: &TwoPhaseCommit, world: &'w World<TwoPhaseCommit>) -> Banks<'w> {
-    lesson.banks().map(|id| (id, bank_state(lesson, world, id))).collect()
-}
-
-/// Returns the total amount of money: the sum of all balances, plus outstanding changes. A change
-/// is outstanding if its transaction has committed at another participant, but not yet at this one.
-pub fn total_money(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i64 {
-    let banks = bank_states(lesson, world);
-    let mut sum: i64 = banks.iter().map(|(_, bank)| bank.balance).sum();
-    if lesson.variant == Variant::Saga {
-        return sum
-            + saga_amounts_in_transit(world, &banks).iter().map(|(_, amount)| amount).sum::<i64>();
-    }
-    let committed: SortedSet<Tx> = banks
-        .iter()
-        .flat_map(|(_, bank)| &bank.done)
-        .filter(|(_, decision)| **decision == Decision::Commit)
-        .map(|(tx, _)| *tx)
-        .collect();
-    let slot = world.slot(COORDINATOR);
-    let coordinator = slot.node.coordinator().filter(|_| slot.status != Status::Down);
-    for tx in committed {
-        for (id, bank) in banks.iter().filter(|(_, bank)| !bank.done.contains_key(&tx)) {
-            sum += match bank.held.get(&tx) {
-                Some(prepared_tx) => prepared_tx.change,
-                // With `protocol=none`, only the coordinator's memory records the outstanding
-                // changes.
-                None if lesson.variant == Variant::None => coordinator
-                    .and_then(|coordinator| coordinator.deals.get(&tx)?.changes.get(id).copied())
-                    .unwrap_or(0),
-                // With the all-votes rule disabled, the participant may still be waiting for the
-                // lock.
-                None => bank.queue.get(&tx).map_or(0, |waiting| waiting.change),
-            };
-        }
-    }
-    sum
-}
-
-/// Saga: returns the money in transit (debited but not yet credited) for each transfer that is open
-/// in the coordinator's log. An amount is negative if the debit has been compensated while the
-/// credit is still in effect. During that time, the balances exceed the initial total.
-pub(super) fn money_in_transit(
-    lesson: &TwoPhaseCommit,
-    world: &World<TwoPhaseCommit>,
-) -> Vec<(Tx, i64)> {
-    match lesson.variant {
-        Variant::Saga => saga_amounts_in_transit(world, &bank_states(lesson, world)),
-        _ => Vec::new(),
-    }
-}
-
-/// Returns the sagas that have a BEGIN record but no END record in the coordinator's log, with
-/// their steps. While the coordinator is down, only durable records count.
-pub(super) fn open_sagas(world: &World<TwoPhaseCommit>) -> Vec<(Tx, &Changes)> {
-    let slot = world.slot(COORDINATOR);
-    let records = || {
-        let lines = slot.node.log().lines();
-        let kept = lines.filter(|(.., is_durable)| *is_durable || slot.status != Status::Down);
-        kept.map(|(_, line, _)| &line.record)
-    };
-    let begun = records().filter_map(|record| match record {
-        Record::Begin { tx, changes, .. } => Some((*tx, changes)),
-        _ => None,
-    });
-    begun.filter(|(tx, _)| !records().any(|record| *record == Record::End { tx: *tx })).collect()
-}
-
-fn saga_amounts_in_transit(world: &World<TwoPhaseCommit>, banks: &Banks<'_>) -> Vec<(Tx, i64)> {
-    let mut all = Vec::new();
-    for (tx, changes) in open_sagas(world) {
-        let done = banks.iter().filter(|(_, bank)| bank.done.get(&tx) == Some(&Decision::Commit));
-        let amount = -done.filter_map(|(id, _)| changes.get(id)).sum::<i64>();
-        if amount != 0 {
-            all.push((tx, amount));
-        }
-    }
-    all
-}
-
-/// Returns the initial total of all accounts.
-pub(super) fn initial_total(lesson: &TwoPhaseCommit) -> i64 {
-    lesson.balance * i64::from(lesson.participants)
 }
 
 fn conserved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
@@ -399,135 +294,3 @@ fn some_transfer_commits(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> C
         false => Err(broken::PROGRESS.to_string()),
     }
 }
-
-/// Messages may be lost, duplicated or delayed without limit, and timers may fire at any moment.
-const UNRELIABLE: Bounds = Bounds { mail: DeliveryMode::Kept, timers: Timers::Any, ..Bounds::CALM };
-/// Like `UNRELIABLE`, and one node crashes and restarts.
-const UNRELIABLE_AND_CRASH: Bounds = Bounds { crashes: 1, restarts: 1, ..UNRELIABLE };
-/// Timers may fire at any moment, and messages arrive once.
-const TIMEOUTS: Bounds = Bounds { timers: Timers::Any, ..Bounds::CALM };
-
-const TRANSFER: &[&str] = &["transfer.C.N1.N2.1000"];
-/// A transfer, and an audit at any moment after the transfer was requested.
-const TRANSFER_AND_AUDIT: &[&str] = &["transfer.C.N1.N2.1000", "audit.C"];
-
-/// The moves that are played before the search begins: both nodes vote yes, the coordinator crashes
-/// after proposing COMMIT, and Node 1 asks it for the decision in vain. From there, Node 1 can ask
-/// the backups, and one of them takes over.
-const CRASH_AFTER_PROPOSAL: &[&str] = &[
-    "command.C",
-    "deliver.C-N1.PREPARE",
-    "deliver.C-N2.PREPARE",
-    "forced.N1",
-    "forced.N2",
-    "deliver.N1-C.YES",
-    "deliver.N2-C.YES",
-    "crash.C",
-    "timer.N1",
-];
-
-/// Exhaustive checks of the guarantees, and the shortest counterexamples for properties that are
-/// not guaranteed.
-pub(super) const CHECKS: &[Check] = &[
-    holds(check("basic-agrees"), "protocol=basic", TRANSFER, UNRELIABLE_AND_CRASH, AGREEMENT, 8390),
-    holds(
-        check("presumed-abort-agrees"),
-        "protocol=presumed-abort",
-        TRANSFER,
-        Bounds { crashes: 2, restarts: 2, ..UNRELIABLE },
-        AGREEMENT,
-        13092,
-    ),
-    holds(
-        check("basic-keeps-money"),
-        "protocol=basic",
-        TRANSFER,
-        UNRELIABLE_AND_CRASH,
-        MONEY,
-        8390,
-    ),
-    holds(
-        check("cooperative-agrees"),
-        "protocol=cooperative",
-        TRANSFER,
-        UNRELIABLE,
-        AGREEMENT,
-        3127,
-    ),
-    breaks(
-        check("no-protocol"),
-        "protocol=none&latency=constant",
-        TRANSFER,
-        Bounds { crashes: 1, ..Bounds::CALM },
-        MONEY,
-        3,
-    ),
-    breaks(
-        check("blocked"),
-        "protocol=basic&latency=constant",
-        TRANSFER,
-        Bounds { crashes: 1, ..TIMEOUTS },
-        TERMINATION,
-        8,
-    ),
-    breaks(
-        check("three-phase-disagrees"),
-        "protocol=three-phase&latency=constant",
-        TRANSFER,
-        TIMEOUTS,
-        AGREEMENT,
-        12,
-    ),
-    breaks(
-        check("never-guess"),
-        "mistake=decide-alone&latency=constant",
-        TRANSFER,
-        TIMEOUTS,
-        AGREEMENT,
-        9,
-    ),
-    breaks(
-        check("lock-again"),
-        "mistake=forget-prepared&latency=constant",
-        TRANSFER,
-        Bounds { crashes: 1, restarts: 1, ..Bounds::CALM },
-        LOCKED,
-        4,
-    ),
-    holds(
-        check("copies-agree"),
-        "coordinators=3",
-        TRANSFER,
-        Bounds { crashes: 1, timers: Timers::AtMost(1), ..Bounds::CALM },
-        AGREEMENT,
-        21594,
-    ),
-    holds(
-        check("takes-over"),
-        "coordinators=3",
-        TRANSFER,
-        Bounds { opening: CRASH_AFTER_PROPOSAL, timers: Timers::AtMost(1), ..Bounds::CALM },
-        AGREEMENT,
-        32160,
-    ),
-    holds(check("saga-atomic"), "protocol=saga", TRANSFER, UNRELIABLE_AND_CRASH, ATOMIC, 3620),
-    holds(check("saga-keeps-money"), "protocol=saga", TRANSFER, UNRELIABLE_AND_CRASH, MONEY, 3620),
-    breaks(
-        check("saga-seen"),
-        "protocol=saga&latency=constant",
-        TRANSFER_AND_AUDIT,
-        Bounds::CALM,
-        ISOLATED,
-        11,
-    ),
-    // This check fits the page's limit on search states only because Nodes 2 and 3 are
-    // interchangeable.
-    holds(
-        check("three-agree"),
-        "protocol=basic&participants=3",
-        &["share.C.N1.1000"],
-        UNRELIABLE_AND_CRASH,
-        AGREEMENT,
-        129322,
-    ),
-];

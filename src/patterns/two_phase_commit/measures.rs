@@ -1,5 +1,5 @@
-//! The metrics of a run, and the values that theory predicts for them. This file also defines
-//! sweeps, which vary one setting and compare measurement with theory over many seeds.
+//! The metrics of a run, and the values that theory predicts for them. The sweeps, which compare
+//! the two over many seeds, are in `experiments.rs`.
 //!
 //! The time to commit has two parts:
 //!
@@ -7,13 +7,13 @@
 //!    these round trips includes one forced write (fsync) at the participant.
 //! 2. The coordinator makes a forced write of its own. This write is the commit point.
 
-use super::guarantees::{bank_state, initial_total, is_committed};
+use super::balances::{bank_state, initial_total};
+use super::guarantees::is_committed;
 use super::history::{TimeInState, TxHistory};
 use super::participant::Stage;
 use super::record::{Decision, Task};
 use super::{Mistake, TwoPhaseCommit, Variant, text, transit};
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Latency, Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
+use crate::lesson::{Latency, Metric, Run, Theory};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{NodeId, Span, Time};
 
@@ -170,42 +170,3 @@ pub(super) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
     all.extend(commit.map(|mean| theory("commit_ms", mean, source)));
     all
 }
-
-const PARTICIPANTS: &[&str] = &["2", "3", "4", "5", "6"];
-
-/// Sweeps over many seeds: the cost of a transfer.
-pub(super) const SWEEPS: &[Sweep] = &[
-    Sweep {
-        name: "cost",
-        title: phrase_by_id("cost", text::SWEEPS).title,
-        watch: phrase_by_id("cost", text::SWEEPS).text,
-        claim: 11,
-        base: "",
-        over: "participants",
-        values: PARTICIPANTS,
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "no protocol", link: "protocol=none" },
-            Setting { name: "basic", link: "protocol=basic" },
-            Setting { name: "three-phase", link: "protocol=three-phase" },
-        ],
-        plots: &[Plot::of("messages"), Plot::of("forced_writes")],
-        seeds: 20,
-    },
-    Sweep {
-        name: "time",
-        title: phrase_by_id("time", text::SWEEPS).title,
-        watch: phrase_by_id("time", text::SWEEPS).text,
-        claim: 11,
-        base: "",
-        over: "participants",
-        values: PARTICIPANTS,
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "two-phase", link: "protocol=basic" },
-            Setting { name: "three-phase", link: "protocol=three-phase" },
-        ],
-        plots: &[Plot::of("commit_ms")],
-        seeds: 200,
-    },
-];

@@ -6,6 +6,7 @@
 //! only the named protocol uses.
 
 use super::record::{Changes, Decision, Task, Tx};
+use crate::lesson::MessageRole;
 use crate::sim::{NodeId, Span};
 
 /// A message between nodes. `tx` is the transaction that it is about, and `change` is an amount in
@@ -258,6 +259,51 @@ impl Note {
             Note::Compensated { .. } => "compensates",
             Note::Released { .. } => "releases",
             Note::AsksBackups { .. } => "asks-backups",
+        }
+    }
+}
+
+impl Message {
+    /// Returns whether the message is drawn as a request, an answer or a question.
+    pub(super) fn role(&self) -> MessageRole {
+        match self {
+            Message::Prepare { .. }
+            | Message::Commit { .. }
+            | Message::Abort { .. }
+            | Message::Precommit { .. }
+            | Message::Move { .. }
+            | Message::Compensate { .. }
+            | Message::Release { .. }
+            | Message::Accept { .. } => MessageRole::Request,
+            Message::Yes { .. }
+            | Message::No { .. }
+            | Message::Ack { .. }
+            | Message::Uncertain { .. }
+            | Message::Ready { .. }
+            | Message::Moved { .. }
+            | Message::Refused { .. }
+            | Message::Compensated { .. }
+            | Message::Released { .. }
+            | Message::Promise { .. }
+            | Message::Accepted { .. } => MessageRole::Answer,
+            Message::Ask { .. } | Message::Ballot { .. } => MessageRole::Question,
+        }
+    }
+
+    /// Returns the size of a message in bytes: 24 for the header (from, to, kind, transaction), 8
+    /// per amount and 2 per node id.
+    pub(super) fn bytes(&self) -> u64 {
+        24 + match self {
+            Message::Prepare { peers, .. } => 8 + 2 * peers.len() as u64,
+            Message::Yes { .. }
+            | Message::Move { .. }
+            | Message::Moved { .. }
+            | Message::Compensate { .. } => 8,
+            // A ballot takes 2 bytes, and a decision takes 1 byte.
+            Message::Ballot { .. } | Message::Accepted { .. } => 2,
+            Message::Accept { .. } => 3,
+            Message::Promise { .. } => 5,
+            _ => 0,
         }
     }
 }

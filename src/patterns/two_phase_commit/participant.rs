@@ -6,6 +6,8 @@
 //! log. It acknowledges the decision only once that record is on disk. Releasing the lock this
 //! early is safe: the next transaction forces a record of its own in the same log, and that also
 //! makes the earlier decision durable.
+//!
+//! Recovery after a crash is in `recovery.rs`.
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Vote, Why};
@@ -13,7 +15,6 @@ use super::nodes::{Boot, COORDINATOR};
 use super::record::{Decision, Log, Record, Tx};
 use super::termination::Tally;
 use super::{TwoPhaseCommit, Variant};
-use crate::lesson::algorithm::SECOND_OCCURRENCE;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, NodeId};
 
@@ -170,61 +171,6 @@ impl PreparedTx {
 }
 
 impl TwoPhaseCommit {
-    /// Rebuilds a participant's state by replaying its log.
-    pub(super) fn replay_log(&self, log: Log) -> Bank {
-        let mut bank = Bank { balance: self.balance, ..Bank::default() };
-        for record in log.records() {
-            let tx = record.tx();
-            match record {
-                Record::Prepared { change, peers, .. } => {
-                    let prepared_tx = PreparedTx::new(*change, peers.clone(), Since::Recovery);
-                    bank.held.insert(tx, PreparedTx { stage: Stage::Prepared, ..prepared_tx });
-                }
-                Record::Precommit { .. } => {
-                    if let Some(prepared_tx) = bank.held.get_mut(&tx) {
-                        prepared_tx.stage = Stage::Precommitted;
-                    }
-                }
-                Record::Commit { .. } => {
-                    // A second COMMIT record finds the transaction no longer in `held`. It applies
-                    // the change again only if the `only-once` rule is disabled.
-                    let again = || log.prepared(tx).filter(|_| !self.is_enabled(Line::OnlyOnce));
-                    let held = bank.held.remove(&tx).map(|prepared_tx| prepared_tx.change);
-                    bank.balance += held.or_else(again).unwrap_or(0);
-                }
-                Record::Abort { .. } => {
-                    bank.held.remove(&tx);
-                }
-                Record::Moved { change, .. } | Record::Compensated { change, .. } => {
-                    bank.balance += change;
-                }
-                Record::Refused { .. }
-                | Record::Begin { .. }
-                | Record::End { .. }
-                | Record::Released { .. }
-                | Record::Promised { .. }
-                | Record::Accepted { .. } => {}
-            }
-            if let Some(decision) = record.decision() {
-                bank.done.insert(tx, decision);
-            }
-        }
-        if self.is_enabled(Line::Lock) {
-            bank.lock = bank.held.keys().next().copied();
-        }
-        Bank { log, ..bank }
-    }
-
-    /// Returns a participant's state after a restart. With the lock-again rule disabled, it forgets
-    /// its prepared transactions.
-    pub(super) fn restarted(&self, log: Log) -> Bank {
-        let bank = Bank { boot: Boot::Again, ..self.replay_log(log) };
-        match self.is_enabled(Line::LockAgain) {
-            true => bank,
-            false => Bank { lock: None, held: SortedMap::new(), ..bank },
-        }
-    }
-
     pub(super) fn step_participant(
         &self,
         bank: &mut Bank,
@@ -244,20 +190,6 @@ impl TwoPhaseCommit {
                     self.on_bank_record_durable(bank, &record, io);
                 }
             }
-        }
-    }
-
-    /// After a restart, a participant in doubt requests the decision immediately.
-    fn recover_participant(&self, bank: &mut Bank, io: &mut Context<'_, Self>) {
-        if bank.boot == Boot::Again {
-            io.note(Note::Recovered { open: bank.held.len() as u32 });
-        }
-        if !bank.undecided().is_empty() {
-            io.line(SECOND_OCCURRENCE.with(Line::LockAgain.into()));
-        }
-        let open: Vec<Tx> = bank.held.keys().copied().collect();
-        for tx in open {
-            self.request_decision(bank, tx, io);
         }
     }
 

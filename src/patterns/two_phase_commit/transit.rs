@@ -2,7 +2,7 @@
 //! counts toward the bank's total, even if the coordinator has forgotten the transfer. The money
 //! goes missing only if the message is lost.
 
-use super::guarantees::{bank_state, initial_total, open_sagas, total_money};
+use super::balances::{bank_state, initial_total, open_sagas, total_money};
 use super::message::Message;
 use super::nodes::COORDINATOR;
 use super::record::{Decision, Tx};

@@ -1,8 +1,8 @@
 //! Draws messages: important ones as capsules (rounded boxes with a label), and routine traffic as
 //! dots.
 
+use super::footer_lines::{self, ReplicaCount};
 use super::network::PartitionLine;
-use super::status_lines::{self, ReplicaCount};
 use super::{GUIDED, SceneContext, cue, observers, term_color};
 use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene, Track};
 use crate::lesson::SentMessage;
@@ -98,7 +98,7 @@ fn shortened(ctx: &SceneContext<'_>, track: &Track, share: f64) -> Track {
 fn lingers(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Raft>) -> bool {
     if ctx.shot.has_cue(cue::OVERWRITTEN) {
         let is_append = matches!(sent.message, Message::Append { .. });
-        return is_append && status_lines::truncations(ctx).iter().any(|it| it.0 == sent.to);
+        return is_append && footer_lines::truncations(ctx).iter().any(|it| it.0 == sent.to);
     }
     let is_reply = matches!(sent.message, Message::Reply { .. });
     is_reply && !ctx.is_replicated() && sent.to == ctx.raft.operators()

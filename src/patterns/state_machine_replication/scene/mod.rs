@@ -2,27 +2,27 @@
 //! a ring, and a table with the logs of all nodes.
 
 mod factory;
+mod footer_lines;
 mod layout;
-mod observers;
 mod messages;
 mod network;
 mod node;
+mod observers;
 mod plant;
 mod remarks;
 mod row;
+mod status_line;
 mod table;
-mod status_lines;
 #[cfg(test)]
 mod tests;
 
 use super::log::Log;
 use super::state::{Role, Server};
-use super::text;
 use super::voters::Voters;
-use super::{Raft, Replication};
-use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape, text::MIN_SIZE};
+use super::{Raft, Replication, text};
+use crate::draw::text::MIN_SIZE;
+use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape};
 use crate::lesson::Shot;
-use crate::patterns::kit::words::pluralize;
 use crate::sim::{NodeId, Status};
 use layout::Layout;
 use plant::{Condition, Plant};
@@ -58,7 +58,7 @@ pub(super) fn draw(raft: &Raft, shot: &Shot<'_, Raft>, room: Room) -> Option<Sce
     let layout = Layout::new(raft, room)?;
     let (plant, voters) = (Plant::of(raft, shot), raft.latest_voters(shot.world));
     let ctx = SceneContext { raft, shot, layout, plant, voters };
-    let counts = status_lines::replica_counts(&ctx);
+    let counts = footer_lines::replica_counts(&ctx);
     let mut scene = Scene::new(room);
     scene.items.extend(factory::items(&ctx));
     scene.items.extend(ctx.servers().map(|(id, server)| node::node(&ctx, id, server)));
@@ -124,19 +124,6 @@ impl<'s> SceneContext<'s> {
         let is_reached =
             |it: &NodeId| self.is_working(*it) && (*it == id || !self.shot.is_cut(id, *it));
         voters.iter().filter(is_reached).count() >= voters.majority()
-    }
-
-    fn verdict(&self) -> (String, Color) {
-        let (all, majority) = (self.voters.count(), self.voters.majority());
-        if !self
-            .voters
-            .iter()
-            .any(|id| self.is_working(id) && self.reaches_majority(id, self.voters))
-        {
-            return ("No majority: cannot commit".to_string(), Color::Bad);
-        }
-        let failures = pluralize((all - majority) as u64, "failure");
-        (format!("Majority: {majority} of {all}, tolerates {failures}"), Color::Answer)
     }
 
     fn summary(&self) -> String {

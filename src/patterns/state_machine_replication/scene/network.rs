@@ -1,7 +1,7 @@
 //! Draws the connections between participants, both those in use and those that are cut. Also draws
 //! the jagged line that marks a partition.
 
-use super::status_lines::ReplicaCount;
+use super::footer_lines::ReplicaCount;
 use super::{BACKGROUND, SceneContext, cue, observers};
 use crate::draw::{Color, Dash, Item, Point, Rect, Scene, Shape, Sign, Track, things};
 use crate::patterns::kit::words::pluralize;

@@ -2,7 +2,7 @@
 
 use super::layout::SMALL;
 use super::plant::Condition;
-use super::{BACKGROUND, SceneContext, TIMER, remarks, status_lines, term_color};
+use super::{BACKGROUND, SceneContext, TIMER, footer_lines, remarks, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::patterns::state_machine_replication::lease::lease_duration;
@@ -103,7 +103,7 @@ fn countdown_arc(
         Role::Halted | Role::PreCandidate(_) => None,
         Role::Leader(_) => {
             let whole = lease_duration(ctx.raft.election, ctx.raft.drift).as_ms();
-            let left = status_lines::lease_left(ctx, id, server)?.as_ms() / whole;
+            let left = footer_lines::lease_left(ctx, id, server)?.as_ms() / whole;
             Some(("lease", arc(left.min(1.0), Color::Answer)))
         }
         Role::Follower(_) | Role::Candidate(_) => {
@@ -155,7 +155,7 @@ fn second_line(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<It
         return None;
     }
     let center = ctx.layout.nodes[id.index()].offset(0.0, ctx.layout.radius + 32.5);
-    if let Some(votes) = status_lines::votes(ctx, server).filter(|_| ctx.layout.room == Room::Wide)
+    if let Some(votes) = footer_lines::votes(ctx, server).filter(|_| ctx.layout.room == Room::Wide)
     {
         return Some(vote_dots(center, votes, ctx.raft.voters(server)));
     }

@@ -2,9 +2,9 @@
 //! factory machine's state.
 
 use super::cue::OVERWRITTEN;
+use super::footer_lines::ReplicaCount;
 use super::node::CROWN;
 use super::plant::Condition;
-use super::status_lines::ReplicaCount;
 use super::{SceneContext, factory, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};

@@ -2,9 +2,9 @@
 //! footer shows counts, such as a candidate's votes or the copies of an entry.
 
 use super::cue::OVERWRITTEN;
+use super::footer_lines::{self, ReplicaCount, StatusLine};
 use super::plant::OperatorUpdate;
 use super::row::{self, Window};
-use super::status_lines::{self, ReplicaCount, StatusLine};
 use super::{BACKGROUND, SceneContext};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, things};
@@ -25,7 +25,7 @@ pub(super) fn table(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Item {
         table = table.child(slots(ctx, &window)).children(column(ctx, &window, counts));
     }
     table = table.children(headings(ctx, &window));
-    let removed = status_lines::truncations(ctx);
+    let removed = footer_lines::truncations(ctx);
     let rows = ctx.servers().map(|(id, server)| {
         let removed = removed.iter().find(|it| it.0 == id).map(|it| (it.1, it.2));
         row::row(ctx, &window, (id, server), removed, counts)
@@ -94,7 +94,7 @@ fn commit_line(ctx: &SceneContext<'_>, window: &Window, title: &str) -> Option<I
     if last == 0 || last + 1 < window.first {
         return None;
     }
-    let removed = status_lines::truncations(ctx);
+    let removed = footer_lines::truncations(ctx);
     let mut item = Item::new("commit-line", grid.frame).backdrop();
     let (mut previous, mut y) = (window.right_edge(last), grid.cells.y);
     let bar = |frame: Rect| Shape::rect(frame.grown(1.2), 1.2).solid(Color::Ink);
@@ -143,7 +143,7 @@ fn footer(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Vec<Item> {
     let slot = |at: f64| {
         Rect::new(frame.x + margin + at * step.x, cells.bottom() + gap + at * step.y, width, height)
     };
-    let lines = status_lines::lines(ctx, counts).into_iter().take(shown);
+    let lines = footer_lines::lines(ctx, counts).into_iter().take(shown);
     lines.zip([0.0, 1.0]).map(|(line, at)| footer_line(&line, slot(at))).collect()
 }
 

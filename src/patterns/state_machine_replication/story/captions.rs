@@ -2,11 +2,13 @@
 //! steps get a generic one. The captions here need the state of the cluster, for example to say
 //! which requests a crashed node has forgotten.
 
-use super::{Now, applied_by, name};
+use super::requests::applied_by;
+use super::{Now, name};
 use crate::lesson::text::{fsync_completed, message_delivered, timer_fired};
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::state_machine_replication::message::{Command, Note};
-use crate::patterns::state_machine_replication::text::{self, Forgotten};
+use crate::patterns::state_machine_replication::text;
+use crate::patterns::state_machine_replication::text::Forgotten;
 use crate::sim::{Event, NodeId, Outcome};
 
 /// Returns the caption of this step, or `None` to use the generic caption.

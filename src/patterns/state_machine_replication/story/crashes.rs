@@ -8,19 +8,18 @@ use crate::lesson::Beat;
 use crate::lesson::phrase::phrase_by_id;
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::part;
-use crate::patterns::state_machine_replication::algorithm::disabled_rule_names;
-use crate::patterns::state_machine_replication::guarantees;
+use crate::patterns::state_machine_replication::algorithm::{Line, disabled_rule_names};
 use crate::patterns::state_machine_replication::history::Violation;
 use crate::patterns::state_machine_replication::log::{Entry, Payload};
 use crate::patterns::state_machine_replication::machine::{Occurrence, Request};
 use crate::patterns::state_machine_replication::message::{Item, Message, Note, Source};
+use crate::patterns::state_machine_replication::run_end::{reaches_majority, working_server};
 use crate::patterns::state_machine_replication::state::{Health, Server};
-use crate::patterns::state_machine_replication::termination::{reaches_majority, working_server};
 use crate::patterns::state_machine_replication::text::story::{
     self as text, CaughtUp, Duplicate, InheritedEntries, LogOnDisk, OnDisk, ReplayMode, Survivors,
 };
 use crate::patterns::state_machine_replication::text::{PHRASES, rule_off_effect};
-use crate::patterns::state_machine_replication::{Line, Mistake, Raft, Replication};
+use crate::patterns::state_machine_replication::{Mistake, Raft, Replication, guarantees};
 use crate::sim::{DeliveryStatus, Envelope, Loss, NodeId, Scope, Status, When};
 
 /// Maximum number of messages that `recent_messages_to` examines, starting with the run's newest.

@@ -6,6 +6,8 @@
 use super::{Now, cluster};
 use crate::lesson::Beat;
 use crate::patterns::kit::story::part;
+use crate::patterns::state_machine_replication::Raft;
+use crate::patterns::state_machine_replication::algorithm::Line;
 use crate::patterns::state_machine_replication::message::{Message, Note, Timer, Why};
 use crate::patterns::state_machine_replication::rules::{Refusal, Round};
 use crate::patterns::state_machine_replication::state::Role;
@@ -13,7 +15,6 @@ use crate::patterns::state_machine_replication::text::story::{
     self as text, CampaignStart, NoWinner, RefusalReason, Refusals, StepDownReason,
 };
 use crate::patterns::state_machine_replication::voters::Voters;
-use crate::patterns::state_machine_replication::{Line, Raft};
 use crate::sim::{Effect, NodeId, Status};
 
 pub(super) fn parts() -> [Beat<Raft>; 2] {

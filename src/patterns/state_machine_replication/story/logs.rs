@@ -7,6 +7,8 @@ use super::elections::voters_of;
 use super::{Now, cluster, name};
 use crate::lesson::Beat;
 use crate::patterns::kit::story::part;
+use crate::patterns::state_machine_replication::Raft;
+use crate::patterns::state_machine_replication::algorithm::Line;
 use crate::patterns::state_machine_replication::guarantees::voters_before;
 use crate::patterns::state_machine_replication::history::Violation;
 use crate::patterns::state_machine_replication::log::{Entry, Payload, Position};
@@ -16,7 +18,6 @@ use crate::patterns::state_machine_replication::text::story::{
     self as text, AppendOutcome, CommitBasis, TruncationEffect,
 };
 use crate::patterns::state_machine_replication::voters::Voters;
-use crate::patterns::state_machine_replication::{Line, Raft};
 use crate::sim::{DeliveryStatus, Event, NodeId};
 
 pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {

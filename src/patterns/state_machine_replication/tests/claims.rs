@@ -7,7 +7,7 @@ use crate::patterns::state_machine_replication::guarantees::*;
 use crate::patterns::state_machine_replication::machine::{Action, Quantity, Status};
 use crate::patterns::state_machine_replication::measures;
 use crate::patterns::state_machine_replication::message::{Item, Note, Source, Why};
-use crate::patterns::state_machine_replication::text::card as words;
+use crate::patterns::state_machine_replication::text::cards as words;
 use crate::patterns::testing::{
     assert_holds, assert_no_violations, assert_violated, mean, metric, promised, property_status,
 };

@@ -16,7 +16,7 @@ use crate::patterns::state_machine_replication::log::Position;
 use crate::patterns::state_machine_replication::machine::{Action, Status as Machine};
 use crate::patterns::state_machine_replication::message::{Command, Message, Note, Timer};
 use crate::patterns::state_machine_replication::rules::Refusal;
-use crate::patterns::state_machine_replication::text::card as words;
+use crate::patterns::state_machine_replication::text::cards as words;
 use crate::patterns::state_machine_replication::text::story;
 use crate::patterns::testing::{
     assert_holds, assert_no_violations, assert_violated, metric, promised, rules,

@@ -1,9 +1,10 @@
 //! Text that describes a run's events to the learner: messages, timers, commands and notes. A
 //! `Note` is something that a node reports during a step.
 
-use super::{entries, letter, letters, names, node, nodes};
+use super::names::{self, nodes};
+use super::{entries, letter, letters, node};
 use crate::patterns::kit::words::{listed, pluralize};
-use crate::patterns::state_machine_replication::machine::{Action, Occurrence, Quantity, Status};
+use crate::patterns::state_machine_replication::machine::{Action, Occurrence, Status};
 use crate::patterns::state_machine_replication::message::{
     ChangeStatus, Command, Item, Message, Note, Source, Timer, Why,
 };
@@ -12,30 +13,6 @@ use crate::patterns::state_machine_replication::state::{Health, Subscription};
 use crate::patterns::state_machine_replication::voters::Change;
 use crate::sim::NodeId;
 use std::fmt;
-
-/// Describes a command to `who` as a sentence.
-pub fn command_caption(who: &str, command: &Command) -> String {
-    match command {
-        Command::Ask(Action::Reading(quantity, value)) => {
-            let (word, unit) = (quantity.word(), quantity.unit());
-            let article = if *quantity == Quantity::Energy { "an" } else { "a" };
-            format!("{who} measures {article} {word} of {value} {unit}.")
-        }
-        Command::Ask(Action::Alert) => format!("{who} measures a dangerous temperature."),
-        Command::Ask(Action::Reset) => format!("{who} asks for a reset of the machine."),
-        Command::Ask(Action::Read) => format!("{who} checks the machine's state."),
-        Command::Subscribe => format!("{who} subscribes to the event stream."),
-        Command::Unsubscribe => format!("{who} unsubscribes from the event stream."),
-        Command::Damage => format!("The disk with the log of {who} is damaged."),
-        Command::Repair => format!("{who} gets a new disk for its log."),
-        Command::Reconfigure(change) => format!("{who} is asked to {change}."),
-    }
-}
-
-/// Describes a repair command to a node that has not lost its log.
-pub fn needs_no_repair(who: &str) -> String {
-    format!("{who} is not waiting for repair, so it keeps its disk.")
-}
 
 /// Requests that a node kept only in memory when it crashed.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

@@ -1,12 +1,14 @@
-//! Display names of messages and log entries, for the scene, the diagram and the captions.
+//! Display names of nodes, messages and log entries, for the scene, the diagram and the captions.
 
-use super::{letter, node};
+use crate::patterns::kit::names as cast;
+use crate::patterns::kit::words::{listed, pluralize};
 use crate::patterns::state_machine_replication::log::{Entry, Payload};
 use crate::patterns::state_machine_replication::machine::Action;
 use crate::patterns::state_machine_replication::message::{Item, Message};
 use crate::patterns::state_machine_replication::rules::{Answer, Round};
 use crate::patterns::state_machine_replication::state::Subscription;
-use crate::patterns::state_machine_replication::voters::Change;
+use crate::patterns::state_machine_replication::voters::{Change, Voters};
+use crate::sim::NodeId;
 
 /// Returns the short name of a request: "71 °C", "ALERT".
 pub fn request(action: Action) -> String {
@@ -101,4 +103,41 @@ pub fn title(message: &Message) -> String {
         | Message::Noted { .. } => return kind(message).to_string(),
     };
     format!("{} ({content})", kind(message))
+}
+
+/// Returns a server's letter. Servers have the lowest node ids, so id 0 is A.
+pub fn letter(id: NodeId) -> char {
+    cast::letter(id.0)
+}
+
+/// Returns a server's name: "Node A".
+pub fn node(id: NodeId) -> String {
+    cast::named("Node", id)
+}
+
+/// Returns the voters' letters: "A B D".
+pub fn letters(voters: Voters) -> String {
+    voters.iter().map(|id| letter(id).to_string()).collect::<Vec<_>>().join(" ")
+}
+
+/// Lists the voters: "Nodes A, B and D".
+pub(super) fn nodes(voters: Voters) -> String {
+    let letters: Vec<String> = voters.iter().map(|id| letter(id).to_string()).collect();
+    match letters.as_slice() {
+        [one] => format!("Node {one}"),
+        all => format!("Nodes {}", listed(all)),
+    }
+}
+
+/// Formats a count: "1 entry", "4 entries".
+pub fn entries(count: usize) -> String {
+    match count {
+        1 => "1 entry".to_string(),
+        _ => format!("{count} entries"),
+    }
+}
+
+/// Formats a count: "1 alert", "2 alerts".
+pub fn alerts(count: u32) -> String {
+    pluralize(count, "alert")
 }

@@ -1,7 +1,7 @@
 //! Narrates the events that occur only in a saga, for the story that accompanies a run.
 
 use crate::patterns::two_phase_commit::algorithm::Line;
-use crate::patterns::two_phase_commit::guarantees::{bank_state, initial_total, money_in_transit};
+use crate::patterns::two_phase_commit::balances::{bank_state, initial_total, money_in_transit};
 use crate::patterns::two_phase_commit::message::{Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Decision, Tx};

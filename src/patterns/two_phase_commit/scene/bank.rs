@@ -1,9 +1,9 @@
 //! Draws a participant as a bank, with its balance, banknotes, padlock, log and state.
 
 use super::{SceneContext, log};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
-use crate::patterns::two_phase_commit::guarantees::{bank_state, initial_total};
+use crate::draw::text::MIN_SIZE;
+use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, text, things};
+use crate::patterns::two_phase_commit::balances::{bank_state, initial_total};
 use crate::patterns::two_phase_commit::participant::{Bank, Stage};
 use crate::patterns::two_phase_commit::record::{account, money, node, signed};
 use crate::sim::{NodeId, Status};

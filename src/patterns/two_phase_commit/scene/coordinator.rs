@@ -1,14 +1,13 @@
 //! Draws the coordinator, with the replies that it has collected, and the backup coordinators.
 
 use super::{DEPENDS, GOAL, SceneContext, log};
-use crate::draw::text::{self, MIN_SIZE};
+use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, TITLE_HEIGHT};
-use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Sign};
+use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Sign, text};
 use crate::patterns::two_phase_commit::Variant;
+use crate::patterns::two_phase_commit::balances::bank_state;
 use crate::patterns::two_phase_commit::coordinator::{Phase, Transaction};
-use crate::patterns::two_phase_commit::guarantees::bank_state;
-use crate::patterns::two_phase_commit::message::Message;
-use crate::patterns::two_phase_commit::message::Note;
+use crate::patterns::two_phase_commit::message::{Message, Note};
 use crate::patterns::two_phase_commit::nodes::{COORDINATOR, Node};
 use crate::patterns::two_phase_commit::record::{Decision, account, money, node};
 use crate::sim::{NodeId, Status};

@@ -3,7 +3,7 @@
 use super::{DEPENDS, SceneContext};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Point, Rect, Room, Track};
-use crate::patterns::two_phase_commit::guarantees::bank_state;
+use crate::patterns::two_phase_commit::balances::bank_state;
 use crate::patterns::two_phase_commit::record::{Changes, Decision, Task, account, money};
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {

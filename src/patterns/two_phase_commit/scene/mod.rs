@@ -3,17 +3,17 @@
 //! money.
 
 mod bank;
-mod messages;
 mod coordinator;
 mod customer;
 mod layout;
 mod log;
-pub(super) mod step_card;
+mod messages;
 mod poster;
 mod remedies;
+pub(super) mod step_card;
 mod total;
 
-use super::guarantees::{bank_state, initial_total};
+use super::balances::{bank_state, initial_total};
 use super::message::Note;
 use super::nodes::COORDINATOR;
 use super::record::{Tx, account, money, node};

@@ -4,7 +4,7 @@ use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
 use crate::lesson::Shot;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
-use crate::patterns::two_phase_commit::guarantees::{initial_total, total_money};
+use crate::patterns::two_phase_commit::balances::{initial_total, total_money};
 use crate::patterns::two_phase_commit::record::money;
 
 /// Number of banknotes in the picture. Together they stand for one account's initial balance.

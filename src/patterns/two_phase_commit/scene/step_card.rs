@@ -5,7 +5,7 @@
 use super::SceneContext;
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Color, Item, Shape};
-use crate::patterns::two_phase_commit::guarantees::bank_state;
+use crate::patterns::two_phase_commit::balances::bank_state;
 use crate::patterns::two_phase_commit::message::Note;
 use crate::patterns::two_phase_commit::record::{account, money};
 

@@ -3,9 +3,9 @@
 
 use super::SceneContext;
 use super::bank::{color, fit_amount};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
-use crate::patterns::two_phase_commit::guarantees::{bank_state, initial_total};
+use crate::draw::text::MIN_SIZE;
+use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, text, things};
+use crate::patterns::two_phase_commit::balances::{bank_state, initial_total};
 use crate::patterns::two_phase_commit::record::{Decision, Tx, account, money};
 
 /// The width available for `total_text` in the presenting room. The wide room has more, and the

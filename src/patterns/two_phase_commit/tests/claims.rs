@@ -14,7 +14,7 @@ use crate::patterns::two_phase_commit::guarantees::{
 use crate::patterns::two_phase_commit::message::{Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::Decision::{Abort, Commit};
-use crate::patterns::two_phase_commit::text::{broken, card, unless};
+use crate::patterns::two_phase_commit::text::{broken, cards, unless};
 use crate::run::Trace;
 use crate::run::trace::Message;
 use crate::sim::End;
@@ -117,8 +117,8 @@ fn claim_5_in_doubt_and_blocked() {
     let asks = |note: &&crate::run::trace::Announcement| note.fact == "asks-for-decision";
     assert!(trace.records.iter().flat_map(|record| &record.notes).filter(asks).count() >= 10);
     let cards = trace.stage().cards(trace.last());
-    let locked = cards[1].rows.iter().find(|row| row.name == card::LOCKED).expect("a row");
-    assert_eq!(locked.value, card::locked(Some(T1), 1_000));
+    let locked = cards[1].rows.iter().find(|row| row.name == cards::LOCKED).expect("a row");
+    assert_eq!(locked.value, cards::locked(Some(T1), 1_000));
     assert_no_violations(&trace);
 }
 

@@ -3,7 +3,7 @@
 
 use super::run;
 use crate::lesson::{Card, Durability, Tone};
-use crate::patterns::two_phase_commit::text::card as words;
+use crate::patterns::two_phase_commit::text::cards as words;
 use crate::run::trace::{RecordKind, StretchKind, Trace};
 use crate::sim::NodeId;
 

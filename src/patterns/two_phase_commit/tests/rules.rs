@@ -8,7 +8,7 @@ use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::message::{Command, Message, Note, Timer, Why};
 use crate::patterns::two_phase_commit::nodes::{COORDINATOR, Node};
 use crate::patterns::two_phase_commit::record::{Changes, Decision, Task, Tx, signed};
-use crate::patterns::two_phase_commit::text::card as words;
+use crate::patterns::two_phase_commit::text::cards as words;
 use crate::run::trace::{self, Trace};
 use crate::sim::random::Tag;
 use crate::sim::time::LocalTime;

@@ -17,7 +17,7 @@ use crate::patterns::two_phase_commit::message::{Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Decision, Record};
 use crate::patterns::two_phase_commit::text::saga::SagaEnding;
-use crate::patterns::two_phase_commit::text::{self, broken, card, open, unless};
+use crate::patterns::two_phase_commit::text::{self, broken, cards, open, unless};
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
 use crate::sim::NodeId;
@@ -74,8 +74,8 @@ fn claim_13_the_crash_that_blocks_two_phase_commit_locks_nothing() {
     assert_violated(&blocked, TERMINATION);
     let saga = run(link("saga-same-crash"));
     for node in [N1, N2] {
-        assert_ne!(row(&blocked, node, card::LOCKED).as_deref(), Some("no"));
-        assert_eq!(row(&saga, node, card::LOCKED).as_deref(), Some("no"));
+        assert_ne!(row(&blocked, node, cards::LOCKED).as_deref(), Some("no"));
+        assert_eq!(row(&saga, node, cards::LOCKED).as_deref(), Some("no"));
     }
     assert_eq!(balances(&saga), ["$1,500", "$2,500"], "the credit waits for the coordinator");
     let query = link("saga-goes-on");
@@ -116,7 +116,7 @@ fn a_saga_that_stays_half_done_says_so() {
             Some(Picture::Money { change, .. }) => change,
             other => panic!("{other:?}"),
         };
-        assert_eq!(shown(trace.last()), Some(card::in_transit(1_000)), "{query}");
+        assert_eq!(shown(trace.last()), Some(cards::in_transit(1_000)), "{query}");
     }
     // The request is still in flight when the coordinator crashes.
     let later = run("protocol=saga&latency=constant&do=20ms.crash.C");
@@ -295,6 +295,6 @@ fn logs_record_steps_and_compensations() {
     let label = |change: i64| Record::Compensated { tx: T1, change }.to_string();
     assert_eq!([label(5), label(0)], ["COMPENSATED T1", "CANCELLED T1"]);
     let trace = run(link("saga-turns-back"));
-    assert_eq!(row(&trace, N1, card::LOG).as_deref(), Some("DEBIT T1, COMPENSATED T1"));
-    assert_eq!(row(&trace, N2, card::LOG).as_deref(), Some("CANCELLED T1"));
+    assert_eq!(row(&trace, N1, cards::LOG).as_deref(), Some("DEBIT T1, COMPENSATED T1"));
+    assert_eq!(row(&trace, N2, cards::LOG).as_deref(), Some("CANCELLED T1"));
 }

@@ -1,9 +1,8 @@
-//! The names of nodes, and the text that describes a run's events to the learner. It covers
-//! messages, timers, commands and notes. A note is something that a node reports during a step.
+//! Text that describes a run's events to the learner: messages, timers, commands and notes. A note
+//! is something that a node reports during a step.
 
-use super::names::Names;
+use super::names::{COORDINATOR, Names, account, node, signed};
 use crate::lesson::text::{capitalize, timer_fired};
-use crate::patterns::kit::names::letter;
 use crate::patterns::kit::words::{listed, pluralize};
 use crate::patterns::two_phase_commit::message::{Command, Message, Note, Timer, Vote, Why};
 use crate::patterns::two_phase_commit::record::{Decision, Record, Task, money};
@@ -26,34 +25,6 @@ pub fn flag(note: &Note) -> Option<String> {
 }
 
 // Names.
-
-/// The coordinator's name as a label or at the start of a sentence. `node` returns the form for use
-/// inside a sentence.
-pub const COORDINATOR: &str = "Coordinator";
-
-/// Returns a node's name: "the coordinator" or "Node 1".
-pub fn node(id: NodeId) -> String {
-    match id.0 {
-        0 => "the coordinator".to_string(),
-        at => format!("Node {at}"),
-    }
-}
-
-/// Returns a list of names, such as "Node 1 and Node 2".
-pub fn nodes(ids: &[NodeId]) -> String {
-    listed(&ids.iter().map(|id| node(*id)).collect::<Vec<String>>())
-}
-
-/// The account that a participant keeps: Node 1 keeps A.
-pub fn account(id: NodeId) -> char {
-    letter(id.0.saturating_sub(1))
-}
-
-/// Formats an amount with its sign: `+$1,000` or `−$1,000`.
-pub fn signed(dollars: i64) -> String {
-    let sign = if dollars < 0 { "" } else { "+" };
-    format!("{sign}{}", money(dollars))
-}
 
 // Events.
 

@@ -1,7 +1,7 @@
 //! Text about the pattern's guarantees: what each one states, why it may not apply to a run, and
 //! how it was violated.
 
-use super::events::{account, node};
+use super::names::{account, node};
 use crate::lesson::{Phrase, phrase};
 
 /// The guarantees: a statement and an explanation.

@@ -1,12 +1,13 @@
-//! The names that the page displays for transactions, messages and log records.
+//! The names that the page displays for nodes, accounts, transactions, messages and log records.
 
-use super::events::signed;
 use crate::lesson::text::capitalize;
+use crate::patterns::kit::names::letter;
+use crate::patterns::kit::words::listed;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::history::History;
 use crate::patterns::two_phase_commit::message::Message;
 use crate::patterns::two_phase_commit::record::{Record, Task, Tx, money};
-use crate::sim::World;
+use crate::sim::{NodeId, World};
 
 /// A way to name transactions.
 #[derive(Copy, Clone)]
@@ -146,3 +147,31 @@ pub(super) fn entry(kind: &str, name: &str) -> String {
 }
 
 const ONLY_TRANSFER: &str = "the transfer";
+
+/// The coordinator's name as a label or at the start of a sentence. `node` returns the form for use
+/// inside a sentence.
+pub const COORDINATOR: &str = "Coordinator";
+
+/// Returns a node's name: "the coordinator" or "Node 1".
+pub fn node(id: NodeId) -> String {
+    match id.0 {
+        0 => "the coordinator".to_string(),
+        at => format!("Node {at}"),
+    }
+}
+
+/// Returns a list of names, such as "Node 1 and Node 2".
+pub fn nodes(ids: &[NodeId]) -> String {
+    listed(&ids.iter().map(|id| node(*id)).collect::<Vec<String>>())
+}
+
+/// The account that a participant keeps: Node 1 keeps A.
+pub fn account(id: NodeId) -> char {
+    letter(id.0.saturating_sub(1))
+}
+
+/// Formats an amount with its sign: `+$1,000` or `−$1,000`.
+pub fn signed(dollars: i64) -> String {
+    let sign = if dollars < 0 { "" } else { "+" };
+    format!("{sign}{}", money(dollars))
+}

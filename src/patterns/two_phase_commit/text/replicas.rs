@@ -1,6 +1,6 @@
 //! The sentences with which the story narrates a run that has a replicated coordinator.
 
-use super::events::node;
+use super::names::node;
 use super::story::{CommittedAt, commit_conflict};
 use crate::patterns::two_phase_commit::record::Decision;
 use crate::sim::NodeId;

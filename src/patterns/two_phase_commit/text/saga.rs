@@ -1,6 +1,6 @@
 //! The sentences with which the story narrates a saga.
 
-use super::events::{account, node, signed};
+use super::names::{account, node, signed};
 use super::story::{refusal_clause, total_sentence};
 use crate::lesson::text::capitalize;
 use crate::patterns::two_phase_commit::message::Why;

@@ -1,7 +1,7 @@
 //! Labels and values for cards. A card shows one node's state, both in the main view and in the
 //! inspector.
 
-use super::events::{account as letter_of, node, signed};
+use super::names::{account as letter_of, node, signed};
 use crate::patterns::kit::words::pluralize;
 use crate::patterns::two_phase_commit::record::{Decision, Line, Record, Tx, WriteMode, money};
 use crate::sim::NodeId;

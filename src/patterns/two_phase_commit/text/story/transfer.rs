@@ -1,88 +1,12 @@
-//! Text for the story that narrates a run. The story is divided into parts. Each part has a title
-//! and a narration, and some ask the learner a question.
+//! Narrates the normal course of a transfer: the request, the votes, the decision and the audit.
 
-use super::events::{account, decision_clause, node, nodes};
-use super::names::entry;
-use crate::lesson::{Phrase, phrase};
-use crate::patterns::kit::story::Question;
-use crate::patterns::kit::words::{capitalize, listed};
-use crate::patterns::two_phase_commit::algorithm::Line;
+use crate::patterns::kit::words::capitalize;
 use crate::patterns::two_phase_commit::message::{Command, Why};
 use crate::patterns::two_phase_commit::record::{Decision, money};
 use crate::patterns::two_phase_commit::refusal::Refusal;
-use crate::sim::{NodeId, Span};
-
-// Story parts: an id, a title, and a hint that is shown if the part did not occur in the run. A
-// part with an empty hint is listed only if it occurs.
-
-pub const PARTS: &[Phrase] = &[
-    phrase("accounts", "Every node keeps an account", ""),
-    phrase("order", "A customer orders a transfer", "Ask the coordinator for a transfer."),
-    phrase("debit", "The money is on its way", "It takes a transfer that the account can pay."),
-    phrase("prepare", "A node prepares", "It takes a transfer that the account can pay."),
-    phrase("yes", "A node votes yes", "It takes a node that is prepared and can send its vote."),
-    phrase("no", "A node says no", "Order a transfer of more money than the account holds."),
-    phrase(
-        "votes",
-        "All votes are in",
-        "It takes a yes from every node before the coordinator decides.",
-    ),
-    phrase(
-        "commit-point",
-        "The commit point",
-        "It takes COMMIT on the coordinator's disk, or at a majority of several coordinators.",
-    ),
-    phrase(
-        "abort",
-        "The transfer is aborted",
-        "It takes a no, a vote that does not arrive in time, or a crash.",
-    ),
-    phrase(
-        "broken-rule",
-        "A rule is broken",
-        "It takes a moment at which the broken rule would have acted.",
-    ),
-    phrase("crash", "A node crashes", "Crash a node to see what it loses."),
-    phrase("doubt", "A node asks for the decision", "Crash the coordinator after the votes."),
-    phrase(
-        "all-in-doubt",
-        "Asking the others does not help",
-        "Crash the coordinator after the votes, and give the nodes time to ask each other.",
-    ),
-    phrase("back-in-doubt", "Asking the others does not help yet", ""),
-    phrase("peer-knows", "Another node knows the decision", ""),
-    phrase(
-        "takes-over",
-        "A node takes over",
-        "It takes a coordinator that is silent for long after the votes.",
-    ),
-    phrase(
-        "waits",
-        "A transfer waits for a lock",
-        "Order a second transfer before the first one is decided.",
-    ),
-    phrase("lock-free", "The lock is free", "It takes a transfer that has waited for a lock."),
-    phrase("restart", "A node restarts", "Restart a node that has crashed."),
-    phrase("carried-out", "A node carries out the decision", "It takes a decision that arrives."),
-    phrase(
-        "end",
-        "The coordinator closes the transfer",
-        "It takes a transfer, and an acknowledgement from every node that was told.",
-    ),
-    phrase("audit", "All balances are added up", ""),
-    phrase("step", "A step is done at once", "It takes a transfer that the account can pay."),
-    phrase("pending", "The money is pending", "It takes a credit that arrives."),
-    phrase("complete", "Every step is done", "It takes a saga whose steps are all done."),
-    phrase(
-        "turn-back",
-        "The saga turns back",
-        "It takes a step that fails after another one is done.",
-    ),
-    phrase("undone", "A step is undone", "It takes a step that is done before a later one fails."),
-    phrase("proposal", "The decision is copied", ""),
-    phrase("new-coordinator", "Another coordinator takes over", ""),
-    phrase("found-out", "The decision is found out", ""),
-];
+use crate::patterns::two_phase_commit::text::events::decision_clause;
+use crate::patterns::two_phase_commit::text::names::{account, entry, node};
+use crate::sim::NodeId;
 
 pub fn accounts(nodes: u16, balance: i64) -> String {
     let [(first, a), (last, z)] = [NodeId(1), NodeId(nodes)].map(|id| (node(id), account(id)));
@@ -220,7 +144,10 @@ pub fn yes(who: NodeId, tx: &str, behavior: AfterVote) -> String {
 }
 
 /// The clause that gives the reason for a refusal of `who`; empty if the run does not show one.
-pub(super) fn refusal_clause(who: NodeId, refusal: Option<Refusal>) -> String {
+pub(in crate::patterns::two_phase_commit::text) fn refusal_clause(
+    who: NodeId,
+    refusal: Option<Refusal>,
+) -> String {
     let account = account(who);
     match refusal {
         Some(Refusal::Balance) => format!(", because {account} did not hold enough money"),
@@ -362,204 +289,6 @@ pub fn aborts(
     format!("{} {does}. {}", capitalize(&node(who)), commit_conflict(tx, committed_at))
 }
 
-/// Narrates that the node `who` skips `line` of the algorithm, because that rule is disabled.
-pub fn skipped_rule(line: Line, who: NodeId) -> String {
-    let (node, account) = (node(who), account(who));
-    match line {
-        Line::CheckMoney => format!(
-            "{node} prepares a payment without checking its balance, although {account} does not \
-             hold enough money."
-        ),
-        Line::Lock => format!(
-            "{node} prepares a transfer and leaves {account} unlocked. Until the decision, another \
-             transfer can count on the same money."
-        ),
-        Line::LogThenVote => format!(
-            "{node} votes yes before PREPARED is on its disk. If it crashes now, it may forget \
-             what it has promised."
-        ),
-        Line::NeverGuess => format!(
-            "{node} is in doubt, gives up waiting and aborts, whatever the coordinator has decided."
-        ),
-        Line::OnePrecommitted => format!(
-            "A node is ready to commit, so the coordinator may have committed already. {node} does \
-             not heed that."
-        ),
-        Line::NonePrecommitted => format!(
-            "No node that {node} has heard from is ready to commit, so it would abort. Without \
-             that rule it decides nothing."
-        ),
-        Line::OnlyOnce => {
-            format!("COMMIT arrives again, and {node} applies it to {account} once more.")
-        }
-        Line::LogThenAck => format!(
-            "{node} acknowledges the decision before it is on its disk. If it crashes now, the \
-             coordinator may have forgotten the transfer when the node asks."
-        ),
-        Line::LockAgain => format!(
-            "{node} restarts and forgets what it had prepared. It neither locks {account} nor asks \
-             for the decision."
-        ),
-        Line::Pending => format!(
-            "{node} adds the money to {account} without marking it as pending. So it can be spent \
-             before the transfer is complete."
-        ),
-        Line::UndoDone => format!(
-            "{node} undoes a step that it has not done, so the balance of {account} is wrong now."
-        ),
-        Line::UndoOnce => format!(
-            "UNDO arrives when nothing is left to undo, but {node} applies it to {account}."
-        ),
-        line => skipped_coordinator_rule(line).to_string(),
-    }
-}
-
-fn skipped_coordinator_rule(line: Line) -> &'static str {
-    match line {
-        Line::AllVotes => {
-            "The coordinator does not wait for every vote: a yes from half of the nodes is enough \
-             for COMMIT."
-        }
-        Line::VoteTimeout => {
-            "The coordinator could still abort, because it has promised nothing. But it goes on \
-             waiting for votes."
-        }
-        Line::CommitPoint => {
-            "The coordinator sends COMMIT before the record is on its disk. If it crashes now, it \
-             may forget what the nodes carry out."
-        }
-        Line::SendAgain => {
-            "Not every node has acknowledged the decision, and the coordinator does not repeat it."
-        }
-        Line::PresumeAbort => {
-            "A node turns to the coordinator, whose log does not know the transfer. The \
-             coordinator sends no answer instead of ABORT."
-        }
-        Line::ReadLog => {
-            "The coordinator restarts without reading its log, so it has forgotten every decision."
-        }
-        Line::LogThenStep => {
-            "The coordinator sends the first step before the log is on its disk. If it crashes \
-             now, it forgets where the money belongs."
-        }
-        Line::TurnBack => {
-            "A step has failed, and the coordinator gives up. It sends no compensation, so a step \
-             that is done stays done."
-        }
-        Line::ByMajority => {
-            "The coordinator tells its decision before a majority has it on disk. If it crashes \
-             and its ACCEPT messages are lost, no other coordinator can find the decision."
-        }
-        Line::AskMajority => {
-            "A node takes over and decides by its own log. It does not ask the others what the old \
-             coordinator may have decided."
-        }
-        Line::RepeatUndo => {
-            "The coordinator sends each message once and closes the transfer. It waits for no \
-             acknowledgement, so it does not notice if a message is lost."
-        }
-        _ => "",
-    }
-}
-
-/// Narrates a crash. `doubt` lists the nodes that a crash of the coordinator leaves in doubt.
-pub fn crash(who: NodeId, doubt: &[NodeId]) -> String {
-    let doubt = match doubt {
-        [] => String::new(),
-        [one] => format!(" {} has prepared and does not know the decision.", node(*one)),
-        _ => format!(" {} have prepared and do not know the decision.", nodes(doubt)),
-    };
-    format!(
-        "{} crashes. What is on its disk stays, but everything in its memory is lost.{doubt}",
-        capitalize(&node(who))
-    )
-}
-
-pub fn doubt(who: NodeId, tx: &str, has_voted: bool, asks_all: bool, is_locked: bool) -> String {
-    format!(
-        "{} has {} {tx} and does not know the decision. It may not guess, so it asks {}{}.",
-        node(who),
-        if has_voted { "voted yes on" } else { "prepared" },
-        if asks_all { "the coordinator and every other participant" } else { "the coordinator" },
-        if is_locked { ", and its account is still locked" } else { "" }
-    )
-}
-
-pub fn all_in_doubt(who: NodeId, tx: &str) -> String {
-    format!(
-        "{0} has asked every other participant about {tx}, and each has replied that it is in \
-         doubt, too. Such a reply settles nothing, so {0} has to keep waiting.",
-        node(who)
-    )
-}
-
-pub fn back_in_doubt(who: NodeId, tx: &str) -> String {
-    format!(
-        "{0} has asked every other participant about {tx}, and each has replied that it is in \
-         doubt, too. {0} has crashed since it prepared, so it may not take over.",
-        node(who)
-    )
-}
-
-pub fn peer_knows(peer: NodeId, who: NodeId, tx: &str, decision: Decision) -> String {
-    let decided = match decision {
-        Decision::Commit => "committed",
-        Decision::Abort => "aborted",
-    };
-    format!(
-        "{} tells {} that {tx} is {decided}. So {1} does not have to wait for the coordinator.",
-        node(peer),
-        node(who)
-    )
-}
-
-pub fn takes_over(who: NodeId, tx: &str) -> String {
-    format!(
-        "{} has not heard from the coordinator for a long time and suspects that it has crashed. \
-         It takes over {tx} and asks every other participant how far it has come.",
-        node(who)
-    )
-}
-
-pub fn waits(who: NodeId, tx: &str, behind: &str) -> String {
-    format!(
-        "{} has locked account {} at {}, so {tx} has to wait until {behind} is decided.",
-        capitalize(behind),
-        account(who),
-        node(who)
-    )
-}
-
-pub fn lock_free(who: NodeId, tx: &str, waited: Span) -> String {
-    format!(
-        "{} has waited {waited} for account {} at {}. Now the account is free, and the node \
-         prepares {tx}.",
-        capitalize(tx),
-        account(who),
-        node(who)
-    )
-}
-
-/// Narrates a restart. `records` lists the records in the node's log, oldest first.
-pub fn restart(who: NodeId, records: &[String]) -> String {
-    const SHOWN: usize = 6;
-    let who = capitalize(&node(who));
-    let (earlier, last) = records.split_at(records.len().saturating_sub(SHOWN));
-    match (earlier, last) {
-        (_, []) => format!(
-            "{who} restarts and reads its log, which is empty. A crash loses every record that is \
-             not on disk yet."
-        ),
-        ([], all) => format!("{who} restarts and reads its log: {}.", listed(all)),
-        (_, last) => {
-            format!("{who} restarts and reads its log. Its last records are {}.", listed(last))
-        }
-    }
-}
-
-pub const RESTARTS_UNREAD: &str =
-    "The coordinator restarts, but it does not read its log. It begins with an empty one.";
-
 /// Narrates that a participant applies a decision. `still_locked` lists the other participants that
 /// have yet to apply the transfer. Their accounts stay locked until they do.
 pub fn decision_applied(
@@ -638,7 +367,10 @@ pub fn audit(sum: i64, initial: i64) -> String {
     format!("An audit has read every account. What it has read adds up to {}, {then}.", money(sum))
 }
 
-pub(super) fn total_sentence(sum: i64, initial: i64) -> String {
+pub(in crate::patterns::two_phase_commit::text) fn total_sentence(
+    sum: i64,
+    initial: i64,
+) -> String {
     match sum == initial {
         true => format!("The bank still has {} in all.", money(sum)),
         false => {
@@ -646,40 +378,3 @@ pub(super) fn total_sentence(sum: i64, initial: i64) -> String {
         }
     }
 }
-
-// Questions. The order of the options matters: `two_phase_commit/story.rs` identifies the correct
-// one by its index.
-
-pub const FIRST_RECORD_QUESTION: Question = (
-    "A node is asked to take part. What will it write to its log first?",
-    &["A promise to commit", "The change itself", "A refusal"],
-);
-
-pub const VOTE_OUTCOME_QUESTION: Question = (
-    "One node has voted yes. How does the vote end?",
-    &["Every node votes yes", "Another node votes no", "A vote does not arrive in time"],
-);
-
-pub const RESPONDER_QUESTION: Question = (
-    "A node in doubt has asked for the decision. What will happen next?",
-    &[
-        "The coordinator sends the decision",
-        "Another node sends the decision",
-        "A node takes over from the coordinator",
-        "The other participants are in doubt, too",
-    ],
-);
-
-pub const COMMIT_MOMENT_QUESTION: Question = (
-    "Every node has voted yes. At which moment is the transfer committed?",
-    &[
-        "When COMMIT is on the coordinator's disk",
-        "When the last yes arrives",
-        "Only after the coordinator has restarted",
-    ],
-);
-
-pub const IN_DOUBT_QUESTION: Question = (
-    "The coordinator is down. What will the nodes do that have voted yes?",
-    &["Wait and keep asking", "Abort", "Commit"],
-);

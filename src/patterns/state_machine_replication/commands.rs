@@ -1,0 +1,58 @@
+//! Lists the commands that a user can give to a node, and parses their arguments. Their labels are
+//! in `text/commands.rs`.
+
+use super::machine::{Action, QUANTITIES};
+use super::message::Command;
+use super::voters::Change;
+use super::{Raft, text};
+use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+
+/// Returns the commands that are offered under these settings.
+pub(super) fn specs(raft: &Raft) -> Vec<CommandSpec> {
+    const READING: &[ArgSpec] = &[
+        ArgSpec { label: text::WHAT, kind: ArgKind::Word(&["temperature", "vibration", "energy"]) },
+        ArgSpec { label: text::VALUE, kind: ArgKind::Number(-50, 1_000, 85) },
+    ];
+    const NEW: &[ArgSpec] = &[ArgSpec { label: text::TO_ADD, kind: ArgKind::Node("node") }];
+    const OLD: &[ArgSpec] = &[ArgSpec { label: text::TO_REMOVE, kind: ArgKind::Node("node") }];
+    let spec = |verb, label, to, args| CommandSpec { verb, label, to, args };
+    let mut all = vec![
+        spec("reading", text::SEND_READING, "sensor", READING),
+        spec("alert", text::SEND_ALERT, "sensor", &[]),
+        spec("read", text::READ, "operators", &[]),
+        spec("reset", text::RESET, "operators", &[]),
+        spec("subscribe", text::SUBSCRIBE, "operators", &[]),
+        spec("unsubscribe", text::UNSUBSCRIBE, "operators", &[]),
+        spec("damage", text::DAMAGE, "node", &[]),
+        spec("repair", text::REPAIR, "node", &[]),
+    ];
+    // Only a node's first few commands appear as buttons beside it. So if there is a standby
+    // node, put `add` before `damage` and `repair`.
+    let at = all.len() - if raft.standby > 0 { 2 } else { 0 };
+    all.insert(at, spec("add", text::ADD, "node", NEW));
+    all.push(spec("remove", text::REMOVE, "node", OLD));
+    all
+}
+
+/// Builds the command that `verb` and `args` name.
+pub(super) fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
+    match (verb, args) {
+        ("reading", [Arg::Word(what), Arg::Number(value)]) => {
+            let quantity = QUANTITIES.into_iter().find(|quantity| quantity.word() == what);
+            Ok(Command::Ask(Action::Reading(
+                quantity.ok_or(text::UNKNOWN_QUANTITY)?,
+                *value as i32,
+            )))
+        }
+        ("alert", []) => Ok(Command::Ask(Action::Alert)),
+        ("read", []) => Ok(Command::Ask(Action::Read)),
+        ("reset", []) => Ok(Command::Ask(Action::Reset)),
+        ("subscribe", []) => Ok(Command::Subscribe),
+        ("unsubscribe", []) => Ok(Command::Unsubscribe),
+        ("damage", []) => Ok(Command::Damage),
+        ("repair", []) => Ok(Command::Repair),
+        ("add", [Arg::Node(id)]) => Ok(Command::Reconfigure(Change::Add(*id))),
+        ("remove", [Arg::Node(id)]) => Ok(Command::Reconfigure(Change::Remove(*id))),
+        _ => Err(text::no_command(verb)),
+    }
+}

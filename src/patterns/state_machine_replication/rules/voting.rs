@@ -1,0 +1,134 @@
+//! Decides whether a node grants its vote, and whether a candidate has won.
+
+use super::majority;
+use crate::patterns::state_machine_replication::log::Position;
+use crate::sim::NodeId;
+
+/// A response to a vote request.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Answer {
+    /// The vote is granted.
+    Yes,
+    /// The vote is denied.
+    No,
+}
+
+/// The state of an election.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Tally {
+    /// A majority has granted its vote.
+    Won,
+    /// Too many voters have refused for a majority to be possible.
+    Lost,
+    /// The outcome depends on voters that have not responded.
+    Pending,
+}
+
+/// Counts votes, given one element per voter (`None` until it responds). As in etcd, an election
+/// without voters is won.
+pub fn tally(votes: &[Option<Answer>]) -> Tally {
+    let count = |answer| votes.iter().filter(|vote| **vote == Some(answer)).count();
+    let needed = majority(votes.len());
+    match (count(Answer::Yes), count(Answer::No)) {
+        _ if votes.is_empty() => Tally::Won,
+        (yes, _) if yes >= needed => Tally::Won,
+        (_, no) if votes.len() - no < needed => Tally::Lost,
+        _ => Tally::Pending,
+    }
+}
+
+/// Whether a log that ends at `candidate` is at least as up-to-date as one that ends at `voter`.
+/// The later last term wins. With equal terms, the longer log wins.
+pub fn up_to_date(candidate: Position, voter: Position) -> bool {
+    candidate >= voter
+}
+
+/// The phase of an election.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Round {
+    /// PreVote, a trial round that changes no node's term.
+    Pre,
+    /// RequestVote, the real election.
+    Real,
+}
+
+/// Whether a voter has heard from a leader within the minimum election timeout.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum LeaderContact {
+    /// The voter has heard from a leader, so no new leader is needed.
+    Leader,
+    /// The voter has not heard from a leader.
+    Nobody,
+    /// The voter restarted within that time, so it cannot know.
+    Forgotten,
+}
+
+/// The state of a voter that receives a vote request.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Voter {
+    /// Its currentTerm.
+    pub term: u32,
+    /// Its votedFor in that term.
+    pub vote: Option<NodeId>,
+    /// The position of its last log entry.
+    pub last: Position,
+    /// Whether it has heard from a leader recently. The caller passes `LeaderContact::Nobody` if
+    /// leader stickiness does not apply to this request.
+    pub hears: LeaderContact,
+}
+
+/// A vote request.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Candidacy {
+    /// The candidate.
+    pub from: NodeId,
+    /// The term that the candidate wants to lead. In PreVote, its currentTerm + 1.
+    pub term: u32,
+    /// The position of the candidate's last log entry.
+    pub last: Position,
+    /// Whether this is a PreVote or a real vote.
+    pub round: Round,
+}
+
+/// The reason for refusing a vote.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Refusal {
+    /// The voter is in a later term.
+    OldTerm,
+    /// The voter has heard from a leader recently.
+    HearsLeader,
+    /// The voter has just restarted, and may have heard from a leader before the crash.
+    Restarted,
+    /// The voter has already voted for this other node in the term.
+    Voted(NodeId),
+    /// The candidate's log is not as up-to-date as the voter's.
+    LogBehind,
+}
+
+/// Decides whether `voter` grants a vote. The error is the first applicable reason, in the order of
+/// [`Refusal`].
+///
+/// Terms, votes and logs are compared as in Figure 2 of the paper. A voter in an earlier term is
+/// treated as if it had moved to the candidate's term, which clears its vote. For a PreVote, the
+/// result only says what the voter would do. A voter that has heard from a leader recently, or has
+/// just restarted, refuses every request for a later term and every PreVote.
+pub fn vote(voter: &Voter, candidacy: &Candidacy) -> Result<(), Refusal> {
+    if candidacy.term < voter.term {
+        return Err(Refusal::OldTerm);
+    }
+    let same = candidacy.term == voter.term;
+    if !same || candidacy.round == Round::Pre {
+        match voter.hears {
+            LeaderContact::Leader => return Err(Refusal::HearsLeader),
+            LeaderContact::Forgotten => return Err(Refusal::Restarted),
+            LeaderContact::Nobody => {}
+        }
+    }
+    if let Some(other) = voter.vote.filter(|other| same && *other != candidacy.from) {
+        return Err(Refusal::Voted(other));
+    }
+    match up_to_date(candidacy.last, voter.last) {
+        true => Ok(()),
+        false => Err(Refusal::LogBehind),
+    }
+}

@@ -1,0 +1,21 @@
+//! Words the live verdict above the scene: whether a majority can still commit, and how many
+//! failures the cluster tolerates. The lines below the table of logs are in `footer_lines.rs`.
+
+use super::SceneContext;
+use crate::draw::Color;
+use crate::patterns::kit::words::pluralize;
+
+impl SceneContext<'_> {
+    pub(super) fn verdict(&self) -> (String, Color) {
+        let (all, majority) = (self.voters.count(), self.voters.majority());
+        if !self
+            .voters
+            .iter()
+            .any(|id| self.is_working(id) && self.reaches_majority(id, self.voters))
+        {
+            return ("No majority: cannot commit".to_string(), Color::Bad);
+        }
+        let failures = pluralize((all - majority) as u64, "failure");
+        (format!("Majority: {majority} of {all}, tolerates {failures}"), Color::Answer)
+    }
+}

@@ -1,0 +1,322 @@
+//! Text for experiments and sweeps: their titles, what to watch for, and the topics that group
+//! them.
+
+use crate::lesson::{Phrase, phrase};
+
+pub const EXPERIMENTS: &[Phrase] = &[
+    phrase(
+        "apart",
+        "Without replication, only one of two nodes shuts down",
+        "Only Node A listens to Sensor 1, so only Node A hears the alert. Watch the operator at \
+         400 ms: Node A says that the machine is shut down, and Node B that it is running.",
+    ),
+    phrase(
+        "same-order",
+        "With replication, all nodes act in the same order",
+        "Two sensors report at the same moment. Watch the logs: the leader puts both reports into \
+         one order, and every node applies them in that order.",
+    ),
+    phrase(
+        "leader-crashes",
+        "The leader crashes, and the alert is not lost",
+        "Node C commits the alert, but its answer is lost and it crashes. Watch the sensor ask \
+         again: the new leader answers that the alert has been applied.",
+    ),
+    phrase(
+        "minority",
+        "A minority commits nothing",
+        "Node C is cut off with Node B. It appends an alert and cannot commit it. Watch its log \
+         after 1.3 s, when the connections work again: the entry is replaced, and the sensor sends \
+         the alert to the new leader.",
+    ),
+    phrase(
+        "catches-up",
+        "A node that was down catches up from its log",
+        "Node E is down when the alert comes. Watch it after its restart: it has the first entries \
+         on its disk and is sent those that it lacks.",
+    ),
+    phrase(
+        "figure-7",
+        "Figure 7: logs that have drifted apart are repaired",
+        "The logs (a) to (f) of the Raft paper are those of Nodes A to F. Watch Node G from 2.73 s \
+         on: it leads term 8, finds where each log agrees with its own, and repairs all six.",
+    ),
+    phrase(
+        "snapshot",
+        "A node that is too far behind is sent a snapshot",
+        "When Node E restarts, the leader no longer has the entries that it lacks. Watch the \
+         message InstallSnapshot: it brings the state of the machine instead.",
+    ),
+    phrase(
+        "lost-log",
+        "A node that has lost its log waits for repair",
+        "Node E cannot read its log after its restart. Watch it tell the operator and take no \
+         part. At 1 s it gets a new disk and is sent everything again.",
+    ),
+    phrase(
+        "answer-lost",
+        "The answer is lost, and the alert is applied once",
+        "The sensor gets no answer, so it sends the alert again. Watch the leader: it recognizes \
+         the number of the request and repeats its answer.",
+    ),
+    phrase(
+        "alert-twice",
+        "The alert arrives twice, and it is applied once",
+        "The network delivers the alert a second time. Watch the leader: the request is already in \
+         its log, so it appends nothing.",
+    ),
+    phrase(
+        "narrow",
+        "With similar timeouts, an election may have no winner",
+        "The first leader crashes, and the others time out within a few milliseconds of each \
+         other. Many runs shows how often no node wins when “Election timeout to” changes.",
+    ),
+    phrase(
+        "no-prevote",
+        "Without PreVote, a returning node deposes the leader",
+        "While Node E is cut off it becomes a candidate again and again, and its term grows. Watch \
+         Node C after 1.2 s: it has to give way to the later term, although all others follow it.",
+    ),
+    phrase(
+        "prevote",
+        "With PreVote, a returning node disturbs no leader",
+        "Node E asks whether it could win and gets no answer, so its term does not grow. Watch \
+         Node C after 1.2 s: it goes on leading.",
+    ),
+    phrase(
+        "figure-8",
+        "Figure 8: a majority has an entry, and it is replaced",
+        "Figure 8 of the Raft paper, (a) to (d). In term 4 a majority has entry 2, which is of \
+         term 2, and Node A does not commit it. Watch term 5: Node E replaces that entry.",
+    ),
+    phrase(
+        "figure-8-own",
+        "Figure 8, the other end: an entry of its own term",
+        "Figure 8 (e). An entry of term 4 reaches a majority before Node A crashes. That commits \
+         entry 2 as well. Watch Node E ask for votes: it can no longer win.",
+    ),
+    phrase(
+        "cost",
+        "A commit costs a round trip and a write to disk",
+        "It takes 21 ms from the leader's log to the commit: 8 ms there, 5 ms for the disk and 8 \
+         ms back. In Many runs, set Workload to steady and change the number of nodes.",
+    ),
+    phrase(
+        "cost-nine",
+        "With nine nodes, a commit takes as long",
+        "Every message takes 8 ms here, so five answers are there as soon as three. Compare the \
+         number of messages with the experiment before: that is what grows.",
+    ),
+    phrase(
+        "majority",
+        "Three of five nodes can go on, two cannot",
+        "With 2 nodes down, the alert is answered. With 3 down, nothing is committed and the \
+         leader steps down. Watch the sensor after 1.6 s, when a node restarts: it gets its \
+         answer.",
+    ),
+    phrase(
+        "subscribers",
+        "Subscribers get committed changes in order",
+        "The database is down while the machine is shut down and reset. Watch it after its restart \
+         at 900 ms: it gets the events that it missed, one after the other.",
+    ),
+    phrase(
+        "vote-on-disk",
+        "Broken rule: a node does not save its vote",
+        "Node B votes for Node A, crashes and has forgotten it. Watch its second vote, for Node C: \
+         now two nodes lead the same term.",
+    ),
+    phrase(
+        "own-term",
+        "Broken rule: a leader counts copies of old entries",
+        "Figure 8 again. In term 4 Node A considers entry 2 committed, because a majority has it. \
+         Watch term 5: Node E replaces it all the same.",
+    ),
+    phrase(
+        "compare-logs",
+        "Broken rule: nodes vote without comparing logs",
+        "Node A was down when the alert was committed, and it is elected all the same. Watch the \
+         log of Node B: the alert is cut off.",
+    ),
+    phrase(
+        "disk-first",
+        "Broken rule: a node answers before it has saved",
+        "Node B says that it has the alert and crashes while its disk is writing. Watch the \
+         leader: it commits an entry that only its own disk has.",
+    ),
+    phrase(
+        "cut-on-conflict",
+        "Broken rule: every message cuts the log",
+        "A slow heartbeat from before the alert arrives after it. Watch the log of Node B at 300 \
+         ms: the committed alert is cut off.",
+    ),
+    phrase(
+        "committed-only",
+        "Broken rule: a node applies uncommitted entries",
+        "Node C is cut off with Node B and shuts its machine down at once. Watch what becomes of \
+         the alert after 1.3 s: it is replaced, and the other nodes have never applied it.",
+    ),
+    phrase(
+        "apply-once",
+        "Broken rule: a repeated request is not recognized",
+        "The answer is lost, so the sensor sends the alert again. Watch the log: the alert is in \
+         it twice, and every node applies both entries.",
+    ),
+    phrase(
+        "ask-before-read",
+        "Broken rule: a leader answers reads at once",
+        "Node C does not know that another node has taken over. Watch the read at 1.4 s: it says \
+         that the machine is running, long after the others have shut it down.",
+    ),
+    phrase(
+        "replace",
+        "A new member is added, and a crashed one is removed",
+        "Node B has crashed for good, and Node D stands by. Watch Node D from 500 ms on: it copies \
+         the log, then it votes. Only when that is committed does Node B lose its vote.",
+    ),
+    phrase(
+        "leaves",
+        "A leader removes itself",
+        "Node C leads and is asked to remove itself. Watch it from 400 ms on: it commits that \
+         entry without counting its own vote, and steps down. The others elect a new leader.",
+    ),
+    phrase(
+        "disturbs",
+        "A removed node deposes the leader",
+        "Node E is removed and never hears of it, because no leader writes to it any longer. Watch \
+         it become a candidate: its later term ends the term of a leader that all others follow.",
+    ),
+    phrase(
+        "undisturbed",
+        "With PreVote and CheckQuorum, a removed node is harmless",
+        "Node E asks whether it could win. Watch the answers: the others hear a leader, so they \
+         would not vote for it, and their terms stay as they are. All orderings, under Measure, \
+         tries this in every order.",
+    ),
+    phrase(
+        "removed-stands",
+        "Broken rule: a removed node skips the PreVote",
+        "Node C is removed at 307 ms and gets no more heartbeats, so it becomes a candidate. Watch \
+         Node A at 477 ms: without PreVote and CheckQuorum, one RequestVote ends its term.",
+    ),
+    phrase(
+        "gap",
+        "Broken rule: a new node votes with an empty log",
+        "Node B is down, so nothing is committed without Node D, which has just been added and has \
+         to copy the whole log. Watch the sensor after 1.55 s: it waits 279 ms for an answer, not \
+         37 ms.",
+    ),
+    phrase(
+        "added-at-once",
+        "Broken rule: a single node adds a second one at once",
+        "Node A is the only voter, so it commits by itself. Watch it add Node B at 299 ms: from \
+         then on it needs both votes, and commits nothing until Node B has copied the log.",
+    ),
+    phrase(
+        "disjoint",
+        "Broken rule: two nodes are added at once",
+        "Figure 4.3 of Ongaro's thesis. Nodes C, D and E are a majority of 5 nodes, and Nodes A \
+         and B one of the 3 before. Watch Node B at 679 ms: it leads without the alert that Node C \
+         has committed.",
+    ),
+    phrase(
+        "two-removed",
+        "Broken rule: two nodes are removed at once",
+        "No message tells Nodes B and C that they are removed. Node A is the only voter left and \
+         commits alone. Watch Node B: the vote of Node C is enough for it to lead, and it lacks \
+         what Node A has committed.",
+    ),
+    phrase(
+        "two-changes",
+        "Broken rule: a new leader changes the voters at once",
+        "Node A has removed Node D, and Node C has removed Node A. Neither knows of the other, and \
+         2 of 3 votes are enough for each. Watch Node A lead again: it lacks what Node C has \
+         committed.",
+    ),
+    phrase(
+        "read-index",
+        "Without a lease, a read costs a round of messages",
+        "Watch the read at 400 ms: Node C asks all other nodes whether they still follow it, and \
+         answers when a majority has said so.",
+    ),
+    phrase(
+        "read-lease",
+        "With a lease, a read costs no message between the nodes",
+        "Watch the read at 400 ms: Node C answers it at once. A majority has answered its last \
+         heartbeat, so no other node can be elected for a while.",
+    ),
+    phrase(
+        "slow-leader",
+        "A slow clock keeps the lease too long: a stale read",
+        "Node C is cut off, and its clock runs at 40%. Watch the read at 625 ms: Node C still \
+         counts on its lease and says that the machine is running. Node D has shut it down.",
+    ),
+    phrase(
+        "slow-leader-allowed",
+        "The same clock, allowed for: no stale read",
+        "The lease allows for a clock that is 60% slower, so it is over in time. Watch Node C \
+         after 625 ms: it asks the others first and gets no answer, so the operator asks Node D.",
+    ),
+    phrase(
+        "wait-after-restart",
+        "Broken rule: a restarted node votes at once",
+        "Node B has just answered Node C, and a restart makes it forget that. Watch it vote for \
+         Node A at 633 ms: Node C still has a lease, and its answer at 703 ms is stale.",
+    ),
+    phrase(
+        "lease-start",
+        "Broken rule: a lease is counted from the answers",
+        "The answer of Node B to a heartbeat takes 320 ms. Watch Node C at 675 ms: it begins a new \
+         lease, although Node A leads by now. Its next answer is stale.",
+    ),
+    phrase(
+        "lease-margin",
+        "Broken rule: a lease leaves no margin for drift",
+        "The clock of Node C runs at 40%, and the settings allow for that. Watch the read at 625 \
+         ms: without the margin the lease is not over yet, so the answer is stale.",
+    ),
+];
+
+/// Headings that group the experiments, each keyed by the id of its first experiment.
+pub const TOPICS: &[Phrase] = &[
+    phrase("apart", "One order on every node", "Watch the logs, and the State column beside them."),
+    phrase("catches-up", "Repairing a log", "The leader brings every follower's log in line."),
+    phrase("answer-lost", "Retries", "A request ID keeps a retry from being applied twice."),
+    phrase("narrow", "Elections", "The ring around a node is its election timer."),
+    phrase(
+        "figure-8",
+        "Commits and their cost",
+        "The count under the logs shows how many copies the leader knows of.",
+    ),
+    phrase("vote-on-disk", "Broken rules", "Each run switches off one line of the algorithm."),
+    phrase(
+        "replace",
+        "Membership changes",
+        "To try your own, raise “Nodes” and “Nodes that stand by” in Settings. Then click \
+         the leader.",
+    ),
+    phrase(
+        "removed-stands",
+        "Membership changes that go wrong",
+        "Each run switches off a rule that makes adding or removing a node safe.",
+    ),
+    phrase("read-index", "Reads and leases", "The setting Reads chooses how a leader answers."),
+];
+
+/// The sweeps: a title, and what to watch for.
+pub const SWEEPS: &[Phrase] = &[
+    phrase(
+        "election",
+        "How far apart election timeouts should be",
+        "The leader crashes, and nodes that time out before they hear of the first candidate run \
+         as well. A wider range has fewer elections without a winner, a narrower one has its first \
+         candidate sooner. Theory assumes constant delays and no PreVote (Ongaro 2014, chapter 9).",
+    ),
+    phrase(
+        "commit",
+        "What a commit costs with more nodes",
+        "An entry is committed when the fastest half of the other nodes have written it. If delays \
+         differ, a larger half waits for slower nodes. The number of messages grows with the \
+         nodes.",
+    ),
+];

@@ -1,0 +1,92 @@
+//! Text for the settings: their labels, descriptions and options.
+
+use super::rules::rule_off_effect;
+use crate::lesson::{Phrase, phrase};
+
+pub const SETTINGS: &[Phrase] = &[
+    phrase("nodes", "Nodes", "How many nodes keep a copy of the log and of the machine's state"),
+    phrase(
+        "sensors",
+        "Sensors",
+        "How many sensors there are; without replication each node listens to one of them",
+    ),
+    phrase(
+        "replication",
+        "Replication",
+        "Whether the nodes agree on the order of requests before they act",
+    ),
+    phrase(
+        "election",
+        "Election timeout from",
+        "How long a node waits for a leader, at least, before it asks for votes",
+    ),
+    phrase(
+        "election_most",
+        "Election timeout to",
+        "How long it waits at most; every time a node waits it draws a new time",
+    ),
+    phrase("heartbeat", "Heartbeat", "How often a leader sends a message to every other node"),
+    phrase(
+        "force",
+        "Disk write (fsync)",
+        "How long a write to disk takes; off means memory that survives a crash",
+    ),
+    phrase("retry", "Retry", "How long a client waits for an answer before it asks another node"),
+    phrase(
+        "snapshot",
+        "Snapshot every",
+        "How many applied entries a node collects before it keeps only the state",
+    ),
+    phrase("batch", "Entries in a message", "How many entries a leader sends at once, at most"),
+    phrase(
+        "prevote",
+        "PreVote",
+        "Whether a node asks if it could win before it becomes a candidate",
+    ),
+    phrase(
+        "check_quorum",
+        "CheckQuorum",
+        "Whether a cut-off leader steps down, and nodes that hear a leader ignore candidates",
+    ),
+    phrase(
+        "standby",
+        "Nodes that stand by",
+        "How many of the nodes do not vote until they are added",
+    ),
+    phrase("workload", "Workload", "What the sensors and nodes do by themselves"),
+    phrase("reads", "Reads", "How a leader makes sure that no other node has taken over"),
+    phrase(
+        "drift",
+        "Clock drift allowed",
+        "How much slower one clock may be than another before a lease is unsafe",
+    ),
+];
+
+pub const REPLICATION: &[(&str, &str)] = &[
+    ("raft", "every node applies what is committed, in the same order"),
+    ("none", "every node acts at once on what its own sensor reports"),
+];
+
+pub const READS: &[(&str, &str)] = &[
+    ("index", "it asks a majority before it answers a read"),
+    ("lease", "it relies on its last heartbeat for a while; this needs CheckQuorum"),
+];
+
+pub const WORKLOAD: &[(&str, &str)] = &[
+    ("story", "the story"),
+    ("election", "the first leader crashes for good, and the next election is measured"),
+    ("idle", "nothing"),
+    ("steady", "every sensor sends its next reading as soon as the last one is answered"),
+];
+
+pub const MISTAKE: &[(&str, &str)] = &[
+    ("none", "every rule is kept"),
+    ("forget-vote", rule_off_effect("vote-on-disk")),
+    ("old-terms", rule_off_effect("own-term")),
+    ("no-check", rule_off_effect("compare-logs")),
+    ("early-answer", rule_off_effect("disk-first")),
+    ("truncate", rule_off_effect("cut-on-conflict")),
+    ("uncommitted", rule_off_effect("committed-only")),
+    ("no-sessions", rule_off_effect("apply-once")),
+    ("local-read", rule_off_effect("ask-before-read")),
+];

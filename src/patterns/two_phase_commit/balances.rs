@@ -1,0 +1,115 @@
+//! Adds up the money in the bank: the accounts' balances, and the changes that a transfer has yet
+//! to apply. Money that only a message in flight carries is counted in `transit.rs`.
+
+use super::nodes::COORDINATOR;
+use super::participant::Bank;
+use super::record::{Changes, Decision, Record, Tx};
+use super::{TwoPhaseCommit, Variant};
+use crate::sim::sorted::SortedSet;
+use crate::sim::{NodeId, Status, World};
+use std::borrow::Cow;
+
+/// Returns a participant's current state or, if it is down, the state that it would recover from
+/// disk.
+pub(super) fn bank_state<'w>(
+    lesson: &TwoPhaseCommit,
+    world: &'w World<TwoPhaseCommit>,
+    id: NodeId,
+) -> Cow<'w, Bank> {
+    let slot = world.slot(id);
+    let bank = slot.node.bank().expect("a participant");
+    match slot.status {
+        Status::Down => Cow::Owned(lesson.replay_log(bank.log.after_crash())),
+        Status::Up | Status::Paused => Cow::Borrowed(bank),
+    }
+}
+
+type Banks<'w> = Vec<(NodeId, Cow<'w, Bank>)>;
+
+pub(super) fn bank_states<'w>(
+    lesson: &TwoPhaseCommit,
+    world: &'w World<TwoPhaseCommit>,
+) -> Banks<'w> {
+    lesson.banks().map(|id| (id, bank_state(lesson, world, id))).collect()
+}
+
+/// Returns the total amount of money: the sum of all balances, plus outstanding changes. A change
+/// is outstanding if its transaction has committed at another participant, but not yet at this one.
+pub fn total_money(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i64 {
+    let banks = bank_states(lesson, world);
+    let mut sum: i64 = banks.iter().map(|(_, bank)| bank.balance).sum();
+    if lesson.variant == Variant::Saga {
+        return sum
+            + saga_amounts_in_transit(world, &banks).iter().map(|(_, amount)| amount).sum::<i64>();
+    }
+    let committed: SortedSet<Tx> = banks
+        .iter()
+        .flat_map(|(_, bank)| &bank.done)
+        .filter(|(_, decision)| **decision == Decision::Commit)
+        .map(|(tx, _)| *tx)
+        .collect();
+    let slot = world.slot(COORDINATOR);
+    let coordinator = slot.node.coordinator().filter(|_| slot.status != Status::Down);
+    for tx in committed {
+        for (id, bank) in banks.iter().filter(|(_, bank)| !bank.done.contains_key(&tx)) {
+            sum += match bank.held.get(&tx) {
+                Some(prepared_tx) => prepared_tx.change,
+                // With `protocol=none`, only the coordinator's memory records the outstanding
+                // changes.
+                None if lesson.variant == Variant::None => coordinator
+                    .and_then(|coordinator| coordinator.deals.get(&tx)?.changes.get(id).copied())
+                    .unwrap_or(0),
+                // With the all-votes rule disabled, the participant may still be waiting for the
+                // lock.
+                None => bank.queue.get(&tx).map_or(0, |waiting| waiting.change),
+            };
+        }
+    }
+    sum
+}
+
+/// Saga: returns the money in transit (debited but not yet credited) for each transfer that is open
+/// in the coordinator's log. An amount is negative if the debit has been compensated while the
+/// credit is still in effect. During that time, the balances exceed the initial total.
+pub(super) fn money_in_transit(
+    lesson: &TwoPhaseCommit,
+    world: &World<TwoPhaseCommit>,
+) -> Vec<(Tx, i64)> {
+    match lesson.variant {
+        Variant::Saga => saga_amounts_in_transit(world, &bank_states(lesson, world)),
+        _ => Vec::new(),
+    }
+}
+
+/// Returns the sagas that have a BEGIN record but no END record in the coordinator's log, with
+/// their steps. While the coordinator is down, only durable records count.
+pub(super) fn open_sagas(world: &World<TwoPhaseCommit>) -> Vec<(Tx, &Changes)> {
+    let slot = world.slot(COORDINATOR);
+    let records = || {
+        let lines = slot.node.log().lines();
+        let kept = lines.filter(|(.., is_durable)| *is_durable || slot.status != Status::Down);
+        kept.map(|(_, line, _)| &line.record)
+    };
+    let begun = records().filter_map(|record| match record {
+        Record::Begin { tx, changes, .. } => Some((*tx, changes)),
+        _ => None,
+    });
+    begun.filter(|(tx, _)| !records().any(|record| *record == Record::End { tx: *tx })).collect()
+}
+
+fn saga_amounts_in_transit(world: &World<TwoPhaseCommit>, banks: &Banks<'_>) -> Vec<(Tx, i64)> {
+    let mut all = Vec::new();
+    for (tx, changes) in open_sagas(world) {
+        let done = banks.iter().filter(|(_, bank)| bank.done.get(&tx) == Some(&Decision::Commit));
+        let amount = -done.filter_map(|(id, _)| changes.get(id)).sum::<i64>();
+        if amount != 0 {
+            all.push((tx, amount));
+        }
+    }
+    all
+}
+
+/// Returns the initial total of all accounts.
+pub(super) fn initial_total(lesson: &TwoPhaseCommit) -> i64 {
+    lesson.balance * i64::from(lesson.participants)
+}

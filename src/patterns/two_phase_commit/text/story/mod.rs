@@ -1,0 +1,14 @@
+//! Text for the story that narrates a run. The story is divided into parts. Each part has a title
+//! and a narration, and some ask the learner a question.
+
+mod failures;
+mod parts;
+mod questions;
+mod skipped_rules;
+mod transfer;
+
+pub use failures::*;
+pub use parts::*;
+pub use questions::*;
+pub use skipped_rules::*;
+pub use transfer::*;

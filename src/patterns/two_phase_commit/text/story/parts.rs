@@ -1,0 +1,75 @@
+//! The titles of the story's parts, and hints on how to trigger them.
+
+use crate::lesson::{Phrase, phrase};
+
+// Story parts: an id, a title, and a hint that is shown if the part did not occur in the run. A
+// part with an empty hint is listed only if it occurs.
+
+pub const PARTS: &[Phrase] = &[
+    phrase("accounts", "Every node keeps an account", ""),
+    phrase("order", "A customer orders a transfer", "Ask the coordinator for a transfer."),
+    phrase("debit", "The money is on its way", "It takes a transfer that the account can pay."),
+    phrase("prepare", "A node prepares", "It takes a transfer that the account can pay."),
+    phrase("yes", "A node votes yes", "It takes a node that is prepared and can send its vote."),
+    phrase("no", "A node says no", "Order a transfer of more money than the account holds."),
+    phrase(
+        "votes",
+        "All votes are in",
+        "It takes a yes from every node before the coordinator decides.",
+    ),
+    phrase(
+        "commit-point",
+        "The commit point",
+        "It takes COMMIT on the coordinator's disk, or at a majority of several coordinators.",
+    ),
+    phrase(
+        "abort",
+        "The transfer is aborted",
+        "It takes a no, a vote that does not arrive in time, or a crash.",
+    ),
+    phrase(
+        "broken-rule",
+        "A rule is broken",
+        "It takes a moment at which the broken rule would have acted.",
+    ),
+    phrase("crash", "A node crashes", "Crash a node to see what it loses."),
+    phrase("doubt", "A node asks for the decision", "Crash the coordinator after the votes."),
+    phrase(
+        "all-in-doubt",
+        "Asking the others does not help",
+        "Crash the coordinator after the votes, and give the nodes time to ask each other.",
+    ),
+    phrase("back-in-doubt", "Asking the others does not help yet", ""),
+    phrase("peer-knows", "Another node knows the decision", ""),
+    phrase(
+        "takes-over",
+        "A node takes over",
+        "It takes a coordinator that is silent for long after the votes.",
+    ),
+    phrase(
+        "waits",
+        "A transfer waits for a lock",
+        "Order a second transfer before the first one is decided.",
+    ),
+    phrase("lock-free", "The lock is free", "It takes a transfer that has waited for a lock."),
+    phrase("restart", "A node restarts", "Restart a node that has crashed."),
+    phrase("carried-out", "A node carries out the decision", "It takes a decision that arrives."),
+    phrase(
+        "end",
+        "The coordinator closes the transfer",
+        "It takes a transfer, and an acknowledgement from every node that was told.",
+    ),
+    phrase("audit", "All balances are added up", ""),
+    phrase("step", "A step is done at once", "It takes a transfer that the account can pay."),
+    phrase("pending", "The money is pending", "It takes a credit that arrives."),
+    phrase("complete", "Every step is done", "It takes a saga whose steps are all done."),
+    phrase(
+        "turn-back",
+        "The saga turns back",
+        "It takes a step that fails after another one is done.",
+    ),
+    phrase("undone", "A step is undone", "It takes a step that is done before a later one fails."),
+    phrase("proposal", "The decision is copied", ""),
+    phrase("new-coordinator", "Another coordinator takes over", ""),
+    phrase("found-out", "The decision is found out", ""),
+];

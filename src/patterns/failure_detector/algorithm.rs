@@ -8,9 +8,10 @@
 use super::guarantees::{
     ACCURATE, AWAKE, COMPLETE, FOUNDED, LATEST, LEARNT, NEWER, RISES, SERVED, TIMERS,
 };
+use super::settings::SIGMA_FLOOR_MIN;
 use super::swim::guarantees::{FORWARD, HASTY, LIVE, LIVES, OWNER, REFUTES, REUNITED, SOON, WAIT};
 use super::swim::{self, Order};
-use super::{FailureDetector, Mistake, SIGMA_FLOOR_MIN, text};
+use super::{FailureDetector, Mistake, text};
 use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Bounds, Rule, lines};
 use crate::patterns::kit::tables::{CRASH, Rules, shortest};

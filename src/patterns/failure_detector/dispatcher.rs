@@ -22,49 +22,18 @@
 //! The dispatcher's incidents, the gateway's routes and the orchestrator's desired state survive a
 //! crash. A real system would need fsyncs to keep them. Those fsyncs are not modeled: they take no
 //! time and do not count as costs.
+//!
+//! This file has the dispatcher's side. The gateway and the standby are in `gateway.rs`, and the
+//! orchestrator is in `orchestrator.rs`.
 
 use super::algorithm::Line;
-use super::message::{
-    GATEWAY, LinkQuality, MONITOR, Message, Note, ORCHESTRATOR, STANDBY, Site, Timer,
-};
+use super::message::{GATEWAY, LinkQuality, Message, Note, ORCHESTRATOR, Site, Timer};
 use super::monitor::{Confirmed, Incident, Monitor, Order, Recovered};
 use super::{Action, FailureDetector};
-use crate::sim::sorted::SortedMap;
-use crate::sim::{Context, Input, NodeId, Span};
+use crate::sim::{Context, NodeId, Span};
 
-/// The gateway's routing table for client traffic. Durable.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Gateway {
-    /// For each service that was ever rerouted: (the site that now gets its traffic, the sequence
-    /// number of the order that set this route).
-    pub routes: SortedMap<NodeId, (Site, u32)>,
-}
-
-impl Gateway {
-    /// Returns the site that serves the traffic of `service`.
-    pub fn site(&self, service: NodeId) -> Site {
-        self.routes.get(&service).map_or(Site::Own, |route| route.0)
-    }
-}
-
-/// The orchestrator's desired and observed state. Durable.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Orchestrator {
-    /// For each service that the monitor ever asked to replace, the number of the suspected
-    /// instance. The desired state is that an instance with a higher number runs.
-    pub wanted: SortedMap<NodeId, u32>,
-    /// The highest instance number that each service has reported.
-    pub reported: SortedMap<NodeId, u32>,
-}
-
-impl Orchestrator {
-    /// Returns whether `service` needs no replacement: either none was requested, or it has
-    /// reported an instance that is newer than the suspected one.
-    pub fn is_reconciled(&self, service: NodeId) -> bool {
-        let reported = self.reported.get(&service).copied().unwrap_or(1);
-        self.wanted.get(&service).is_none_or(|after| reported > *after)
-    }
-}
+pub use super::gateway::Gateway;
+pub use super::orchestrator::Orchestrator;
 
 impl FailureDetector {
     /// Returns the interval at which unconfirmed orders are resent.
@@ -180,99 +149,6 @@ impl FailureDetector {
             self.arm_retry(*service, io);
         }
     }
-
-    /// Handles an input to the gateway.
-    pub(super) fn step_gateway(
-        &self,
-        gateway: &mut Gateway,
-        input: Input<Self>,
-        io: &mut Context<'_, Self>,
-    ) {
-        let Input::Message { message, .. } = input else { return };
-        let (Message::Route { service, order, .. } | Message::Ready { service, order }) = message
-        else {
-            return;
-        };
-        let applied_order = gateway.routes.get(&service).map_or(0, |route| route.1);
-        if order < applied_order && io.line(Line::LatestOrder) {
-            return;
-        }
-        match message {
-            Message::Route { to, .. } if order == applied_order => {
-                io.send(MONITOR, Message::Routed { service, to, order });
-            }
-            Message::Route { to: Site::Standby, .. } => {
-                io.line(Line::AskStandby);
-                io.send(STANDBY, Message::Serve { service, order });
-                if !self.is_enabled(Line::ReadyFirst) {
-                    io.line(Line::ReadyFirst);
-                    reroute(gateway, service, Site::Standby, order, io);
-                }
-            }
-            Message::Route { to: Site::Own, .. } => {
-                io.line(Line::MoveBack);
-                reroute(gateway, service, Site::Own, order, io);
-            }
-            Message::Ready { .. } if order != applied_order => {
-                io.line(Line::ReadyFirst);
-                reroute(gateway, service, Site::Standby, order, io);
-            }
-            _ => {}
-        }
-    }
-
-    /// Handles an input to the standby, which is always warm.
-    pub(super) fn step_standby(&self, input: Input<Self>, io: &mut Context<'_, Self>) {
-        if let Input::Message { from, message: Message::Serve { service, order } } = input {
-            io.line(Line::AskStandby);
-            io.note(Note::Ready { service });
-            io.send(from, Message::Ready { service, order });
-        }
-    }
-
-    /// Handles an input to the orchestrator.
-    pub(super) fn step_orchestrator(
-        &self,
-        orchestrator: &mut Orchestrator,
-        input: Input<Self>,
-        io: &mut Context<'_, Self>,
-    ) {
-        match input {
-            Input::Message { message: Message::Replace { service, life }, .. } => {
-                let wanted = orchestrator.wanted.entry(service).or_insert(0);
-                if life > *wanted {
-                    *wanted = life;
-                    io.note(Note::Wants { service, after: life });
-                }
-                self.reconcile(orchestrator, service, io);
-            }
-            Input::Message { from, message: Message::Started { life, .. } } => {
-                io.line(Line::StartInstance);
-                let reported = orchestrator.reported.entry(from).or_insert(0);
-                *reported = life.max(*reported);
-                if orchestrator.is_reconciled(from) {
-                    io.disarm(Timer::Reconcile(from));
-                }
-            }
-            Input::Timer(Timer::Reconcile(service)) if !orchestrator.is_reconciled(service) => {
-                self.reconcile(orchestrator, service, io);
-            }
-            Input::Boot => {
-                io.note(Note::Wanted { services: self.services });
-                for service in orchestrator.wanted.keys() {
-                    io.arm(Timer::Reconcile(*service), self.retry());
-                }
-            }
-            _ => {}
-        }
-    }
-
-    /// Asks the service's machine to start the desired instance, and schedules a retry.
-    fn reconcile(&self, orchestrator: &Orchestrator, service: NodeId, io: &mut Context<'_, Self>) {
-        io.line(Line::StartInstance);
-        io.send(service, Message::Start { after: orchestrator.wanted[&service] });
-        io.arm(Timer::Reconcile(service), self.retry());
-    }
 }
 
 fn issue_order(
@@ -284,21 +160,6 @@ fn issue_order(
     monitor.orders += 1;
     io.note(Note::Orders { service, to, after });
     Order { number: monitor.orders, to, confirmed: Confirmed::No }
-}
-
-/// Routes the traffic of `service` to the site `to`, and confirms the order to the monitor.
-fn reroute(
-    gateway: &mut Gateway,
-    service: NodeId,
-    to: Site,
-    order: u32,
-    io: &mut Context<'_, FailureDetector>,
-) {
-    if gateway.site(service) != to {
-        io.note(Note::Moved { service, to });
-    }
-    gateway.routes.insert(service, (to, order));
-    io.send(MONITOR, Message::Routed { service, to, order });
 }
 
 /// Returns the index of the delay distribution (network leg) that applies to a message. Only

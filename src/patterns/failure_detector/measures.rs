@@ -1,4 +1,4 @@
-//! Metrics of a run, their theoretical values, and the parameter sweeps.
+//! Metrics of a run and their theoretical values.
 //!
 //! The metrics cover the detector's quality of service (Chen, Toueg, Aguilera 2002) and the
 //! detector's effect on clients.
@@ -7,8 +7,7 @@ use super::gaps::Gaps;
 use super::history::{Failure, ServiceHistory, Suspicion, Truth};
 use super::message::Message;
 use super::{FailureDetector, Latency, Mistake, Workload, text};
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
+use crate::lesson::{Metric, Run, Theory};
 use crate::sim::{Span, Time};
 
 /// Client requests per second to each service. Requests are not simulated individually: the number
@@ -99,77 +98,3 @@ pub(super) fn expected(detector: &FailureDetector) -> Vec<Theory> {
     let mean = Span(mean.max(0.0) as u64).as_ms();
     vec![Theory { metric: "detection_ms", mean, source: text::DETECTION_FORMULA }]
 }
-
-/// The parameter sweeps of both detectors.
-pub(super) const SWEEPS: &[Sweep] = &[
-    Sweep {
-        name: "threshold",
-        title: phrase_by_id("threshold", text::SWEEPS).title,
-        watch: phrase_by_id("threshold", text::SWEEPS).text,
-        claim: 4,
-        base: "workload=probe&action=alert&services=2&after=120s&latency=exponential&delay=250ms",
-        over: "phi",
-        values: &["0.5", "1", "2", "3", "4", "6", "8", "12"],
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "normal", link: "model=normal" },
-            Setting { name: "logistic", link: "model=logistic" },
-            Setting { name: "exponential", link: "model=exponential" },
-        ],
-        plots: &[
-            Plot::of("detection_ms").logarithmic(),
-            Plot::of("false_alarms_per_hour").logarithmic(),
-        ],
-        seeds: 60,
-    },
-    Sweep {
-        name: "probing",
-        title: phrase_by_id("probing", text::SWEEPS).title,
-        watch: phrase_by_id("probing", text::SWEEPS).text,
-        claim: 9,
-        base: "detector=swim&workload=probe",
-        over: "members",
-        values: &["3", "5", "8", "12", "16"],
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "round-robin", link: "probe=round-robin" },
-            Setting { name: "random", link: "probe=random" },
-            Setting { name: "everybody", link: "probe=everybody" },
-        ],
-        plots: &[Plot::of("messages"), Plot::of("first_probe")],
-        seeds: 30,
-    },
-    Sweep {
-        name: "relays",
-        title: phrase_by_id("relays", text::SWEEPS).title,
-        watch: phrase_by_id("relays", text::SWEEPS).text,
-        claim: 11,
-        base: "detector=swim&workload=empty&members=20&periods=10",
-        over: "k",
-        values: &["0", "1", "2", "3", "4", "5"],
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "10 % lost", link: "loss=10%" },
-            Setting { name: "20 % lost", link: "loss=20%" },
-            Setting { name: "30 % lost", link: "loss=30%" },
-        ],
-        plots: &[Plot::of("unanswered"), Plot::of("messages")],
-        seeds: 30,
-    },
-    Sweep {
-        name: "downtime",
-        title: phrase_by_id("downtime", text::SWEEPS).title,
-        watch: phrase_by_id("downtime", text::SWEEPS).text,
-        claim: 13,
-        base: "services=1&workload=probe&start=30s",
-        over: "model",
-        values: &["normal", "logistic", "exponential", "timeout", "adaptive"],
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "failover", link: "action=failover" },
-            Setting { name: "restart", link: "action=restart" },
-        ],
-        plots: &[Plot::of("downtime_ms")],
-        seeds: 30,
-    },
-];

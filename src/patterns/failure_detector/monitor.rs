@@ -5,10 +5,12 @@
 //!
 //! The monitor does not poll. On every heartbeat it computes when the level will reach each
 //! threshold, and sets a timer for each of those moments.
+//!
+//! The correction for the monitor's own pauses and clock jumps is in `monitor_pause.rs`.
 
 use super::algorithm::Line;
 use super::message::{Command, Level, Message, Note, Site, Timer};
-use super::watch::{Corrected, HeartbeatOutcome, Watch};
+use super::watch::{HeartbeatOutcome, Watch};
 use super::{FailureDetector, Model};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, LocalTime, NodeId, Span};
@@ -183,7 +185,12 @@ impl FailureDetector {
     }
 
     /// Sets the timers for the moments at which suspicion reaches each threshold.
-    fn set_timers(&self, watch: &mut Watch, service: NodeId, io: &mut Context<'_, Self>) {
+    pub(super) fn set_timers(
+        &self,
+        watch: &mut Watch,
+        service: NodeId,
+        io: &mut Context<'_, Self>,
+    ) {
         let Some(last) = watch.last else { return };
         let now = io.now();
         // `elapsed` is the silence so far. If the first heartbeat is not due yet, the silence has
@@ -252,45 +259,6 @@ impl FailureDetector {
         self.on_suspicion(monitor, service, life, io);
     }
 
-    /// Detects a pause of the monitor (an overdue timer) or a clock jump, and excludes the time
-    /// since the last step from every silence. Returns whether it made that correction.
-    ///
-    /// After a pause, timers are overdue and messages are waiting. In a real system the timer
-    /// thread races with the receiving thread. Here the timers go first, which is the dangerous
-    /// order: without this guard, the monitor suspects every service.
-    fn correct_for_pause(&self, monitor: &mut Monitor, io: &mut Context<'_, Self>) -> bool {
-        let (now, last_step) = (io.now(), monitor.seen);
-        let late = |due: LocalTime| now.since(due) > TIMER_TOLERANCE;
-        let overdue = monitor.watches.values().filter_map(|watch| watch.due).any(late);
-        // A forward jump must be handled at once, or it would later be mistaken for a pause.
-        // Deadlines are recorded on the wall clock, but timers run on the monotonic clock. After
-        // the jump, a timer that fires on time would therefore seem overdue.
-        let elapsed = now.since(last_step);
-        let jump = Span(elapsed.0.saturating_sub(io.monotonic_now().since(monitor.ran).0));
-        if !(overdue || now < last_step || jump > TIMER_TOLERANCE) {
-            return false;
-        }
-        if !io.line(Line::OwnPause) {
-            if overdue {
-                self.check_thresholds(monitor, io);
-            }
-            return false;
-        }
-        io.note(match now < last_step {
-            true => Note::SetBack { span: last_step.since(now) },
-            false if jump > TIMER_TOLERANCE => Note::SetForward { span: jump },
-            false => Note::Slept { span: elapsed },
-        });
-        let shift = now.0.saturating_sub(last_step.0);
-        for (service, watch) in monitor.watches.iter_mut() {
-            let Some(last) = &mut watch.last else { continue };
-            last.0 = last.0.saturating_add(shift);
-            watch.mended = Corrected::Yes;
-            self.set_timers(watch, *service, io);
-        }
-        true
-    }
-
     /// Resumes after a garbage collection: checks the clock first, then handles the queued
     /// messages.
     fn resume(&self, monitor: &mut Monitor, io: &mut Context<'_, Self>) {
@@ -306,7 +274,7 @@ impl FailureDetector {
     }
 
     /// Checks every service's current silence against both thresholds.
-    fn check_thresholds(&self, monitor: &mut Monitor, io: &mut Context<'_, Self>) {
+    pub(super) fn check_thresholds(&self, monitor: &mut Monitor, io: &mut Context<'_, Self>) {
         let watched: Vec<NodeId> = monitor.watches.keys().copied().collect();
         for service in watched {
             let watch = &monitor.watches[&service];

@@ -4,10 +4,13 @@
 //! For the accrual models, the level is φ, which is computed from the recent gaps between
 //! heartbeats. For the fixed and adaptive timeouts, the level is the fraction of the timeout that
 //! has elapsed. A timeout gives a binary verdict, so it has no alert threshold.
+//!
+//! The formulas for φ are in `phi.rs`. `monitor.rs` acts when a level reaches a threshold.
 
 use super::algorithm::Line;
 use super::gaps::Gaps;
-use super::{FailureDetector, Model, SIGMA_FLOOR_MIN, phi};
+use super::settings::SIGMA_FLOOR_MIN;
+use super::{FailureDetector, Model, phi};
 use crate::sim::Span;
 
 /// A model's parameters, estimated from the recent gaps. They determine the level of any silence.

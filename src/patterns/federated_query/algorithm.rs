@@ -1,6 +1,6 @@
 //! The pseudocode shown beside the run: its named lines, and the rules that can be switched off.
 
-use super::engine::COPY_EVERY;
+use super::central_copy::COPY_EVERY;
 use super::guarantees::{
     BOUND, CRASHES, EQUAL, FORWARD, FRESH, MISSING_REPORTED, MOMENT, ONCE, ORDER, PAUSE, TRACED,
     TRIED,

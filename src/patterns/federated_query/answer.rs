@@ -1,10 +1,13 @@
-//! Defines the result of a federated query. A result holds its rows, their provenance (where they
-//! came from), and warnings about missing or stale data.
+//! Defines the result of a federated query, and builds it from the rows of the sub-queries. A
+//! result holds its rows, their provenance (where they came from), and warnings about missing or
+//! stale data.
 
-use super::engine::Reply;
+use super::algorithm::Line;
+use super::engine::{Reply, RunningQuery, Stage, SubQueryRun};
 use super::relation::{Name, Relation};
 use super::text::NO_NAME;
-use crate::sim::{LocalTime, NodeId, Span};
+use super::{Federation, prices};
+use crate::sim::{Context, LocalTime, NodeId, Span};
 use std::rc::Rc;
 
 /// The provenance of a sub-query's rows.
@@ -119,5 +122,86 @@ impl Answer {
     pub(super) fn names_of(&self, sources: &[u8]) -> Vec<&str> {
         let name = |it: &u8| self.names.get(*it as usize).map_or(NO_NAME, |name| &**name);
         sources.iter().map(name).collect()
+    }
+}
+
+impl Federation {
+    pub(super) fn build_answer(
+        &self,
+        number: u32,
+        running: &RunningQuery,
+        io: &mut Context<'_, Self>,
+    ) -> Answer {
+        let now = io.now();
+        let (rows, origins) = self.combine_rows(running, io);
+        io.line(Line::AgeOfData);
+        let mut reads: Vec<Read> = Vec::new();
+        let (mut missing, mut stale, mut absent) = (Vec::new(), Vec::new(), Vec::new());
+        let add = |list: &mut Vec<u8>, source: u8| {
+            if !list.contains(&source) {
+                list.push(source);
+            }
+        };
+        for (at, sub) in (0..).zip(&running.sub_queries) {
+            let source = sub.query.source;
+            reads.extend(sub.counted_replies().map(|reply| Read::of(at, source, reply)));
+            match sub.reply() {
+                Some(reply) => {
+                    let is_stale =
+                        self.freshness.is_some_and(|bound| self.age_of(reply, now) > bound);
+                    if is_stale {
+                        add(&mut stale, source);
+                    }
+                }
+                None if sub.stage == Stage::Missing => {
+                    absent.push(at);
+                    if io.line(Line::SayMissing) {
+                        add(&mut missing, source);
+                    }
+                }
+                None => {}
+            }
+        }
+        let prices = reads.iter().filter(|read| self.is_feed(read.source));
+        let intervals: Vec<_> = prices.map(|read| (read.since, read.as_of)).collect();
+        let consistency = match intervals.len() < 2 || io.line(Line::OneMoment) {
+            true => Consistency::of(&intervals),
+            false => Consistency::Consistent,
+        };
+        let names = self.data.catalog.sources.iter().map(|source| source.name.clone()).collect();
+        Answer {
+            number,
+            started_at: running.arrived_at,
+            finished_at: now,
+            total: prices::total(&rows),
+            rows,
+            origins,
+            reads,
+            names,
+            missing,
+            stale,
+            absent,
+            consistency,
+        }
+    }
+
+    /// Combines the rows of all sub-queries. Also returns each row's bit mask of contributing
+    /// sub-queries.
+    fn combine_rows(
+        &self,
+        running: &RunningQuery,
+        io: &mut Context<'_, Self>,
+    ) -> (Relation, Rc<[u32]>) {
+        io.line(Line::JoinRows);
+        if self.is_limited_twice() {
+            io.line(Line::LimitAgain);
+        }
+        if self.averages_sources() {
+            io.line(Line::SumAndCount);
+        }
+        let inputs =
+            |sub: &SubQueryRun| sub.counted_replies().map(|reply| reply.rows.clone()).collect();
+        let inputs: Vec<Vec<_>> = running.sub_queries.iter().map(inputs).collect();
+        self.split.finish(&inputs)
     }
 }

@@ -1,5 +1,4 @@
-//! Caches sub-query results in the query engine, and records each source's recent latencies. The
-//! latencies tell the engine when to hedge, that is, to repeat a slow sub-query at another replica.
+//! Caches sub-query results in the query engine.
 //!
 //! A cache key consists of the source, the version of its data, and the SQL of the sub-query.
 
@@ -11,8 +10,6 @@ use crate::lesson::Switch;
 use crate::sim::{Context, LocalTime, Span};
 use std::rc::Rc;
 
-/// Number of recent latency samples kept per source.
-const LATENCY_SAMPLES: usize = 40;
 /// Maximum number of cached sub-queries.
 const CACHE_CAPACITY: usize = 64;
 
@@ -22,11 +19,7 @@ impl Federation {
     pub(super) fn record_reply(&self, node: &mut Engine, source: u8, reply: &Reply, latency: Span) {
         let known = node.versions.entry(source).or_insert(0);
         *known = (*known).max(reply.version);
-        let samples = node.latencies.entry(source).or_default();
-        samples.push(u32::try_from(latency.0).unwrap_or(u32::MAX));
-        if samples.len() > LATENCY_SAMPLES {
-            samples.remove(0);
-        }
+        self.record_latency(node, source, latency);
     }
 
     pub(super) fn cache_rows(&self, node: &mut Engine, id: SubId, reply: &Reply, now: LocalTime) {

@@ -13,8 +13,7 @@ use super::{Federation, guarantees, text};
 use crate::patterns::kit::names::letter;
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
-    Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span, Time,
-    World,
+    Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Time, World,
 };
 use std::rc::Rc;
 
@@ -230,13 +229,5 @@ impl Federation {
             self.replica_of(id),
             self.replicas,
         )
-    }
-
-    /// Returns how long the manager waits for a result before it sends the query again. A query can
-    /// need two rounds of sub-queries. In each round, the wait allows for every node of every
-    /// source to time out, one after another.
-    pub(super) fn manager_timeout(&self) -> Span {
-        let rounds = u64::from(self.replicas) * u64::from(self.sources) * 2;
-        Span(self.timeout.times(rounds).0 + self.delay.times(20).0 + 1_000_000)
     }
 }

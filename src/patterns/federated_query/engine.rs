@@ -6,25 +6,20 @@
 //! 3. Each sub-query is served from the cache if possible. If not, it is sent to its source's
 //!    replicas in turn, until one returns rows.
 //! 4. The worker combines the rows of the sub-queries into a result.
+//!
+//! Step 3 continues in `cache.rs`, `failover.rs` and `hedging.rs`, and step 4 in `answer.rs`.
 
 use super::algorithm::Line;
-use super::answer::{Answer, Consistency, Read};
+use super::answer::Answer;
 use super::cast::MANAGER;
 use super::message::{Bound, Message, Note, SubId, Timer, Why};
 use super::relation::{Name, Relation};
 use super::split::{Part, Request, SplitQuery};
-use super::{Execution, Federation, Moment, tables};
+use super::{Execution, Federation, Moment};
 use crate::lesson::Switch;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, LocalTime, NodeId, Span};
 use std::rc::Rc;
-
-/// Total number of copied rows after which the engine stops refreshing the central copy. This
-/// limits memory use, because the trace retains every message with its rows.
-const COPIED_ROWS_MAX: u64 = 1_000_000;
-
-/// Interval between two refreshes of the central copy.
-pub(super) const COPY_EVERY: Span = Span::ms(10_000);
 
 /// The engine's state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -147,7 +142,7 @@ pub struct FinishedQuery {
 
 impl SubQueryRun {
     /// Creates a sub-query that has not been sent.
-    fn new(part: &Part) -> SubQueryRun {
+    pub(super) fn new(part: &Part) -> SubQueryRun {
         let (attempts, extra_replies) = (Vec::new(), Vec::new());
         SubQueryRun { stage: Stage::Waiting, query: part.query.clone(), attempts, extra_replies }
     }
@@ -402,117 +397,5 @@ impl Federation {
         io.send(MANAGER, Message::Answer(answer.clone()));
         node.last = Some(Rc::new(FinishedQuery { running, answer }));
         self.dispatch_queued(node, io);
-    }
-
-    fn build_answer(
-        &self,
-        number: u32,
-        running: &RunningQuery,
-        io: &mut Context<'_, Self>,
-    ) -> Answer {
-        let now = io.now();
-        let (rows, origins) = self.combine_rows(running, io);
-        io.line(Line::AgeOfData);
-        let mut reads: Vec<Read> = Vec::new();
-        let (mut missing, mut stale, mut absent) = (Vec::new(), Vec::new(), Vec::new());
-        let add = |list: &mut Vec<u8>, source: u8| {
-            if !list.contains(&source) {
-                list.push(source);
-            }
-        };
-        for (at, sub) in (0..).zip(&running.sub_queries) {
-            let source = sub.query.source;
-            reads.extend(sub.counted_replies().map(|reply| Read::of(at, source, reply)));
-            match sub.reply() {
-                Some(reply) => {
-                    let is_stale =
-                        self.freshness.is_some_and(|bound| self.age_of(reply, now) > bound);
-                    if is_stale {
-                        add(&mut stale, source);
-                    }
-                }
-                None if sub.stage == Stage::Missing => {
-                    absent.push(at);
-                    if io.line(Line::SayMissing) {
-                        add(&mut missing, source);
-                    }
-                }
-                None => {}
-            }
-        }
-        let prices = reads.iter().filter(|read| self.is_feed(read.source));
-        let intervals: Vec<_> = prices.map(|read| (read.since, read.as_of)).collect();
-        let consistency = match intervals.len() < 2 || io.line(Line::OneMoment) {
-            true => Consistency::of(&intervals),
-            false => Consistency::Consistent,
-        };
-        let names = self.data.catalog.sources.iter().map(|source| source.name.clone()).collect();
-        Answer {
-            number,
-            started_at: running.arrived_at,
-            finished_at: now,
-            total: tables::total(&rows),
-            rows,
-            origins,
-            reads,
-            names,
-            missing,
-            stale,
-            absent,
-            consistency,
-        }
-    }
-
-    /// Combines the rows of all sub-queries. Also returns each row's bit mask of contributing
-    /// sub-queries.
-    fn combine_rows(
-        &self,
-        running: &RunningQuery,
-        io: &mut Context<'_, Self>,
-    ) -> (Relation, Rc<[u32]>) {
-        io.line(Line::JoinRows);
-        if self.is_limited_twice() {
-            io.line(Line::LimitAgain);
-        }
-        if self.averages_sources() {
-            io.line(Line::SumAndCount);
-        }
-        let inputs =
-            |sub: &SubQueryRun| sub.counted_replies().map(|reply| reply.rows.clone()).collect();
-        let inputs: Vec<Vec<_>> = running.sub_queries.iter().map(inputs).collect();
-        self.split.finish(&inputs)
-    }
-
-    /// Starts a refresh of the central copy, unless one is still running.
-    fn start_copy(&self, node: &mut Engine, io: &mut Context<'_, Self>) {
-        if node.copied >= COPIED_ROWS_MAX {
-            return io.note(Note::CopyLimitReached);
-        }
-        io.arm(Timer::Copy, COPY_EVERY);
-        if node.running.contains_key(&0) {
-            return;
-        }
-        io.line(Line::CopyTables);
-        let sub_queries =
-            SplitQuery::full_copy(&self.known).parts.iter().map(SubQueryRun::new).collect();
-        let (arrived_at, started_at, bound) = (io.now(), io.now(), Bound::default());
-        node.running.insert(0, RunningQuery { arrived_at, started_at, sub_queries, bound });
-        self.advance(node, 0, io);
-    }
-
-    fn finish_copy(&self, node: &mut Engine, running: RunningQuery, io: &mut Context<'_, Self>) {
-        let (mut bytes, mut missing) = (0, Vec::new());
-        for sub in running.sub_queries {
-            let Some(table) = sub.query.tables.first().cloned() else { continue };
-            let key = (sub.query.source, table);
-            if let Stage::Done(reply) = sub.stage {
-                bytes += reply.rows.bytes();
-                node.copied += reply.rows.rows().len() as u64;
-                node.copies.insert(key, Reply { is_cached: true, ..reply });
-            } else if !missing.contains(&key.0) {
-                missing.push(key.0);
-            }
-        }
-        io.note(Note::Copied { bytes, missing });
     }
 }

@@ -1,18 +1,13 @@
 //! Chooses the replica for a sub-query, and fails over to the next one. The query engine fails over
 //! if a replica times out, or rejects the sub-query because its data is too old.
 //!
-//! If a replica is merely slow, the engine can hedge: it sends the sub-query to a second replica
-//! too, without giving up on the first.
+//! If a replica is merely slow, the engine can hedge instead (see `hedging.rs`).
 
 use super::algorithm::Line;
 use super::engine::{Attempt, Engine, Stage};
 use super::message::{Message, Note, SubId, Timer, Why};
 use super::{Federation, Hedge};
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{Context, NodeId, Span};
-
-/// Minimum number of latency samples for estimating the 95th percentile.
-const MIN_SAMPLES: usize = 8;
+use crate::sim::{Context, NodeId};
 
 impl Federation {
     /// Returns the nodes of a source in the order in which the engine tries them for query
@@ -77,23 +72,6 @@ impl Federation {
         }
     }
 
-    /// Returns how long to wait before sending a hedged request: the 95th percentile of the
-    /// source's recent latencies.
-    ///
-    /// Until there are enough samples, it uses three times the mean service time plus four network
-    /// delays. The factor of three approximates the 95th percentile of exponential service times.
-    fn hedge_delay(&self, node: &Engine, source: u8) -> Span {
-        match node.latencies.get(&source) {
-            Some(latencies) if latencies.len() >= MIN_SAMPLES => {
-                let mut latencies = latencies.clone();
-                sort_by_key(&mut latencies, |time| *time);
-                let at = (latencies.len() * 95).div_ceil(100) - 1;
-                Span(u64::from(latencies[at]))
-            }
-            _ => Span(self.work.0 * 3 + self.delay.0 * 4),
-        }
-    }
-
     /// Abandons an attempt and tries the next replica. If no replica is left, the sub-query keeps
     /// waiting as long as another attempt is outstanding, which can happen with hedged requests.
     fn give_up(&self, node: &mut Engine, id: SubId, why: Why, io: &mut Context<'_, Self>) {
@@ -127,14 +105,6 @@ impl Federation {
         if attempt.is_some_and(|attempt| attempt.to == from) {
             io.disarm(Timer::Timeout(id));
             self.give_up(node, id, Why::Rejected, io);
-        }
-    }
-
-    pub(super) fn send_hedge(&self, node: &mut Engine, id: SubId, io: &mut Context<'_, Self>) {
-        let sub =
-            node.running.get(&id.query).and_then(|it| it.sub_queries.get(id.sub_query as usize));
-        if sub.is_some_and(|sub| sub.stage == Stage::Sent) {
-            self.send_next(node, id.query, id.sub_query, Why::Hedged, io);
         }
     }
 }

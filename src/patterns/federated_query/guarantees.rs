@@ -1,12 +1,13 @@
 //! The guarantees of a federated query, the settings under which they apply, and their model
 //! checks.
 
+use super::algorithm::Line;
 use super::answer::{Answer, Consistency, Read};
 use super::cast::ENGINE;
 use super::engine::{RunningQuery, Stage, SubQueryRun};
 use super::history::Event;
 use super::text::{broken, check, unless};
-use super::{Federation, Known, Line};
+use super::{Federation, Known};
 use crate::lesson::{Bounds, Check, Pace, Timers};
 use crate::patterns::kit::guarantees::guarantee;
 use crate::patterns::kit::tables::{breaks, holds};

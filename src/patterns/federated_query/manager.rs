@@ -4,11 +4,11 @@
 use super::answer::Answer;
 use super::cast::ENGINE;
 use super::message::{Command, Message, Note, Timer};
+use super::prices::cents;
 use super::relation::{Row, Value};
-use super::tables::cents;
 use super::{Federation, Workload};
 use crate::sim::sorted::SortedMap;
-use crate::sim::{Context, Input, LocalTime, NodeId, OpId};
+use crate::sim::{Context, Input, LocalTime, NodeId, OpId, Span};
 use std::rc::Rc;
 
 /// The pause between a result and the next query in the `probe` workload, in multiples of the mean
@@ -158,5 +158,15 @@ impl Federation {
         };
         let all = answer.rows.rows().iter().filter_map(holding);
         all.max_by_key(|(_, shares, cents)| shares.saturating_mul(*cents))
+    }
+}
+
+impl Federation {
+    /// Returns how long the manager waits for a result before it sends the query again. A query can
+    /// need two rounds of sub-queries. In each round, the wait allows for every node of every
+    /// source to time out, one after another.
+    pub(super) fn manager_timeout(&self) -> Span {
+        let rounds = u64::from(self.replicas) * u64::from(self.sources) * 2;
+        Span(self.timeout.times(rounds).0 + self.delay.times(20).0 + 1_000_000)
     }
 }

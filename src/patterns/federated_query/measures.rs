@@ -1,11 +1,8 @@
-//! The metrics of a run, their theoretical values, and parameter sweeps over many seeds.
+//! The metrics of a run and their theoretical values.
 
 use super::message::Message;
 use super::{Execution, Federation, Hedge, Join, Mistake, Service, Workload, text};
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{
-    Latency, Metric, Plot, Run, Setting, Spacing, Sweep, Switch, Theory, sort_by_key,
-};
+use crate::lesson::{Latency, Metric, Run, Switch, Theory, sort_by_key};
 use crate::sim::Span;
 
 /// Returns the metrics of a run.
@@ -91,74 +88,3 @@ pub(super) fn theory(it: &Federation) -> Vec<Theory> {
     let mean = mean + legs * it.delay.as_ms();
     vec![Theory { metric: "latency_ms", mean, source }]
 }
-
-/// The parameter sweeps: latency by number of sources, bytes transferred by table size with and
-/// without pushdown, age of the data by cache TTL, and throughput by number of workers.
-pub(super) const SWEEPS: &[Sweep] = &[
-    Sweep {
-        name: "sources",
-        title: phrase_by_id("sources", text::SWEEPS).title,
-        watch: phrase_by_id("sources", text::SWEEPS).text,
-        claim: 3,
-        base: "query=sectors&join=hash&latency=constant&delay=1ms&service=exponential&rows=40&\
-               workload=probe&asks=40",
-        over: "sources",
-        values: &["4", "5", "6", "7", "8"],
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "one after another", link: "execution=sequential" },
-            Setting { name: "at once", link: "" },
-            Setting { name: "at once, hedged", link: "hedge=p95" },
-        ],
-        plots: &[Plot::of("latency_ms")],
-        seeds: 20,
-    },
-    Sweep {
-        name: "pushdown",
-        title: phrase_by_id("pushdown", text::SWEEPS).title,
-        watch: phrase_by_id("pushdown", text::SWEEPS).text,
-        claim: 4,
-        base: "query=crowded&latency=constant&skip=all&do=2s.ask.M",
-        over: "rows",
-        values: &["20", "50", "100", "200", "500", "1000", "2000", "5000"],
-        spacing: Spacing::Log,
-        lines: &[
-            Setting { name: "without", link: "pushdown=off" },
-            Setting { name: "with pushdown", link: "" },
-        ],
-        plots: &[Plot::of("bytes").logarithmic()],
-        seeds: 10,
-    },
-    Sweep {
-        name: "cache",
-        title: phrase_by_id("cache", text::SWEEPS).title,
-        watch: phrase_by_id("cache", text::SWEEPS).text,
-        claim: 5,
-        base: "latency=constant&rows=40&workload=probe&asks=100",
-        over: "cache",
-        values: &["100ms", "500ms", "1s", "2s", "4s", "8s"],
-        spacing: Spacing::Log,
-        lines: &[
-            Setting { name: "any age", link: "" },
-            Setting { name: "no older than 3 s", link: "freshness=3s" },
-        ],
-        plots: &[Plot::of("age_ms"), Plot::of("latency_ms")],
-        seeds: 10,
-    },
-    Sweep {
-        name: "workers",
-        title: phrase_by_id("workers", text::SWEEPS).title,
-        watch: phrase_by_id("workers", text::SWEEPS).text,
-        claim: 9,
-        base: "latency=constant&join=hash&service=exponential&rows=40&workload=burst&asks=60",
-        over: "workers",
-        values: &["1", "2", "3", "4", "5", "6", "7", "8"],
-        spacing: Spacing::Linear,
-        lines: &[
-            Setting { name: "one replica", link: "" },
-            Setting { name: "two replicas in turn", link: "replicas=3" },
-        ],
-        plots: &[Plot::of("per_second")],
-        seeds: 20,
-    },
-];

@@ -4,6 +4,7 @@
 use super::answer::Answer;
 use super::relation::Relation;
 use super::split::Request;
+use crate::lesson::MessageRole;
 use crate::sim::{LocalTime, NodeId, OpId, Span};
 use std::rc::Rc;
 
@@ -207,5 +208,37 @@ impl Note {
             Note::Regressed { .. } => "goes-back",
             Note::SoldAgain { .. } => "sells-again",
         }
+    }
+}
+
+/// Returns the display style of a message.
+pub(super) fn role(message: &Message) -> MessageRole {
+    match message {
+        Message::Ask { .. } | Message::Query { .. } => MessageRole::Question,
+        Message::Sell { .. } | Message::Replicate { .. } => MessageRole::Request,
+        Message::Rows { .. }
+        | Message::TooOld { .. }
+        | Message::Answer(_)
+        | Message::Sold { .. } => MessageRole::Answer,
+    }
+}
+
+/// Returns the modeled size of a message. Every message has a 20-byte header. A sub-query adds
+/// its SQL, including any join keys. A reply with rows adds their values, and 12 bytes for the
+/// version and timestamps. A time or a price takes 8 bytes. A result adds its rows, plus
+/// provenance of 16 bytes per sub-query and 4 per row. An update to a replica adds a fixed 20
+/// bytes, as if it carried only the latest change.
+pub(super) fn bytes(message: &Message) -> u64 {
+    20 + match message {
+        Message::Ask { .. } => 0,
+        Message::Query { query, .. } => query.text.len() as u64,
+        Message::Rows { rows, .. } => 12 + rows.bytes(),
+        Message::TooOld { .. } | Message::Sold { .. } => 8,
+        Message::Answer(answer) => {
+            let (reads, rows) = (answer.reads.len() as u64, answer.origins.len() as u64);
+            answer.rows.bytes() + 16 * reads + 4 * rows
+        }
+        Message::Replicate { .. } => 20,
+        Message::Sell { symbol, .. } => symbol.len() as u64 + 16,
     }
 }

@@ -42,10 +42,19 @@
 //! assert_eq!(result, evaluate(&query, &data.centralised()).unwrap());
 //! ```
 //!
-//! The modules `relation`, `plan`, `sql`, `data` and `queries` form a self-contained database that
-//! is independent of simulated time. `split` turns the database's plans into sub-queries that can
-//! be sent as messages. `cast`, `manager`, `engine`, `failover`, `cache` and `source` implement the
-//! protocol.
+//! The database is self-contained and independent of simulated time. `split` turns its plans into
+//! sub-queries that can be sent as messages.
+//!
+//! | Part | Files |
+//! |---|---|
+//! | Database | `relation`, `plan`, `sql`, `data`, `queries` |
+//! | Setting up a run | `settings`, `setup`, `planner_options`, `stale_catalog`, `relevance` |
+//! | Vocabulary | `cast` (with `impl Protocol`), `message`, `commands`, `split`, `answer` |
+//! | Query engine | `engine`, `failover`, `hedging`, `cache`, `central_copy` |
+//! | Other nodes | `manager`, `source`, `prices` |
+//! | Judging a run | `history`, `oracle`, `guarantees`, `measures`, `verdicts` |
+//! | Teaching | `about`, `chapters`, `story`, `experiments`, `algorithm`, `guide`, `text` |
+//! | Display | `scene`, `cards`, `tree` |
 //!
 //! The planner does not reorder joins. The query language omits INTERSECT ALL, EXCEPT ALL,
 //! SUM(DISTINCT), AVG(DISTINCT), GROUPING SETS, window functions, LIKE and string functions. A
@@ -55,35 +64,44 @@
 //! portfolio. The time to transfer rows (at 10 MB/s) counts as work of the source, not as network
 //! delay. The engine's own work takes no time.
 
+mod about;
 pub mod algorithm;
 mod answer;
 mod cache;
 mod cards;
 mod cast;
-mod compat;
-mod oracle;
+mod central_copy;
 mod chapters;
+mod commands;
+mod compat;
 pub mod data;
 mod engine;
-mod plan_cache;
+mod evaluation_cache;
+mod experiments;
+mod failover;
 mod fingerprint;
 pub mod guarantees;
 pub(super) mod guide;
+mod hedging;
 mod history;
 mod manager;
 mod measures;
 mod message;
+mod oracle;
 pub mod plan;
+mod planner_options;
+mod prices;
 pub mod queries;
 pub mod relation;
-mod failover;
+mod relevance;
 mod scene;
+mod settings;
 mod setup;
 mod source;
 mod split;
 pub mod sql;
+mod stale_catalog;
 mod story;
-mod tables;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -92,444 +110,33 @@ mod verdicts;
 
 #[doc(hidden)]
 pub use compat::*;
+pub use settings::{
+    Asked, Execution, Federation, Hedge, Join, Known, Mistake, Moment, Risk, Sector, Service,
+    Workload,
+};
 
 use crate::draw::{Item, Room, Scene};
-use crate::lesson::algorithm::off;
-use crate::lesson::choice;
 use crate::lesson::inspect::Lasting;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Checking, Choice, CommandSpec, Cue,
-    Detail, Group, Latency, Lesson, MessageRole, Metric, Milestone, Param, Params, Phrase, Phrases,
-    Preset, Run, Shot, Study, Sweep, Switch, Theory, Tone, Tree, Value, Values,
+    About, Algorithm, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Detail, Lesson,
+    MessageRole, Metric, Milestone, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep,
+    Theory, Tone, Tree, Values,
 };
-use crate::patterns::kit::settings::settings;
-use crate::patterns::kit::tables::{Experiments, cited};
-use crate::sim::{Delay, Lines, Network, NodeId, Span, Time, World};
-use algorithm::Line;
-use data::Data;
+use crate::sim::{Delay, Network, NodeId, Span, Time, World};
 use message::{Command, Message, Note};
-use plan::Catalog;
-use queries::Question;
-use relation::Name;
-use split::SplitQuery;
-use std::rc::Rc;
-use text::{
-    ASKED, EXECUTION, EXPERIMENTS, HEDGE, JOIN, KNOWN, MISTAKE, MOMENT, RISK, SECTOR, SERVICE,
-    SETTINGS, WORKLOAD,
-};
 
 /// With at least this many rows per source, a query can take longer than one animation frame.
 const SLOW_ROWS: u32 = 1_000;
 
-settings! {
-    /// The pattern with its settings.
-    pub struct Federation with SETTINGS {
-        /// The portfolio manager's query.
-        query: Asked;
-        /// The client whose holdings are valued.
-        client: u32, range(|_| (1, 4)), default(|_| Value::Number(1)),
-            when(|values| selected_query(values) == Asked::Holdings);
-        /// The sector whose holdings are summed.
-        sector: Sector, when(|values| selected_query(values) == Asked::Sectors);
-        /// The risk profile of the clients to check.
-        risk: Risk, when(|values| selected_query(values) == Asked::Limits);
-        /// Maximum number of rows in a result.
-        top: u32, range(|_| (2, 20)), default(|_| Value::Number(5)),
-            when(|values| selected_query(values).has_limit());
-        /// Maximum age of data when it is read.
-        freshness: Option<Span>, range(|_| (0, 60_000_000)), default(|_| Value::Off);
-        /// Whether all prices must come from one consistent snapshot.
-        cut as moment: Moment;
-        /// Whether sub-queries run in parallel or sequentially.
-        execution: Execution;
-        /// Whether filters, projections and aggregates are pushed down to the sources.
-        pushdown: Switch;
-        /// The join strategy.
-        join: Join;
-        /// Whether results come from a central copy.
-        centralised: Switch, default(|_| Value::Choice(Switch::Off.word()));
-        /// The TTL of cached rows.
-        cache: Option<Span>, range(|_| (0, 60_000_000)), default(|_| Value::Off),
-            when(|values| !values.is_on("centralised"));
-        /// Number of queries that the engine runs concurrently.
-        workers: u32, range(|_| (1, 8)), default(|_| Value::Number(1));
-        /// Number of sources.
-        sources: u16, range(|_| (2, 8)), default(|_| Value::Number(4));
-        /// Number of nodes per source, including the primary.
-        replicas: u16, range(|_| (1, 3)), default(|_| Value::Number(2));
-        /// The replication lag.
-        lag: Span, range(|_| (0, 60_000_000)), default(|_| Value::Span(Span::ms(300))),
-            when(is_replicated);
-        /// The policy for hedged requests.
-        hedge: Hedge, when(is_replicated);
-        /// Number of rows per source.
-        rows: u32, range(|_| (10, 10_000)), default(|_| Value::Number(200));
-        /// Whether the catalog is up to date.
-        catalog: Known;
-        /// The distribution of service times.
-        service: Service, group(Group::More);
-        /// The mean service time.
-        work: Span, group(Group::More), range(|_| (100, 1_000_000)),
-            default(|_| Value::Span(Span::ms(10)));
-        /// The engine's timeout for a replica.
-        timeout: Span, group(Group::More), range(|_| (10_000, 10_000_000)),
-            default(|_| Value::Span(Span::ms(500)));
-        /// The interval between two updates of a primary.
-        tick: Span, group(Group::More), range(|_| (100_000, 10_000_000)),
-            default(|_| Value::Span(Span::ms(2_000)));
-        /// The workload that runs without user input.
-        workload: Workload, group(Group::More);
-        /// Number of queries in the `probe` or `burst` workload.
-        asks: u32, group(Group::More), range(|values| (1, asks_max(values))),
-            default(|values| Value::Number(asks_max(values).min(40))),
-            when(|values| values.choice::<Workload>("workload") != Workload::Story);
-    }
-    and {
-        /// The distribution of network delays.
-        latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
-        /// The mean one-way delay.
-        delay: Span = Param::delay(|_| Value::Span(Span::ms(10))).range(|_| (10, 1_000_000)),
-            |it: &Values| it.span("delay");
-        /// A rule to break on purpose. This setting is older than the more general `off`, and its
-        /// values keep their names from the first release.
-        mistake: Mistake = Param::mistake::<Mistake>().offering(mistake_applies),
-            |it: &Values| it.choice("mistake");
-        /// Lines of the algorithm that are switched off.
-        off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
-    }
-    so {
-        /// The seed of the generated data.
-        seed: u64 = |it: &Values| it.number("seed").unsigned_abs();
-        /// The query in the planner's terms.
-        question: Question = setup::question;
-        /// The sources' initial tables. This field and the next three start as placeholders, which
-        /// `setup::federation` replaces once all settings are known.
-        data: Rc<Data> = |_| Rc::new(Data::empty());
-        /// The engine's catalog, which may be stale.
-        known: Rc<Catalog> = |_| Rc::default();
-        /// The query, split into sub-queries.
-        split: Rc<SplitQuery> = |_| Rc::new(SplitQuery::empty());
-        /// For each feed, the symbol whose price appears on its card.
-        shown: Rc<[Option<Name>]> = |_| Rc::new([]);
-    }
-}
-
-/// Returns the selected query.
-fn selected_query(values: &Values) -> Asked {
-    values.choice("query")
-}
-
-/// Returns whether sources have replicas.
-fn is_replicated(values: &Values) -> bool {
-    values.count("replicas") > 1
-}
-
-/// Returns whether the mistake named `word` can have an effect under these settings.
-fn mistake_applies(values: &Values, word: &str) -> bool {
-    Mistake::read(word).is_some_and(|it| it.has_effect(values))
-}
-
-/// Returns the maximum of the `asks` setting. It shrinks as `rows` grows, because many queries over
-/// many rows would take too long to simulate.
-fn asks_max(values: &Values) -> i64 {
-    (40_000 / values.number("rows")).clamp(1, 200)
-}
-
-choice! {
-    /// The query to run.
-    pub enum Asked with ASKED {
-        Holdings = "holdings";
-        Sectors = "sectors";
-        Limits = "limits";
-        Movers = "movers";
-        Largest = "largest";
-        Crowded = "crowded";
-    }
-}
-
-choice! {
-    /// The sector whose holdings are summed.
-    pub enum Sector with SECTOR {
-        All = "all";
-        Banks = "banks";
-        Energy = "energy";
-        Food = "food";
-        Health = "health";
-        Software = "software";
-        Travel = "travel";
-    }
-}
-
-choice! {
-    /// The risk profile of the clients to check.
-    pub enum Risk with RISK {
-        Bold = "bold";
-        Balanced = "balanced";
-        Cautious = "cautious";
-    }
-}
-
-choice! {
-    /// Whether all prices must come from one consistent snapshot.
-    pub enum Moment with MOMENT {
-        Latest = "latest";
-        Common = "common";
-    }
-}
-
-choice! {
-    /// Whether sub-queries run in parallel or sequentially.
-    pub enum Execution with EXECUTION {
-        Parallel = "parallel";
-        Sequential = "sequential";
-    }
-}
-
-choice! {
-    /// The join strategy.
-    pub enum Join with JOIN {
-        Cheapest = "cheapest";
-        Bind = "bind";
-        Hash = "hash";
-    }
-}
-
-choice! {
-    /// The policy for hedged requests.
-    pub enum Hedge with HEDGE {
-        Off = "off";
-        P95 = "p95";
-    }
-}
-
-choice! {
-    /// Whether the catalog is up to date.
-    pub enum Known with KNOWN {
-        Fresh = "fresh";
-        Stale = "stale";
-    }
-}
-
-choice! {
-    /// The distribution of service times.
-    pub enum Service with SERVICE {
-        Constant = "constant";
-        Exponential = "exponential";
-        Tail = "tail";
-    }
-}
-
-choice! {
-    /// The workload that runs without user input.
-    pub enum Workload with WORKLOAD {
-        Story = "story";
-        Probe = "probe";
-        Burst = "burst";
-    }
-}
-
-choice! {
-    /// A rule to break on purpose. Only some rules are listed here, whereas the `off` setting can
-    /// switch off any rule of the algorithm.
-    pub enum Mistake with MISTAKE {
-        None = "none";
-        Double = "double";
-        Silent = "silent";
-        Prune = "prune";
-        AgeOfRequest = "age-of-request";
-        LimitOnce = "limit-once";
-        Averages = "averages";
-        Moments = "moments";
-    }
-}
-
-impl Asked {
-    /// Returns whether the query has a LIMIT.
-    fn has_limit(self) -> bool {
-        matches!(self, Asked::Movers | Asked::Largest | Asked::Crowded)
-    }
-
-    /// Returns whether a result can contain prices from several feeds. With two sources there is
-    /// only one feed.
-    fn compares_prices(self, sources: u32) -> bool {
-        sources > 2 && !matches!(self, Asked::Largest | Asked::Crowded)
-    }
-
-    /// Returns whether several sources each send their top rows, so that the engine must apply the
-    /// LIMIT again. `Movers` reads the feeds, and there are two feeds if `sources` is at least 3.
-    /// `Largest` reads the portfolio databases, and there are several if `sources` is at least 5.
-    fn is_limited_twice(self, sources: u32) -> bool {
-        match self {
-            Asked::Movers => sources > 2,
-            Asked::Largest => sources > 4,
-            _ => false,
-        }
-    }
-
-    /// Returns whether one average is computed from the positions of several sources.
-    fn averages_sources(self, sources: u32) -> bool {
-        self == Asked::Crowded && sources > 4
-    }
-}
-
-impl Mistake {
-    /// Returns whether this mistake can have an effect under these settings.
-    fn has_effect(self, values: &Values) -> bool {
-        let (query, sources) = (selected_query(values), values.count("sources"));
-        let pushes = values.is_on("pushdown");
-        match self {
-            Mistake::None | Mistake::Silent => true,
-            Mistake::Double => is_replicated(values),
-            Mistake::Prune => values.choice::<Known>("catalog") == Known::Stale,
-            Mistake::AgeOfRequest => {
-                let caches = values.span_or_off("cache").is_some();
-                values.span_or_off("freshness").is_some() || caches || values.is_on("centralised")
-            }
-            Mistake::LimitOnce => pushes && query.is_limited_twice(sources),
-            Mistake::Averages => pushes && query.averages_sources(sources),
-            Mistake::Moments => query.compares_prices(sources),
-        }
-    }
-}
-
-const WORDS: Experiments = Experiments(EXPERIMENTS);
-
-/// The experiments for every claim and every broken rule, in the order of the claims.
-///
-/// Timing, for reading the links below: with constant delays of 10 ms and a service time of 10 ms,
-/// parallel sub-queries take 30 ms. Each primary sends an update every 2 s, the first at 0.4 s
-/// (portfolios), 0.8 s (Feed A), 1.2 s (Feed B) or 1.6 s (analytics). The replicas receive each
-/// update 300 ms later.
-const PRESETS: &[Preset] = &[
-    WORDS.claim(1, "stale-replica", "latency=constant"),
-    WORDS.claim(1, "bound", "freshness=3s&latency=constant"),
-    WORDS.claim(1, "bound-missing", "freshness=3s&latency=constant&do=6s.crash.FB1"),
-    WORDS.claim(2, "in-place", "latency=constant&skip=all&do=14s.ask.M"),
-    WORDS.claim(2, "central-copy", "centralised=on&latency=constant&skip=all&do=14s.ask.M"),
-    WORDS.claim(
-        3,
-        "at-once",
-        "join=hash&latency=constant&service=exponential&rows=40&workload=probe",
-    ),
-    WORDS.claim(
-        3,
-        "in-turn",
-        "join=hash&execution=sequential&latency=constant&service=exponential&rows=40&\
-         workload=probe",
-    ),
-    WORDS.claim(4, "pushdown", "query=crowded&rows=2000&latency=constant&skip=all&do=2s.ask.M"),
-    WORDS.claim(
-        4,
-        "whole-tables",
-        "query=crowded&rows=2000&pushdown=off&latency=constant&skip=all&do=2s.ask.M",
-    ),
-    WORDS.claim(5, "cache", "cache=10s&latency=constant&skip=all&do=2s.ask.M~7s.ask.M"),
-    WORDS.claim(
-        5,
-        "cache-bound",
-        "cache=10s&freshness=3s&latency=constant&skip=all&do=2s.ask.M~7s.ask.M",
-    ),
-    WORDS.claim(6, "fail-over", "latency=constant&skip=all&do=1.9s.crash.FB2~2s.ask.M"),
-    WORDS.claim(6, "partial", "replicas=1&latency=constant&skip=all&do=1.9s.crash.FB1~2s.ask.M"),
-    WORDS.claim(7, "only-needed", "sources=6&latency=constant&skip=all&do=2s.ask.M"),
-    WORDS.claim(
-        7,
-        "stale-catalog",
-        "sources=6&catalog=stale&latency=constant&skip=all&do=2s.ask.M",
-    ),
-    WORDS.claim(
-        8,
-        "tail",
-        "join=hash&service=tail&latency=constant&rows=40&workload=probe&asks=100",
-    ),
-    WORDS.claim(
-        8,
-        "hedged",
-        "join=hash&service=tail&hedge=p95&latency=constant&rows=40&workload=probe&asks=100",
-    ),
-    WORDS.claim(9, "one-worker", "workload=burst&latency=constant&join=hash"),
-    WORDS.claim(9, "four-workers", "workload=burst&latency=constant&join=hash&workers=4"),
-    WORDS.claim(9, "eight-workers", "workload=burst&latency=constant&join=hash&workers=8"),
-    WORDS.claim(
-        10,
-        "few-rows",
-        "query=limits&rows=50&delay=2ms&work=2ms&latency=constant&skip=all&do=2s.ask.M",
-    ),
-    WORDS.claim(
-        10,
-        "many-rows",
-        "query=limits&rows=10000&delay=2ms&work=2ms&latency=constant&skip=all&do=2s.ask.M",
-    ),
-    WORDS.claim(11, "apart", "latency=constant&skip=all&do=6s.ask.M"),
-    WORDS.claim(11, "common-moment", "moment=common&latency=constant&skip=all&do=6s.ask.M"),
-    WORDS.broken(
-        "count-once",
-        "mistake=double&hedge=p95&execution=sequential&join=hash&latency=constant&skip=all&\
-         do=1s.slow.FB2.10~1s.speed.R2.10~2s.ask.M",
-    ),
-    WORDS.broken(
-        "say-missing",
-        "mistake=silent&replicas=1&latency=constant&skip=all&do=1.9s.crash.FB1~2s.ask.M",
-    ),
-    WORDS.broken(
-        "prove-first",
-        "mistake=prune&catalog=stale&client=3&join=bind&latency=constant&skip=all&do=2s.ask.M",
-    ),
-    WORDS.broken(
-        "age-of-data",
-        "mistake=age-of-request&freshness=2s&cache=10s&latency=constant&skip=all&\
-         do=2s.ask.M~3.5s.ask.M",
-    ),
-    WORDS.broken(
-        "limit-again",
-        "mistake=limit-once&query=largest&sources=5&latency=constant&skip=all&do=2s.ask.M",
-    ),
-    WORDS.broken(
-        "sum-and-count",
-        "mistake=averages&query=crowded&sources=5&latency=constant&skip=all&do=2s.ask.M",
-    ),
-    WORDS.broken("one-moment", "mistake=moments&latency=constant"),
-];
-
-const ABOUT: About = About {
-    name: "federated-query",
-    title: text::TITLE,
-    scenario: text::SCENARIO,
-    idea: text::IDEA,
-    omitted: text::OMITTED,
-    trade_offs: text::TRADE_OFFS,
-    sources: &[
-        cited(
-            "Sheth, Larson",
-            "Federated database systems for managing distributed, heterogeneous, and autonomous \
-             databases",
-            1990,
-        ),
-        cited("Wiederhold", "Mediators in the architecture of future information systems", 1992),
-        cited(
-            "Haas, Kossmann, Wimmers, Yang",
-            "Optimizing queries across diverse data sources",
-            1997,
-        ),
-        cited("Kossmann", "The state of the art in distributed query processing", 2000),
-        cited(
-            "Guo, Larson, Ramakrishnan, Goldstein",
-            "Relaxed currency and consistency: how to say “good enough” in SQL",
-            2004,
-        ),
-        cited("Dean, Barroso", "The tail at scale", 2013),
-    ],
-};
-
 impl Lesson for Federation {
     fn about() -> About {
-        ABOUT
+        about::ABOUT
     }
 
     fn params() -> Params {
-        Federation::settings()
+        settings::params()
     }
 
     fn phrases() -> Phrases {
@@ -549,7 +156,7 @@ impl Lesson for Federation {
     }
 
     fn presets() -> &'static [Preset] {
-        PRESETS
+        experiments::PRESETS
     }
 
     fn topics() -> &'static [Phrase] {
@@ -569,11 +176,11 @@ impl Lesson for Federation {
     }
 
     fn study() -> Study {
-        Study { compare: Some("execution"), measure: "workload=probe" }
+        experiments::STUDY
     }
 
     fn sweeps() -> &'static [Sweep] {
-        measures::SWEEPS
+        experiments::SWEEPS
     }
 
     fn rests_on_time() -> bool {
@@ -636,58 +243,19 @@ impl Lesson for Federation {
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
-        const BY: ArgSpec = ArgSpec { label: text::PERCENT, kind: ArgKind::Number(-50, 50, -8) };
-        const SPEED: ArgSpec = ArgSpec { label: text::PERCENT, kind: ArgKind::Number(1, 100, 5) };
-        const AT: ArgSpec = ArgSpec { label: text::AT, kind: ArgKind::Node("feed") };
-        let spec = |verb, label, to, args| CommandSpec { verb, label, to, args };
-        vec![
-            spec("ask", text::ASK, "manager", &[]),
-            spec("sell", text::SELL, "manager", &[AT]),
-            spec("tick", text::MOVE_PRICES, "feed", &[BY]),
-            spec("slow", text::CHANGE_SPEED, "feed", &[SPEED]),
-            spec("speed", text::CHANGE_SPEED, "database", &[SPEED]),
-        ]
+        commands::specs()
     }
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
-        match (verb, args) {
-            ("ask", []) => Ok(Command::Ask),
-            ("sell", [Arg::Node(at)]) => Ok(Command::Sell(*at)),
-            ("tick", [Arg::Number(percent)]) => Ok(Command::Tick(*percent as i32)),
-            ("slow" | "speed", [Arg::Number(percent)]) => Ok(Command::Speed(*percent as i32)),
-            _ => Err(text::no_command(verb)),
-        }
+        commands::parse(verb, args)
     }
 
     fn look(message: &Message) -> MessageRole {
-        match message {
-            Message::Ask { .. } | Message::Query { .. } => MessageRole::Question,
-            Message::Sell { .. } | Message::Replicate { .. } => MessageRole::Request,
-            Message::Rows { .. }
-            | Message::TooOld { .. }
-            | Message::Answer(_)
-            | Message::Sold { .. } => MessageRole::Answer,
-        }
+        message::role(message)
     }
 
-    /// Returns the modeled size of a message. Every message has a 20-byte header. A sub-query adds
-    /// its SQL, including any join keys. A reply with rows adds their values, and 12 bytes for the
-    /// version and timestamps. A time or a price takes 8 bytes. A result adds its rows, plus
-    /// provenance of 16 bytes per sub-query and 4 per row. An update to a replica adds a fixed 20
-    /// bytes, as if it carried only the latest change.
     fn bytes(message: &Message) -> u64 {
-        20 + match message {
-            Message::Ask { .. } => 0,
-            Message::Query { query, .. } => query.text.len() as u64,
-            Message::Rows { rows, .. } => 12 + rows.bytes(),
-            Message::TooOld { .. } | Message::Sold { .. } => 8,
-            Message::Answer(answer) => {
-                let (reads, rows) = (answer.reads.len() as u64, answer.origins.len() as u64);
-                answer.rows.bytes() + 16 * reads + 4 * rows
-            }
-            Message::Replicate { .. } => 20,
-            Message::Sell { symbol, .. } => symbol.len() as u64 + 16,
-        }
+        message::bytes(message)
     }
 
     fn tell(&self, moment: &story::Now<'_>) -> Option<String> {

@@ -5,12 +5,12 @@
 use super::Federation;
 use super::answer::Answer;
 use super::data;
+use super::evaluation_cache::{concatenated, evaluate};
 use super::history::History;
 use super::message::Tick;
-use super::plan_cache::{concatenated, evaluate};
+use super::prices::total;
 use super::relation::{Relation, Snapshot, Tables};
 use super::split::Request;
-use super::tables::total;
 use super::text::broken;
 use std::rc::Rc;
 

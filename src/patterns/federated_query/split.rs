@@ -10,8 +10,8 @@
 
 use super::Federation;
 use super::algorithm::Line;
+use super::evaluation_cache::{self, evaluate};
 use super::plan::{Catalog, Federated, Lineage, Plan, Range, Scan, SourceId};
-use super::plan_cache::{self, evaluate};
 use super::relation::{Name, Relation, Row, Schema, Snapshot, Value};
 use super::sql::sql;
 use std::rc::Rc;
@@ -199,7 +199,7 @@ impl SplitQuery {
         let mut tables = Snapshot::new();
         for (part, rows) in self.plan.parts.iter().zip(inputs) {
             let all = match rows.first() {
-                Some(first) => plan_cache::concatenated(first.schema().clone(), rows),
+                Some(first) => evaluation_cache::concatenated(first.schema().clone(), rows),
                 None => rows_or_empty(None, part),
             };
             tables.set(&part.table(), all);
@@ -209,7 +209,7 @@ impl SplitQuery {
 
     /// Returns the output so far of each of the engine's operators, indexed by operator number.
     pub fn operator_outputs(&self, inputs: &[Vec<Relation>]) -> Vec<Vec<Row>> {
-        plan_cache::operator_outputs(&self.plan.finish, &self.input_tables(inputs))
+        evaluation_cache::operator_outputs(&self.plan.finish, &self.input_tables(inputs))
     }
 }
 

@@ -9,7 +9,7 @@ use super::cast::ENGINE;
 use super::engine::{Engine, Reply, Stage, SubQueryRun};
 use super::plan::{Node, Plan, Rule, Site};
 use super::text::{self, plan as words, short_duration};
-use super::{Federation, plan_cache};
+use super::{Federation, evaluation_cache};
 use crate::lesson::Tone;
 use crate::lesson::tree::{Operator, Progress, Reading, Tree};
 use crate::sim::{LocalTime, NodeId, Span, Time, World};
@@ -216,7 +216,10 @@ impl<'w> View<'w> {
                 Some(memo::source_outputs(&reply.rows, || {
                     let (source, plan) = (sub.query.source, &sub.query.plan);
                     let ticks = self.world.history().version(source, reply.version);
-                    plan_cache::operator_outputs(plan, &self.protocol.tables(source, &ticks, plan))
+                    evaluation_cache::operator_outputs(
+                        plan,
+                        &self.protocol.tables(source, &ticks, plan),
+                    )
                 }))
             }
         }

@@ -3,10 +3,11 @@
 //! heartbeat. The area under the curve to the right of that line is the tail: the probability of a
 //! gap at least that long.
 
+use super::cue;
 use super::fleet::Fleet;
+use super::labels::{caption, label, seconds};
 use super::monitor::format_threshold;
 use super::row::MonitorView;
-use super::{caption, cue, label, seconds};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 use crate::patterns::failure_detector::gaps::Gaps;

@@ -4,9 +4,10 @@
 
 use super::fleet::Fleet;
 use super::inset::{OTHER_THRESHOLDS, bar};
+use super::labels::{caption, label, seconds};
 use super::monitor::format_threshold;
 use super::row::{MonitorView, Row};
-use super::{caption, cue, curve, label, seconds};
+use super::{cue, curve};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign, things};
 use crate::patterns::failure_detector::gaps::Gaps;

@@ -2,14 +2,13 @@
 //! monitor.
 
 use super::layout::Layout;
-use super::row::{Row, monitor_status};
+use super::row::Row;
 use super::{
-    DetectorShot, cue, explanation, inset, latest_outage, machines, messages, monitor, seconds,
-    traffic,
+    DetectorShot, cue, explanation, inset, latest_outage, machines, messages, monitor, traffic,
 };
-use crate::draw::{Color, Progress, Room, Scene, things};
+use crate::draw::{Progress, Room, Scene};
 use crate::patterns::failure_detector::message::{
-    FIRST, GATEWAY, Level, MONITOR, Message, Note, ORCHESTRATOR, STANDBY, Site, name,
+    FIRST, GATEWAY, Level, MONITOR, Message, Note, ORCHESTRATOR, STANDBY,
 };
 use crate::patterns::failure_detector::{Action, FailureDetector};
 use crate::sim::NodeId;
@@ -126,43 +125,5 @@ impl<'s> Fleet<'s> {
                 scene.add(track.idle(key));
             }
         }
-    }
-
-    fn verdict(&self, subject: &Row<'_>) -> (String, Color) {
-        let Some(view) = &subject.view else {
-            return ("No service is being watched".to_string(), Color::Bad);
-        };
-        let limit = seconds(self.detector.crossing(&view.watch.gaps, self.detector.threshold()));
-        let text = format!("{}: {} after {limit}", name(subject.id), self.action());
-        (text, view.alarm().unwrap_or(Color::Soft))
-    }
-
-    fn summary(&self, subject: &Row<'_>) -> String {
-        let mut sentences = Vec::new();
-        for id in [MONITOR, GATEWAY, ORCHESTRATOR, STANDBY] {
-            let status =
-                if id == MONITOR { monitor_status(self.shot) } else { self.shot.status(id) };
-            let outage = things::outage(status);
-            sentences.extend(outage.map(|it| format!("{}: {}.", self.shot.trace.name(id), it.0)));
-        }
-        for row in &self.rows {
-            let is_unusual = row.outage.is_some() || row.alarm().is_some();
-            if row.id != subject.id && !is_unusual && row.site == Site::Own {
-                continue;
-            }
-            let state = row.outage.map_or("running", |it| it.0);
-            let view = row.view.as_ref().map(|view| {
-                let reading = monitor::reading(self.detector, view);
-                format!(", silent for {} (monitor: {reading})", seconds(view.silence))
-            });
-            let clients = match (row.current_downtime, row.site) {
-                (Some(_), _) => "get no answers",
-                (None, Site::Own) => "get answers",
-                (None, Site::Standby) => "get answers from the standby",
-            };
-            let (name, view) = (name(row.id), view.unwrap_or_default());
-            sentences.push(format!("{name}: {state}{view}. Its clients {clients}."));
-        }
-        sentences.join(" ")
     }
 }

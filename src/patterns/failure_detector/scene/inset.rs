@@ -4,10 +4,11 @@
 //! story can instead request bars that compare three thresholds for φ.
 
 use super::fleet::Fleet;
+use super::labels::{caption, label, seconds};
 use super::layout::BRIEF_HEIGHT;
 use super::monitor::{format_threshold, reading};
 use super::row::{MonitorView, Row};
-use super::{INSET, caption, cue, curve, label, seconds};
+use super::{INSET, cue, curve};
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
 use crate::patterns::failure_detector::message::{GapHandling, Level, Note, name};

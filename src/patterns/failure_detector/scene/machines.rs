@@ -1,10 +1,11 @@
 //! Draws the services, the gateway, the standby, the orchestrator and the on-call engineer.
 
+use super::Outage;
 use super::fleet::Fleet;
+use super::labels::{caption, label};
 use super::layout::Layout;
 use super::row::Row;
 use super::traffic::figure;
-use super::{Outage, caption, label};
 use crate::draw::things::{self, Mood};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Scene, Shape};
 use crate::patterns::failure_detector::Action;

@@ -2,27 +2,28 @@
 //! the φ accrual detector with its clients, services and monitor. The `group` module shows the
 //! members of a SWIM group.
 
-mod messages;
 mod curve;
+mod explanation;
 mod fleet;
 mod group;
 mod inset;
+mod labels;
 mod layout;
 mod machines;
+mod messages;
 mod monitor;
 mod poster;
-mod explanation;
 mod row;
+mod status_line;
 #[cfg(test)]
 mod tests;
 mod traffic;
 
 use super::{Detector, FailureDetector};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Point, Room, Scene, Shape, Sign};
+use crate::draw::{Color, Room, Scene, Sign};
 use crate::lesson::Shot;
 use crate::run::trace::StretchKind;
-use crate::sim::{NodeId, Span};
+use crate::sim::NodeId;
 
 pub(super) use poster::poster;
 
@@ -72,32 +73,6 @@ pub(super) fn draw(
     match detector.detector {
         Detector::Phi => fleet::draw(detector, shot, room),
         Detector::Swim => group::draw(detector, shot, room),
-    }
-}
-
-/// Returns small bold text that is centered on `center`.
-fn label(center: Point, text: impl Into<String>, color: Color) -> Shape {
-    Shape::label(center, text, MIN_SIZE).fill(color)
-}
-
-/// Returns small, muted, left-aligned text that is vertically centered on `at`.
-fn caption(at: Point, text: impl Into<String>) -> Shape {
-    Shape::text(at.offset(0.0, 0.36 * MIN_SIZE), text, MIN_SIZE).fill(Color::Soft)
-}
-
-/// Formats a duration with at most three digits, so that the width of the text is bounded. Long
-/// durations switch from seconds to larger units.
-fn seconds(span: Span) -> String {
-    let rounded = |unit: u64| span.0.saturating_add(unit / 2) / unit;
-    match (rounded(10_000), rounded(100_000), rounded(1_000_000)) {
-        (hundredths @ ..1_000, ..) => {
-            format!("{}.{:02}\u{a0}s", hundredths / 100, hundredths % 100)
-        }
-        (_, tenths @ ..1_000, _) => format!("{}.{}\u{a0}s", tenths / 10, tenths % 10),
-        (.., whole @ ..1_000) => format!("{whole}\u{a0}s"),
-        (.., ..5_970) => format!("{}\u{a0}min", rounded(60_000_000)),
-        (.., ..3_500_000) => format!("{}\u{a0}h", rounded(3_600_000_000)),
-        _ => "weeks".to_string(),
     }
 }
 

@@ -3,9 +3,10 @@
 //!
 //! The drawing uses only information that the monitor has.
 
+use super::cue;
 use super::fleet::Fleet;
+use super::labels::{caption, label, seconds};
 use super::row::{MonitorView, Row, monitor_status};
-use super::{caption, cue, label, seconds};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::patterns::failure_detector::message::{Level, MONITOR};

@@ -1,6 +1,7 @@
 //! The picture on the pattern's home page card: a service whose heartbeat trace has gone flat.
 
-use super::{DetectorShot, seconds};
+use super::DetectorShot;
+use super::labels::{label, seconds};
 use crate::draw::things::{self, Tail};
 use crate::draw::{Color, Dash, Item, Rect, Shape};
 use crate::patterns::failure_detector::message::Note;
@@ -20,7 +21,7 @@ pub(in crate::patterns::failure_detector) fn poster(shot: &DetectorShot<'_>) -> 
     let service = service
         .shape(Shape::label(frame.at(118.0, 16.0), "?", 18.0).fill(Color::Bad))
         .shapes([pulse.stroke(Color::Request, 2.2), flat.dash(Dash::Dotted)])
-        .shapes(silence.map(|text| super::label(frame.at(68.0, 78.0), text, Color::Bad)));
+        .shapes(silence.map(|text| label(frame.at(68.0, 78.0), text, Color::Bad)));
     let slot = Rect::new(176.0, 40.0, 120.0, 56.0);
     vec![service, things::bubble("doubt", slot, "Crashed, or\nonly slow?", Color::Ink, Tail::Left)]
 }

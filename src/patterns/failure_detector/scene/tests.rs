@@ -1,7 +1,7 @@
 //! Tests of the scenes. They check that the scenes show what the chapters' text claims, and that
 //! they follow the state and settings of a run.
 
-use super::seconds;
+use super::labels::seconds;
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::{AnyLesson, Direction, Entry};
 use crate::link::Link;

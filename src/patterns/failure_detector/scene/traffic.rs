@@ -5,9 +5,9 @@
 //! route, and its color from whether the destination currently answers.
 
 use super::fleet::Fleet;
+use super::labels::{caption, label, seconds};
 use super::layout::Layout;
 use super::row::Row;
-use super::{caption, label, seconds};
 use crate::draw::things::{self, Mood, Outfit};
 use crate::draw::{Anchor, Color, Geometry, Item, Point, Rect, Scene, Shape, Sign, Track};
 use crate::patterns::failure_detector::message::{GATEWAY, Site};

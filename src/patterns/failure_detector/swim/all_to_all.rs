@@ -5,9 +5,9 @@
 //! refutation. Each member declares a peer dead after more than three periods of silence, and alive
 //! again at its next heartbeat.
 
+use super::handler::Handler;
 use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Message, Note};
-use super::probe::Handler;
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::sim::NodeId;
 use std::rc::Rc;

@@ -21,10 +21,10 @@
 
 use super::Order;
 use super::gossip::Update;
+use super::handler::Handler;
 use super::member::{Member, Phase};
 use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Message, Note, Source, Timer};
-use super::probe::Handler;
 use super::round::pick;
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::sim::NodeId;

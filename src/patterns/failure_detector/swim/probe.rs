@@ -8,50 +8,19 @@
 //! starts one probe per period, and its load does not depend on the group size (Das, Gupta and
 //! Motivala 2002, section 3.1).
 
+use super::Order;
 use super::gossip::{Update, retransmit_limit};
-use super::member::{IndirectProbe, Member, Phase, Probe, Route};
+use super::handler::Handler;
+use super::member::{IndirectProbe, Phase, Probe, Route};
 use super::member_status::{Incarnation, State};
 use super::message::{Message, Note, ProbeOutcome, Timer};
 use super::round::pick;
-use super::{Config, Order};
 use crate::patterns::failure_detector::algorithm::Line;
-use crate::patterns::failure_detector::{FailureDetector, message};
-use crate::sim::{Context, NodeId, Span};
+use crate::patterns::failure_detector::message;
+use crate::sim::{NodeId, Span};
 use std::rc::Rc;
 
-/// The context in which a member handles one input.
-pub(super) struct Handler<'t, 'i> {
-    pub(super) detector: &'t FailureDetector,
-    pub(super) member: &'t mut Member,
-    pub(super) io: &'t mut Context<'i, FailureDetector>,
-}
-
 impl Handler<'_, '_> {
-    pub(super) fn config(&self) -> &Config {
-        &self.detector.swim
-    }
-
-    /// Marks a pseudocode line as executed, and returns whether it is switched on.
-    pub(super) fn line(&mut self, line: Line) -> bool {
-        self.io.line(line)
-    }
-
-    pub(super) fn send(&mut self, to: NodeId, message: Message) {
-        self.io.send(to, message::Message::Swim(message));
-    }
-
-    pub(super) fn note(&mut self, note: Note) {
-        self.io.note(message::Note::Swim(note));
-    }
-
-    pub(super) fn arm(&mut self, timer: Timer, wait: Span) {
-        self.io.arm(message::Timer::Swim(timer), wait);
-    }
-
-    pub(super) fn disarm(&mut self, timer: Timer) {
-        self.io.disarm(message::Timer::Swim(timer));
-    }
-
     /// Starts the first period after a random delay of up to one period, so that members are not
     /// synchronized.
     pub(super) fn start_probing(&mut self) {

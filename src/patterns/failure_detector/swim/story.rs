@@ -3,7 +3,7 @@
 //! defines the scripted events, those conditions, and the questions for the learner.
 //!
 //! The conditions depend only on observed events, so the parts can narrate any run. The wording is
-//! in `text.rs`.
+//! in `text/story.rs`.
 
 use super::member::Phase;
 use super::member_status::{MemberStatus, State};
@@ -300,7 +300,8 @@ fn was_paused(now: &Now) -> Option<String> {
     })
 }
 
-// Preconditions and answers of the questions. An answer is an index into the options in `text.rs`.
+// Preconditions and answers of the questions. An answer is an index into the options in
+// `text/story.rs`.
 
 fn always(_: &Now) -> bool {
     true

@@ -21,8 +21,18 @@
 //! group is too small to provide K confirmations, the timeout starts at the minimum. Rounding also
 //! follows memberlist: log10 n is truncated to three decimal places, and a timeout between the
 //! minimum and the maximum is truncated to whole milliseconds.
+//!
+//! This file also has a member's handlers that start and confirm a suspicion, and that declare the
+//! suspect dead when the timeout expires.
 
-use crate::sim::Span;
+use super::gossip::Update;
+use super::handler::Handler;
+use super::member::Suspicion;
+use super::member_status::{MemberStatus, State};
+use super::message::{Note, Source, Timer};
+use crate::patterns::failure_detector::algorithm::Line;
+use crate::sim::sorted::SortedSet;
+use crate::sim::{NodeId, Span};
 
 #[doc(hidden)]
 pub use crate::patterns::failure_detector::compat::renamed::swim_suspicion::*;
@@ -63,6 +73,90 @@ pub fn timeout(confirmed: u32, wanted: u32, min: Span, max: Span) -> Span {
     let share = libm::log(f64::from(confirmed) + 1.0) / libm::log(f64::from(wanted) + 1.0);
     let us = max.0 as f64 - share * max.0.saturating_sub(min.0) as f64;
     Span::ms((us / 1_000.0) as u64).max(min)
+}
+
+impl Handler<'_, '_> {
+    /// Handles a failed probe of instance `life` of `target`.
+    pub(super) fn on_probe_failed(&mut self, target: NodeId, life: u32) {
+        let Some(known) = self.member.roster.get(&target).copied() else { return };
+        let (incarnation, by) = (known.incarnation, self.io.me());
+        if !known.is_living() || incarnation.life != life {
+            return;
+        }
+        let has_time = self.detector.is_enabled(Line::TimeToRefute);
+        let status = if has_time {
+            MemberStatus::suspect(incarnation)
+        } else {
+            MemberStatus::dead(incarnation)
+        };
+        let update = Update { about: target, standing: status, by };
+        match known.state {
+            State::Suspect if has_time => self.confirm_suspicion(update),
+            _ => self.accept_update(update, Source::Silence),
+        }
+    }
+
+    /// Starts the suspicion timeout for `about`, whose first accuser is `by`.
+    pub(super) fn start_suspicion(&mut self, about: NodeId, by: NodeId) {
+        self.line(Line::TimeToRefute);
+        let (multiplier, period) = (self.config().suspicion, self.config().period);
+        let group_size = self.member.group_size();
+        let suspicion = Suspicion {
+            began: self.io.monotonic_now(),
+            accusers: SortedSet::from([by]),
+            wanted: confirmations(multiplier, group_size),
+            least: min_timeout(multiplier, group_size, period),
+            most: max_timeout(multiplier, group_size, period),
+            forgiven: Span(0),
+        };
+        self.arm(Timer::Suspicion(about), suspicion.timeout());
+        self.member.suspicions.insert(about, suspicion);
+    }
+
+    /// Records an independent confirmation of a suspicion, which shortens the timeout and is
+    /// gossiped.
+    pub(super) fn confirm_suspicion(&mut self, update: Update) {
+        let Update { about, by, .. } = update;
+        let (now, tolerance) = (self.io.monotonic_now(), self.config().pause_tolerance());
+        let Some(suspicion) = self.member.suspicions.get_mut(&about) else { return };
+        let due = suspicion.timeout().min(now.since(suspicion.began));
+        if suspicion.confirmations() >= suspicion.wanted || !suspicion.accusers.insert(by) {
+            return;
+        }
+        // The confirmation can move the deadline far into the past. `on_suspicion_timeout` would
+        // then see a late timer and wrongly conclude that this member was paused. To prevent that,
+        // add to `forgiven` so that the deadline becomes the earlier of now and the old deadline.
+        let timeout = suspicion.timeout();
+        if now.since(suspicion.began).0 > timeout.0.saturating_add(tolerance.0) {
+            suspicion.forgiven.0 += due.0.saturating_sub(timeout.0);
+        }
+        let (confirmations, left) = (suspicion.confirmations(), suspicion.left(now));
+        self.line(Line::TimeToRefute);
+        self.member.gossip.enqueue(update);
+        self.arm(Timer::Suspicion(about), left);
+        self.note(Note::Confirmed { about, by, confirmations, left });
+    }
+
+    /// Declares a suspect dead when its suspicion timeout expires. If this member was paused, it
+    /// gives the suspect one more period instead.
+    pub(super) fn on_suspicion_timeout(&mut self, about: NodeId) {
+        let (now, period) = (self.io.monotonic_now(), self.config().period);
+        let Some(suspicion) = self.member.suspicions.get(&about) else { return };
+        let after = now.since(suspicion.began);
+        let late = Span(after.0.saturating_sub(suspicion.timeout().0));
+        if self.was_paused(late) {
+            // The refutation may be among the messages that queued up while this member was paused.
+            if let Some(suspicion) = self.member.suspicions.get_mut(&about) {
+                suspicion.forgiven = Span(suspicion.forgiven.0 + late.0 + period.0);
+            }
+            self.arm(Timer::Suspicion(about), period);
+            return;
+        }
+        self.line(Line::DeclareDead);
+        let incarnation = self.member.roster[&about].incarnation;
+        let update = Update { about, standing: MemberStatus::dead(incarnation), by: self.io.me() };
+        self.accept_update(update, Source::Unrefuted(after));
+    }
 }
 
 #[cfg(test)]

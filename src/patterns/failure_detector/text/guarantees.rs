@@ -1,5 +1,6 @@
-//! Text of the guarantees, their preconditions and their violations.
+//! Text of the guarantees, their preconditions, their violations and their model checks.
 
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};
 
 // Guarantees: the statement and explanation of each.
@@ -185,4 +186,17 @@ pub mod broken {
     }
 
     pub const PROGRESS: &str = "no crash has been found";
+}
+
+// Titles of the model checks.
+
+pub const CHECKS: &[Phrase] = &[
+    phrase("skip-outage", "Broken rule: an outage joins the statistics", ""),
+    phrase("two-thresholds", "Broken rule: an alert causes a failover", ""),
+    phrase("newer-only", "Broken rule: a repeated heartbeat counts again", ""),
+];
+
+/// Returns the title of the model check `id`.
+pub const fn check(id: &str) -> &'static str {
+    phrase_by_id(id, CHECKS).title
 }

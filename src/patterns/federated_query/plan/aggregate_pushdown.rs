@@ -15,7 +15,8 @@
 use super::catalog::Operation;
 use super::cost_model::CostModel;
 use super::logical::{Plan, SortKey, Window};
-use super::physical::{Mistake, Rule};
+use super::options::Mistake;
+use super::physical::Rule;
 use super::placement::{Branch, Placement, Placer, have_disjoint_ranges};
 use crate::patterns::federated_query::relation::{
     Aggregate, Error, Expr, Function, Name, Named, Schema, Type, col,

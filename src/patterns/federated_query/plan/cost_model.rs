@@ -1,10 +1,13 @@
 //! The cost model of a federated query. It estimates the rows, bytes and time of each sub-query to
 //! a source, and of the whole plan that combines their results.
+//!
+//! `join_strategy.rs` compares these costs to choose how to join.
 
 use super::cardinality::{Estimate, Estimator, RelationStats};
 use super::catalog::{Catalog, Filters, Fragment};
 use super::logical::{Plan, Scan};
-use super::physical::{Execution, SubQuery, part_table};
+use super::options::Execution;
+use super::physical::{SubQuery, part_table};
 use crate::patterns::federated_query::relation::{Error, Name};
 
 /// Estimates costs from the catalog and the sub-queries planned so far.

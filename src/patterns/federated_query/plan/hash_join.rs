@@ -1,4 +1,6 @@
 //! Hash join: builds an index on the right side and probes it with each left row.
+//!
+//! `join_strategy.rs` chooses between this and the other kinds of join.
 
 use super::logical::{Join, JoinKind};
 use super::operator::Rows;

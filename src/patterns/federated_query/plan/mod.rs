@@ -71,26 +71,27 @@
 //! # Ok::<(), Error>(())
 //! ```
 
+mod aggregate_pushdown;
 mod build;
-mod catalog;
 mod cardinality;
+mod catalog;
 mod cost_model;
 mod derived;
 mod evaluate;
 mod federate;
 mod fingerprint;
-mod aggregate_pushdown;
 mod hash_aggregate;
 mod hash_join;
-mod joins;
+mod join_strategy;
 mod lineage;
 mod logical;
+mod merge_sort;
+mod operator;
+mod options;
 mod parts;
 mod physical;
 mod placement;
 mod rules;
-mod merge_sort;
-mod operator;
 
 pub use build::Query;
 pub use cardinality::Estimate;
@@ -102,7 +103,5 @@ pub use evaluate::{Cursor, Progress, evaluate};
 pub use federate::{alternatives, federate};
 pub use lineage::Lineage;
 pub use logical::{Direction, Join, JoinKind, Nulls, Plan, Scan, SortKey, Window};
-pub use physical::{
-    Bind, Decision, Execution, Federated, JoinChoice, Mistake, Node, Options, Rule, Site, Sources,
-    SubQuery,
-};
+pub use options::{Execution, JoinChoice, Mistake, Options};
+pub use physical::{Bind, Decision, Federated, Node, Rule, Site, Sources, SubQuery};

@@ -26,7 +26,6 @@ use super::catalog::{Catalog, SourceId};
 use super::cost_model::CostModel;
 use super::evaluate;
 use super::logical::Plan;
-use crate::lesson::Switch;
 use crate::patterns::federated_query::relation::{
     Error, Expr, Name, Nullable, Relation, Schema, Snapshot, Tables, Value,
 };
@@ -137,83 +136,6 @@ impl Decision {
     /// Creates a decision.
     pub(crate) fn new(rule: Rule, text: String) -> Decision {
         Decision { rule, text: text.into() }
-    }
-}
-
-/// Planner options.
-#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Options {
-    /// Whether operators are pushed down to the sources.
-    pub pushdown: Switch,
-    /// The join strategy.
-    pub join: JoinChoice,
-    /// Whether parts run in parallel. Used for cost estimates.
-    pub execution: Execution,
-    /// Maximum lag of an eligible replica, in microseconds; `None` for no limit.
-    pub lag_us: Option<u64>,
-    /// The planner rules to break on purpose.
-    pub mistake: Mistake,
-}
-
-impl Default for Options {
-    fn default() -> Options {
-        Options {
-            pushdown: Switch::On,
-            join: JoinChoice::Cheapest,
-            execution: Execution::Parallel,
-            lag_us: None,
-            mistake: Mistake::None,
-        }
-    }
-}
-
-/// The strategy for joins across sources.
-#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum JoinChoice {
-    /// The strategy with the lower estimated time.
-    Cheapest,
-    /// Bind join: ship the keys of one side to the other, where possible.
-    Bind,
-    /// Hash join: fetch both sides in full.
-    Hash,
-}
-
-/// The scheduling of parts.
-#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Execution {
-    /// Each part is sent as soon as its dependencies have replied.
-    Parallel,
-    /// One part at a time.
-    Sequential,
-}
-
-/// A set of planner rules that are broken on purpose, to demonstrate why they exist. Use one of the
-/// constants, or combine several with [`and`](Mistake::and).
-#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Mistake(u8);
-
-#[expect(non_upper_case_globals, reason = "they are said like the variants of an enum")]
-impl Mistake {
-    /// No rule is broken.
-    pub const None: Mistake = Mistake(0);
-    /// A limit that was pushed below a union is not applied again above it.
-    pub const LimitOnce: Mistake = Mistake(1);
-    /// The average of the fragments' averages is used as the average of all rows.
-    pub const AverageOfAverages: Mistake = Mistake(2);
-    /// Sources are pruned by the ranges of a catalog that is known to be stale.
-    pub const StaleCatalog: Mistake = Mistake(4);
-    /// A filter above a left join is pushed down to the side that the join pads with NULLs.
-    pub const OuterFilter: Mistake = Mistake(8);
-
-    /// Returns the union of both sets.
-    #[must_use]
-    pub const fn and(self, other: Mistake) -> Mistake {
-        Mistake(self.0 | other.0)
-    }
-
-    /// Returns whether the set contains `one`.
-    pub const fn has(self, one: Mistake) -> bool {
-        self.0 & one.0 != 0
     }
 }
 

@@ -15,7 +15,8 @@
 
 use super::catalog::{Abilities, Catalog, Filters, Fragment, Operation, Range, SourceId};
 use super::logical::{Plan, Scan};
-use super::physical::{Bind, Decision, Mistake, Options, Rule, SubQuery};
+use super::options::{Mistake, Options};
+use super::physical::{Bind, Decision, Rule, SubQuery};
 use super::rules::partition_pruning::{are_disjoint, excludes};
 use super::rules::predicate_pushdown::partition;
 use crate::lesson::Switch;

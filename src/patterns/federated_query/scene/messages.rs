@@ -6,7 +6,7 @@ use super::timeline::{Attempt, Outcome};
 use super::{SceneContext, format};
 use crate::draw::{Anchor, CapsuleContent, Color, Item, Progress, Scene, Shape, Sign, things};
 use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
-use crate::patterns::federated_query::engine::COPY_EVERY;
+use crate::patterns::federated_query::central_copy::COPY_EVERY;
 use crate::patterns::federated_query::message::{Message, Note, Why};
 use crate::patterns::federated_query::text;
 use crate::sim::{NodeId, Span};

@@ -2,21 +2,22 @@
 //! with its plan, and the sources with their replicas. A small chart, the inset, shows either the
 //! latency of each sub-query, or a live price next to an older copy of it.
 
-mod latency_bars;
-mod price_chart;
 mod engine;
 mod format;
+mod latency_bars;
 mod layout;
 mod legend;
 mod manager;
+mod messages;
 mod poster;
+mod price_chart;
 mod result;
 mod screen;
 mod shapes;
 mod sources;
+mod status_line;
 #[cfg(test)]
 mod tests;
-mod messages;
 mod timeline;
 
 pub(super) use poster::poster;
@@ -27,7 +28,7 @@ use super::engine::Engine;
 use super::manager::Manager;
 use super::message::Message;
 use super::source::Source;
-use crate::draw::{Color, Flight, Item, Room, Scene, things};
+use crate::draw::{Color, Flight, Item, Room, Scene};
 use crate::lesson::{SentMessage, Shot, Switch};
 use crate::sim::{LocalTime, NodeId, Status};
 use layout::Layout;
@@ -82,7 +83,7 @@ pub(super) fn draw(lesson: &Federation, shot: &Shot<'_, Federation>, room: Room)
     screen::add_stale_tags(&ctx, shown.as_ref(), &mut scene);
     scene.items.extend(legend::items(&ctx));
     messages::add_messages(&ctx, &mut scene);
-    let verdict = result::verdict(&ctx, shown.as_ref());
+    let verdict = status_line::verdict(&ctx, shown.as_ref());
     scene.summary = ctx.summary(shown.as_ref(), &verdict.0);
     scene.verdict = Some(verdict);
     Some(scene)
@@ -173,28 +174,5 @@ impl<'s> SceneContext<'s> {
             Some(chart) => chart.inset(frame),
             None => price_chart::before_copy(self).unwrap_or_else(|| latency_bars::inset(self)),
         }
-    }
-
-    fn summary(&self, shown: Option<&ShownResult<'s>>, verdict: &str) -> String {
-        let mut sentences = vec![format!("{verdict}.")];
-        if let Some(total) = shown.and_then(|it| it.answer.total) {
-            sentences.push(format!("The manager sees a total of {}.", format::price(total)));
-        }
-        if let Some(timeline) = self.timeline.as_ref().filter(|it| it.answer.is_none()) {
-            let done = timeline.sub_queries.iter().filter(|it| it.is_closed()).count();
-            sentences
-                .push(format!("{done} of {} sub-queries are done.", timeline.sub_queries.len()));
-        }
-        for (node, _) in self.shot.world.nodes() {
-            let name = self.shot.trace.name(node);
-            if let Some((word, ..)) = things::outage(self.shot.status(node)) {
-                sentences.push(format!("{name}: {word}."));
-            } else if node > ENGINE && self.has_missed_update(node) {
-                sentences.push(format!("{name} has missed an update."));
-            }
-        }
-        sentences
-            .extend(price_chart::PriceChart::of(self).map(|it| format!("{}.", it.summary().0)));
-        sentences.join(" ")
     }
 }

@@ -1,14 +1,13 @@
 //! Prepares the query result for the portfolio manager's screen. Formats the result's rows, and
-//! computes a verdict on the result, such as "Complete", "Partial" or "Wrong result".
+//! determines whether the result is wrong or out of date.
 
 use super::SceneContext;
 use super::format::price;
 use crate::draw::Color;
 use crate::patterns::federated_query::algorithm::broken_rules;
 use crate::patterns::federated_query::answer::{Answer, Read};
+use crate::patterns::federated_query::prices::cents;
 use crate::patterns::federated_query::relation::Value;
-use crate::patterns::federated_query::tables::cents;
-use crate::patterns::federated_query::text::short_duration;
 use crate::patterns::federated_query::{Asked, Moment, Workload};
 use crate::patterns::kit::words::dollars;
 use crate::sim::Span;
@@ -133,28 +132,5 @@ impl<'s> ShownResult<'s> {
                 && self.answer.started_at.since(replaced) > ctx.lesson.lag
         };
         ctx.lesson.cut == Moment::Latest && self.answer.reads.iter().any(is_behind)
-    }
-}
-
-/// Returns the verdict on the result that the manager sees.
-pub(super) fn verdict<'s>(
-    ctx: &SceneContext<'s>,
-    shown: Option<&ShownResult<'s>>,
-) -> (String, Color) {
-    let Some(shown) = shown else {
-        let is_waiting = ctx.manager().is_some_and(|it| !it.open.is_empty());
-        let label = if is_waiting { "Waiting for the result" } else { "No result yet" };
-        return (label.to_string(), Color::Soft);
-    };
-    let (answer, age) = (shown.answer, short_duration(shown.answer.age()));
-    match answer.names_of(&answer.missing)[..] {
-        _ if shown.is_wrong => ("Wrong result, with no warning".to_string(), Color::Bad),
-        [] if !answer.stale.is_empty() => (format!("Over the bound: {age} old"), Color::Warn),
-        [] => {
-            let color = if shown.is_behind(ctx) { Color::Warn } else { Color::Answer };
-            (format!("Complete, data up to {age} old"), color)
-        }
-        [one] => (format!("Partial: {one} is missing"), Color::Warn),
-        _ => (format!("Partial: {} sources are missing", answer.missing.len()), Color::Warn),
     }
 }

@@ -292,3 +292,16 @@ pub fn flag(note: &Note) -> Option<String> {
         _ => None,
     }
 }
+
+// User commands.
+
+pub const PERCENT: &str = "percent";
+pub const AT: &str = "at";
+pub const ASK: &str = "Send the query";
+pub const SELL: &str = "Trade on the result";
+pub const MOVE_PRICES: &str = "Move all prices";
+pub const CHANGE_SPEED: &str = "Change the speed";
+
+pub fn no_command(verb: &str) -> String {
+    format!("“{verb}” is not understood")
+}

@@ -487,8 +487,8 @@ pub fn catches_up(feed: &str) -> String {
     )
 }
 
-// Questions. The order of the options matters, because `story.rs` identifies the correct one by its
-// index.
+// Questions. The order of the options matters, because `story/questions.rs` identifies the correct
+// one by its index.
 
 pub const IS_IT_FASTER: StoryQuestion =
     ("Will this be faster than asking one source after another?", &["Yes", "No"]);

@@ -2,10 +2,12 @@
 //! subject. The inset has three lanes: alive, suspect and dead. Each of the other members is drawn
 //! in the lane that matches its opinion of the subject.
 
-use super::{Group, member_name};
+use super::Group;
 use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
-use crate::patterns::failure_detector::scene::{INSET, caption, label, seconds};
+use crate::patterns::failure_detector::scene::INSET;
+use crate::patterns::failure_detector::scene::labels::{caption, label, seconds};
 use crate::patterns::failure_detector::swim::member_status::State;
+use crate::patterns::failure_detector::swim::text::member as member_name;
 use crate::sim::{NodeId, Span};
 
 const LANES: [(&str, Color, Sign); 3] = [

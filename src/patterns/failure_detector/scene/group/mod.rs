@@ -4,10 +4,13 @@
 
 mod beliefs;
 mod connections;
+mod decision;
 mod probe;
 mod ring;
+mod status_line;
 
-use super::{DetectorShot, Outage, label, latest_outage};
+use super::labels::label;
+use super::{DetectorShot, Outage, latest_outage};
 use crate::draw::{
     Capsule, CapsuleContent, Color, Dash, Form, Item, Point, Progress, Rect, Room, Scene, Shape,
     Sign, things,
@@ -15,10 +18,8 @@ use crate::draw::{
 use crate::patterns::failure_detector::protocol::Node;
 use crate::patterns::failure_detector::swim::member::Phase;
 use crate::patterns::failure_detector::swim::member_status::State;
-use crate::patterns::failure_detector::swim::text::{
-    member as member_name, message_name, message_title,
-};
-use crate::patterns::failure_detector::swim::{Member, Message, Note, Order, Source};
+use crate::patterns::failure_detector::swim::text::{message_name, message_title};
+use crate::patterns::failure_detector::swim::{Member, Message, Note};
 use crate::patterns::failure_detector::{FailureDetector, message};
 use crate::sim::{NodeId, Status};
 use probe::Probe;
@@ -26,9 +27,6 @@ use ring::Ring;
 
 /// The text, color and optional pictogram of a chip (a small status label).
 type Chip<'w> = (&'w str, Color, Option<Sign>);
-
-/// The text, color and pictogram of the chip that announces a member's decision.
-type Decision = (String, Color, Sign);
 
 /// The drawing context for a SWIM group: one moment of the run, with its layout.
 struct Group<'s> {
@@ -117,28 +115,6 @@ fn add_chip(scene: &mut Scene, key: &str, candidates: &[Point], (text, color, ic
     scene.items.extend(chip);
 }
 
-/// Returns the chip for a note that reports a member's own decision.
-fn decision(note: &Note) -> Option<Decision> {
-    let dead = |about| (format!("Declares {} dead", member_name(about)), Color::Bad, Sign::Cross);
-    Some(match note {
-        Note::Learns { about, is, from: Source::Silence | Source::Unrefuted(_), .. } => {
-            if is.state == State::Dead {
-                dead(*about)
-            } else {
-                (format!("Suspects {}", member_name(*about)), Color::Warn, Sign::Alert)
-            }
-        }
-        Note::Misses { about, .. } => dead(*about),
-        Note::Confirmed { .. } => ("Suspicion confirmed".to_string(), Color::Warn, Sign::Alert),
-        Note::Refutes { of } => {
-            (format!("Refutes: incarnation {}", of.number), Color::Answer, Sign::Check)
-        }
-        Note::Begins { of } => (format!("Instance {}", of.life), Color::Answer, Sign::Disk),
-        Note::Asleep { .. } => ("Was paused itself".to_string(), Color::Warn, Sign::Pause),
-        _ => return None,
-    })
-}
-
 impl<'s> Group<'s> {
     fn members(&self) -> impl Iterator<Item = (NodeId, &'s Member)> + use<'s> {
         self.shot.world.nodes().filter_map(|(id, node)| match node {
@@ -199,58 +175,5 @@ impl<'s> Group<'s> {
             .shape(label(center.offset(0.0, -7.5), number, color))
             .child(Item::of_text(word, state))
             .node(id)
-    }
-
-    /// Returns the member that has just decided something, and its decision.
-    fn latest_decision(&self) -> Option<(NodeId, Decision)> {
-        let latest = self.shot.notes().iter().rev().take_while(|it| it.0 == self.shot.event);
-        let decided = latest.filter_map(|(_, id, note)| Some((*id, decision(swim_note(note)?)?)));
-        decided.last()
-    }
-
-    /// Adds a chip with the decision of member `id` at a free place near that member.
-    fn add_decision(&self, id: NodeId, (text, color, icon): Decision, scene: &mut Scene) {
-        let is_narrow = self.ring.room == Room::Narrow;
-        let text = if is_narrow { text.replace("Member ", "") } else { text };
-        let (at, center) = (self.ring.position(id), self.ring.center);
-        let half = things::chip_width(&text, Some(icon)) / 2.0;
-        let (beside, apart) = (half + self.ring.radius + 10.0, self.ring.radius + 18.0);
-        let (inward, outward) = ((center.x - at.x).signum(), (at.y - center.y).signum());
-        let mut candidates = Vec::new();
-        let outside = [(0.0, apart), (half - 20.0, apart), (-beside, 0.0), (-30.0, -apart)];
-        for (dx, dy) in outside.into_iter().chain([(beside, 0.0), (0.0, -apart)]) {
-            candidates.push(at.offset(dx * inward, dy * outward));
-        }
-        candidates.extend([0.4, 0.7, 1.0].map(|share| at.toward(center, share)));
-        add_chip(scene, "decision", &candidates, (&text, color, Some(icon)));
-    }
-
-    fn verdict(&self) -> (String, Color) {
-        let members = u32::from(self.detector.swim.members);
-        let text = match self.detector.swim.probe {
-            Order::Everybody => format!("{} heartbeats a period", members * (members - 1)),
-            Order::RoundRobin | Order::Random => {
-                format!("{} messages in a quiet period", 2 * members)
-            }
-        };
-        match self.shot.world.history().swim.false_deaths {
-            0 => (text, Color::Soft),
-            count => (format!("Live members declared dead: {count}"), Color::Bad),
-        }
-    }
-
-    fn summary(&self, subject: NodeId) -> String {
-        let mut summary = format!("{} members watch each other.", self.detector.swim.members);
-        for (id, member) in self.members() {
-            if let Some((word, ..)) = self.outage(id, member) {
-                summary.push_str(&format!(" {}: {word}.", member_name(id)));
-            }
-        }
-        let [alive, suspect, dead] = beliefs::members_by_belief(self, subject).map(|ids| ids.len());
-        let name = member_name(subject);
-        format!(
-            "{summary} {name} is listed as alive by {alive}, as a suspect by {suspect}, and as \
-                 dead or gone by {dead}."
-        )
     }
 }

@@ -20,7 +20,8 @@
 use super::null_rejection::rejects_nulls;
 use crate::patterns::federated_query::plan::hash_join::equi_join_keys;
 use crate::patterns::federated_query::plan::logical::{Join, JoinKind, Plan};
-use crate::patterns::federated_query::plan::physical::{Decision, Mistake, Rule};
+use crate::patterns::federated_query::plan::options::Mistake;
+use crate::patterns::federated_query::plan::physical::{Decision, Rule};
 use crate::patterns::federated_query::relation::{Column, Error, Expr, Name, Named, Schema};
 use crate::patterns::federated_query::text::plan as words;
 use std::rc::Rc;

@@ -4,14 +4,13 @@
 //! Tables are not part of a node's state. A source stores only its price updates. On every read,
 //! its tables are derived from those updates and the run's random seed.
 
-use super::data::{self, Data};
-use super::engine::{Engine, Reply};
+use super::Federation;
+use super::data::Data;
+use super::evaluation_cache::{concatenated, evaluate};
 use super::message::Tick;
-use super::plan::{Catalog, Plan};
-use super::plan_cache::{concatenated, evaluate};
+use super::plan::Plan;
 use super::relation::{Decimal, Relation, Row, Schema, Snapshot, Tables, Value};
 use super::split::Request;
-use super::{Federation, Known};
 use crate::sim::random::{Tag, below};
 use crate::sim::{Random, SortedMap};
 use std::cell::RefCell;
@@ -48,21 +47,6 @@ impl Federation {
         let scanned = tables.iter().map(|(_, table)| table.rows().len() as u64).sum();
         let rows = evaluate(&query.plan, &tables);
         (rows.unwrap_or_else(|_| Relation::empty(Schema::new(&[]))), scanned)
-    }
-
-    /// Evaluates a sub-query on the central copy, or returns `None` if a table has not been copied.
-    /// The result takes its metadata (serving node, version and timestamps) from the oldest copied
-    /// table that it reads.
-    pub(super) fn read_copies(&self, node: &Engine, query: &Request) -> Option<Reply> {
-        let mut tables = Snapshot::new();
-        let mut oldest: Option<&Reply> = None;
-        for name in &query.tables {
-            let copy = node.copies.get(&(query.source, name.clone()))?;
-            tables.set(name, copy.rows.renamed(data::schema(name)));
-            oldest = oldest.filter(|it| it.as_of <= copy.as_of).or(Some(copy));
-        }
-        let rows = evaluate(&query.plan, &tables).ok()?;
-        Some(Reply { rows, ..oldest?.clone() })
     }
 
     /// Returns the tables that `plan` reads from a source, as of the price updates in `ticks`.
@@ -155,41 +139,6 @@ impl Federation {
         let has_symbol = |row: &Row| matches!(&row[0], Value::Text(text) if **text == *symbol);
         let at = base.rows().iter().position(has_symbol)?;
         self.versions(source, base, ticks, |all| cents(&all[all.len() - 1].rows()[at][1]))
-    }
-
-    /// Returns the catalog that the engine plans with. For `Known::Stale`, this also changes
-    /// `data`: some symbols move to another feed, while the returned catalog still lists them at
-    /// their old feed.
-    pub(super) fn planning_catalog(data: &mut Data, known: Known) -> Catalog {
-        if known == Known::Fresh {
-            return data.catalog.clone();
-        }
-        let stale = Catalog { newest: data.catalog.newest + 1, ..data.catalog.clone() };
-        move_symbols(data);
-        stale
-    }
-}
-
-/// Moves the alphabetically first half of the last feed's symbols to the previous feed, if there is
-/// one.
-fn move_symbols(data: &mut Data) {
-    let feeds: Vec<usize> =
-        (0..data.sources.len()).filter(|at| data.sources[*at].table("quotes").is_some()).collect();
-    let [.., to, from] = feeds.as_slice() else { return };
-    for name in ["quotes", "ticks"] {
-        let rows = |at: usize| data.sources[at].table(name).map(|it| it.rows().to_vec());
-        let (Some(stay), Some(mut more)) = (rows(*from), rows(*to)) else { continue };
-        let mut symbols: Vec<&Value> = stay.iter().map(|row| &row[0]).collect();
-        crate::sim::sorted::sort_by_key(&mut symbols, |symbol| *symbol);
-        symbols.dedup();
-        let Some(border) = symbols.get(symbols.len() / 2).map(|it| (*it).clone()) else { continue };
-        let moves = |row: &&Row| row[0] < border;
-        more.extend(stay.iter().filter(moves).cloned());
-        let stay: Vec<Row> = stay.iter().filter(|row| !moves(row)).cloned().collect();
-        for (at, rows) in [(*to, more), (*from, stay)] {
-            let relation = Relation::new_unchecked(data::schema(name), rows);
-            data.sources[at].set(name, relation);
-        }
     }
 }
 

@@ -1,0 +1,41 @@
+//! Lists the commands that a user can give to a node, such as slowing a service's connection, and
+//! parses them.
+
+use super::message::{Command, LinkQuality};
+use super::{Detector, FailureDetector, swim, text};
+use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+use crate::sim::Span;
+
+/// Returns the commands that the selected detector offers.
+pub(super) fn specs(detector: &FailureDetector) -> Vec<CommandSpec> {
+    const SPAN: &[ArgSpec] =
+        &[ArgSpec { label: text::MILLISECONDS, kind: ArgKind::Number(1, 600_000, 5_000) }];
+    let spec = |verb, label, args| CommandSpec { verb, label, to: "service", args };
+    match detector.detector {
+        Detector::Swim => swim::commands(),
+        Detector::Phi => vec![
+            spec("stop", text::STOP, &[]),
+            spec("restore", text::RESTORE, &[]),
+            spec("slow", text::SLOW, &[]),
+            spec("jitter", text::JITTER, &[]),
+            spec("calm", text::CALM, &[]),
+            spec("gc", text::COLLECT, SPAN),
+            CommandSpec { to: "monitor", ..spec("freeze", text::FREEZE, SPAN) },
+        ],
+    }
+}
+
+/// Parses a command of either detector.
+pub(super) fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
+    match (verb, args) {
+        ("stop", []) => Ok(Command::Stop),
+        ("restore", []) => Ok(Command::Restore),
+        ("slow", []) => Ok(Command::Link(LinkQuality::Slow)),
+        ("jitter", []) => Ok(Command::Link(LinkQuality::Jittery)),
+        ("calm", []) => Ok(Command::Link(LinkQuality::Calm)),
+        ("leave", []) => Ok(Command::Leave),
+        ("join", []) => Ok(Command::Join),
+        ("gc" | "freeze", [Arg::Number(ms)]) => Ok(Command::Collect(Span::ms(ms.unsigned_abs()))),
+        _ => Err(text::no_command(verb)),
+    }
+}

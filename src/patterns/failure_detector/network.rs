@@ -1,0 +1,37 @@
+//! Describes the network: the delays of calm, slow and jittery connections, and which nodes are
+//! connected.
+
+use super::message;
+use super::{Detector, FailureDetector, Latency};
+use crate::sim::{Delay, NodeId, Span};
+
+impl FailureDetector {
+    /// Returns the delay distributions of calm, slow and jittery connections, in the order of
+    /// `LinkQuality::leg`.
+    pub(super) fn legs(&self) -> Vec<Delay> {
+        let FailureDetector { latency, delay, slow, jitter, .. } = *self;
+        let calm = match latency {
+            Latency::Constant => Delay::Constant(delay),
+            Latency::Uniform => Delay::Uniform(Span(delay.0 / 2), Span(delay.0 * 3 / 2)),
+            Latency::Exponential => Delay::Exponential(delay),
+            // The mean of a Pareto distribution is α / (α − 1) times its minimum, here 3 times.
+            Latency::Pareto => Delay::Pareto { least: Span(delay.0 / 3), alpha: 1.5 },
+        };
+        // A jittery connection adds exponential jitter to a constant `delay` rather than to the
+        // calm distribution, so that each message needs only one random draw.
+        let jittery = Delay::Plus(delay, Box::new(Delay::Exponential(jitter)));
+        vec![calm.clone(), Delay::Plus(slow, Box::new(calm)), jittery]
+    }
+
+    /// Services talk to the monitor and the orchestrator. SWIM members all talk to each other.
+    pub(super) fn is_linked(&self, a: NodeId, b: NodeId) -> bool {
+        let (first, second) = (a.min(b), a.max(b));
+        match (self.detector, first) {
+            (Detector::Swim, _) => true,
+            (_, message::MONITOR) => second != message::STANDBY,
+            (_, message::GATEWAY) => second == message::STANDBY,
+            (_, message::ORCHESTRATOR) => second.0 >= message::FIRST,
+            _ => false,
+        }
+    }
+}

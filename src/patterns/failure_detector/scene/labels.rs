@@ -1,0 +1,31 @@
+//! Builds the small labels and captions that both scenes use, and formats the durations in them.
+
+use crate::draw::text::MIN_SIZE;
+use crate::draw::{Color, Point, Shape};
+use crate::sim::Span;
+
+/// Returns small bold text that is centered on `center`.
+pub(super) fn label(center: Point, text: impl Into<String>, color: Color) -> Shape {
+    Shape::label(center, text, MIN_SIZE).fill(color)
+}
+
+/// Returns small, muted, left-aligned text that is vertically centered on `at`.
+pub(super) fn caption(at: Point, text: impl Into<String>) -> Shape {
+    Shape::text(at.offset(0.0, 0.36 * MIN_SIZE), text, MIN_SIZE).fill(Color::Soft)
+}
+
+/// Formats a duration with at most three digits, so that the width of the text is bounded. Long
+/// durations switch from seconds to larger units.
+pub(super) fn seconds(span: Span) -> String {
+    let rounded = |unit: u64| span.0.saturating_add(unit / 2) / unit;
+    match (rounded(10_000), rounded(100_000), rounded(1_000_000)) {
+        (hundredths @ ..1_000, ..) => {
+            format!("{}.{:02}\u{a0}s", hundredths / 100, hundredths % 100)
+        }
+        (_, tenths @ ..1_000, _) => format!("{}.{}\u{a0}s", tenths / 10, tenths % 10),
+        (.., whole @ ..1_000) => format!("{whole}\u{a0}s"),
+        (.., ..5_970) => format!("{}\u{a0}min", rounded(60_000_000)),
+        (.., ..3_500_000) => format!("{}\u{a0}h", rounded(3_600_000_000)),
+        _ => "weeks".to_string(),
+    }
+}

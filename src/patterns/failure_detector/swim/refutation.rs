@@ -1,0 +1,61 @@
+//! Handles an update that a SWIM member hears about itself, and refutes suspicions.
+//!
+//! Each update carries an *incarnation number*, which only the member that it describes may
+//! increment. A member that hears that it is suspected increments its number, and this refutes the
+//! suspicion. Death cannot be refuted. A member that hears that it was declared dead starts over as
+//! a new *instance*, as it would after a restart.
+
+use super::gossip::Update;
+use super::handler::Handler;
+use super::member::Phase;
+use super::member_status::{MemberStatus, State};
+use super::message::Note;
+use crate::patterns::failure_detector::algorithm::Line;
+use crate::sim::NodeId;
+
+impl Handler<'_, '_> {
+    /// Handles an update about this member itself.
+    pub(super) fn on_update_about_self(&mut self, update: MemberStatus, by: NodeId) {
+        let own = self.member.incarnation;
+        if update.incarnation.life != own.life || matches!(update.state, State::Alive | State::Left)
+        {
+            return;
+        }
+        if update.state == State::Suspect && update.incarnation.number < own.number {
+            return;
+        }
+        // The member has already learned of its death and is persisting a new instance number.
+        if update.state == State::Dead && self.member.life_in_writing.is_some() {
+            return;
+        }
+        self.note(Note::Accused { is: update, by });
+        let is_dead = update.state == State::Dead;
+        self.line(if is_dead { Line::WasDown } else { Line::Refute });
+        if !self.detector.is_enabled(Line::Refute) {
+            if is_dead {
+                self.member.phase = Phase::Out;
+                self.note(Note::Believes);
+            }
+            return;
+        }
+        match update.state {
+            State::Dead if self.line(Line::NewInstance) => self.persist_new_instance(),
+            _ => self.refute(update.incarnation.number),
+        }
+    }
+
+    fn refute(&mut self, number: u32) {
+        let number = number.max(self.member.incarnation.number) + 1;
+        self.member.incarnation.number = number;
+        let incarnation = self.member.incarnation;
+        self.note(Note::Refutes { of: incarnation });
+        self.gossip_alive();
+    }
+
+    /// Queues an alive update with this member's current incarnation for gossip.
+    pub(super) fn gossip_alive(&mut self) {
+        let me = self.io.me();
+        let status = MemberStatus::alive(self.member.incarnation);
+        self.member.gossip.enqueue(Update { about: me, standing: status, by: me });
+    }
+}

@@ -1,0 +1,19 @@
+//! The labels of SWIM's metrics, and the formulas that are shown beside their theoretical values.
+
+/// The metrics of a run: the name of each in exports, and its label.
+pub const METRICS: &[(&str, &str)] = &[
+    ("first_probe", "From crash to first ping, periods"),
+    ("suspected", "From crash to first suspicion, periods"),
+    ("declared", "From crash to first declared dead, periods"),
+    ("known", "From crash until all members know, periods"),
+    ("messages", "Messages per member and period"),
+    ("unanswered", "Pings that a live member did not answer, %"),
+    ("false_deaths", "Live members declared dead"),
+    ("suspicions", "Suspicions"),
+    ("refutations", "Refutations"),
+    ("longest_wait", "Longest wait for a ping, periods"),
+];
+
+pub const RANDOM_FORMULA: &str = "1 / (1 − (1 − 1/(n − 1))^(n − 1)), about e/(e − 1)";
+pub const ROUND_ROBIN_FORMULA: &str = "random orders, drawn independently; about e/(e − 1)";
+pub const LOSS_FORMULA: &str = "(1 − d²)(1 − d⁴)^k, d = 1 − loss";

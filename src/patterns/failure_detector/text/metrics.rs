@@ -1,0 +1,20 @@
+//! The labels of the metrics, and the formulas that are shown beside their theoretical values.
+
+/// The metrics of a run, each as its name in exports and its label on the page.
+pub const METRICS: &[(&str, &str)] = &[
+    ("failures", "Services that crashed"),
+    ("detected", "Crashes that were found"),
+    ("detection_ms", "From crash to suspicion, ms"),
+    ("missed_ms", "Time crashed and not suspected, ms"),
+    ("alerts", "Alerts"),
+    ("false_alarms", "Live services suspected"),
+    ("false_alarms_per_hour", "False alarms per service and hour"),
+    ("mistake_ms", "How long a false alarm lasts, ms"),
+    ("needless", "Live services restarted"),
+    ("downtime_ms", "Clients without answers, all services, ms"),
+    ("failed_requests", "Requests without an answer, at 100/s a service"),
+    ("availability", "Availability, %"),
+    ("messages", "Heartbeats per service and period"),
+];
+
+pub const DETECTION_FORMULA: &str = "delay + longest accepted silence − half a period";

@@ -1,0 +1,75 @@
+//! The labels and help texts of the settings and their options.
+
+use crate::lesson::{Phrase, phrase};
+
+pub const SETTINGS: &[Phrase] = &[
+    phrase("detector", "Detector", "Which nodes watch which others, and how"),
+    phrase("model", "Model", "How the silence of a service becomes suspicion"),
+    phrase("phi", "Failover at φ", "How high φ must rise before the monitor suspects a crash"),
+    phrase("alert", "Alert at φ", "How high φ must rise before the on-call team is alerted"),
+    phrase("heartbeat", "Heartbeat", "How often a service sends a heartbeat"),
+    phrase("services", "Services", "How many services the monitor watches"),
+    phrase("action", "Action", "What happens when the monitor suspects a crash"),
+    phrase("pause", "Acceptable pause", "How much silence is accepted beyond the mean gap"),
+    phrase("window", "Window", "How many recent gaps the monitor uses for its statistics"),
+    phrase("sigma_min", "Minimum σ", "How small the standard deviation σ may get"),
+    phrase("timeout", "Timeout", "How long a service may be silent"),
+    phrase("margin", "Margin", "How much is added to the longest usual gap (99% quantile)"),
+    phrase("start", "Start", "How long a service needs to start"),
+    phrase("latency", "Latency", "How long messages take"),
+    phrase("delay", "Mean delay", "How long a message takes on average"),
+    phrase("slow", "Slow connection", "How much longer a message takes on a slow connection"),
+    phrase(
+        "jitter",
+        "Jitter",
+        "How much longer a message takes on average on a jittery connection",
+    ),
+    phrase("workload", "Workload", "What happens by itself"),
+    phrase("after", "Crash after", "How long Service 1 runs until it crashes, about"),
+    phrase("mistake", "Broken rule", "Which rule is broken on purpose"),
+];
+
+pub const DETECTOR: &[(&str, &str)] = &[
+    ("phi", "one monitor, heartbeats, and a level of suspicion φ for each service"),
+    ("swim", "all members ping each other in turn, and pass the news on"),
+];
+
+pub const MODEL: &[(&str, &str)] = &[
+    ("normal", "φ of normally distributed gaps, exact (Hayashibara and others 2004)"),
+    ("logistic", "φ of a logistic curve that is close to it (Akka, Pekko)"),
+    ("exponential", "φ of exponentially distributed gaps (Cassandra)"),
+    ("timeout", "a fixed time of silence"),
+    ("adaptive", "the longest usual gap (99% quantile) and a margin"),
+];
+
+pub const ACTION: &[(&str, &str)] = &[
+    ("failover", "traffic moves to the standby, and the service is restarted"),
+    ("restart", "the service is restarted, and its clients wait"),
+    ("alert", "only the on-call team is alerted"),
+];
+
+pub const LATENCY: &[(&str, &str)] = &[
+    ("constant", "always the mean"),
+    ("uniform", "between half the mean and one and a half times the mean"),
+    ("exponential", "exponential around the mean, so messages overtake each other"),
+    ("pareto", "mostly short, sometimes very long (Pareto, tail index 1.5)"),
+];
+
+pub const WORKLOAD: &[(&str, &str)] = &[
+    ("scenario", "the story"),
+    ("probe", "one crash, at any moment between two heartbeats or pings"),
+    ("empty", "nothing"),
+];
+
+pub const MISTAKE: &[(&str, &str)] = &[
+    ("none", "every rule is kept"),
+    ("learns-outage", "the gap of an outage joins the statistics"),
+    ("no-pause-guard", "a monitor that was paused takes its own pause for silence"),
+    ("naive-tail", "the tail is computed as 1 − cdf"),
+    ("counts-duplicates", "a heartbeat that arrives twice counts twice"),
+    ("acts-on-alert", "traffic moves at the alert threshold"),
+    ("raise-others", "a member raises the incarnation of another one"),
+    ("no-refutation", "a member that hears that it is suspected does nothing"),
+    ("alive-again", "old news that a member is alive clears a newer suspicion"),
+    ("same-life", "a member returns under its old instance number"),
+];

@@ -1,0 +1,129 @@
+//! The labels and help texts of the settings and their options.
+
+use crate::lesson::{Phrase, phrase};
+
+pub const SETTINGS: &[Phrase] = &[
+    phrase("query", "Query", "What the portfolio manager wants to know"),
+    phrase("client", "Client", "Which client's holdings are valued"),
+    phrase("sector", "Sector", "Which holdings are added up"),
+    phrase("risk", "Risk profile", "Which clients are checked"),
+    phrase("top", "Rows at most", "How many rows the result has at most"),
+    phrase("freshness", "Freshness bound", "How old data may be when a source reads it"),
+    phrase("moment", "Moment of prices", "Whether all prices must be from the same moment"),
+    phrase(
+        "execution",
+        "Sub-queries",
+        "Whether sub-queries that do not need each other run at the same time",
+    ),
+    phrase(
+        "pushdown",
+        "Pushdown",
+        "Whether sources filter, drop columns and add up before they send rows",
+    ),
+    phrase("join", "Join", "What is sent when tables of two sources are joined"),
+    phrase(
+        "centralised",
+        "Central copy",
+        "Whether the engine copies all tables now and then and reads from that copy",
+    ),
+    phrase("cache", "Cache", "How long the engine may reuse the rows of a sub-query"),
+    phrase("workers", "Workers", "How many queries the engine works on at the same time"),
+    phrase("sources", "Sources", "How many databases and price feeds hold the data"),
+    phrase(
+        "replicas",
+        "Nodes per source",
+        "How many nodes each source has: the primary and its replicas",
+    ),
+    phrase("lag", "Replication lag", "How long an update takes from a primary to its replicas"),
+    phrase("hedge", "Hedging", "Whether a slow sub-query is sent to another node as well"),
+    phrase(
+        "rows",
+        "Rows per source",
+        "How many positions each portfolio database has, and how many prices each feed has",
+    ),
+    phrase("catalog", "Catalog", "Whether the engine's list of the sources' data is up to date"),
+    phrase("service", "Service time", "How much a source's time for a sub-query varies"),
+    phrase("work", "Mean service time", "How long a source works on a sub-query on average"),
+    phrase("timeout", "Timeout", "How long the engine waits before it asks another node"),
+    phrase(
+        "tick",
+        "Update interval",
+        "How often a feed has new prices and a primary updates its replicas",
+    ),
+    phrase("workload", "Workload", "What happens by itself"),
+    phrase("asks", "Queries measured", "How many queries are sent to be measured"),
+];
+
+pub const ASKED: &[(&str, &str)] = &[
+    ("holdings", "the value of a client's holdings, with the client's risk profile"),
+    ("sectors", "what all clients hold, by sector"),
+    ("limits", "the clients who hold more than their risk limit"),
+    ("movers", "the prices that moved most"),
+    ("largest", "the positions with the most shares"),
+    ("crowded", "the shares that are held most often, and the average holding"),
+];
+
+pub const SECTOR: &[(&str, &str)] = &[
+    ("all", "all sectors, with a row for each"),
+    ("banks", "banks only"),
+    ("energy", "energy only"),
+    ("food", "food only"),
+    ("health", "health only"),
+    ("software", "software only"),
+    ("travel", "travel only"),
+];
+
+pub const RISK: &[(&str, &str)] = &[
+    ("bold", "clients who take high risks"),
+    ("balanced", "clients who take some risk"),
+    ("cautious", "clients who take little risk"),
+];
+
+pub const MOMENT: &[(&str, &str)] = &[
+    ("latest", "the latest prices of each source; the result says how far apart they are"),
+    ("common", "prices from the same moment at every source, a little earlier"),
+];
+
+pub const EXECUTION: &[(&str, &str)] = &[
+    ("parallel", "at the same time, where that is possible"),
+    ("sequential", "one after another"),
+];
+
+pub const JOIN: &[(&str, &str)] = &[
+    ("cheapest", "whatever is estimated to take less time"),
+    ("bind", "the keys of one side go to the other, which sends only matching rows"),
+    ("hash", "both sides send all their rows, and the engine joins them"),
+];
+
+pub const HEDGE: &[(&str, &str)] = &[
+    ("off", "the engine waits for the timeout"),
+    ("p95", "when it takes longer than 95 of 100 did before"),
+];
+
+pub const KNOWN: &[(&str, &str)] = &[
+    ("fresh", "it knows which shares each feed has prices for"),
+    ("stale", "some shares have moved to another feed since it was written"),
+];
+
+pub const SERVICE: &[(&str, &str)] = &[
+    ("constant", "always the mean"),
+    ("exponential", "exponential around the mean"),
+    ("tail", "1 of 50 takes ten times as long as the others"),
+];
+
+pub const WORKLOAD: &[(&str, &str)] = &[
+    ("story", "the story"),
+    ("probe", "one query after another, to be measured"),
+    ("burst", "many queries at once, to be measured"),
+];
+
+pub const MISTAKE: &[(&str, &str)] = &[
+    ("none", "every rule is kept"),
+    ("double", "the rows of a second replica are counted as well"),
+    ("silent", "a result does not say what is missing"),
+    ("prune", "a stale catalog decides which sources are queried"),
+    ("age-of-request", "the age of data counts from its arrival"),
+    ("limit-once", "the sources apply the limit, and the engine does not"),
+    ("averages", "the averages of the sources are averaged"),
+    ("moments", "a result always claims that its prices are from the same moment"),
+];

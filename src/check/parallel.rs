@@ -6,7 +6,8 @@
 
 mod round;
 
-use super::{Check, Checked, Plan};
+use super::plan::Plan;
+use super::{Check, Checked};
 use crate::lesson::{AnyLesson, Lesson};
 use crate::sim::search::Space;
 use crate::sim::search::tree::{Batch, Ending, Tree};

@@ -10,18 +10,17 @@
 //! the exercise's name picks one of them. The page and the grader therefore pick the same variant
 //! without storing anything.
 
+mod student_id;
 mod template;
 mod variants;
 
-use super::{Exercise, Section};
+pub use student_id::{ID_LENGTH_MAX, normalize_id};
+
+use super::Exercise;
+use super::exercises_txt::Section;
 use crate::link::Link;
 use variants::Variants;
 
-/// Maximum number of characters in a student ID.
-pub const ID_LENGTH_MAX: usize = 100;
-
-/// The characters that a student ID may have besides letters and digits.
-const ID_PUNCTUATION: &str = ".-_@+/'";
 /// The suffix that turns an exercise's id into that of its assignment, as in `stale-read.assigned`.
 const ASSIGNED: &str = "assigned";
 /// The task text that an assignment shows until a student ID is entered.
@@ -29,37 +28,6 @@ const ASSIGNED_TASK: &str =
     "Each student gets a variant of this exercise. Enter your student ID to see your task.";
 /// The prefix of the student ID within a variant's id, as in `stale-read.id.s1234567`.
 const STUDENT: &str = "id.";
-
-/// Returns the canonical form of a student ID: in lower case and without spaces. The error is a
-/// message for the user.
-///
-/// ```
-/// use patternscope::exercise::assignment::normalize_id;
-///
-/// assert_eq!(normalize_id(" Ada@Example.edu ").as_deref(), Ok("ada@example.edu"));
-/// assert!(normalize_id("").is_err());
-/// ```
-pub fn normalize_id(typed: &str) -> Result<String, String> {
-    let visible = typed.chars().filter(|c| !c.is_whitespace());
-    let id: String = visible.flat_map(char::to_lowercase).take(ID_LENGTH_MAX + 1).collect();
-    if id.is_empty() {
-        return Err("the student ID is empty".to_string());
-    }
-    if id.chars().count() > ID_LENGTH_MAX {
-        return Err(format!("the student ID is longer than {ID_LENGTH_MAX} characters"));
-    }
-    if let Some(other) = id.chars().find(|c| !c.is_alphanumeric() && !ID_PUNCTUATION.contains(*c)) {
-        return Err(format!(
-            "the student ID contains “{other}”, but only letters, digits and . - _ @ + / ' are \
-             allowed"
-        ));
-    }
-    if !id.contains(char::is_alphanumeric) {
-        return Err("the student ID has no letter or digit".to_string());
-    }
-    Ok(id)
-}
-
 /// Returns the name of the built-in exercise that `id` belongs to, without any variant.
 pub fn base_name(id: &str) -> &str {
     id.split_once('.').map_or(id, |(name, _)| name)

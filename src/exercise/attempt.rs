@@ -1,8 +1,9 @@
 //! Decides whether an attempt solves an exercise, and if not, why.
 
-use super::{Exercise, Spent};
+use super::{Exercise, Spent, Vocabulary, budget};
 use crate::lesson::metric::Metric;
 use crate::lesson::statement::Statements;
+use crate::link::Link;
 use crate::run::trace::{Trace, Verdict};
 use crate::sim::simulation::End;
 use std::borrow::Borrow;
@@ -47,6 +48,19 @@ impl Attempt {
         let unmet =
             exercise.conditions.iter().find(|it| !it.holds(trace.borrow(), self.spent.count));
         Attempt { missing: unmet.map(|condition| condition.reason.clone()), ..self }
+    }
+}
+
+impl Exercise {
+    /// Grades the attempt `link`, whose run is `trace`.
+    pub fn judge(&self, link: &Link, trace: &Trace, vocabulary: &Vocabulary<'_>) -> Attempt {
+        let spent =
+            self.spent(link, vocabulary).with_violation(budget::forbidden_repair(self, trace));
+        let complaint = trace.complaints.first().map(|it| format!("not understood: {it}"));
+        let outcome =
+            Outcome { metrics: &trace.metrics, verdicts: &trace.verdicts, end: trace.end };
+        attempt(self, spent, complaint, &outcome, trace.statements())
+            .check_conditions(self, || trace)
     }
 }
 

@@ -1,5 +1,8 @@
 //! The interface of a pattern: the [`Lesson`] trait, and the types with which a pattern declares
 //! its settings, story, pseudocode, cards and metrics.
+//!
+//! The types for settings are defined in [`crate::link::params`], those for commands in
+//! [`crate::link::intervention`], and those for cards in [`inspect`].
 
 mod about;
 pub mod algorithm;
@@ -12,6 +15,7 @@ mod interface;
 pub(crate) mod intervention;
 mod message_role;
 pub mod metric;
+mod number_format;
 pub mod outline;
 pub mod phrase;
 mod preset;

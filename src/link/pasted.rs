@@ -10,15 +10,41 @@
 //!
 //! The lab's own links pass through unchanged, because each repair is triggered only by text that
 //! the lab never writes.
+//!
+//! This file also lists the tracking parameters that sites append, such as `utm_source`.
 
-use super::html::repair_entities;
+use super::html_entities::repair_entities;
 use super::spelling::{
     is_invisible, is_opening_mark, is_symmetric_quote, is_trailing_mark, to_halfwidth,
 };
-use super::{decode, parts};
+use super::{decode, split};
 
 /// Maximum number of trailing punctuation marks to strip. Each one costs a scan of the whole link.
 const PUNCTUATION_MAX: usize = 8;
+
+/// Tracking parameters that sites append to posted links. The user did not type them, so they are
+/// ignored without a complaint.
+const TRACKING_PARAMS: &[&str] = &[
+    "fbclid",
+    "gclid",
+    "gbraid",
+    "wbraid",
+    "dclid",
+    "msclkid",
+    "yclid",
+    "twclid",
+    "ttclid",
+    "li_fat_id",
+    "igsh",
+    "igshid",
+    "mkt_tok",
+    "ref_src",
+    "ref_url",
+    "_ga",
+    "_gl",
+    "si",
+];
+const TRACKING_PREFIXES: &[&str] = &["utm_", "mc_", "_hs", "hsa_", "pk_", "mtm_", "ga_"];
 
 /// Returns the link in `text`, in the form `pattern?part&part`.
 pub(crate) fn extract_link(text: &str) -> String {
@@ -46,7 +72,7 @@ pub(crate) fn extract_link(text: &str) -> String {
     let is_wrapped = found.starts_with(|c: char| is_opening_mark(c) || is_symmetric_quote(c));
     // If the whole text is a bare link that ends with free text, keep its trailing punctuation,
     // because free text may end with any character.
-    let keeps_punctuation = !is_embedded && !is_wrapped && parts::ends_with_text(trimmed);
+    let keeps_punctuation = !is_embedded && !is_wrapped && split::ends_with_text(trimmed);
     restore_delimiters(if keeps_punctuation { trimmed } else { without_punctuation(trimmed) })
 }
 
@@ -345,4 +371,9 @@ const EQUALS: &[&str] = &["%3D", "%3d", "%253D", "%253d", "%EF%BC%9D"];
 /// Returns the offset and length of the earliest occurrence of any of `needles` in `text`.
 fn find_earliest(text: &str, needles: &[&str]) -> Option<(usize, usize)> {
     needles.iter().filter_map(|needle| Some((text.find(needle)?, needle.len()))).min()
+}
+
+pub(super) fn is_tracking_param(name: &str) -> bool {
+    let has_prefix = |prefix: &&str| name.starts_with(*prefix);
+    TRACKING_PARAMS.contains(&name) || TRACKING_PREFIXES.iter().any(has_prefix)
 }

@@ -5,8 +5,7 @@ use super::trace::{Ending, Message, RecordKind, Trace};
 use crate::lesson::inspect::Card;
 use crate::sim::lines::Lines;
 use crate::sim::sorted::SortedSet;
-use crate::sim::time::{NodeId, Span, Time};
-use crate::sim::vector::row;
+use crate::sim::time::{NodeId, Span};
 use std::cell::OnceCell;
 use std::ops::Range;
 
@@ -24,10 +23,10 @@ pub(crate) struct MessageBlock {
 
 /// The memoized values of one trace.
 pub(crate) struct Cache {
-    vector_clock_nodes: Vec<NodeId>,
-    clock_entry_nodes: OnceCell<Vec<NodeId>>,
+    pub(super) vector_clock_nodes: Vec<NodeId>,
+    pub(super) clock_entry_nodes: OnceCell<Vec<NodeId>>,
     first_and_last_cards: OnceCell<[Vec<Card>; 2]>,
-    chart_maxima: OnceCell<Vec<f64>>,
+    pub(super) chart_maxima: OnceCell<Vec<f64>>,
     longest_badges: OnceCell<Vec<String>>,
     faults_and_violations: OnceCell<Vec<u32>>,
     /// Each distinct set of pseudocode lines that some event reached, with the first such event.
@@ -55,35 +54,6 @@ impl Cache {
 }
 
 impl Trace {
-    /// Whether `node` keeps a vector clock.
-    pub fn keeps_clock(&self, node: NodeId) -> bool {
-        self.cache.vector_clock_nodes.contains(&node)
-    }
-
-    /// Returns the nodes that have an entry in this run's vector clocks, in order of ids. Empty if
-    /// the pattern has no clocks.
-    pub fn clock_nodes(&self) -> &[NodeId] {
-        self.cache.clock_entry_nodes.get_or_init(|| {
-            let mut all: SortedSet<NodeId> =
-                self.cache.vector_clock_nodes.iter().copied().collect();
-            let clocks = self.records.iter().filter_map(|record| record.clock.as_ref());
-            all.extend(clocks.flat_map(|clock| clock.entries()).map(|(node, _)| node));
-            all.into_iter().collect()
-        })
-    }
-
-    /// Returns the vector clock after event `at`, in the order of [`Trace::clock_nodes`], with 0
-    /// for missing entries. Returns `None` if the event has no clock.
-    pub fn clock_entries(&self, at: u32) -> Option<Vec<u64>> {
-        let clock = self.record(at).clock.as_ref()?;
-        Some(self.clock_nodes().iter().map(|node| clock.get(*node)).collect())
-    }
-
-    /// Formats the vector clock after event `at`: `[2, 0, 1]`.
-    pub fn clock_text(&self, at: u32) -> Option<String> {
-        Some(row(self.clock_entries(at)?))
-    }
-
     /// Returns each node's longest badge in this run, in node id order. A badge is the short text
     /// that sums up a node's state.
     pub fn longest_badges(&self) -> &[String] {
@@ -161,23 +131,5 @@ impl Trace {
     pub fn first_and_last_cards(&self) -> &[Vec<Card>; 2] {
         let cards = |at: u32| self.stage.glances(at);
         self.cache.first_and_last_cards.get_or_init(|| [cards(0), cards(self.last())])
-    }
-
-    /// Returns the largest sampled value of any line of the chart with index `chart`, over the
-    /// whole run. The result is at least 0.
-    pub fn chart_max(&self, chart: usize) -> f64 {
-        const COLUMNS: u64 = 256;
-        let maxima = self.cache.chart_maxima.get_or_init(|| {
-            let end = self.record(self.last()).time.0;
-            let times = (0..COLUMNS).map(|k| end / COLUMNS * k).chain([end]);
-            let grid: Vec<Time> = times.map(Time).collect();
-            let greatest = |chart: usize| {
-                let curves = self.curves(chart, &grid);
-                let dots = curves.iter().flat_map(|curve| &curve.dots);
-                dots.filter_map(|dot| dot.value).fold(0.0, f64::max)
-            };
-            (0..self.charts.len()).map(greatest).collect()
-        });
-        maxima.get(chart).copied().unwrap_or(0.0)
     }
 }

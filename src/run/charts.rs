@@ -138,6 +138,24 @@ impl Trace {
         let (from, to) = it.axis;
         (from.is_finite() && to.is_finite() && from < to).then_some(it)
     }
+
+    /// Returns the largest sampled value of any line of the chart with index `chart`, over the
+    /// whole run. The result is at least 0.
+    pub fn chart_max(&self, chart: usize) -> f64 {
+        const COLUMNS: u64 = 256;
+        let maxima = self.cache.chart_maxima.get_or_init(|| {
+            let end = self.record(self.last()).time.0;
+            let times = (0..COLUMNS).map(|k| end / COLUMNS * k).chain([end]);
+            let grid: Vec<Time> = times.map(Time).collect();
+            let greatest = |chart: usize| {
+                let curves = self.curves(chart, &grid);
+                let dots = curves.iter().flat_map(|curve| &curve.dots);
+                dots.filter_map(|dot| dot.value).fold(0.0, f64::max)
+            };
+            (0..self.charts.len()).map(greatest).collect()
+        });
+        maxima.get(chart).copied().unwrap_or(0.0)
+    }
 }
 
 #[cfg(test)]

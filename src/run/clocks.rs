@@ -3,6 +3,8 @@
 //! The history is a sequence of intervals, each with a constant rate. For example, a clock first
 //! runs at the true rate. It is then set 2 s ahead and made to run 50% too fast. Its history has
 //! two intervals: one at a rate of 100%, and one at 150% that begins with the jump of 2 s.
+//!
+//! Vector clocks are in `vector_clocks.rs`.
 
 use crate::sim::time::{Clock, NodeId, TRUE_RATE_PPM, Time};
 

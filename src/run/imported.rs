@@ -5,8 +5,8 @@
 
 use super::cache::Cache;
 use super::clocks::ClockHistory;
+use super::countdowns::CountdownHistory;
 use super::lane_labels::abbreviations;
-use super::timers::CountdownHistory;
 use super::trace::{Actor, Message, Record, Stage, Stretch, Trace};
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::{Chart, Distribution, Walk};

@@ -6,6 +6,7 @@ mod cache;
 mod causality;
 mod charts;
 pub mod clocks;
+mod countdowns;
 pub mod cut;
 pub mod digest;
 pub mod imported;
@@ -17,16 +18,17 @@ pub mod limits;
 pub(crate) mod recorder;
 #[cfg(test)]
 pub(crate) mod replay_tests;
+mod stage;
 pub mod statistics;
-mod timers;
 pub mod trace;
+mod vector_clocks;
 pub(crate) mod verdict;
 
+pub use countdowns::Countdown;
 pub use cut::{Cut, CutVerdict};
 pub(crate) use incremental::yield_now;
 pub use incremental::{IncrementalRun, in_slices};
 #[cfg(test)]
 pub use recorder::watch;
 pub use statistics::Summary;
-pub use timers::Countdown;
 pub use trace::Trace;

@@ -3,16 +3,15 @@
 
 use super::cache::Cache;
 use super::clocks::ClockHistory;
+use super::countdowns::CountdownHistory;
 use super::imported::ImportedData;
 pub use super::intervals::Bar;
-use super::timers::CountdownHistory;
+pub use super::stage::Stage;
 pub use super::verdict::{PropertyStatus, Verdict};
-use crate::draw::{Item, Room, Scene};
-use crate::lesson::Direction;
 pub use crate::lesson::MessageRole;
 use crate::lesson::algorithm::Algorithm;
-use crate::lesson::chart::{Chart, Distribution, Walk};
-use crate::lesson::inspect::{Card, Lasting, Symbol, Tone};
+use crate::lesson::chart::Chart;
+use crate::lesson::inspect::{Symbol, Tone};
 use crate::lesson::metric::{Costs, Metric};
 use crate::lesson::outline::Outline;
 use crate::lesson::statement::Statements;
@@ -22,10 +21,8 @@ use crate::link::complaint::Complaint;
 use crate::sim::fault::MessageName;
 use crate::sim::lines::Lines;
 use crate::sim::simulation::{End, Loss};
-use crate::sim::sorted::SortedSet;
-use crate::sim::time::{LocalTime, NodeId, Span, Time};
+use crate::sim::time::{NodeId, Time};
 use crate::sim::vector::VectorClock;
-use crate::sim::world::Status;
 use serde::{Deserialize, Serialize};
 
 #[doc(hidden)]
@@ -248,56 +245,6 @@ pub enum Relation {
     After,
     /// Neither happened before the other.
     Concurrent,
-}
-
-/// Queries that need the typed state of a run, behind a type-erased interface.
-pub trait Stage {
-    /// Returns every node's card after event `at`, in order of ids.
-    fn cards(&self, at: u32) -> Vec<Card>;
-    /// Like `cards`, but the cards may lack their rows. This is faster, and enough for the page's
-    /// main view, which does not show the rows.
-    fn glances(&self, at: u32) -> Vec<Card>;
-    /// Returns the card of `node` after event `at`.
-    fn card(&self, at: u32, node: NodeId) -> Card;
-    /// Returns the ongoing states of `node` after event `at`, such as holding a lease.
-    fn lasting(&self, at: u32, node: NodeId) -> Vec<Lasting>;
-    /// Returns the largest number that `node` accepts with the command `verb` after event `at`, if
-    /// its state sets a limit.
-    fn largest_number(&self, _at: u32, _node: NodeId, _verb: &str) -> Option<i64> {
-        None
-    }
-    /// Returns every node's status after event `at`.
-    fn statuses(&self, at: u32) -> Vec<Status>;
-    /// Returns every node's local time at event `at`.
-    fn clocks(&self, at: u32) -> Vec<LocalTime>;
-    /// Returns every node's fsync latency after event `at`, or `None` where it is not overridden.
-    fn disks(&self, at: u32) -> Vec<Option<Span>>;
-    /// Returns the directed links that are cut after event `at`.
-    fn cuts(&self, at: u32) -> SortedSet<(NodeId, NodeId)>;
-    /// Returns the groups of nodes that are outlined after event `at`.
-    fn outlines(&self, at: u32) -> Vec<Outline>;
-    /// Returns a hash of the whole cluster's state after event `at`, for replay tests.
-    fn digest(&self, at: u32) -> u64;
-    /// Returns the value of every line of `chart` at time `now`, in the state after event `at`.
-    fn values(&self, chart: &Chart, at: u32, now: Time) -> Vec<Option<f64>>;
-    /// Returns the distribution from which a chart's line gets its value at time `now`, in the
-    /// state after event `at`. `line` holds the chart's name and the line's index.
-    fn distribution(&self, line: (&str, usize), at: u32, now: Time) -> Option<Distribution>;
-    /// Returns the operator tree, such as a query plan, after event `at`.
-    fn tree(&self, at: u32) -> Tree;
-    /// Returns the details of the operator with index `operator` in the tree after event `at`.
-    fn operator(&self, at: u32, operator: usize) -> Detail;
-    /// Returns a cursor that replays the run forward from event `at`.
-    fn walk(&self, at: u32) -> Box<dyn Walk + '_>;
-    /// Draws the pattern's scene after event `at` of `trace`, which must be the trace that owns
-    /// this `Stage`.
-    fn scene(&self, _trace: &Trace, _at: u32, _room: Room, _with: &Direction) -> Option<Scene> {
-        None
-    }
-    /// Draws the pattern's [poster](crate::lesson::Lesson::poster) after event `at` of `trace`.
-    fn poster(&self, _trace: &Trace, _at: u32) -> Vec<Item> {
-        Vec::new()
-    }
 }
 
 /// A finished run.

@@ -1,4 +1,6 @@
 //! The network model: message delay, loss and duplication, and disk latency.
+//!
+//! `simulation/delivery.rs` applies this model to each message.
 
 use super::random::{below, unit};
 use super::time::Span;

@@ -6,12 +6,12 @@
 //! - `Checker` is untimed. Messages arrive in any order, and timers fire at any moment.
 //! - `TimedChecker` counts time in ticks. Messages arrive and timers fire when they are due.
 
+mod describe;
 pub(super) mod in_flight;
-mod index;
+mod interning;
 mod memoize;
-mod moves;
-mod parts;
 pub(super) mod reduction;
+mod state;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod tree;
 #[cfg(not(target_arch = "wasm32"))]
@@ -19,19 +19,19 @@ mod wide_hash;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod worker;
 
-pub(crate) use index::FastHasher;
-pub use index::hash;
+pub(crate) use interning::FastHasher;
+pub use interning::hash;
 pub(super) use memoize::compute_successors;
 pub use memoize::{Local, Memoized};
-pub use parts::{SearchState, State};
+pub use state::{SearchState, State};
 
 use super::protocol::{Property, Protocol, Scope, When};
 use super::sorted::SortedMap;
 use super::time::{NodeId, Time};
 use super::world::Event;
-use index::{Index, hash_key, keys_equal};
-use parts::Parts;
+use interning::{Index, hash_key, keys_equal};
 use reduction::Reduction;
+use state::Parts;
 use std::cell::LazyCell;
 use std::hash::Hash;
 

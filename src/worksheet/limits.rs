@@ -1,12 +1,10 @@
-//! Defines the size limits of a worksheet, and the checks that a worksheet must pass before
-//! students get it.
+//! Defines the size limits of a worksheet, and the errors for exceeding them. `validation.rs`
+//! checks a worksheet against them.
 
-use super::fields::{clean, excerpt, link_text};
-use super::{Item, Kind, Worksheet};
-use crate::exercise::{Exercise, named};
-use crate::lesson::Catalog;
-use crate::link::{Link, TOO_LONG, length};
-use std::fmt;
+pub use super::validation::Problem;
+
+use super::fields::clean;
+use crate::link::length;
 
 /// Maximum number of items.
 pub const ITEMS_MAX: usize = 40;
@@ -30,33 +28,6 @@ pub const FILE_MAX: usize = 512 * 1_024;
 /// on links, because percent-encoding can triple a link's size.
 pub(super) const PASTED_MAX: usize = 4 * HAND_IN_MAX;
 
-const MISSING: &str = "is missing";
-
-/// A reason why a worksheet cannot be handed out, or why a hand-in cannot be made.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Problem {
-    /// The index of the item, or `None` if the problem concerns the whole worksheet or hand-in.
-    pub item: Option<usize>,
-    /// A sentence without a final period.
-    pub why: String,
-}
-
-impl Problem {
-    /// Whether the problem is that a required text is still empty.
-    pub fn is_omission(&self) -> bool {
-        self.why.ends_with(MISSING)
-    }
-}
-
-impl fmt::Display for Problem {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.item {
-            Some(at) => write!(f, "item {}: {}", at + 1, self.why),
-            None => f.write_str(&self.why),
-        }
-    }
-}
-
 /// Returns an error if `bytes` is over the size limit for worksheet files. Callers can check this
 /// before they read the file.
 pub fn check_file_size(bytes: usize) -> Result<(), String> {
@@ -76,98 +47,4 @@ pub(super) fn too_long(what: &str, text: &str, max: usize) -> Option<String> {
 pub(super) fn too_large(what: &str, link: &str, max: usize) -> Option<String> {
     let (size, max) = (length(link).div_ceil(1_024), max / 1_024);
     (size > max).then(|| format!("{what} would have {size} KB, and the limit is {max} KB"))
-}
-
-fn missing(what: &str, text: &str) -> Option<String> {
-    clean(text).is_empty().then(|| format!("{what} {MISSING}"))
-}
-
-impl Worksheet {
-    /// Returns everything that is missing or over a limit. This does not check that the patterns
-    /// and exercises exist.
-    pub fn problems(&self) -> Vec<Problem> {
-        let count = self.items.len();
-        let whole = [
-            missing("the title", &self.title),
-            too_long("the title", &self.title, TITLE_MAX),
-            too_long("the introduction", &self.intro, TEXT_MAX),
-            too_long("the label of the ID field", &self.id_label, TITLE_MAX),
-            (count == 0).then(|| "the worksheet has no items".to_string()),
-            (count > ITEMS_MAX).then(|| format!("a worksheet can have {ITEMS_MAX} items")),
-        ];
-        let mut all: Vec<Problem> =
-            whole.into_iter().flatten().map(|why| Problem { item: None, why }).collect();
-        for (at, item) in self.items.iter().enumerate() {
-            all.extend(item.problems().into_iter().map(|why| Problem { item: Some(at), why }));
-        }
-        if all.is_empty() {
-            let why = too_large("the students' link", &self.to_link(), LINK_MAX);
-            all.extend(why.map(|why| Problem { item: None, why }));
-        }
-        all
-    }
-}
-
-impl Item {
-    fn problems(&self) -> Vec<String> {
-        let (heading, max) = match self.link() {
-            Some(_) => ("the title", TITLE_MAX),
-            None => ("the question", TEXT_MAX),
-        };
-        let mut all = vec![
-            missing(heading, &self.title),
-            too_long(heading, &self.title, max),
-            too_long("the text of the instructions", &self.text, TEXT_MAX),
-            (self.points > POINTS_MAX).then(|| format!("an item can have {POINTS_MAX} points")),
-            self.link().and_then(|link| self.link_problem(link)),
-        ];
-        match &self.kind {
-            Kind::Choice { options, .. } => all.extend(option_problems(options)),
-            Kind::Text { key } => all.push(too_long("the model answer", key, TEXT_MAX)),
-            _ => {}
-        }
-        all.into_iter().flatten().collect()
-    }
-
-    pub(super) fn link_problem(&self, link: &Link) -> Option<String> {
-        if link.param(TOO_LONG).is_some() {
-            return Some("the link is too long".to_string());
-        }
-        missing("the link", &link_text(link)).or_else(|| match &self.kind {
-            Kind::Exercise(_) if link.exercise.is_none() => {
-                let why = Exercise::from_link(link).wrong.into_iter().next();
-                why.map(|why| format!("the exercise cannot be graded: {why}"))
-            }
-            _ => None,
-        })
-    }
-
-    /// Returns an error if the item's pattern or built-in exercise does not exist. This does not
-    /// load the pattern's engine, so `catalog` must [list the exercises of all
-    /// patterns](crate::patterns::catalog_with_exercises).
-    pub fn unknown_target(&self, catalog: &Catalog) -> Option<String> {
-        let link = catalog.resolve_alias(self.link()?.clone());
-        let Some(listed) = catalog.listed().iter().find(|it| it.about.name == link.pattern) else {
-            return Some(format!("there is no pattern {}", excerpt(&link.pattern)));
-        };
-        let id = link.exercise.as_deref()?;
-        let is_known = named(listed.about.name, listed.exercises, id).is_some();
-        (!is_known).then(|| format!("{} has no exercise {}", listed.about.title, excerpt(id)))
-    }
-}
-
-fn option_problems(options: &[String]) -> Vec<Option<String>> {
-    let has_valid_count = (2..=OPTIONS_MAX).contains(&options.len());
-    let mut all =
-        vec![(!has_valid_count).then(|| format!("a question needs 2 to {OPTIONS_MAX} options"))];
-    for (at, option) in options.iter().enumerate() {
-        let name = format!("option {}", at + 1);
-        let repeated = || {
-            let first = options[..at].iter().position(|other| clean(other) == clean(option))?;
-            Some(format!("{name} is the same as option {}", first + 1))
-        };
-        let problem = missing(&name, option).or_else(|| too_long(&name, option, OPTION_MAX));
-        all.push(problem.or_else(repeated));
-    }
-    all
 }

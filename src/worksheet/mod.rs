@@ -29,8 +29,9 @@ mod fields;
 mod file;
 mod item;
 pub mod limits;
-mod query;
+mod link_format;
 mod submission;
+mod validation;
 
 use crate::run::digest::{CHAIN_START, chain};
 
@@ -60,17 +61,17 @@ pub struct Worksheet {
 impl Worksheet {
     /// Parses a worksheet's link, or a text that contains it, and checks it against the [`limits`].
     pub fn from_link(text: &str) -> Result<Worksheet, String> {
-        query::read_worksheet(text)?.checked()
+        link_format::read_worksheet(text)?.checked()
     }
 
     /// Returns the students' link, `/worksheet?v=1&…`, which never contains an answer key.
     pub fn to_link(&self) -> String {
-        query::write_worksheet(&self.without_keys())
+        link_format::write_worksheet(&self.without_keys())
     }
 
     /// Whether `text` contains the start of a worksheet's link.
     pub fn is_link(text: &str) -> bool {
-        query::starts_with_field(text, query::WORKSHEET)
+        link_format::starts_with_field(text, link_format::WORKSHEET)
     }
 
     /// Parses a worksheet's file, and checks it against the [`limits`].

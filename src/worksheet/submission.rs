@@ -8,7 +8,7 @@ use super::fields::{Field, clean, excerpt, link_text};
 use super::limits::{
     HAND_IN_MAX, ITEMS_MAX, OPTIONS_MAX, TEXT_MAX, TITLE_MAX, too_large, too_long,
 };
-use super::query::{self, HAND_IN, Query};
+use super::link_format::{self, HAND_IN, Query};
 use super::{Problem, Worksheet};
 use crate::exercise::assignment::normalize_id;
 use crate::link::Link;
@@ -88,12 +88,12 @@ impl Submission {
 
     /// Whether `text` contains the start of a worksheet's hand-in.
     pub fn is_link(text: &str) -> bool {
-        query::starts_with_field(text, HAND_IN)
+        link_format::starts_with_field(text, HAND_IN)
     }
 
     /// Parses a hand-in, or a text that contains one, and checks it against the limits.
     pub fn from_link(text: &str) -> Result<Submission, String> {
-        query::check_size(text, "hand-in")?;
+        link_format::check_size(text, "hand-in")?;
         let submission = Submission::from_draft(text)?;
         match submission.problems().first() {
             Some(problem) => Err(problem.to_string()),
@@ -104,7 +104,7 @@ impl Submission {
     /// Parses a hand-in without checking it against the limits, so the student ID may be missing
     /// and answers may be too long.
     pub fn from_draft(text: &str) -> Result<Submission, String> {
-        let Query { fields, end } = query::read(text, HAND_IN, "hand-in")?;
+        let Query { fields, end } = link_format::read(text, HAND_IN, "hand-in")?;
         let mut submission = Submission::default();
         for (name, value) in &fields {
             match name.as_str() {
@@ -128,7 +128,7 @@ impl Submission {
         let about = [("sheet", &self.worksheet), ("id", &self.student), ("name", &self.name)];
         let about = about.into_iter().map(|(name, text)| (name, clean(text)));
         let fields: Vec<Field> = about.chain(self.answers.iter().map(Answer::field)).collect();
-        query::write(HAND_IN, &fields, &self.end())
+        link_format::write(HAND_IN, &fields, &self.end())
     }
 
     /// Returns the value of the link's `end` field: the number of answers, padded to two digits.

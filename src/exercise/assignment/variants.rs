@@ -15,7 +15,8 @@
 //! An `assign` line can replace the exercise's `run`, `task`, `hint`, `solved` or `need` line.
 
 use super::template::Scope;
-use crate::exercise::{Exercise, Section};
+use crate::exercise::Exercise;
+use crate::exercise::exercises_txt::Section;
 
 /// The variants that one section of an `exercises.txt` declares.
 pub(super) struct Variants<'d> {

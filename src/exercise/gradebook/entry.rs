@@ -1,17 +1,17 @@
 //! Grades one entry (row) of the lecturer's list of what students handed in.
 //!
 //! An entry can contain two kinds of link. One kind solves a single exercise, and the other holds
-//! the answers to a whole worksheet.
+//! the answers to a whole worksheet. This file matches each link to its item, and `points.rs`
+//! awards the points.
 
-use super::owners::Ownership;
+use super::id_owners::Ownership;
 use super::{Grade, Grader, Ids, Status};
 use crate::exercise::assignment::normalize_id;
 use crate::exercise::hand_in::identity::Identity;
 use crate::exercise::hand_in::{HandIn, Judge, Judgment, claimed_id};
 use crate::lesson::Catalog;
-use crate::lesson::text::capitalize;
 use crate::link::Link;
-use crate::worksheet::{self, Answer, Item, Kind, Submission};
+use crate::worksheet::{self, Answer, Item, Submission};
 
 /// A worksheet item that can earn points: an exercise or a question.
 pub(super) struct Task {
@@ -191,68 +191,6 @@ impl Grader {
         }
         entry.claim = Some(claim);
         Ok(())
-    }
-}
-
-impl Task {
-    /// Returns the grade of a student who has not answered.
-    pub(super) fn missing_grade(&self) -> Grade {
-        Grade::new(Status::Missing, &self.item, 0, "Nothing was handed in.")
-    }
-
-    /// Removes the points from `grade`. The answer and the link stay, so that the lecturer can
-    /// check them and overrule the decision.
-    fn refuse(&self, grade: Grade, line: u32, why: &str) -> Grade {
-        let Grade { answer, link, .. } = grade;
-        Grade { answer, link, ..Grade::new(Status::Wrong, &self.item, line, why) }
-    }
-
-    /// Grades a solution to an exercise.
-    fn grade_solution(
-        &mut self,
-        catalog: &Catalog,
-        hand_in: &HandIn,
-        links: Vec<Link>,
-        student: Option<&str>,
-    ) -> (Grade, Option<Judgment>) {
-        let Some(judge) = &mut self.judge else { return (self.missing_grade(), None) };
-        let judgment = judge.grade(catalog, hand_in, links, student);
-        let row = &judgment.row;
-        let (status, verdict) = match row.interventions.filter(|_| row.solved) {
-            Some(1) => (Status::Right, "Solved with 1 intervention.".to_string()),
-            Some(count) => (Status::Right, format!("Solved with {count} interventions.")),
-            None => (
-                Status::Wrong,
-                format!("Not solved. {}.", capitalize(row.reason.trim_end_matches('.'))),
-            ),
-        };
-        let reason = match judgment.altered.parts() {
-            Some(parts) => format!(
-                "The hand-in altered the exercise's {parts}, so it was judged by the original. \
-                 {verdict}"
-            ),
-            None => verdict,
-        };
-        let grade = Grade::new(status, &self.item, hand_in.line, &reason);
-        (Grade { link: row.link.clone(), ..grade }, Some(judgment))
-    }
-
-    /// Grades the answer to a question.
-    fn grade_answer(&self, answer: &Answer, line: u32) -> Grade {
-        const BY_HAND: (Status, &str) = (Status::Manual, "This answer is graded by hand.");
-        let (text, (status, reason)) = match (&self.item.kind, answer) {
-            (Kind::Choice { options, key }, Answer::Choice(at)) if *at < options.len() => {
-                let result = match key {
-                    None => BY_HAND,
-                    Some(key) if key == at => (Status::Right, "The chosen answer is right."),
-                    Some(_) => (Status::Wrong, "The chosen answer is wrong."),
-                };
-                (&options[*at], result)
-            }
-            (Kind::Text { .. }, Answer::Text(text)) if !answer.is_blank() => (text, BY_HAND),
-            _ => return self.missing_grade(),
-        };
-        Grade { answer: text.clone(), ..Grade::new(status, &self.item, line, reason) }
     }
 }
 

@@ -1,18 +1,14 @@
 //! Flags the hand-ins (students' submissions) that the lecturer should look at.
 //!
 //! A hand-in is flagged if it alters its exercise, uses another student's ID, or is likely a copy.
-//! Flagging does not change any points. Those are awarded earlier, in the `entry` module.
+//! Flagging does not change any points. Those are awarded earlier, in `points.rs`. Copies are
+//! found in `copied_solutions.rs` and `copied_texts.rs`.
 
-use super::copies::{self, Evidence};
-use super::entry::Entry;
-use super::owners::Ownership;
-use super::{Grader, Status};
+use super::Grader;
+use super::id_owners::Ownership;
 use crate::exercise::hand_in::identity::comparable_id;
 use crate::sim::sorted::SortedMap;
 use crate::worksheet::Kind;
-
-/// Minimum length of a free-text answer, in words, at which an identical answer is flagged.
-const WORDS_MIN: usize = 12;
 
 impl Grader {
     /// Flags hand-ins that altered their exercise, or that were made for another student's ID.
@@ -81,48 +77,6 @@ impl Grader {
             self.entries[at].flags.push(flag);
             self.entries[at].copy_of.get_or_insert(self.list.hand_ins[source].line);
         }
-    }
-
-    /// Finds similar solutions to `task`. For each, returns the index of the flagged entry, the
-    /// index of the entry that it resembles, and the start of the flag's sentence.
-    fn similar_solutions(&self, task: usize) -> Vec<(usize, usize, &'static str)> {
-        let (mut entry_indexes, mut hand_ins) = (Vec::new(), Vec::new());
-        for (at, entry) in self.entries.iter().enumerate() {
-            let attempts = entry.attempts.iter().filter(|it| it.task == task);
-            for solution in attempts.filter_map(|it| it.judgment.as_ref()?.solution.as_deref()) {
-                entry_indexes.push(at);
-                hand_ins.push((entry.student, solution));
-            }
-        }
-        let flag = |(at, found): (&usize, Option<(usize, Evidence)>)| {
-            let (source, evidence) = found?;
-            let start = match evidence {
-                Evidence::Shared => "The solution shares unusually many details with",
-                Evidence::Nudged => "Apart from a tiny change of time, the solution is",
-            };
-            Some((*at, entry_indexes[source], start))
-        };
-        entry_indexes.iter().zip(copies::find(&hand_ins)).filter_map(flag).collect()
-    }
-
-    /// Like `similar_solutions`, for texts that differ only in case, spacing and punctuation.
-    fn equal_texts(&self, task: usize) -> Vec<(usize, usize, &'static str)> {
-        let (mut firsts, mut found) = (SortedMap::new(), Vec::new());
-        for (at, Entry { student, attempts, .. }) in self.entries.iter().enumerate() {
-            // Skip refused hand-ins. They are flagged already, and comparing them could make their
-            // original look like the copy.
-            let counted = attempts.iter().filter(|it| it.grade.status != Status::Wrong);
-            for attempt in counted.filter(|it| it.task == task) {
-                let text = attempt.grade.answer.to_lowercase();
-                let words = text.split(|c: char| !c.is_alphanumeric()).filter(|it| !it.is_empty());
-                let words: Vec<&str> = words.collect();
-                let first = *firsts.entry(words.join(" ")).or_insert(at);
-                if words.len() >= WORDS_MIN && self.entries[first].student != *student {
-                    found.push((at, first, "The answer is word for word"));
-                }
-            }
-        }
-        found
     }
 
     /// Prefixes `sentence` with the item number of `task`, unless a single exercise is being

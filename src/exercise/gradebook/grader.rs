@@ -2,7 +2,7 @@
 //! steps, so that the page stays responsive.
 
 use super::entry::{Entry, Task, claimed_student_id};
-use super::owners::Owners;
+use super::id_owners::Owners;
 use super::{BYTES_MAX, Plan};
 use crate::exercise::assignment::{base_name, is_assignment, normalize_id, practice_reason};
 use crate::exercise::hand_in::identity::is_same_id;

@@ -1,18 +1,56 @@
-//! Builds the gradebook, which has one row per student. If a student has submitted several times,
-//! `Repeats` decides which submission (hand-in) counts.
+//! Defines `Student`, one row of the gradebook, and builds those rows from the graded submissions
+//! (hand-ins).
 
 use super::entry::Attempt;
-use super::{Grade, Gradebook, Grader, Repeats, Status, Student};
+use super::{Grade, Gradebook, Grader, Repeats, Status};
 
-impl Repeats {
-    /// Returns the hand-in that counts under this rule. `all` must be in the order of the list of
-    /// hand-ins.
-    fn pick<T>(self, mut all: impl Iterator<Item = T>, points: impl Fn(&T) -> f64) -> Option<T> {
-        match self {
-            Repeats::Best => all.max_by(|one, other| points(one).total_cmp(&points(other))),
-            Repeats::First => all.next(),
-            Repeats::Last => all.last(),
-        }
+/// The grades of one student.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Student {
+    /// The line of the student's first entry in the list of hand-ins, from 1.
+    pub line: u32,
+    /// The name. May be empty.
+    pub name: String,
+    /// The student ID. May be empty.
+    pub id: String,
+    /// One cell for each of [`Gradebook::headings`].
+    pub cells: Vec<String>,
+    /// One grade for each of [`Gradebook::items`].
+    pub grades: Vec<Grade>,
+    /// Sentences about the student's hand-ins as a whole.
+    pub remarks: Vec<String>,
+    /// Sentences about signs of copying or forgery. They are hints, not proof.
+    pub flags: Vec<String>,
+}
+
+impl Student {
+    /// Returns the sum of the points so far.
+    pub fn total(&self) -> f64 {
+        self.grades.iter().filter_map(|grade| grade.points).fold(0.0, |sum, points| sum + points)
+    }
+
+    /// Returns the number of answers that still need points from the lecturer.
+    pub fn ungraded(&self) -> usize {
+        self.grades.iter().filter(|grade| grade.points.is_none()).count()
+    }
+
+    /// Whether the student has an answer to any item, or points from the lecturer.
+    pub fn has_work(&self) -> bool {
+        self.grades.iter().any(|it| it.status != Status::Missing || it.overruled.is_some())
+    }
+
+    /// Returns a label for the student: the name, or else the ID, or else the line number.
+    pub fn label(&self) -> String {
+        let known = [&self.name, &self.id].into_iter().find(|text| !text.is_empty());
+        known.cloned().unwrap_or_else(|| format!("Line {}", self.line))
+    }
+
+    /// Returns a name for this student's files that is safe on every system, and unique in the
+    /// class.
+    pub fn file_stem(&self) -> String {
+        let text = if self.id.is_empty() { &self.name } else { &self.id };
+        let safe = |c: char| if c.is_alphanumeric() || "@_".contains(c) { c } else { '-' };
+        format!("{}-{}", self.line, text.chars().take(60).map(safe).collect::<String>())
     }
 }
 

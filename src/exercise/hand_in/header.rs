@@ -1,5 +1,5 @@
 //! Recognizes the header row in a CSV list of student submissions (hand-ins). Also finds the list's
-//! delimiter, and the columns that hold student names and IDs.
+//! delimiter, and the headings that suggest student names and IDs.
 //!
 //! A hand-in is a link, but a row without a link need not be a header: the student may have
 //! submitted nothing. If that row were taken for a header, the student would be missing from the

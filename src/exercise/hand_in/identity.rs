@@ -3,15 +3,11 @@
 //!
 //! The list is authoritative. A link can contain a student ID too, but that is only a claim,
 //! because a student can enter any ID. Claims have two uses. Comparing them with the cells reveals
-//! which column of the list holds the IDs. And if a row does not name its student, the claim is
-//! used instead.
+//! which column of the list holds the IDs (`id_column.rs`). And if a row does not name its student,
+//! the claim is used instead.
 
-use super::header::id_rank;
 use super::list::{Column, HandIn, List};
 use crate::exercise::assignment::normalize_id;
-
-/// Number of entries that are examined to choose the column of IDs.
-const SAMPLE: usize = 200;
 
 /// A function that returns the normalized student ID that a link claims, if any.
 pub(crate) type ClaimFn<'c> = &'c dyn Fn(&str) -> Option<String>;
@@ -39,40 +35,6 @@ pub(crate) fn comparable_id(id: &str) -> &str {
 }
 
 impl List {
-    /// Returns the index of the column of student IDs. Each cell is compared with the ID that the
-    /// link in its row claims, and the column with the most matches wins. Ties are broken by the
-    /// heading (`id_rank`).
-    pub(crate) fn id_column(&self, claim: ClaimFn<'_>) -> Option<usize> {
-        let sample = || self.hand_ins.iter().filter(|it| !it.cells.is_empty()).take(SAMPLE);
-        let claims: Vec<Option<String>> = sample().map(|it| it.claim(claim)).collect();
-        let score = |at: usize| {
-            let cells = || sample().map(|it| it.cells.get(at).map_or("", String::as_str));
-            let agrees = |(cell, claim): &(&str, &Option<String>)| {
-                let both = normalize_id(cell).ok().zip(claim.as_ref());
-                both.is_some_and(|(id, claim)| is_same_id(&id, claim))
-            };
-            // A heading counts only if its column has content. An email column (rank 3) must
-            // contain an `@`, because anonymous forms fill it with a placeholder.
-            let is_filled =
-                |rank: &u8| cells().any(|it| it.contains('@') || *rank != 3 && !it.is_empty());
-            let rank = id_rank(&self.columns[at].heading).filter(is_filled);
-            (cells().zip(&claims).filter(agrees).count(), rank)
-        };
-        let columns = (0..self.columns.len()).filter(|at| self.columns[*at].is_about_student());
-        // Reversed so that the first column wins a tie, because `max_by_key` returns the last
-        // maximum.
-        let best = columns.rev().map(|at| (at, score(at))).max_by_key(|(_, score)| *score);
-        best.filter(|(_, score)| *score != (0, None)).map(|(at, _)| at)
-    }
-
-    /// Gives each entry the ID in `column`.
-    pub(crate) fn take_ids(&mut self, column: Option<usize>) {
-        for hand_in in &mut self.hand_ins {
-            let cell = column.and_then(|at| hand_in.cells.get(at));
-            hand_in.id = cell.filter(|text| !text.is_empty()).cloned();
-        }
-    }
-
     /// Treats the whole list as the work of one student. Text without a link is dropped.
     pub(crate) fn assign_to(&mut self, id: &str) {
         let entry = |line, links| HandIn {

@@ -5,17 +5,11 @@
 //! then rewrites the text in canonical form, and the strict parser tries again. So the strict
 //! parser alone decides what is valid. Free-text arguments are left unchanged.
 
-use super::{ArgKind, CommandSpec, Specs};
+use super::{ArgKind, CommandSpec, Specs, VERBS};
 use crate::link::actor::Actor;
 use crate::link::spelling::amounts::{guess_durations, guess_numbers, split_number, unit};
 use crate::link::spelling::{find_equivalent, fold, normalize_text, to_halfwidth};
 use crate::sim::time::{Exact, parse_us};
-
-/// The built-in verbs, which every pattern supports.
-pub(crate) const VERBS: &[&str] = &[
-    "crash", "restart", "pause", "resume", "heal", "split", "cut", "clock", "disk", "drop", "dup",
-    "hold", "deliver", "delay",
-];
 
 /// Synonyms for the built-in verbs.
 const SYNONYMS: &[(&str, &[&str])] = &[

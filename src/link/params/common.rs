@@ -1,7 +1,7 @@
-//! Parameters that most patterns share: message latency, rules to switch off, and deliberately
-//! broken variants.
+//! Parameters that most patterns share, with their ranges and defaults: message latency, loss and
+//! duplication, the seed, rules to switch off, and deliberately broken variants.
 
-use super::{Group, Kind, Param, Value, Values, text};
+use super::{Group, Kind, Param, Params, Value, Values, text};
 use crate::lesson::phrase::phrase_by_id;
 use crate::link::choice::{Choice, choice};
 use crate::sim::{Delay, Span};
@@ -65,5 +65,34 @@ impl Param {
     pub fn mistake<C: Choice>() -> Param {
         let phrase = phrase_by_id("mistake", text::SETTINGS);
         Param::choice::<C>(phrase.id, phrase.title).about(phrase.text).group(Group::Mistake)
+    }
+}
+
+impl Params {
+    /// Creates the parameter list: the pattern's `own` parameters, followed by the three that every
+    /// pattern has (`loss`, `dup` and `seed`).
+    ///
+    /// # Panics
+    ///
+    /// If two parameters have the same name.
+    pub fn new(own: Vec<Param>) -> Params {
+        let mut all = own;
+        let number = |id: &str, decimals, unit, max: fn(&Values) -> (i64, i64)| {
+            let phrase = phrase_by_id(id, text::SETTINGS);
+            Param::number(phrase.id, phrase.title, decimals, unit)
+                .about(phrase.text)
+                .group(Group::Network)
+                .range(max)
+        };
+        for id in ["loss", "dup"] {
+            all.push(number(id, 1, "%", |_| (0, 500)).default(|_| Value::Number(0)));
+        }
+        let seed = number("seed", 0, "", |_| (0, 9_007_199_254_740_991));
+        all.push(seed.default(|_| Value::Number(1)));
+        for (at, param) in all.iter().enumerate() {
+            let is_duplicate = all[..at].iter().any(|earlier| earlier.name == param.name);
+            assert!(!is_duplicate, "two parameters called {}", param.name);
+        }
+        Params(all)
     }
 }

@@ -1,10 +1,16 @@
 //! Parses a hand-typed parameter value: strictly first, then leniently.
 
+use super::format::EMPTY_SET;
 use super::{Kind, Param, Value, Values};
+use crate::link::complaint::truncate_input;
 use crate::link::spelling::amounts::{Guess, guess_durations, guess_numbers};
 use crate::link::spelling::{
     OFF_SYNONYMS, ON_SYNONYMS, did_you_mean, expand_abbreviation, find_equivalent, fold,
 };
+use crate::sim::time::{Span, parse_us};
+
+/// Maximum number of valid options that a complaint lists.
+const OPTIONS_LISTED_MAX: usize = 16;
 
 /// A parsed value, with a warning if the text was ambiguous.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,6 +25,66 @@ impl Param {
     /// Parses `text`. The error mentions neither the parameter's name nor its default.
     pub fn parse(&self, text: &str, values: &Values) -> Result<Value, String> {
         self.read(text, values).map(|parsed| parsed.value)
+    }
+
+    /// Parses `text` in canonical syntax. The error mentions neither the parameter's name nor its
+    /// default.
+    pub(super) fn parse_strict(&self, text: &str, values: &Values) -> Result<Value, String> {
+        let text = text.trim();
+        if self.can_be_off && text == "off" {
+            return Ok(Value::Off);
+        }
+        let (min, max) = self.range_for(values);
+        let within = |amount: i64, value: Value| {
+            if (min..=max).contains(&amount) {
+                return Ok(value);
+            }
+            let (min, max) = (self.text(self.of(min)), self.text(self.of(max)));
+            Err(if min == max {
+                format!("it must be {min} with these settings")
+            } else {
+                format!("it must be between {min} and {max}")
+            })
+        };
+        match self.kind {
+            Kind::Number { decimals, unit } => {
+                let number = text.strip_suffix(unit).unwrap_or(text).trim();
+                let amount = parse_fixed_point(number, decimals).ok_or("that is not a number")?;
+                within(amount, Value::Number(amount))
+            }
+            Kind::Span => {
+                let us = parse_us(text).and_then(|us| i64::try_from(us).ok());
+                let us = us.ok_or("that is not a length of time, such as 50ms or 1.5s")?;
+                within(us, Value::Span(Span(us.unsigned_abs())))
+            }
+            Kind::Choice(options) => match options.iter().find(|(word, _)| *word == text) {
+                Some((word, _)) => Ok(Value::Choice(word)),
+                None => {
+                    let options: Vec<&str> = options.iter().map(|(word, _)| *word).collect();
+                    Err(format!("it must be one of {}", options.join(", ")))
+                }
+            },
+            Kind::Several(_) if text == EMPTY_SET => Ok(Value::Several(0)),
+            Kind::Several(options) => {
+                let bit = |one: &str| {
+                    let at = options.iter().position(|(word, _)| *word == one.trim());
+                    at.map(|at| 1_u64 << at).ok_or_else(|| {
+                        let known: Vec<&str> = options
+                            .iter()
+                            .map(|(word, _)| *word)
+                            .take(OPTIONS_LISTED_MAX)
+                            .collect();
+                        let more = match options.len() - known.len() {
+                            0 => String::new(),
+                            more => format!(" and {more} others"),
+                        };
+                        format!("{} is not one of {}{more}", truncate_input(one), known.join(", "))
+                    })
+                };
+                let all: Result<Vec<u64>, String> = text.split('~').map(bit).collect();
+                Ok(Value::Several(all?.into_iter().fold(0, |all, bit| all | bit)))
+            }
+        }
     }
 
     /// Like `parse`, but also returns a warning if `text` is ambiguous. Text in canonical syntax
@@ -110,4 +176,26 @@ fn guess_option_list(text: &str, options: &'static [(&'static str, &'static str)
         split_options(text).take(options.len() + 1).map(match_option).collect();
     let needs_warning = split_options(text).any(|one| find_equivalent(one, names()).is_none());
     all.map(|all| Guess { text: all.join("~"), needs_warning }).into_iter().collect()
+}
+
+/// Parses a fixed-point number: `12.5` with one decimal is 125. Returns `None` if `text` is not a
+/// number or has too many decimals.
+fn parse_fixed_point(text: &str, decimals: u8) -> Option<i64> {
+    let (sign, digits) = match text.strip_prefix('-') {
+        Some(rest) => (-1, rest),
+        None => (1, text),
+    };
+    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
+    let is_digits = |part: &str| part.bytes().all(|b| b.is_ascii_digit());
+    if whole.is_empty() || !is_digits(whole) || !is_digits(fraction) {
+        return None;
+    }
+    let fraction = fraction.trim_end_matches('0');
+    if fraction.len() > usize::from(decimals) {
+        return None;
+    }
+    let scale = 10_i64.checked_pow(u32::from(decimals))?;
+    let rest = format!("{fraction:0<width$}", width = usize::from(decimals));
+    let rest: i64 = if rest.is_empty() { 0 } else { rest.parse().ok()? };
+    whole.parse::<i64>().ok()?.checked_mul(scale)?.checked_add(rest)?.checked_mul(sign)
 }

@@ -2,6 +2,7 @@
 
 use super::{Param, Params, Value, Values};
 use crate::link::complaint::Complaint;
+use crate::link::pasted::is_tracking_param;
 use crate::link::spelling::{did_you_mean, find_equivalent, fold};
 use crate::link::{LENGTH_MAX, TOO_LONG};
 
@@ -17,30 +18,6 @@ const SYNONYMS: &[&[&str]] = &[
     &["mistake", "bug", "brokenrule", "missingrule"],
     &["heartbeat", "ping", "interval"],
 ];
-
-/// Tracking parameters that sites append to posted links. The user did not type them, so they are
-/// ignored without a complaint.
-const TRACKING_PARAMS: &[&str] = &[
-    "fbclid",
-    "gclid",
-    "gbraid",
-    "wbraid",
-    "dclid",
-    "msclkid",
-    "yclid",
-    "twclid",
-    "ttclid",
-    "li_fat_id",
-    "igsh",
-    "igshid",
-    "mkt_tok",
-    "ref_src",
-    "ref_url",
-    "_ga",
-    "_gl",
-    "si",
-];
-const TRACKING_PREFIXES: &[&str] = &["utm_", "mc_", "_hs", "hsa_", "pk_", "mtm_", "ga_"];
 
 /// Maximum number of complaints that get a spelling suggestion, which is expensive to compute.
 const SUGGESTIONS_MAX: usize = 50;
@@ -174,9 +151,4 @@ impl Params {
         let suggestion = if suggest { did_you_mean(name, names) } else { String::new() };
         Complaint::new(&part, &format!("this pattern has no such parameter{suggestion}"))
     }
-}
-
-fn is_tracking_param(name: &str) -> bool {
-    let has_prefix = |prefix: &&str| name.starts_with(*prefix);
-    TRACKING_PARAMS.contains(&name) || TRACKING_PREFIXES.iter().any(has_prefix)
 }

@@ -1,8 +1,8 @@
 //! Collects the events of a run and builds the `Trace`. This is the half of the recorder that does
 //! not depend on the pattern's types.
 
-use super::bars::Bars;
-use super::plan;
+use super::intervals::Bars;
+use super::interventions;
 use super::step_summary::StepSummary;
 use super::topology;
 use crate::lesson::algorithm::Algorithm;
@@ -13,9 +13,9 @@ use crate::lesson::statement::Statements;
 use crate::link::complaint::Complaint;
 use crate::run::cache::Cache;
 use crate::run::clocks::ClockHistory;
+use crate::run::countdowns::CountdownHistory;
 use crate::run::digest::extend_chain;
 use crate::run::limits::ACTS_MAX;
-use crate::run::timers::CountdownHistory;
 use crate::run::trace::{
     Actor, Announcement, Ending, Message, NarratedPart, PlannedIntervention, PropertyStatus,
     Record, RecordKind, Source, Stage, Stretch, Trace, Verdict,
@@ -144,7 +144,7 @@ impl TraceBuilder {
     pub(super) fn skipped(&mut self, skips: &[String], count: u32) -> SortedSet<u32> {
         let mut skipped = SortedSet::new();
         for text in skips {
-            match plan::skipped_lines(text, count) {
+            match interventions::skipped_lines(text, count) {
                 Some(lines) => skipped.extend(lines),
                 None => {
                     let why = format!("the script has lines 1 to {count}");

@@ -4,7 +4,7 @@
 #[cfg(test)]
 use super::Recorder;
 use super::costs::CostCounter;
-use super::plan::{PendingCue, skipped_lines, take_triggered};
+use super::interventions::{PendingCue, skipped_lines, take_triggered};
 use super::properties::PropertyMonitor;
 use super::{SEED, cast, new_simulation};
 use crate::lesson::intervention;

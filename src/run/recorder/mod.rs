@@ -8,22 +8,22 @@
 //! `Recorder<L>` is generic over the pattern, so the page contains one compiled copy of it for
 //! every pattern. It is therefore kept small.
 
-mod bars;
+mod intervals;
 mod builder;
 mod describe;
 mod properties;
 mod costs;
 mod topology;
 mod measure;
-mod plan;
+mod interventions;
 mod probe;
 mod replay;
 mod step_summary;
+mod story;
 
+use super::countdowns::Countdown;
 use super::incremental::{IncrementalRun, SharedProgress, retry_until_complete, yield_now};
-use super::timers::Countdown;
-use super::trace::{Actor, NarratedPart, Question, Stretch, StretchKind, Trace};
-use crate::lesson::phrase::find;
+use super::trace::{Actor, Stretch, StretchKind, Trace};
 use crate::lesson::story::{Beat, Moment};
 use crate::lesson::{Lesson, Run};
 use crate::link::Link;
@@ -35,10 +35,11 @@ use crate::sim::time::{Clock, NodeId, Time};
 use builder::{FinalDetails, TraceBuilder};
 use costs::CostCounter;
 use describe::{titles, to_message};
-use plan::{PendingCue, take_triggered};
+use interventions::{PendingCue, take_triggered};
 use properties::PropertyMonitor;
 use replay::Replay;
 use step_summary::StepSummary;
+use story::{apply_update, initial_part};
 
 #[cfg(test)]
 pub use measure::watch;
@@ -183,26 +184,6 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         self.schedule_triggered(due, &step, simulation);
     }
 
-    /// Returns the index and the update of each story part that this step changes.
-    fn story_updates(&self, moment: &Moment<'_, L>) -> Vec<(usize, StoryUpdate)> {
-        let mut all = Vec::new();
-        for (at, (beat, part)) in self.beats.iter().zip(&self.builder.parts).enumerate() {
-            let is_open = part.predict.as_ref().is_some_and(|question| question.answer.is_none());
-            let update = match (&part.at, &beat.predict) {
-                (None, predict) => (beat.when)(moment).map(|text| {
-                    let asks = predict.as_ref().is_some_and(|it| (it.premise)(moment));
-                    StoryUpdate::Triggered { text, asks }
-                }),
-                (Some(_), Some(predict)) if is_open => {
-                    (predict.settle)(moment).map(StoryUpdate::Answered)
-                }
-                _ => None,
-            };
-            all.extend(update.map(|update| (at, update)));
-        }
-        all
-    }
-
     fn finish(mut self, simulation: Simulation<'_, L>, end: End) -> Trace {
         let world = simulation.world();
         let last = self.builder.records.len() as u32 - 1;
@@ -248,44 +229,4 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         };
         self.builder.build(details, Box::new(self.replay))
     }
-}
-
-/// The effect of a step on one part of the story.
-enum StoryUpdate {
-    /// The part was triggered, with `text` as its narration. `asks` is true if the part has a
-    /// prediction question whose premise holds at this step.
-    Triggered { text: String, asks: bool },
-    /// The run revealed the index of the correct answer.
-    Answered(usize),
-}
-
-fn apply_update(part: &mut NarratedPart, update: StoryUpdate, index: u32) {
-    match update {
-        StoryUpdate::Triggered { text, asks } => {
-            (part.at, part.text) = (Some(index), text);
-            part.predict.take_if(|_| !asks);
-        }
-        StoryUpdate::Answered(option) => {
-            if let Some(question) = &mut part.predict {
-                question.answer = Some((option, index));
-            }
-        }
-    }
-}
-
-/// Returns the state of a story part before it is triggered.
-fn initial_part<L: Lesson>(beat: &Beat<L>) -> NarratedPart {
-    let name = beat.title;
-    let runs = L::phrases().elsewhere.iter().filter(|run| run.part == name);
-    let predict = beat.predict.as_ref().map(|prediction| Question {
-        question: prediction.question,
-        options: prediction.options,
-        answer: None,
-        elsewhere: runs.map(|run| (run.answer, run.run)).collect(),
-    });
-    let (title, absent) = match find(name, L::phrases().parts) {
-        Some(phrase) => (phrase.title, phrase.text),
-        None => (name, beat.absent),
-    };
-    NarratedPart { name, title, text: absent.to_string(), at: None, place: 0, predict }
 }

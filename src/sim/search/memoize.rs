@@ -15,8 +15,8 @@
 //! A state's key is the list of its parts' ids. A step is looked up by the ids of the parts that it
 //! affects, and the successor's key is assembled from the results.
 
-use super::index::{Index, PairMap};
-use super::parts::Parts;
+use super::interning::{Index, PairMap};
+use super::state::Parts;
 use super::{Move, Space, Start, State, Successors, hash};
 use crate::sim::protocol::Protocol;
 use crate::sim::random::{Odometer, Random};

@@ -15,8 +15,8 @@
 mod memo;
 
 use super::Space;
-use super::index::{Index, hash_key, keys_equal};
-use super::parts::Parts;
+use super::interning::{Index, hash_key, keys_equal};
+use super::state::Parts;
 use crate::sim::protocol::Protocol;
 use crate::sim::symmetry::{Renaming, Symmetry};
 use crate::sim::world::NodeSlot;

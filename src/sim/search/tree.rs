@@ -6,7 +6,7 @@
 //! states and reports their successors in a [`Batch`]. The merge then numbers the new states in the
 //! order in which a sequential search would visit them.
 
-use super::index::Index;
+use super::interning::Index;
 use std::ops::Range;
 
 /// The position of a transition in the order of a sequential search.

@@ -7,7 +7,7 @@
 //! A worker may have to expand a state that another worker generated. It then rebuilds that state
 //! by replaying the moves from the nearest ancestor that it holds.
 
-use super::index::{Index, Interner, keys_equal};
+use super::interning::{Index, Interner, keys_equal};
 use super::tree::{Batch, Candidate, Ending, Finding, Origin, Tree, bucket_hash};
 use super::wide_hash::{append, wide_hash};
 use super::{Explored, Move, Search, Space, Successors, Violation};

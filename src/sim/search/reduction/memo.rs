@@ -8,7 +8,7 @@
 
 use super::Rename;
 use crate::sim::random::mix;
-use crate::sim::search::index::{Index, Interner, hash_key, keys_equal};
+use crate::sim::search::interning::{Index, Interner, hash_key, keys_equal};
 use crate::sim::search::{Space, hash};
 use crate::sim::symmetry::{Renaming, Symmetry};
 use std::hash::Hash;

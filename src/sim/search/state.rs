@@ -5,7 +5,7 @@
 //! key, is the list of the ids of a state's parts.
 
 use super::Space;
-use super::index::Interner;
+use super::interning::Interner;
 use crate::sim::protocol::Protocol;
 use crate::sim::world::{NodeSlot, World};
 use std::rc::Rc;

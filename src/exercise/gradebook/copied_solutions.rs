@@ -14,6 +14,7 @@
 //! Each solution is compared with a bounded number of others, found through an inverted index, so
 //! the work grows with the size of the class and not with its square.
 
+use super::Grader;
 use crate::exercise::hand_in::solution::{Choice, Origin, Solution};
 use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 
@@ -38,17 +39,41 @@ const OBVIOUS_MIN: usize = 5;
 
 /// The reason that a hand-in is flagged.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(super) enum Evidence {
+enum Evidence {
     /// It shares choices that are unlikely to coincide.
     Shared,
     /// It differs only by a tiny change to a number.
     Nudged,
 }
 
+impl Grader {
+    /// Finds similar solutions to `task`. For each, returns the index of the flagged entry, the
+    /// index of the entry that it resembles, and the start of the flag's sentence.
+    pub(super) fn similar_solutions(&self, task: usize) -> Vec<(usize, usize, &'static str)> {
+        let (mut entry_indexes, mut hand_ins) = (Vec::new(), Vec::new());
+        for (at, entry) in self.entries.iter().enumerate() {
+            let attempts = entry.attempts.iter().filter(|it| it.task == task);
+            for solution in attempts.filter_map(|it| it.judgment.as_ref()?.solution.as_deref()) {
+                entry_indexes.push(at);
+                hand_ins.push((entry.student, solution));
+            }
+        }
+        let flag = |(at, found): (&usize, Option<(usize, Evidence)>)| {
+            let (source, evidence) = found?;
+            let start = match evidence {
+                Evidence::Shared => "The solution shares unusually many details with",
+                Evidence::Nudged => "Apart from a tiny change of time, the solution is",
+            };
+            Some((*at, entry_indexes[source], start))
+        };
+        entry_indexes.iter().zip(find(&hand_ins)).filter_map(flag).collect()
+    }
+}
+
 /// Finds likely copies. Each item of `hand_ins` is a student's index and that student's solution.
 /// The result has one item per hand-in. If the hand-in resembles one by another student, the item
 /// holds the index of that other hand-in and the kind of evidence.
-pub(super) fn find(hand_ins: &[(usize, &Solution)]) -> Vec<Option<(usize, Evidence)>> {
+fn find(hand_ins: &[(usize, &Solution)]) -> Vec<Option<(usize, Evidence)>> {
     let class = Class::new(hand_ins);
     let mut flags = vec![None; hand_ins.len()];
     let mut index: Vec<Vec<usize>> = vec![Vec::new(); class.frequency.len()];

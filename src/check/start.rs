@@ -1,0 +1,99 @@
+//! Starts a check: turns its bounds into an untimed or a timed checker, and advances the search.
+
+use super::plan::{Plan, plan};
+use super::{Bounds, Check, CheckResult, Checked, Checking, STATES_MAX, Timers};
+use crate::lesson::Lesson;
+use crate::sim::checker::Checker;
+use crate::sim::search::{Memoized, Search, Space};
+use crate::sim::time::NodeId;
+use crate::sim::timed_checker::TimedChecker;
+
+/// Starts `check` on `L` with the untimed checker, and with symmetry reduction if `L` declares
+/// [interchangeable nodes](crate::sim::Protocol::symmetry).
+///
+/// # Panics
+///
+/// If the check is timed, or its settings, commands or property are invalid. Unlike this function,
+/// [`describe_commands`](super::describe_commands) returns the error text for an invalid command.
+pub fn begin<L: Lesson>(check: &Check) -> Box<dyn Checking> {
+    let plan = plan::<L>(check);
+    let Bounds { opening, crashes, restarts, drops, duplicates, mail, timers } = check.bounds;
+    let is_timed = matches!(timers, Timers::Counted(_));
+    assert!(!is_timed, "{}: this lesson does not begin checks that count time", check.title);
+    let checker = Checker {
+        opening,
+        crashes,
+        restarts,
+        drops,
+        duplicates,
+        mail,
+        timers: timers != Timers::Never,
+        timeouts: match timers {
+            Timers::AtMost(most) => most,
+            _ => u8::MAX,
+        },
+        states_max: STATES_MAX,
+        ..Checker::new(plan.lesson.clone(), plan.commands.clone())
+    };
+    plan.begin(checker.reduced_search(&[check.property]))
+}
+
+/// Starts `check` on `L`, with the timed checker if the check's bounds ask for it. A lesson that
+/// depends on timing overrides [`Lesson::begin_check`] with this function. Other lessons keep the
+/// default, so their WebAssembly does not include the timed checker.
+pub fn begin_timed<L: Lesson>(check: &Check) -> Box<dyn Checking> {
+    let Timers::Counted(pace) = check.bounds.timers else { return begin::<L>(check) };
+    let plan = plan::<L>(check);
+    let node = |code: &str| {
+        let at = plan.cast.iter().position(|actor| actor.code == code);
+        let at = at.unwrap_or_else(|| panic!("{}: {code} is no node", check.title));
+        NodeId(u16::try_from(at).expect("a cast of at most 65,535"))
+    };
+    let rates = pace.rates.iter().map(|(code, rates)| (node(code), rates.to_vec())).collect();
+    let Bounds { crashes, restarts, drops, .. } = check.bounds;
+    let checker = TimedChecker {
+        tick: pace.tick,
+        ticks: pace.ticks,
+        longest: pace.longest,
+        rates,
+        failing: pace.failing.iter().map(|code| node(code)).collect(),
+        crashes,
+        restarts,
+        drops,
+        pauses: pace.pauses,
+        states_max: STATES_MAX,
+        ..TimedChecker::new(plan.lesson.clone(), plan.commands.clone())
+    };
+    plan.begin(Search::new(Memoized::new(checker), &[check.property]))
+}
+
+struct RunningCheck<L: Lesson, S: Space<Protocol = L>> {
+    plan: Plan<L>,
+    search: Search<S>,
+    found: Option<CheckResult>,
+}
+
+impl<L: Lesson, S: Space<Protocol = L> + 'static> Checking for RunningCheck<L, S> {
+    fn go(&mut self, more: u32) -> Checked {
+        if self.found.is_none() && self.search.go(more) {
+            self.found = Some(self.plan.result(&self.search.explored));
+        }
+        let explored = &self.search.explored;
+        Checked { states: explored.states, depth: explored.depth, found: self.found.clone() }
+    }
+
+    fn allow(&mut self, states: u32) {
+        self.search.allow(states);
+    }
+
+    #[cfg(not(target_arch = "wasm32"))]
+    fn into_worker(self: Box<Self>) -> Option<Box<dyn super::parallel::AnyWorker>> {
+        Some(Box::new((self.plan, crate::sim::search::worker::Worker::new(self.search)?)))
+    }
+}
+
+impl<L: Lesson> Plan<L> {
+    fn begin<S: Space<Protocol = L> + 'static>(self, search: Search<S>) -> Box<dyn Checking> {
+        Box::new(RunningCheck { plan: self, search, found: None })
+    }
+}

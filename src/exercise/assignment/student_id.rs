@@ -1,0 +1,37 @@
+//! Validates a student ID, and converts it to its canonical form.
+
+/// Maximum number of characters in a student ID.
+pub const ID_LENGTH_MAX: usize = 100;
+
+/// The characters that a student ID may have besides letters and digits.
+const ID_PUNCTUATION: &str = ".-_@+/'";
+
+/// Returns the canonical form of a student ID: in lower case and without spaces. The error is a
+/// message for the user.
+///
+/// ```
+/// use patternscope::exercise::assignment::normalize_id;
+///
+/// assert_eq!(normalize_id(" Ada@Example.edu ").as_deref(), Ok("ada@example.edu"));
+/// assert!(normalize_id("").is_err());
+/// ```
+pub fn normalize_id(typed: &str) -> Result<String, String> {
+    let visible = typed.chars().filter(|c| !c.is_whitespace());
+    let id: String = visible.flat_map(char::to_lowercase).take(ID_LENGTH_MAX + 1).collect();
+    if id.is_empty() {
+        return Err("the student ID is empty".to_string());
+    }
+    if id.chars().count() > ID_LENGTH_MAX {
+        return Err(format!("the student ID is longer than {ID_LENGTH_MAX} characters"));
+    }
+    if let Some(other) = id.chars().find(|c| !c.is_alphanumeric() && !ID_PUNCTUATION.contains(*c)) {
+        return Err(format!(
+            "the student ID contains “{other}”, but only letters, digits and . - _ @ + / ' are \
+             allowed"
+        ));
+    }
+    if !id.contains(char::is_alphanumeric) {
+        return Err("the student ID has no letter or digit".to_string());
+    }
+    Ok(id)
+}

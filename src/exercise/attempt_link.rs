@@ -1,0 +1,63 @@
+//! Builds the link of a learner's attempt: the full form that is run, and the short form that is
+//! handed in.
+
+use super::Exercise;
+use crate::link::Link;
+
+impl Exercise {
+    /// Returns the link to run: the exercise's start, plus the learner's changes from `link`.
+    /// Changes to locked settings are kept, so that they can be reported.
+    pub fn run(&self, link: &Link) -> Link {
+        let mut run = self.start.clone();
+        for (name, value) in &link.params {
+            run = run.with_param(name, Some(value));
+        }
+        if !link.skips.is_empty() {
+            run.skips.clone_from(&link.skips);
+        }
+        run.acts.clone_from(&link.acts);
+        // If the link was made outside the exercise, its `do=` list also contains the interventions
+        // that the exercise provides (`given`). Remove them from that list, so that they are not
+        // applied twice.
+        if link.exercise.is_none() && link.given.is_empty() {
+            for given in &self.start.given {
+                if let Some(at) = run.acts.iter().position(|act| act == given) {
+                    run.acts.remove(at);
+                }
+            }
+        }
+        let (exercise, goal, may, task) = match self.is_custom() {
+            true => (None, link.goal.clone(), link.may.clone(), link.task.clone()),
+            false => (Some(self.id.clone()), self.altered_by(link).record(), None, None),
+        };
+        Link {
+            exercise,
+            goal,
+            may,
+            task,
+            notes: link.notes.clone(),
+            at: link.at.clone(),
+            select: link.select.clone(),
+            with: link.with.clone(),
+            cut: link.cut.clone(),
+            clocks: link.clocks.clone(),
+            embed: link.embed.clone(),
+            run: link.run.clone(),
+            ..run
+        }
+    }
+
+    /// Returns `link` without the parts that the exercise implies: the shortest form of a hand-in.
+    pub fn brief(&self, link: &Link) -> Link {
+        if self.is_custom() {
+            return link.clone();
+        }
+        let mut brief = link.clone();
+        brief.params.retain(|pair| !self.start.params.contains(pair));
+        brief.given.clear();
+        if brief.skips == self.start.skips {
+            brief.skips.clear();
+        }
+        brief
+    }
+}

@@ -1,0 +1,58 @@
+//! Parses a custom exercise, which a link defines inline with `goal=`, `may=` and `task=`. The
+//! `run` line of a built-in exercise is parsed in the same way.
+
+use super::{Allowed, Exercise, Goal, altered};
+use crate::link::Link;
+
+impl Exercise {
+    /// Parses the custom exercise that `link` defines inline.
+    pub fn from_link(link: &Link) -> Exercise {
+        let read = |text: &Option<String>| -> Vec<String> {
+            let parts = text.iter().flat_map(|text| text.split('~'));
+            parts.map(str::trim).filter(|part| !part.is_empty()).map(str::to_string).collect()
+        };
+        let (mut goals, mut may, mut wrong) = (Vec::new(), Vec::new(), Vec::new());
+        for text in read(&altered::goal_without_record(link)) {
+            match Goal::read(&text) {
+                Ok(goal) => goals.push(goal),
+                Err(why) => wrong.push(why),
+            }
+        }
+        for text in read(&link.may) {
+            match Allowed::read(&text) {
+                Ok(allowed) => may.push(allowed),
+                Err(why) => wrong.push(why),
+            }
+        }
+        if goals.is_empty() && wrong.is_empty() {
+            wrong.push("it has no goal".to_string());
+        }
+        let mut start = Link {
+            pattern: link.pattern.clone(),
+            params: link.params.clone(),
+            given: link.given.clone(),
+            skips: link.skips.clone(),
+            ..Link::default()
+        };
+        for (name, original) in may.iter().flat_map(Allowed::settings) {
+            if let Some(original) = original {
+                start = start.with_param(name, Some(original));
+            }
+        }
+        Exercise {
+            id: String::new(),
+            title: String::new(),
+            task: link.task.clone().unwrap_or_default(),
+            hints: Vec::new(),
+            solved: String::new(),
+            known: String::new(),
+            least: None,
+            start,
+            goals,
+            may,
+            wrong,
+            solution: None,
+            conditions: Vec::new(),
+        }
+    }
+}

@@ -1,0 +1,31 @@
+//! Finds written answers that repeat another student's answer word for word.
+
+use super::entry::Entry;
+use super::{Grader, Status};
+use crate::sim::sorted::SortedMap;
+
+/// Minimum length of a free-text answer, in words, at which an identical answer is flagged.
+const WORDS_MIN: usize = 12;
+
+impl Grader {
+    /// Finds answers to `task` that differ only in case, spacing and punctuation. The result has
+    /// the same form as that of `similar_solutions`.
+    pub(super) fn equal_texts(&self, task: usize) -> Vec<(usize, usize, &'static str)> {
+        let (mut firsts, mut found) = (SortedMap::new(), Vec::new());
+        for (at, Entry { student, attempts, .. }) in self.entries.iter().enumerate() {
+            // Skip refused hand-ins. They are flagged already, and comparing them could make their
+            // original look like the copy.
+            let counted = attempts.iter().filter(|it| it.grade.status != Status::Wrong);
+            for attempt in counted.filter(|it| it.task == task) {
+                let text = attempt.grade.answer.to_lowercase();
+                let words = text.split(|c: char| !c.is_alphanumeric()).filter(|it| !it.is_empty());
+                let words: Vec<&str> = words.collect();
+                let first = *firsts.entry(words.join(" ")).or_insert(at);
+                if words.len() >= WORDS_MIN && self.entries[first].student != *student {
+                    found.push((at, first, "The answer is word for word"));
+                }
+            }
+        }
+        found
+    }
+}

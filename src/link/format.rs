@@ -1,0 +1,96 @@
+//! Formats a `Link` as text: the order of its parts, and which characters each part escapes.
+
+use super::percent_encoding::{encode, encode_text, encode_value, escape_last};
+use super::{Link, pasted, split};
+use std::fmt;
+
+impl fmt::Display for Link {
+    /// Formats the text after `#`: `/quorum?n=3&do=…`, or `/` for the home page. A link with a
+    /// digest is meant for sharing, and is formatted like [`Link::address`].
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&if self.run.is_some() { self.address() } else { self.format("-_.,:%") })
+    }
+}
+
+impl Link {
+    /// Returns the URL-safe form of the link, which survives mail, chat and Markdown. Every literal
+    /// `%` is encoded. A trailing `_` or `-` is encoded too, because such software would treat it
+    /// as punctuation and cut it off. That case is common: one digest in 32 ends with one of the
+    /// two.
+    pub fn address(&self) -> String {
+        let mut text = self.format("-_.,:");
+        escape_last(&mut text, &['_', '-']);
+        text
+    }
+
+    /// Formats the link, and leaves the characters in `unescaped` as they are.
+    fn format(&self, unescaped: &str) -> String {
+        let mut parts: Vec<String> = Vec::new();
+        let encoded = encode(&self.pattern, "-_.");
+        if encoded.contains('%') {
+            parts.push(pasted::VERBATIM_MARKER.to_string());
+        }
+        // Leave `~` unencoded in values. It separates the options of a multi-valued parameter, just
+        // as it separates interventions.
+        let unescaped_in_values = format!("{unescaped}~");
+        parts.extend(
+            self.exercise.iter().map(|name| format!("exercise={}", encode_value(name, unescaped))),
+        );
+        for (name, value) in &self.params {
+            parts.push(format!(
+                "{}={}",
+                encode(name, "-_."),
+                encode_value(value, &unescaped_in_values)
+            ));
+        }
+        for (name, acts) in [("given", &self.given), ("do", &self.acts)] {
+            if acts.is_empty() {
+                continue;
+            }
+            let all: Vec<String> = acts.iter().map(|act| encode(act, unescaped)).collect();
+            let mut all = all.join("~");
+            // A literal `~` tells the parser that the separators are intact. Without one, it
+            // assumes that other software encoded them, and also splits at `%7E`. So prepend a `~`
+            // if the parser would otherwise misread this list.
+            if all.contains('%') && !all.contains('~') && split::split_interventions(&all) != *acts
+            {
+                all.insert(0, '~');
+            }
+            parts.push(format!("{name}={all}"));
+        }
+        if !self.skips.is_empty() {
+            let all: Vec<String> = self.skips.iter().map(|skip| encode(skip, unescaped)).collect();
+            parts.push(format!("skip={}", all.join("~")));
+        }
+        for (name, value) in [("goal", &self.goal), ("may", &self.may)] {
+            parts.extend(
+                value.iter().map(|it| format!("{name}={}", encode_value(it, &unescaped_in_values))),
+            );
+        }
+        let texts = self.notes.iter().map(|note| ("note", note));
+        for (name, text) in self.task.iter().map(|task| ("task", task)).chain(texts) {
+            parts.push(format!("{name}={}", encode_text(text)));
+        }
+        for (name, value) in [
+            ("at", &self.at),
+            ("select", &self.select),
+            ("with", &self.with),
+            ("cut", &self.cut),
+            ("clocks", &self.clocks),
+            ("embed", &self.embed),
+            ("run", &self.run),
+        ] {
+            if let Some(value) = value {
+                parts.push(format!("{name}={}", encode_value(value, unescaped)));
+            }
+        }
+        let mut text = format!("/{encoded}");
+        if !parts.is_empty() {
+            text.push('?');
+            text.push_str(&parts.join("&"));
+        }
+        // Escape trailing punctuation, which the parser would strip as the end of a sentence.
+        escape_last(&mut text, &['.', ',', ':']);
+        text
+    }
+}

@@ -1,0 +1,52 @@
+//! Defines the types with which a pattern declares its client commands and their arguments.
+
+use crate::sim::time::NodeId;
+
+/// The type of a command's argument.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum ArgKind {
+    /// Free text. The field lists the values that the form suggests. The first is the default.
+    Word(&'static [&'static str]),
+    /// An integer: the minimum, the maximum and the form's default.
+    Number(i64, i64, i64),
+    /// A node of this kind.
+    Node(&'static str),
+    /// The name of a row on the target node's card. The first field is a prefix: the form offers
+    /// the rows whose names start with it, and links omit it. The second field is an example of a
+    /// name without the prefix. This must be the command's last argument, because it may contain
+    /// dots.
+    Row(&'static str, &'static str),
+}
+
+/// The declaration of a command's argument.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct ArgSpec {
+    /// The label in the form.
+    pub label: &'static str,
+    /// The argument's type.
+    pub kind: ArgKind,
+}
+
+/// The declaration of a client command, for forms and links.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct CommandSpec {
+    /// The command's verb in links.
+    pub verb: &'static str,
+    /// The label in the form, such as "Write".
+    pub label: &'static str,
+    /// The kind of node that accepts the command.
+    pub to: &'static str,
+    /// The arguments that follow the target node, in order.
+    pub args: &'static [ArgSpec],
+}
+
+/// A parsed argument.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Arg {
+    /// Free text.
+    Word(String),
+    /// An integer within its bounds.
+    Number(i64),
+    /// A node of the declared kind.
+    Node(NodeId),
+}

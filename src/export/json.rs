@@ -1,5 +1,4 @@
-//! Exports a run as JSON or as a plain-text transcript, for the command line and for other
-//! programs.
+//! Exports a run as JSON, for the command line and for other programs.
 //!
 //! docs/command-line.md describes the JSON schema, and tests pin it. Fields may be added, but are
 //! never changed or removed.
@@ -17,7 +16,9 @@ use crate::sim::simulation::{End, Loss};
 use crate::sim::time::NodeId;
 use serde::Serialize;
 use std::collections::BTreeMap;
-use std::fmt::Write;
+
+pub use super::seed_line::SeedLine;
+pub use super::transcript::transcript;
 
 #[doc(hidden)]
 pub use crate::compat::renamed::export_json::*;
@@ -345,7 +346,7 @@ fn clock(trace: &Trace, at: u32) -> Option<BTreeMap<&str, u64>> {
     Some(named)
 }
 
-fn metrics(all: &[Metric]) -> BTreeMap<&'static str, Option<f64>> {
+pub(super) fn metrics(all: &[Metric]) -> BTreeMap<&'static str, Option<f64>> {
     let mut named = BTreeMap::new();
     // Insert one by one: `collect` would add a sort routine to the WebAssembly binary just for this
     // map.
@@ -362,75 +363,4 @@ pub(crate) fn loss_word(loss: Loss) -> &'static str {
         Loss::Down => "the receiver is down",
         Loss::Dropped => "dropped by hand",
     }
-}
-
-/// The summary of one seed's run: metrics, verdicts and digest.
-#[derive(Serialize)]
-pub struct SeedLine {
-    seed: u64,
-    metrics: BTreeMap<&'static str, Option<f64>>,
-    properties: BTreeMap<&'static str, &'static str>,
-    events: u32,
-    digest: String,
-}
-
-impl SeedLine {
-    /// Summarizes `trace`, which was run with `seed`.
-    pub fn new(seed: u64, trace: &Trace) -> SeedLine {
-        let word = |verdict: &Verdict| (verdict.exported, standing_word(&verdict.standing).0);
-        SeedLine {
-            seed,
-            metrics: metrics(&trace.metrics),
-            properties: trace.verdicts.iter().map(word).collect(),
-            events: trace.last() + 1,
-            digest: digest(trace),
-        }
-    }
-}
-
-/// Returns a readable transcript of the run. The golden files use this format.
-pub fn transcript(link: &Link, trace: &Trace) -> String {
-    let mut out = String::new();
-    // Writing to a String cannot fail.
-    let _ = writeln!(out, "{link}");
-    for complaint in &trace.complaints {
-        let _ = writeln!(out, "  ! {complaint}");
-    }
-    for (index, record) in (0..).zip(&trace.records) {
-        for beat in trace.beats.iter().filter(|beat| beat.at == Some(index)) {
-            let _ = writeln!(out, "\n## {}\n   {}\n", beat.title, beat.text);
-        }
-        let _ =
-            writeln!(out, "{index:>4}  {:>9}  {}", record.time.exact().to_string(), record.text);
-        for note in &record.notes {
-            let _ = writeln!(out, "{:17}{}", "", note.text);
-        }
-        for number in &record.breaks {
-            let verdict = &trace.verdicts[*number as usize];
-            if let PropertyStatus::Broken(_, why) = &verdict.standing {
-                let _ = writeln!(out, "{:15}✗ {}: {why}", "", verdict.title);
-            }
-        }
-    }
-    let _ = writeln!(out, "\nThe run ends: {}.", end_word(trace.end));
-    for beat in trace.beats.iter().filter(|beat| beat.at.is_none()) {
-        let _ = writeln!(out, "  – {}", beat.text);
-    }
-    for verdict in &trace.verdicts {
-        let (word, event) = standing_word(&verdict.standing);
-        let at = event.map_or_else(String::new, |event| format!(" at event {event}"));
-        let promised = match &verdict.promised {
-            Ok(()) => String::new(),
-            Err(why) => format!(" (not guaranteed here: {why})"),
-        };
-        let _ = writeln!(out, "  {}: {word}{at}{promised}", verdict.title);
-    }
-    let Costs { messages, lost, bytes, forced_writes, operations, message_delays } = trace.costs;
-    let _ = writeln!(
-        out,
-        "  {messages} messages ({lost} lost), {bytes} bytes, {forced_writes} forced writes; \
-         {operations} operations with {message_delays} message delays"
-    );
-    let _ = writeln!(out, "  digest {}", digest(trace));
-    out
 }

@@ -1,6 +1,9 @@
-//! Text formats for other programs: JSON, CSV, Mermaid and ShiViz. SVG is in [`view`](crate::view).
+//! Text formats of a run: JSON, CSV, Mermaid, ShiViz and a plain transcript. SVG is in
+//! [`view`](crate::view).
 
 pub(crate) mod csv;
 pub mod json;
 pub mod mermaid;
+mod seed_line;
 pub mod shiviz;
+mod transcript;

@@ -3,18 +3,19 @@
 //! It has an animated scene in which the reader can crash a node, a card for each pattern, and
 //! links to the guide.
 
+mod cards;
 mod flipbook;
 mod live;
 mod footer_links;
 
+pub use cards::{Entry, entries, hook};
 pub use live::{LIVE, LIVE_PATTERN, live_scene};
 
-use super::read::{Item, Section, sections};
-use super::{HOME, pictures};
+use super::pictures;
 use crate::lesson::{Catalog, Direction};
 use crate::link::Link;
 use crate::run::Trace;
-use crate::sim::sorted::sort_by_key;
+use cards::Card;
 use maud::{Markup, PreEscaped, html};
 
 #[doc(hidden)]
@@ -27,42 +28,6 @@ pub const TAGLINE: &str = super::assemble::TAGLINE;
 /// The number of chapters in every story.
 pub(super) const CHAPTERS: usize = 3;
 
-/// The data for one pattern's card on the home page.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Entry {
-    /// The question that the pattern answers.
-    pub question: &'static str,
-    /// The pattern's name in links.
-    pub pattern: &'static str,
-    /// A one-sentence teaser for the story.
-    pub hook: &'static str,
-    /// The story's length, in minutes.
-    pub minutes: u32,
-    /// The link query of the first chapter, or `""`. It duplicates the query in the pattern's
-    /// storyboard, because the home page does not load any pattern's code.
-    first_chapter: &'static str,
-}
-
-impl Entry {
-    /// Returns the link at which the pattern's story begins.
-    pub fn start(&self) -> Link {
-        Link::parse(&format!("{}?{}", self.pattern, self.first_chapter))
-    }
-
-    /// Returns the index of the chapter that `link` belongs to, without loading the pattern. The
-    /// start link belongs to the first chapter. The default run is always the second chapter. Any
-    /// other link counts as the last chapter.
-    pub(super) fn chapter(&self, link: &Link) -> usize {
-        let sorted = |mut link: Link| {
-            sort_by_key(&mut link.params, |(name, _)| name.clone());
-            link
-        };
-        let link = sorted(link.clone());
-        let known = [self.start(), Link::of(self.pattern)].map(sorted);
-        known.iter().position(|chapter| chapter.same_experiment(&link)).unwrap_or(CHAPTERS - 1)
-    }
-}
-
 /// The reader's progress in a pattern's story.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
 pub enum StoryProgress {
@@ -73,24 +38,6 @@ pub enum StoryProgress {
     Begun(u32, u32),
     /// Finished.
     Done,
-}
-
-/// Returns every pattern, in the order of the learning path.
-pub fn entries() -> Vec<Entry> {
-    let entry = |section: &Section<'static>, item: &Item<'static>| Entry {
-        question: section.title,
-        pattern: item.part(0),
-        hook: item.part(1),
-        minutes: item.part(2).parse().unwrap_or(0),
-        first_chapter: item.part(3),
-    };
-    let all = sections(HOME);
-    all.iter().flat_map(|section| section.items.iter().map(|it| entry(section, it))).collect()
-}
-
-/// Returns the one-sentence teaser for the story of `pattern`.
-pub fn hook(pattern: &str) -> &'static str {
-    entries().into_iter().find(|entry| entry.pattern == pattern).map_or("", |entry| entry.hook)
 }
 
 /// Returns a picture of the last event of `trace`.
@@ -167,48 +114,6 @@ fn start_button(cards: &[Card]) -> Markup {
                         @if is_first_visit { "Start with " } @else { "Go on with " }
                         (card.title)
                     }
-                }
-            }
-        }
-    }
-}
-
-/// A pattern with the reader's progress in it.
-struct Card {
-    entry: Entry,
-    title: &'static str,
-    progress: StoryProgress,
-    /// The link that a click opens.
-    link: Link,
-}
-
-impl Card {
-    fn markup(&self, poster: &str) -> Markup {
-        let Card { entry, title, progress, link } = self;
-        let (finished, is_begun) = match progress {
-            StoryProgress::New => (0, false),
-            StoryProgress::Begun(..) => (entry.chapter(link), true),
-            StoryProgress::Done => (CHAPTERS, false),
-        };
-        html! {
-            a.entry href={ "#" (link.to_string()) } data-test={ "entry-" (entry.pattern) } {
-                span.poster data-picture=(entry.pattern) { (PreEscaped(poster)) }
-                strong { (title) }
-                span.hook { (entry.hook) }
-                span.standing {
-                    span.thirds aria-hidden="true" {
-                        @for chapter in 0..CHAPTERS {
-                            i.read[chapter < finished].open[is_begun && chapter == finished] {}
-                        }
-                    }
-                    @match progress {
-                        StoryProgress::New => { span { "Not started" } }
-                        StoryProgress::Begun(..) => {
-                            span.begun { "Continue chapter " (finished + 1) }
-                        }
-                        StoryProgress::Done => { span.done { "Done ✓" } }
-                    }
-                    span { (entry.minutes) " min" }
                 }
             }
         }

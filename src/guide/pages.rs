@@ -1,5 +1,7 @@
 //! Renders the guide's pages as HTML, such as the pattern chooser, the interview questions, the
 //! comparisons and the glossary.
+//!
+//! The pages' names, titles and descriptions are in `page_list.rs`.
 
 use super::home::entries;
 use super::read::{Item, sections};

@@ -1,6 +1,7 @@
 //! Tests that the guide's texts are complete and consistent.
 
 use super::home::entries;
+use super::page_list::COMPARISON_IDS;
 use super::read::sections;
 use super::write::strip_citations;
 use super::*;

@@ -1,9 +1,8 @@
 //! Turns the bytes of a file into clean text, or explains why they are not text.
 
-use super::normalize_newlines;
 use super::notes::Notes;
 use super::time_slices::{checkpoint, yield_now};
-use crate::encoding::text_of;
+use crate::encoding;
 
 /// The leading bytes (magic numbers) of file types that cannot be read, each with the text that
 /// completes the error message "The file is …".
@@ -27,7 +26,7 @@ pub(super) async fn decode(bytes: &[u8], notes: &mut Notes) -> Result<String, St
     if let Some((_, advice)) = SIGNATURES.iter().find(|(start, _)| bytes.starts_with(start)) {
         return Err(format!("The file is {advice}."));
     }
-    let text = text_of(bytes);
+    let text = encoding::text_of(bytes);
     yield_now().await;
     let text = normalize_newlines(text);
     yield_now().await;
@@ -70,4 +69,23 @@ fn is_binary(text: &str) -> bool {
     let is_control = |byte: u8| byte < b' ' && !b"\t\n\x0c\x1b\x1e".contains(&byte);
     let runs = start.chunk_by(|a, b| a == b).filter(|run| is_control(run[0])).count();
     runs > 2 + start.len() / 100
+}
+
+/// Decodes a file in any supported encoding, and converts all line endings to `\n`.
+pub fn text_of(bytes: &[u8]) -> String {
+    normalize_newlines(encoding::text_of(bytes))
+}
+
+/// Converts all line endings to `\n`.
+pub fn normalize_newlines(text: String) -> String {
+    if !text.contains('\r') {
+        return text;
+    }
+    let mut pieces = text.split('\r');
+    let mut lines = String::with_capacity(text.len());
+    lines.extend(pieces.next());
+    for piece in pieces {
+        lines.extend([if piece.starts_with('\n') { "" } else { "\n" }, piece]);
+    }
+    lines
 }

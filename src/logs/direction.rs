@@ -3,9 +3,7 @@
 
 use super::columns::leaf;
 use super::entry::Entry;
-
-/// Number of bytes at the start of a text that are searched for words.
-const PREFIX: usize = 300;
+use super::words::{is_in, words};
 
 const SENDS: &str = "send sends sending sent resend resends resending resent publish publishes \
     publishing published produce produces producing produced emit emits emitting emitted broadcast \
@@ -35,33 +33,6 @@ pub(super) enum Role {
     /// The event says that it did not send or receive, as in "m1 was never received".
     Neither,
     Unknown,
-}
-
-/// Whether `word` is in a space-separated list, ignoring case.
-pub(super) fn is_in(word: &str, list: &str) -> bool {
-    list.as_bytes().split(|byte| *byte == b' ').any(|it| it.eq_ignore_ascii_case(word.as_bytes()))
-}
-
-/// Returns the part of a text that is searched for words.
-pub(super) fn prefix(text: &str) -> &str {
-    &text[..text.floor_char_boundary(PREFIX)]
-}
-
-/// Splits a text into words and numbers, also within `camelCase` and `snake_case` names.
-pub(super) fn words(text: &str) -> impl Iterator<Item = &str> + Clone {
-    let mut rest = prefix(text);
-    std::iter::from_fn(move || {
-        rest = rest.trim_start_matches(|c: char| !c.is_alphanumeric());
-        let mut previous = rest.chars().next()?;
-        let is_end = |next: char| {
-            let is_hump = previous.is_lowercase() && next.is_uppercase();
-            previous = next;
-            is_hump || !next.is_alphanumeric()
-        };
-        let word;
-        (word, rest) = rest.split_at(rest.find(is_end).unwrap_or(rest.len()));
-        Some(word)
-    })
 }
 
 /// Returns the role that a single word states.

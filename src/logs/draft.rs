@@ -1,10 +1,10 @@
 //! Defines `Draft`, an intermediate result of importing a log. A draft holds events that are parsed
 //! but not yet ordered. They all belong to one execution, which is a run of the logged system.
 //!
-//! This file also merges the drafts of several files.
+//! This file also merges two drafts. `merge_files.rs` decides which drafts are merged.
 
 use super::EVENTS_MAX;
-use super::clocks::Edge;
+use super::edge::Edge;
 use super::entry::{Entry, excerpt};
 use super::notes::Notes;
 use crate::lesson::pluralize;

@@ -1,10 +1,10 @@
 //! Defines `Entry`, one event as it is written in a log, before it is ordered or connected to other
 //! events.
 
+use super::clocks::parse_clock;
 use super::columns::{Meaning, unit_of};
 use super::decode::without_colors;
 use super::notes::Notes;
-use serde_json::Value;
 
 /// Maximum length of an event's text or field, in bytes. Longer values are cut, because they would
 /// slow the page down.
@@ -104,45 +104,4 @@ pub(super) fn excerpt(text: &str) -> String {
         short.push('…');
     }
     short
-}
-
-/// Parses `{"a": 1, "b": 2}`, `{'a': 1}`, `a:1 b:2`, `a=1; b=2`, `map[a:1]` or `[1, 2]`.
-pub(super) fn parse_clock(text: &str) -> Option<Vec<(String, u64)>> {
-    // Like ShiViz, retry with `\"` unescaped, because TLC (the TLA+ model checker) prints a clock
-    // as a quoted string.
-    let json = serde_json::from_str(text).ok().filter(Value::is_object).or_else(|| {
-        let unescaped = text.contains("\\\"").then(|| text.replace("\\\"", "\""))?;
-        serde_json::from_str(unescaped.trim_matches('"')).ok()
-    });
-    if let Some(Value::Object(entries)) = json {
-        let count = |(host, count): (String, Value)| Some((host, count.as_u64()?));
-        return entries.into_iter().map(count).collect();
-    }
-    let text = text.trim();
-    let inside = text.strip_prefix("map[").unwrap_or(text);
-    let inside = inside.trim_matches(['{', '}', '[', ']', '(', ')', '<', '>']);
-    let is_list = !inside.contains([':', '=']) && text.starts_with(['[', '(', '<']);
-    let is_quote = |c: char| matches!(c, '"' | '\'') || c.is_whitespace();
-    let entry = |part: &str| {
-        if is_list {
-            return Some((String::new(), part.parse().ok()?));
-        }
-        let (host, count) = part.rsplit_once([':', '='])?;
-        let host = host.trim_matches(is_quote);
-        let count = count.trim_matches(is_quote).parse().ok()?;
-        // A time of day such as 10:15 is not a clock.
-        let is_time = inside == text && host.bytes().all(|it| it.is_ascii_digit() || it == b':');
-        let is_time_of_day = is_time && part == text && host.len() > 1;
-        (!host.is_empty() && !is_time_of_day).then(|| (host.to_string(), count))
-    };
-    let parts = |separators: &[char]| -> Option<Vec<(String, u64)>> {
-        let parts = inside.split(separators).map(str::trim).filter(|part| !part.is_empty());
-        let all: Option<Vec<(String, u64)>> = parts.map(entry).collect();
-        all.filter(|all| !all.is_empty())
-    };
-    let list_separators: &[char] = &[',', ';', '|'];
-    if inside.contains(list_separators) {
-        return parts(list_separators);
-    }
-    parts(&[' ', '\t']).or_else(|| parts(list_separators))
 }

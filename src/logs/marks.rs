@@ -4,8 +4,8 @@
 
 use super::Execution;
 use super::columns::leaf;
-use super::direction::{is_in, words};
 use super::entry::is_blank;
+use super::words::{is_in, words};
 use crate::lesson::inspect::Tone;
 use crate::run::trace::{Announcement, Record};
 

@@ -1,11 +1,12 @@
 //! Extracts mentions from a log's events. A mention is what one event says about a message: whether
 //! it is sent or received, which host is at the other end, and what kind of message it is.
-//! `messages.rs` pairs the mentions into the diagram's arrows.
+//! `message_pairs.rs` pairs the mentions into the diagram's arrows.
 
 use super::columns::{RECEIVERS, SENDERS, leaf};
-use super::direction::{Role, is_in, is_retry, prefix, role, role_of_word, words};
+use super::direction::{Role, is_retry, role, role_of_word};
 use super::entry::Entry;
 use super::hosts::Hosts;
+use super::words::{is_in, prefix, words};
 use crate::sim::sorted::{SortedMap, sort_by};
 use std::borrow::Cow;
 

@@ -19,57 +19,52 @@ mod clocks;
 mod columns;
 pub mod compare;
 mod decode;
+mod direction;
 mod draft;
-mod trace_builder;
+mod edge;
 mod entry;
 mod execution;
+pub mod export;
 mod expression;
 mod formats;
 mod hosts;
-mod input;
-mod host_column;
+mod limits;
 mod marks;
 mod mentions;
-mod messages;
+mod merge_files;
+mod message_pairs;
+mod message_rows;
+#[cfg(not(target_arch = "wasm32"))]
+mod native_regex;
 mod notes;
 mod order;
-mod list_clocks;
+mod read_text;
 mod reader;
-mod receivers;
-#[cfg(not(target_arch = "wasm32"))]
-mod regex;
+mod request_ids;
 pub mod search;
-mod time_slices;
 mod table;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
+mod time_slices;
 mod times;
-mod direction;
-pub mod export;
+mod trace_builder;
+mod words;
 
 pub use columns::{Columns, Meaning};
+pub use decode::{normalize_newlines, text_of};
 pub use entry::Entry;
 pub use execution::{EventDetails, Execution};
 pub use expression::{Answer, Expressions, Found, Match, Part, Search, suggest_expression};
-pub use input::{Input, guessed};
+pub use limits::{BYTES_MAX, CLOCKS_MAX, EVENTS_MAX, HOSTS_MAX, size_error};
 pub use marks::Mark;
 pub use notes::Note;
+pub use read_text::{Input, guessed};
 pub use reader::{LogReader, Progress, Source};
 
 #[doc(hidden)]
 pub use crate::compat::renamed::logs::*;
 
-/// Maximum size of a log, in bytes.
-pub const BYTES_MAX: u64 = 20 * 1024 * 1024;
-/// Maximum number of events in one execution. Later ones are left out.
-pub const EVENTS_MAX: usize = 50_000;
-/// Maximum number of hosts in one execution. A log with more is refused.
-pub const HOSTS_MAX: usize = 10_000;
-/// Maximum number of distinct field names. Further fields are left out.
-const FIELDS_MAX: usize = 200;
-/// Maximum number of hosts for which vector clocks are shown beside the events. With more hosts, no
-/// clocks are shown.
-pub const CLOCKS_MAX: usize = 64;
+use limits::FIELDS_MAX;
 
 /// A log, with one or more executions.
 #[derive(Clone, Debug)]
@@ -78,36 +73,4 @@ pub struct Log {
     pub executions: Vec<Execution>,
     /// The meaning of each column or field, if the format has them.
     pub columns: Option<Columns>,
-}
-
-/// Decodes a file in any supported encoding, and converts all line endings to `\n`.
-pub fn text_of(bytes: &[u8]) -> String {
-    normalize_newlines(crate::encoding::text_of(bytes))
-}
-
-/// Converts all line endings to `\n`.
-pub fn normalize_newlines(text: String) -> String {
-    if !text.contains('\r') {
-        return text;
-    }
-    let mut pieces = text.split('\r');
-    let mut lines = String::with_capacity(text.len());
-    lines.extend(pieces.next());
-    for piece in pieces {
-        lines.extend([if piece.starts_with('\n') { "" } else { "\n" }, piece]);
-    }
-    lines
-}
-
-/// Returns the message for a file that is too large to read, or `None` if it is small enough.
-pub fn size_error(name: &str, bytes: u64) -> Option<String> {
-    let size = |bytes: u64| bytes.div_ceil(1024 * 1024);
-    (bytes > BYTES_MAX).then(|| {
-        format!(
-            "{name} has {} MB, but the limit is {} MB. Cut out the part that matters, \
-             then open that.",
-            size(bytes),
-            size(BYTES_MAX),
-        )
-    })
 }

@@ -4,7 +4,7 @@
 //! Concurrent events are ordered by their timestamps. Without timestamps, they are ordered by
 //! depth, which is the length of the longest causal chain that leads to an event.
 
-use super::clocks::Edge;
+use super::edge::Edge;
 use super::entry::Entry;
 use super::notes::Notes;
 use super::time_slices::yield_now;

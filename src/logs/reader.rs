@@ -1,13 +1,13 @@
 //! Reads one or more files into a log, in steps short enough for a browser's main thread.
+//!
+//! The files are combined in `merge_files.rs`.
 
-use super::columns::{Columns, Meaning, meanings};
-use super::draft::Draft;
-use super::execution;
+use super::columns::Columns;
+use super::columns::host::Origin;
 use super::expression::{Expressions, Found, Search};
-use super::formats::{self, Guess, Parsed, spans};
-use super::host_column::{self, HOST_IS_FILE, Origin};
-use super::notes::{FILE, Files, Notes};
-use super::table::Table;
+use super::formats::{self, Guess, Parsed};
+use super::merge_files::Merger;
+use super::notes::{Files, Notes};
 use super::time_slices::{block_on, yield_now};
 use super::{Log, decode, size_error};
 use std::cell::RefCell;
@@ -101,7 +101,7 @@ impl LogReader {
         loop {
             match self.advance(|| true) {
                 Progress::Pending => {}
-                Progress::Search(search) => self.answer(super::regex::find(&search)),
+                Progress::Search(search) => self.answer(super::native_regex::find(&search)),
                 Progress::Done(log) => return log,
             }
         }
@@ -178,109 +178,4 @@ async fn request_search(mailbox: &RefCell<Mailbox>, search: Rc<Search>) -> Resul
             return answer;
         }
     }
-}
-
-/// Combines the contents of the files.
-#[derive(Default)]
-pub(super) struct Merger {
-    pub(super) notes: Notes,
-    /// The tables, each with the names and meanings of its host, event and time columns. Files that
-    /// agree in these columns are appended to the same table.
-    tables: Vec<(Vec<(String, Meaning)>, Table)>,
-    /// Maps a line to the lane named after its file, for rows that name no host.
-    lanes: Files,
-    spans: Vec<spans::Span>,
-    /// The drafts of files that contain a single execution. They are merged into one if they fit
-    /// together.
-    parts: Vec<Draft>,
-    /// The drafts of files that contain several executions. They stay separate.
-    executions: Vec<Draft>,
-    documents: Vec<super::Execution>,
-}
-
-impl Merger {
-    /// Adds a parsed file. `offset` is the number of lines in all earlier files.
-    pub(super) async fn add(&mut self, parsed: Parsed, origin: Origin<'_>, offset: u32) {
-        match parsed {
-            Parsed::Table(mut table) => {
-                // Rows without a host go to a lane named after the file. The exception is a single
-                // file that is a table with a header. In such a table, a row without a host is
-                // usually a total or the continuation of a text, and is left out.
-                let has_lane = !table.has_header || matches!(origin, Origin::OneOfSeveral(_));
-                let lane = origin.lane().filter(|_| has_lane);
-                self.lanes.starts.extend(lane.map(|lane| (offset, lane.to_string())));
-                host_column::choose(&mut table, origin, &mut self.notes);
-                let named = table.names.iter().cloned().zip(meanings(&table.names));
-                let is_key = |it: &Meaning| match it {
-                    Meaning::Host => table.host.is_none(),
-                    _ => [Meaning::Event, Meaning::Time].contains(it),
-                };
-                let mut key: Vec<_> = named.filter(|(_, meaning)| is_key(meaning)).collect();
-                key.extend(table.host.map(|at| (table.names[at].clone(), Meaning::Host)));
-                crate::sim::sorted::sort_by(&mut key, |a, b| a.0.cmp(&b.0));
-                table.rows.iter_mut().for_each(|row| row.line += offset);
-                match self.tables.iter_mut().find(|(other, _)| *other == key) {
-                    Some((_, first)) => first.append(table, &mut self.notes).await,
-                    None => self.tables.push((key, table)),
-                }
-            }
-            Parsed::Spans(mut spans) => {
-                spans.iter_mut().for_each(|span| span.line += offset);
-                self.spans.append(&mut spans);
-            }
-            Parsed::Drafts(drafts) => {
-                let all = if drafts.len() == 1 { &mut self.parts } else { &mut self.executions };
-                for mut draft in drafts {
-                    let mut notes = Notes::default();
-                    notes.append(draft.notes, offset);
-                    for entry in &mut draft.entries {
-                        entry.line += offset;
-                        if let Some(lane) = origin.lane().filter(|_| entry.host.is_empty()) {
-                            entry.host = lane.to_string();
-                            notes.add_general(HOST_IS_FILE);
-                        }
-                    }
-                    draft.notes = notes;
-                    all.push(draft);
-                }
-            }
-            Parsed::Document(execution) => self.documents.push(*execution),
-            Parsed::Search(_) => unreachable!("the caller runs searches first"),
-        }
-    }
-
-    pub(super) async fn finish(mut self, chosen: Option<Columns>) -> Result<Log, String> {
-        let (mut log_columns, is_single) = (None, self.tables.len() == 1);
-        for (_, table) in self.tables {
-            let columns = match &chosen {
-                Some(columns) if is_single => columns.clone(),
-                _ => Columns::infer(&table, &mut self.notes).await,
-            };
-            if [Meaning::Host, Meaning::Event].iter().any(|it| columns.index_of(*it).is_none()) {
-                return Err(formats::missing_columns_error(table.names.iter().map(String::as_str)));
-            }
-            self.parts.push(table.into_draft(&columns, &self.lanes).await);
-            log_columns = is_single.then_some(columns);
-        }
-        if !self.spans.is_empty() {
-            self.parts.push(spans::draft(self.spans).await);
-        }
-        let mut drafts = Vec::new();
-        if let Some(merged) = self.parts.into_iter().reduce(Draft::merge) {
-            yield_now().await;
-            drafts = merged.split_conflicting(&mut self.notes);
-        }
-        drafts.append(&mut self.executions);
-        let mut executions = execution::build_all(drafts, self.notes.clone()).await?;
-        for mut document in self.documents {
-            document.notes = self.notes.clone().finish();
-            executions.push(document);
-        }
-        Ok(Log { executions, columns: log_columns })
-    }
-}
-
-/// Returns the field that names an event's file.
-pub(super) fn file_field(name: &str) -> (String, String) {
-    (FILE.to_string(), name.to_string())
 }

@@ -3,13 +3,13 @@
 //! The events become the trace's records. The arrows (edges) between events become its messages.
 
 use super::CLOCKS_MAX;
-use super::clocks::{EdgeKind, PartialOrder};
+use super::clocks::PartialOrder;
+use super::edge::EdgeKind;
 use super::entry::{Entry, excerpt};
 use super::execution::EventDetails;
 use super::hosts::Hosts;
 use super::marks::{Mark, is_error};
-use super::notes::Files;
-use super::reader::file_field;
+use super::notes::{FILE, Files};
 use super::time_slices::{checkpoint, yield_now};
 use crate::run::imported::ImportedRun;
 use crate::run::trace::{Actor, Ending, Message, MessageRole, Record, RecordKind};
@@ -219,4 +219,9 @@ fn blank_record(text: &str, kind: RecordKind) -> Record {
         breaks: Vec::new(),
         chain: 0,
     }
+}
+
+/// Returns the field that names an event's file.
+fn file_field(name: &str) -> (String, String) {
+    (FILE.to_string(), name.to_string())
 }

@@ -1,6 +1,6 @@
 //! The flags of the command line, each declared once. `docs/command-line.md` is their manual.
 
-use super::model_check::{default_threads, parse_threads};
+use super::threads::{default_threads, parse_threads};
 use crate::draw::Room;
 use crate::exercise::gradebook::Repeats;
 use clap::{ArgGroup, Args, Parser};

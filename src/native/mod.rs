@@ -3,6 +3,7 @@
 
 mod cli;
 mod grade;
+mod link_argument;
 mod log;
 mod print;
 mod model_check;
@@ -10,13 +11,12 @@ mod serve;
 mod site;
 mod threads;
 
-use crate::draw::Room;
-use crate::lesson::{AnyLesson, Catalog};
-use crate::link::{LENGTH_MAX, Link, length};
+use crate::lesson::AnyLesson;
 use crate::patterns::catalog;
 use clap::CommandFactory;
 use cli::Cli;
-use print::{OutputFormat, print};
+use link_argument::{find_lesson, only_link};
+use print::{output_format, print};
 use std::io::{self, Write};
 use std::path::Path;
 use std::process::ExitCode;
@@ -73,45 +73,4 @@ fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
     }
     let link = catalog.normalize(only_link(&cli.links)?);
     print(find_lesson(&catalog, &link.pattern)?, &link, format, out).map_err(|e| e.to_string())
-}
-
-fn output_format(cli: &Cli) -> Result<OutputFormat, String> {
-    if cli.room.is_some() && !cli.scene {
-        return Err("--room needs --scene".to_string());
-    }
-    // clap has already checked that at most one of these flags is set.
-    let formats = [
-        cli.json.then_some(OutputFormat::Json),
-        cli.svg.then_some(OutputFormat::Svg),
-        cli.scene.then_some(OutputFormat::Scene(cli.room.unwrap_or(Room::Wide))),
-        cli.mermaid.then_some(OutputFormat::Mermaid),
-        cli.shiviz.then_some(OutputFormat::Shiviz),
-        cli.algorithm.then_some(OutputFormat::Algorithm),
-        cli.seeds.clone().map(OutputFormat::Seeds),
-        cli.variants.clone().map(OutputFormat::Variants),
-        cli.sweep.clone().map(OutputFormat::Sweep),
-        cli.check.clone().map(|name| OutputFormat::Check(name, cli.threads())),
-    ];
-    Ok(formats.into_iter().flatten().next().unwrap_or(OutputFormat::Text))
-}
-
-fn only_link(args: &[String]) -> Result<Link, String> {
-    match args {
-        [] => Err(format!("no link was given\n\n{}", Cli::command().render_help())),
-        [text] if length(text) > LENGTH_MAX => {
-            let (limit_kb, size_kb) = (LENGTH_MAX / 1_024, length(text).div_ceil(1_024));
-            Err(format!("the link is {size_kb} KB long, but the limit is {limit_kb} KB"))
-        }
-        [text] => Ok(Link::parse(text)),
-        _ => Err("expected one link; put it in quotes if it contains spaces".to_string()),
-    }
-}
-
-fn find_lesson(catalog: &Catalog, name: &str) -> Result<&'static dyn AnyLesson, String> {
-    catalog.get(name).ok_or_else(|| {
-        let known: Vec<&str> = catalog.iter().map(|lesson| lesson.about().name).collect();
-        let near = catalog.nearest(name).map(|near| format!(" (did you mean {near}?)"));
-        let near = near.unwrap_or_default();
-        format!("there is no pattern “{name}”{near}; choose one of: {}", known.join(", "))
-    })
 }

@@ -1,7 +1,7 @@
 //! Implements `--check`, which runs a pattern's bounded model checks from the command line. It can
 //! explore more states than a check in the browser.
 
-use super::threads::{cores, in_given_order};
+use super::threads::in_given_order;
 use crate::check::parallel::{run_on_threads, run_with_spare};
 use crate::lesson::{
     AnyLesson, Check, CheckResult, Checked, Counterexample, Expected, format_number, sort_by_key,
@@ -14,22 +14,9 @@ use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
 /// Maximum number of distinct states to explore. They take about 1 GB.
 const STATES_MAX: u32 = 5_000_000;
-/// Maximum number of threads.
-const THREADS_MAX: usize = 64;
 
 /// The name that selects all of a pattern's checks.
 pub const ALL: &str = "all";
-
-/// Returns the default number of threads: one per core.
-pub fn default_threads() -> NonZeroUsize {
-    NonZeroUsize::new(cores().min(THREADS_MAX)).unwrap_or(NonZeroUsize::MIN)
-}
-
-/// Parses the value of `--threads`.
-pub fn parse_threads(text: &str) -> Result<NonZeroUsize, String> {
-    let threads = text.parse().ok().filter(|it: &NonZeroUsize| it.get() <= THREADS_MAX);
-    threads.ok_or_else(|| format!("--threads needs a number from 1 to {THREADS_MAX}"))
-}
 
 /// Runs the check called `name`, or all of the pattern's checks, and prints the result.
 pub fn run_check(

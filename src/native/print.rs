@@ -1,6 +1,7 @@
 //! Simulates the run that a link describes, and prints it in the output format that the
 //! command-line flags select.
 
+use super::cli::Cli;
 use super::{model_check, threads};
 use crate::draw::Room;
 use crate::export::json::{Document, SeedLine, transcript};
@@ -39,6 +40,26 @@ pub(super) enum OutputFormat {
     Sweep(String),
     /// The name of the check, and the number of threads.
     Check(String, NonZeroUsize),
+}
+
+pub(super) fn output_format(cli: &Cli) -> Result<OutputFormat, String> {
+    if cli.room.is_some() && !cli.scene {
+        return Err("--room needs --scene".to_string());
+    }
+    // clap has already checked that at most one of these flags is set.
+    let formats = [
+        cli.json.then_some(OutputFormat::Json),
+        cli.svg.then_some(OutputFormat::Svg),
+        cli.scene.then_some(OutputFormat::Scene(cli.room.unwrap_or(Room::Wide))),
+        cli.mermaid.then_some(OutputFormat::Mermaid),
+        cli.shiviz.then_some(OutputFormat::Shiviz),
+        cli.algorithm.then_some(OutputFormat::Algorithm),
+        cli.seeds.clone().map(OutputFormat::Seeds),
+        cli.variants.clone().map(OutputFormat::Variants),
+        cli.sweep.clone().map(OutputFormat::Sweep),
+        cli.check.clone().map(|name| OutputFormat::Check(name, cli.threads())),
+    ];
+    Ok(formats.into_iter().flatten().next().unwrap_or(OutputFormat::Text))
 }
 
 pub(super) fn print(

@@ -1,9 +1,9 @@
 //! Implements `--serve`, a web server that hosts the lab, for example in a classroom without
 //! internet access. It listens on loopback unless it is given another address.
 
+mod build_page;
 mod connections;
 mod files;
-mod page;
 mod urls;
 
 use std::io::{self, Write};
@@ -40,7 +40,7 @@ pub fn serve(text: Option<&str>, out: &mut impl Write) -> Result<(), String> {
     let failed = |why: io::Error| format!("{address}: {why}");
     // Bind first, so that a port in use is reported before a long build.
     let socket = bind(address).map_err(failed)?;
-    let folder = page::find_or_build()?;
+    let folder = build_page::find_or_build()?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     runtime.map_err(failed)?.block_on(async {
         let listener = socket.listen(BACKLOG).map_err(failed)?;

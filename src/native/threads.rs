@@ -1,15 +1,19 @@
 //! Applies a function to many items in parallel on all cores, and delivers the results in order.
+//!
+//! Also holds the default and the limit of `--threads`.
 
 use crate::lesson::{AnyLesson, SortedMap};
 use crate::session::survey::{Batch, Survey, Tally};
 use std::io;
-use std::num::NonZero;
+use std::num::{NonZero, NonZeroUsize};
 use std::sync::{Mutex, mpsc};
 use std::thread;
 
 /// Batches per core. Several small batches keep cores from idling while the last one finishes. This
 /// is also the number of results per core that the channel buffers.
 const BATCHES_PER_CORE: usize = 8;
+/// Maximum number of threads for `--check`.
+const THREADS_MAX: usize = 64;
 
 /// Applies `work` to every item, using one thread per core, and passes the results to `emit` in
 /// input order. Stops at the first error from `emit`.
@@ -72,6 +76,17 @@ pub fn measure(lesson: &dyn AnyLesson, survey: &mut Survey) {
 /// Returns the number of cores that this process may use.
 pub fn cores() -> usize {
     thread::available_parallelism().map_or(1, NonZero::get)
+}
+
+/// Returns the default number of threads: one per core.
+pub fn default_threads() -> NonZeroUsize {
+    NonZeroUsize::new(cores().min(THREADS_MAX)).unwrap_or(NonZeroUsize::MIN)
+}
+
+/// Parses the value of `--threads`.
+pub fn parse_threads(text: &str) -> Result<NonZeroUsize, String> {
+    let threads = text.parse().ok().filter(|it: &NonZeroUsize| it.get() <= THREADS_MAX);
+    threads.ok_or_else(|| format!("--threads needs a number from 1 to {THREADS_MAX}"))
 }
 
 #[cfg(test)]

@@ -9,8 +9,9 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
+use crate::build;
 use crate::chunks::WASM_OPT;
-use crate::page;
+use crate::screenshots::e2e_program;
 use crate::shell::{self, Result};
 use crate::tools::{Tool, Toolbox};
 
@@ -23,13 +24,13 @@ const WASM: &str =
     "--profile page --target wasm32-unknown-unknown --package patternscope --bench engine";
 
 pub fn bench(toolbox: &mut Toolbox) -> Result {
-    toolbox.need(page::BUILD_TOOLS)?;
+    toolbox.need(build::BUILD_TOOLS)?;
     toolbox.need(&[Tool::Chromium])?;
-    page::build(toolbox)?;
+    build::build(toolbox)?;
     let [engine, peers, command] = build(toolbox, NATIVE, ["engine", "peers", "patternscope"])?;
     let [wasm] = build(toolbox, WASM, ["engine"])?;
     let folder = engine_page(toolbox, &wasm)?;
-    page::e2e_program(toolbox, "bench", &[&engine, &folder, &peers, &command])
+    e2e_program(toolbox, "bench", &[&engine, &folder, &peers, &command])
 }
 
 /// Runs `cargo build` with `args`, and returns the paths of the executables in `names`. The paths

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::{Args, Parser};
 
 use crate::shell::Result;
-use crate::steps;
+use crate::test_steps;
 
 const AFTER_HELP: &str = "\
 Missing tools are installed: rustup components with rustup, Chromium and Firefox with apt-get, the
@@ -36,7 +36,7 @@ pub enum Command {
     /// Make one archive of the page and the native command that serves it
     Package,
     /// Run all checks, or only the named steps
-    #[command(after_help = format!("Steps, always in this order:\n{}", steps::list()))]
+    #[command(after_help = format!("Steps, always in this order:\n{}", test_steps::list()))]
     Test {
         /// The steps to run
         steps: Vec<String>,

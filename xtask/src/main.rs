@@ -3,14 +3,16 @@
 
 mod bench;
 mod browser;
+mod build;
+mod cargo_install;
 mod chunks;
 mod cli;
 mod package;
-mod page;
-mod program;
+mod screenshots;
 mod seal;
+mod serve;
 mod shell;
-mod steps;
+mod test_steps;
 mod tools;
 
 use std::process::ExitCode;
@@ -33,18 +35,20 @@ fn main() -> ExitCode {
 
 fn run(command: Command) -> Result {
     match command {
-        Command::Serve(options) => page::serve(&mut Toolbox::open()?, &options),
+        Command::Serve(options) => serve::serve(&mut Toolbox::open()?, &options),
         Command::Build { site_url } => {
             let mut toolbox = Toolbox::open()?;
             if let Some(url) = &site_url {
                 toolbox.shell.set(seal::SITE_URL, url);
             }
-            page::build(&mut toolbox)
+            build::build(&mut toolbox)
         }
         Command::Package => package::package(&mut Toolbox::open()?),
-        Command::Test { steps } => steps::run(&mut Toolbox::open()?, &steps::choose(&steps)?),
+        Command::Test { steps } => {
+            test_steps::run(&mut Toolbox::open()?, &test_steps::choose(&steps)?)
+        }
         Command::Bench => bench::bench(&mut Toolbox::open()?),
-        Command::Screenshots { folder } => page::screenshots(&mut Toolbox::open()?, folder),
+        Command::Screenshots { folder } => screenshots::screenshots(&mut Toolbox::open()?, folder),
         Command::Seal => seal::seal(),
     }
 }

@@ -15,8 +15,8 @@ use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::fs;
 use std::path::Path;
 
+use crate::build;
 use crate::chunks::target_folder;
-use crate::page;
 use crate::shell::{self, Result};
 use crate::tools::{Toolbox, report};
 
@@ -38,7 +38,7 @@ Nothing has to be installed, and no network is needed.
 
 /// Builds the page and the native command, and packs them into an archive.
 pub fn package(toolbox: &mut Toolbox) -> Result {
-    page::build(toolbox)?;
+    build::build(toolbox)?;
     shell::run(&mut toolbox.shell.cargo("build --release --package patternscope"))?;
     let target = target_folder(&toolbox.shell)?;
     let (folder, name) = (target.join("package"), format!("patternscope-{VERSION}"));

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::browser;
-use crate::program::Program;
+use crate::cargo_install::Program;
 use crate::shell::{self, Result, Shell};
 
 /// The accepted trunk versions: the minimum and the exclusive maximum. Trunk.toml has the same

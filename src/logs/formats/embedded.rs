@@ -1,14 +1,14 @@
 //! Extracts the fields that a log event has embedded in its text, as JSON or as logfmt (`key=value`
 //! pairs). Also fills in the placeholders of a message template, such as `Order {Id} shipped`.
 
-use super::json::{Object, validate};
+use super::json_syntax::{Object, validate};
 use super::lines::pairs;
 use crate::logs::FIELDS_MAX;
 use crate::logs::columns::{Meaning, leaf, meanings, rank};
-use crate::logs::direction::{is_in, prefix};
 use crate::logs::notes::Notes;
 use crate::logs::table::{Row, Table, report_too_many_fields};
 use crate::logs::time_slices::checkpoint;
+use crate::logs::words::{is_in, prefix};
 
 /// Maximum length of a text to expand, in bytes. Longer texts are left unchanged.
 const TEXT_MAX: usize = 16 * 1024;

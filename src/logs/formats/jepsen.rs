@@ -10,7 +10,7 @@
 //! INFO  jepsen.util - 0  :invoke  :write  3
 //! ```
 
-use super::json::LineCounter;
+use super::json_syntax::LineCounter;
 use super::sample;
 use crate::logs::notes::Notes;
 use crate::logs::table::Table;

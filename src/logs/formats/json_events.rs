@@ -2,8 +2,8 @@
 //!
 //! The objects may follow one another, form an array, or form an array inside another object.
 
-use super::json::{LineCounter, Object, elements, validate, value_length};
-use super::traces::TraceReader;
+use super::json_syntax::{LineCounter, Object, elements, validate, value_length};
+use super::otlp_jaeger_zipkin::TraceReader;
 use super::{Parsed, jepsen, lab_export, loki, most_lines_match, sample};
 use crate::logs::columns::are_known;
 use crate::logs::entry::excerpt;

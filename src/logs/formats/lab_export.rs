@@ -1,6 +1,6 @@
 //! Reads a run that the lab itself exported as JSON. docs/command-line.md describes the format.
 
-use super::json::Object;
+use super::json_syntax::Object;
 use crate::lesson::inspect::Tone;
 use crate::logs::time_slices::{checkpoint, yield_now};
 use crate::logs::{EVENTS_MAX, EventDetails, Execution, HOSTS_MAX, Mark};

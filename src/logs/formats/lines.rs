@@ -3,15 +3,15 @@
 //! The supported formats are `docker compose logs`, `kubectl logs --prefix`, syslog, web server
 //! access logs, logfmt (`key=value` pairs), and any lines that start with a timestamp.
 
-use super::json::{Object, text as unquote, validate, value_length};
+use super::json_syntax::{Object, text as unquote, validate, value_length};
 use super::most_lines_match;
+use crate::logs::columns::host::FILE_HOST;
 use crate::logs::columns::{Meaning, leaf, rank};
-use crate::logs::direction::is_in;
-use crate::logs::host_column::FILE_HOST;
 use crate::logs::notes::Notes;
 use crate::logs::table::Table;
 use crate::logs::time_slices::checkpoint;
 use crate::logs::times::{TimeFormat, split_leading, time_format};
+use crate::logs::words::is_in;
 
 type Fields = Vec<(String, String)>;
 type Parser = fn(&str) -> Option<Fields>;

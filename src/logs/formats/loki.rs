@@ -1,12 +1,12 @@
 //! Reads logs in the JSON format of Grafana Loki: either a query response or a push request. Both
 //! hold a list of streams, and each stream has labels and a list of `[time, line]` values.
 
-use super::json::{LineCounter, Object, elements, text};
+use super::json_syntax::{LineCounter, Object, elements, text};
 use crate::logs::FIELDS_MAX;
-use crate::logs::direction::prefix;
 use crate::logs::notes::Notes;
 use crate::logs::table::Table;
 use crate::logs::time_slices::checkpoint;
+use crate::logs::words::prefix;
 
 /// Maximum total size, in bytes, of the labels that are copied from a stream to each of its rows.
 const LABELS_MAX: usize = 1_000;

@@ -15,10 +15,11 @@
 //! ```
 
 use super::{Parsed, most_lines_match, sample};
+use crate::logs::clocks::parse_clock;
 use crate::logs::columns::Meaning;
-use crate::logs::direction::{Role, prefix, role_of_text};
+use crate::logs::direction::{Role, role_of_text};
 use crate::logs::draft::Draft;
-use crate::logs::entry::{Entry, parse_clock};
+use crate::logs::entry::Entry;
 use crate::logs::expression::{
     BANNER, Expressions, Search, UNMATCHED_LINE_NOTE, is_banner, name_executions,
 };
@@ -26,6 +27,7 @@ use crate::logs::notes::Notes;
 use crate::logs::table::ROWS_MAX;
 use crate::logs::time_slices::checkpoint;
 use crate::logs::times::{TimeFormat, split_leading, time_format};
+use crate::logs::words::prefix;
 use crate::sim::sorted::{SortedMap, SortedSet};
 
 const TEXT_FIRST: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";

@@ -6,9 +6,9 @@
 //! end.
 
 use crate::lesson::pluralize;
-use crate::logs::clocks::{Edge, EdgeKind};
 use crate::logs::columns::Meaning;
 use crate::logs::draft::Draft;
+use crate::logs::edge::{Edge, EdgeKind};
 use crate::logs::entry::{Entry, excerpt};
 use crate::logs::marks::is_error;
 use crate::logs::notes::Notes;

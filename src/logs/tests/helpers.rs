@@ -1,6 +1,6 @@
 //! Helpers that read test logs through the public entry points.
 
-use crate::logs::regex::find;
+use crate::logs::native_regex::find;
 use crate::logs::{Execution, Expressions, Input, Log, LogReader, Source};
 
 /// Reads a text without guessing columns.

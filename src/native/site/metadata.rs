@@ -1,6 +1,11 @@
 //! Metadata for search engines and link previews: Open Graph tags, the sitemap and `robots.txt`.
 
+use super::attribute;
 use maud::{Markup, PreEscaped, Render, html};
+
+/// The file name of the picture that social media and chat programs show for a link to the home
+/// page or to a page of the guide.
+pub(super) const PREVIEW: &str = "preview.png";
 
 /// Public address of a deployed site.
 pub(super) struct SiteUrl {
@@ -80,10 +85,20 @@ pub(super) fn open_graph(
 }
 
 /// Removes the tags that [`open_graph`] wrote.
-pub(super) fn without_open_graph(html: &str) -> String {
+fn without_open_graph(html: &str) -> String {
     let starts = ["<meta property=\"og:", "<meta name=\"twitter:"];
     let kept = html.split_inclusive('>').map(|piece| {
         starts.iter().find_map(|start| piece.find(start)).map_or(piece, |at| &piece[..at])
     });
     kept.collect()
+}
+
+/// Puts the home page's Open Graph tags into `start`, the beginning of `index.html`.
+pub(super) fn with_open_graph(start: &str, site: Option<&SiteUrl>) -> String {
+    let mut start = without_open_graph(start);
+    let description = start.split('<').find(|tag| tag.contains("name=\"description\""));
+    let description = description.and_then(|tag| attribute(tag, "content")).unwrap_or_default();
+    let tags = open_graph(site, "", "patternscope", PreEscaped(description), PREVIEW).into_string();
+    start.insert_str(start.find("<title>").unwrap_or(start.len()), &tags);
+    start
 }

@@ -1,6 +1,9 @@
 //! Tests of the files that `--pages` writes.
 
+use super::metadata::PREVIEW;
 use super::*;
+use crate::guide::home::entries;
+use crate::guide::{self, Page};
 use std::path::PathBuf;
 
 const INDEX: &str = "<head><meta name=\"description\" content=\"Run &amp; learn\">\
@@ -29,7 +32,7 @@ impl Folder {
         let names = entries.map(|entry| entry.file_name().to_string_lossy().into_owned());
         let names: Vec<_> =
             names.filter(|name| name.ends_with(".html") && name != "index.html").collect();
-        assert_eq!(names.len(), super::entries().len() + Page::all().len());
+        assert_eq!(names.len(), guide::home::entries().len() + Page::all().len());
         names
     }
 

@@ -9,7 +9,7 @@ use std::fs;
 use std::hash::{DefaultHasher, Hasher};
 use std::path::Path;
 
-use super::{read_text, write};
+use super::files::{read_text, write};
 use crate::shell::Result;
 
 /// The style sheet that is not bundled, because page/src/save.rs copies it into saved drawings.

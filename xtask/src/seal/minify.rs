@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use super::list_files;
+use super::files::list_files;
 use crate::shell::{self, Result};
 use crate::tools::{Tool, Toolbox};
 

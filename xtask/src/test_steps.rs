@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use crate::shell::{self, Result};
 use crate::tools::{Tool, Toolbox, report};
-use crate::{chunks, page, seal};
+use crate::{build, chunks, seal};
 
 pub struct Step {
     name: &'static str,
@@ -76,9 +76,9 @@ static STEPS: [Step; 10] = [
     Step {
         name: PAGE,
         description: "build the release page into dist/, and test the tools that build it",
-        tools: page::BUILD_TOOLS,
+        tools: build::BUILD_TOOLS,
         run: |toolbox| {
-            page::build(toolbox)?;
+            build::build(toolbox)?;
             cargo(toolbox, "test --quiet --profile tool --package split")?;
             cargo(toolbox, "test --quiet --profile tool --package compress")
         },
@@ -198,12 +198,12 @@ pub fn choose(names: &[String]) -> Result<Vec<&'static Step>> {
 pub fn run(toolbox: &mut Toolbox, steps: &[&Step]) -> Result {
     let start = Instant::now();
     let mut rows = Vec::new();
-    let mut background: Option<page::BackgroundBuild> = None;
+    let mut background: Option<build::BackgroundBuild> = None;
     let result = steps.iter().enumerate().try_for_each(|(at, step)| {
         let later = || steps[at + 1..].iter().any(|step| step.name == PAGE);
         if CONCURRENT_WITH_PAGE.contains(&step.name) && background.is_none() && later() {
             toolbox.need(&[Tool::WasmTarget])?;
-            background = page::BackgroundBuild::start(toolbox);
+            background = build::BackgroundBuild::start(toolbox);
         } else if let Some(background) = background.take_if(|_| step.name == PAGE) {
             background.wait();
         }

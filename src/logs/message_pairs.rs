@@ -1,17 +1,17 @@
 //! Finds the messages in a log by pairing each send event with its receive event (receipt). Events
-//! are matched by message ID or by content. If events have a request ID instead, this module
-//! follows each request from host to host.
+//! are matched by message ID or by content. Events with a request ID instead are handled in
+//! `request_ids.rs`.
 //!
 //! Each pair becomes an arrow in the diagram. A wrong arrow is worse than none, so a receipt that
 //! fits several sends gets an arrow only if the order of the events leaves a single choice.
 
-use super::clocks::{Edge, EdgeKind};
 use super::direction::Role;
+use super::edge::{Edge, EdgeKind};
 use super::entry::{Entry, excerpt};
 use super::hosts::Hosts;
 use super::mentions::{Key, Mention, correct_roles, mention};
+use super::message_rows::TO_ITSELF;
 use super::notes::Notes;
-use super::receivers::TO_ITSELF;
 use super::time_slices::{checkpoint, yield_now};
 use crate::lesson::pluralize;
 use crate::sim::sorted::{sort_by, sort_by_key};
@@ -284,32 +284,4 @@ impl Pairs {
             }
         }
     }
-}
-
-/// Follows each request ID from host to host. Sorts the events of a request by `times`, and returns
-/// an arrow between each two consecutive events that are at different hosts.
-pub(super) fn request_hops(
-    entries: &[Entry],
-    hosts: &Hosts,
-    times: &[i64],
-    notes: &mut Notes,
-) -> Vec<Edge> {
-    let key = |at: u32| (entries[at as usize].request.as_str(), times[at as usize]);
-    let mut with_request: Vec<u32> =
-        (0..entries.len() as u32).filter(|at| !key(*at).0.is_empty()).collect();
-    sort_by(&mut with_request, |a, b| key(*a).cmp(&key(*b)));
-    let is_hop = |two: &&[u32]| {
-        key(two[0]).0 == key(two[1]).0
-            && hosts.of_entry[two[0] as usize] != hosts.of_entry[two[1] as usize]
-    };
-    let edge = |two: &[u32]| Edge { from: two[0], to: two[1], kind: EdgeKind::Message };
-    let edges: Vec<Edge> = with_request.windows(2).filter(is_hop).map(edge).collect();
-    if !edges.is_empty() {
-        notes.add_general(format!(
-            "Arrows follow each request from host to host, in the order of its events. That is a \
-             guess for {}: parallel calls are drawn one after the other.",
-            pluralize(edges.len() as u64, "arrow")
-        ));
-    }
-    edges
 }

@@ -3,12 +3,12 @@
 //! between them.
 
 use super::EVENTS_MAX;
-use super::clocks::{Edge, EdgeKind};
 use super::columns::{Meaning, leaf, rank};
-use super::direction::{is_in, prefix, words};
 use super::draft::Draft;
+use super::edge::{Edge, EdgeKind};
 use super::entry::{Entry, excerpt};
 use super::time_slices::checkpoint;
+use super::words::{is_in, prefix, words};
 use crate::sim::sorted::SortedSet;
 
 /// The prefix that `add_message` puts before the text of a send event.

@@ -1,11 +1,11 @@
 //! Reads a log from a single text in one blocking call. To read files, or to read in short steps
 //! that keep the page responsive, use [`LogReader`](super::LogReader).
 
+use super::columns::host::Origin;
 use super::expression::{Expressions, Search};
 use super::formats::{self, Guess, Parsed};
-use super::host_column::Origin;
+use super::merge_files::Merger;
 use super::notes::Notes;
-use super::reader::Merger;
 use super::time_slices::block_on;
 use super::{Columns, Log, decode};
 

@@ -1,9 +1,9 @@
 //! Works out which host each position of a list clock belongs to. A list clock is a vector clock
 //! that is written without host names, such as `[1, 0]`.
 
-use super::entry::{Entry, excerpt};
-use super::hosts::Hosts;
-use super::notes::Notes;
+use crate::logs::entry::{Entry, excerpt};
+use crate::logs::hosts::Hosts;
+use crate::logs::notes::Notes;
 use crate::sim::sorted::sort_by_key;
 
 /// Maximum number of positions in a list clock that are matched to hosts. Later positions are
@@ -13,7 +13,7 @@ const WIDTH_MAX: usize = 256;
 /// Fills in the host names of all clocks that are written as lists. A position can belong to a host
 /// only if the count at that position is positive and increases with each of the host's events. If
 /// some host cannot be given a position, all list clocks are removed.
-pub(super) fn name_components(entries: &mut [Entry], hosts: &Hosts, notes: &mut Notes) {
+pub(in crate::logs) fn name_components(entries: &mut [Entry], hosts: &Hosts, notes: &mut Notes) {
     let is_list = |entry: &Entry| entry.clock.iter().flatten().any(|(name, _)| name.is_empty());
     let lists: Vec<usize> = (0..entries.len()).filter(|at| is_list(&entries[*at])).collect();
     let counts = |at: usize| entries[at].clock.as_deref().unwrap_or_default();

@@ -1,6 +1,6 @@
 //! Parses the JSON formats of distributed tracing: OpenTelemetry (OTLP), Jaeger and Zipkin v2.
 
-use super::json::{LineCounter, Object, elements, text};
+use super::json_syntax::{LineCounter, Object, elements, text};
 use super::spans::{Kind, Span};
 use crate::lesson::pluralize;
 use crate::logs::notes::Notes;

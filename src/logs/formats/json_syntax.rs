@@ -6,8 +6,8 @@
 //! `serde_json` validates each record.
 
 use crate::logs::columns::{Meaning, rank};
-use crate::logs::direction::prefix;
 use crate::logs::times::{TimeFormat, time_format};
+use crate::logs::words::prefix;
 use serde::de::IgnoredAny;
 use std::borrow::Cow;
 

@@ -1,16 +1,21 @@
 //! Chooses the host column of a log that has been parsed into a table. If no column is suitable,
 //! the file's name serves as the host. Each host becomes a lane in the diagram.
+//!
+//! The names that suggest a host are in `names.rs`. The guess for a table with no such name is in
+//! `unnamed.rs`.
 
-use super::columns::{Meaning, SENDERS, leaf, rank};
-use super::direction::is_in;
-use super::entry::{excerpt, is_blank};
-use super::notes::Notes;
-use super::table::Table;
+use super::infer::Sample;
+use super::names::{SENDERS, leaf, rank};
+use super::{Columns, Meaning};
+use crate::logs::entry::{excerpt, is_blank};
+use crate::logs::notes::Notes;
+use crate::logs::table::{Row, Table};
+use crate::logs::words::is_in;
 use crate::sim::sorted::sort_by;
 
 /// The name of the synthetic column that holds the file's name, for use as the host.
-pub(super) const FILE_HOST: &str = "file name";
-pub(super) const HOST_IS_FILE: &str =
+pub(in crate::logs) const FILE_HOST: &str = "file name";
+pub(in crate::logs) const HOST_IS_FILE: &str =
     "Events that name no host are drawn on a lane named after their file.";
 /// Names of JSON objects whose fields describe the machine or process that wrote the record. A host
 /// field inside one of them is trusted.
@@ -24,7 +29,7 @@ const SAMPLE: usize = 200;
 
 /// The file that a table comes from.
 #[derive(Copy, Clone)]
-pub(super) enum Origin<'n> {
+pub(in crate::logs) enum Origin<'n> {
     /// A text that does not come from a named file.
     Text,
     OnlyFile(&'n str),
@@ -33,7 +38,7 @@ pub(super) enum Origin<'n> {
 
 impl<'n> Origin<'n> {
     /// Returns the lane name for this file: its path without the extension.
-    pub(super) fn lane(self) -> Option<&'n str> {
+    pub(in crate::logs) fn lane(self) -> Option<&'n str> {
         let (Origin::OnlyFile(name) | Origin::OneOfSeveral(name)) = self else { return None };
         let start = name.rfind(['/', '\\']).map_or(0, |at| at + 1);
         // Keep the folder, because files such as `n1/app.log` and `n2/app.log` differ only in that.
@@ -51,7 +56,7 @@ impl<'n> Origin<'n> {
 ///
 /// No choice is made if the host column is already set, or if the text does not come from a file.
 /// Even then, a host column called `FILE_HOST` gets its cells filled in here.
-pub(super) fn choose(table: &mut Table, origin: Origin<'_>, notes: &mut Notes) {
+pub(in crate::logs) fn choose(table: &mut Table, origin: Origin<'_>, notes: &mut Notes) {
     if table.host.is_none() && !matches!(origin, Origin::Text) {
         table.host = fallback_column(table, origin, notes);
     }
@@ -97,4 +102,26 @@ fn reason_to_distrust(table: &Table, column: usize, origin: Origin<'_>) -> Optio
     // other purposes. The exception is a single file that is a table with a header, because its
     // author chose the columns deliberately.
     (is_sparse && !(is_only_file && table.has_header)).then_some("most events lack it")
+}
+
+impl Columns {
+    /// Switches to another column that is named like a host, if the current host column is mostly
+    /// empty or has the same value in every row.
+    pub(super) fn improve_host(&mut self, rows: &[Row], sample: &Sample<'_>) {
+        let Some(host) = self.index_of(Meaning::Host) else { return };
+        let varies = |at: usize| rows.windows(2).any(|two| two[0].cell(at) != two[1].cell(at));
+        let is_sparse = 2 * sample.values(host).count() < sample.0.len();
+        if !is_sparse && (varies(host) || self.is_named(Meaning::Host, &SENDERS)) {
+            return;
+        }
+        let ranked = self.indexes_of(Meaning::Other).into_iter().filter_map(|at| {
+            let (meaning, rank) = rank(&self.names[at])?;
+            let is_full = sample.values(at).count() == sample.0.len();
+            let is_peer = SENDERS[..3].contains(&leaf(&self.names[at]).as_str());
+            (meaning == Meaning::Host && is_full && !is_peer).then_some((rank, at))
+        });
+        if let Some((_, at)) = ranked.filter(|(_, at)| is_sparse || varies(*at)).min() {
+            self.choose(Meaning::Host, Some(at));
+        }
+    }
 }

@@ -1,0 +1,31 @@
+//! The line of JSON that `--seeds` prints for each seed.
+
+use super::json::{metrics, standing_word};
+use crate::run::digest::digest;
+use crate::run::trace::{Trace, Verdict};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// The summary of one seed's run: metrics, verdicts and digest.
+#[derive(Serialize)]
+pub struct SeedLine {
+    seed: u64,
+    metrics: BTreeMap<&'static str, Option<f64>>,
+    properties: BTreeMap<&'static str, &'static str>,
+    events: u32,
+    digest: String,
+}
+
+impl SeedLine {
+    /// Summarizes `trace`, which was run with `seed`.
+    pub fn new(seed: u64, trace: &Trace) -> SeedLine {
+        let word = |verdict: &Verdict| (verdict.exported, standing_word(&verdict.standing).0);
+        SeedLine {
+            seed,
+            metrics: metrics(&trace.metrics),
+            properties: trace.verdicts.iter().map(word).collect(),
+            events: trace.last() + 1,
+            digest: digest(trace),
+        }
+    }
+}

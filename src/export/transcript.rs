@@ -1,0 +1,56 @@
+//! Exports a run as a plain-text transcript, which is the command's default output and the format
+//! of the golden files.
+
+use super::json::{end_word, standing_word};
+use crate::lesson::metric::Costs;
+use crate::link::Link;
+use crate::run::digest::digest;
+use crate::run::trace::{PropertyStatus, Trace};
+use std::fmt::Write;
+
+/// Returns a readable transcript of the run. The golden files use this format.
+pub fn transcript(link: &Link, trace: &Trace) -> String {
+    let mut out = String::new();
+    // Writing to a String cannot fail.
+    let _ = writeln!(out, "{link}");
+    for complaint in &trace.complaints {
+        let _ = writeln!(out, "  ! {complaint}");
+    }
+    for (index, record) in (0..).zip(&trace.records) {
+        for beat in trace.beats.iter().filter(|beat| beat.at == Some(index)) {
+            let _ = writeln!(out, "\n## {}\n   {}\n", beat.title, beat.text);
+        }
+        let _ =
+            writeln!(out, "{index:>4}  {:>9}  {}", record.time.exact().to_string(), record.text);
+        for note in &record.notes {
+            let _ = writeln!(out, "{:17}{}", "", note.text);
+        }
+        for number in &record.breaks {
+            let verdict = &trace.verdicts[*number as usize];
+            if let PropertyStatus::Broken(_, why) = &verdict.standing {
+                let _ = writeln!(out, "{:15}✗ {}: {why}", "", verdict.title);
+            }
+        }
+    }
+    let _ = writeln!(out, "\nThe run ends: {}.", end_word(trace.end));
+    for beat in trace.beats.iter().filter(|beat| beat.at.is_none()) {
+        let _ = writeln!(out, "  – {}", beat.text);
+    }
+    for verdict in &trace.verdicts {
+        let (word, event) = standing_word(&verdict.standing);
+        let at = event.map_or_else(String::new, |event| format!(" at event {event}"));
+        let promised = match &verdict.promised {
+            Ok(()) => String::new(),
+            Err(why) => format!(" (not guaranteed here: {why})"),
+        };
+        let _ = writeln!(out, "  {}: {word}{at}{promised}", verdict.title);
+    }
+    let Costs { messages, lost, bytes, forced_writes, operations, message_delays } = trace.costs;
+    let _ = writeln!(
+        out,
+        "  {messages} messages ({lost} lost), {bytes} bytes, {forced_writes} forced writes; \
+         {operations} operations with {message_delays} message delays"
+    );
+    let _ = writeln!(out, "  digest {}", digest(trace));
+    out
+}

@@ -1,0 +1,105 @@
+//! Renders each pattern's card on the home page, with the reader's progress. The card's text comes
+//! from the pattern's `guide/home.txt`.
+
+use super::{CHAPTERS, StoryProgress};
+use crate::guide::HOME;
+use crate::guide::read::{Item, Section, sections};
+use crate::link::Link;
+use crate::sim::sorted::sort_by_key;
+use maud::{Markup, PreEscaped, html};
+
+/// The data for one pattern's card on the home page.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct Entry {
+    /// The question that the pattern answers.
+    pub question: &'static str,
+    /// The pattern's name in links.
+    pub pattern: &'static str,
+    /// A one-sentence teaser for the story.
+    pub hook: &'static str,
+    /// The story's length, in minutes.
+    pub minutes: u32,
+    /// The link query of the first chapter, or `""`. It duplicates the query in the pattern's
+    /// storyboard, because the home page does not load any pattern's code.
+    first_chapter: &'static str,
+}
+
+impl Entry {
+    /// Returns the link at which the pattern's story begins.
+    pub fn start(&self) -> Link {
+        Link::parse(&format!("{}?{}", self.pattern, self.first_chapter))
+    }
+
+    /// Returns the index of the chapter that `link` belongs to, without loading the pattern. The
+    /// start link belongs to the first chapter. The default run is always the second chapter. Any
+    /// other link counts as the last chapter.
+    pub(in crate::guide) fn chapter(&self, link: &Link) -> usize {
+        let sorted = |mut link: Link| {
+            sort_by_key(&mut link.params, |(name, _)| name.clone());
+            link
+        };
+        let link = sorted(link.clone());
+        let known = [self.start(), Link::of(self.pattern)].map(sorted);
+        known.iter().position(|chapter| chapter.same_experiment(&link)).unwrap_or(CHAPTERS - 1)
+    }
+}
+
+/// Returns every pattern, in the order of the learning path.
+pub fn entries() -> Vec<Entry> {
+    let entry = |section: &Section<'static>, item: &Item<'static>| Entry {
+        question: section.title,
+        pattern: item.part(0),
+        hook: item.part(1),
+        minutes: item.part(2).parse().unwrap_or(0),
+        first_chapter: item.part(3),
+    };
+    let all = sections(HOME);
+    all.iter().flat_map(|section| section.items.iter().map(|it| entry(section, it))).collect()
+}
+
+/// Returns the one-sentence teaser for the story of `pattern`.
+pub fn hook(pattern: &str) -> &'static str {
+    entries().into_iter().find(|entry| entry.pattern == pattern).map_or("", |entry| entry.hook)
+}
+
+/// A pattern with the reader's progress in it.
+pub(super) struct Card {
+    pub(super) entry: Entry,
+    pub(super) title: &'static str,
+    pub(super) progress: StoryProgress,
+    /// The link that a click opens.
+    pub(super) link: Link,
+}
+
+impl Card {
+    pub(super) fn markup(&self, poster: &str) -> Markup {
+        let Card { entry, title, progress, link } = self;
+        let (finished, is_begun) = match progress {
+            StoryProgress::New => (0, false),
+            StoryProgress::Begun(..) => (entry.chapter(link), true),
+            StoryProgress::Done => (CHAPTERS, false),
+        };
+        html! {
+            a.entry href={ "#" (link.to_string()) } data-test={ "entry-" (entry.pattern) } {
+                span.poster data-picture=(entry.pattern) { (PreEscaped(poster)) }
+                strong { (title) }
+                span.hook { (entry.hook) }
+                span.standing {
+                    span.thirds aria-hidden="true" {
+                        @for chapter in 0..CHAPTERS {
+                            i.read[chapter < finished].open[is_begun && chapter == finished] {}
+                        }
+                    }
+                    @match progress {
+                        StoryProgress::New => { span { "Not started" } }
+                        StoryProgress::Begun(..) => {
+                            span.begun { "Continue chapter " (finished + 1) }
+                        }
+                        StoryProgress::Done => { span.done { "Done ✓" } }
+                    }
+                    span { (entry.minutes) " min" }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,122 @@
+//! Lists the guide's pages, each with its name in links, its title and its description.
+
+use super::COMPARISONS;
+use super::read::sections;
+
+/// The ids of the comparisons, repeated from their text. Some code only looks up a page by name.
+/// With this list, its wasm chunk need not contain the whole text of the comparisons.
+pub(super) const COMPARISON_IDS: &[&str] = &[
+    "two-phase-commit-and-raft",
+    "saga-and-two-phase-commit",
+    "quorum-and-raft",
+    "vector-clock-and-version-vector",
+    "lease-and-lock",
+    "phi-accrual-and-timeout",
+    "federation-and-warehouse",
+];
+
+/// A page of the guide, as opposed to a run.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Page {
+    /// The pattern chooser, "Which pattern when?".
+    Which,
+    /// Interview questions.
+    Interview,
+    /// The list of automatically graded exercises.
+    Exercises,
+    /// The tool for grading hand-ins.
+    Mark,
+    /// The viewer for logs of other systems.
+    Log,
+    /// The glossary.
+    Glossary,
+    /// The page with this id: a comparison, or [`Page::WORKSHEET`].
+    Comparison(&'static str),
+}
+
+impl Page {
+    /// The worksheet builder, which also opens worksheets and their hand-ins. This is a constant,
+    /// because a new variant would break programs that match on this released enum.
+    pub const WORKSHEET: Page = Page::Comparison(crate::worksheet::NAME);
+
+    /// Returns every page, in display order.
+    pub fn all() -> Vec<Page> {
+        let others = [Page::Which, Page::Interview, Page::Exercises, Page::Mark];
+        let others = others.into_iter().chain([Page::WORKSHEET, Page::Log, Page::Glossary]);
+        others.chain(COMPARISON_IDS.iter().map(|id| Page::Comparison(id))).collect()
+    }
+
+    /// Returns the page called `name` in links.
+    pub fn named(name: &str) -> Option<Page> {
+        Page::all().into_iter().find(|page| page.name() == name)
+    }
+
+    /// Returns the page's name in links.
+    pub fn name(self) -> &'static str {
+        match self {
+            Page::Which => "which-pattern",
+            Page::Interview => "interview",
+            Page::Exercises => "exercises",
+            Page::Mark => "mark-hand-ins",
+            Page::Log => crate::run::imported::NAME,
+            Page::Glossary => "glossary",
+            Page::Comparison(id) => id,
+        }
+    }
+
+    /// Returns the page's title.
+    pub fn title(self) -> &'static str {
+        match self {
+            Page::Which => "Which pattern when?",
+            Page::Interview => "Practice for an interview",
+            Page::Exercises => "Exercises",
+            Page::Mark => "Mark hand-ins",
+            Page::WORKSHEET => "Build a worksheet",
+            Page::Log => "Open your own log",
+            Page::Glossary => "Glossary",
+            Page::Comparison(id) => {
+                let all = sections(COMPARISONS);
+                all.iter().find(|section| section.id == id).map_or("", |section| section.title)
+            }
+        }
+    }
+
+    /// Returns the page's summary, which search engines display.
+    pub fn description(self) -> &'static str {
+        match self {
+            Page::Which => {
+                "Start from your problem, and see which distributed design pattern solves it, what \
+                 it costs, and who uses it."
+            }
+            Page::Interview => {
+                "Questions about distributed systems as interviewers ask them, each with a \
+                 one-minute answer whose every sentence you can see happen."
+            }
+            Page::Exercises => {
+                "Break a distributed system, or keep it whole, with as few interventions as \
+                 possible. The engine checks your solution, and a link hands it in."
+            }
+            Page::Mark => {
+                "Paste the links that your students sent you. Each run is replayed, and you get \
+                 one row per student for your gradebook. The list never leaves your browser."
+            }
+            Page::WORKSHEET => {
+                "Put chapters, runs, exercises and your own questions into one link. Students work \
+                 through it in their browser and hand in once."
+            }
+            Page::Log => {
+                "See a log of your own system in the same diagram: what influenced an event, and \
+                 what was concurrent. The log never leaves your browser."
+            }
+            Page::Glossary => {
+                "The words of distributed systems, each in one sentence, with a run in which you \
+                 see what it means."
+            }
+            Page::Comparison(id) => {
+                let all = sections(COMPARISONS);
+                let found = all.iter().find(|section| section.id == id);
+                found.and_then(|section| section.items.first()).map_or("", |item| item.parts[0])
+            }
+        }
+    }
+}

@@ -1,0 +1,69 @@
+//! Chooses the column or columns that hold the time of each event.
+
+use super::infer::Sample;
+use super::{Columns, Meaning};
+use crate::logs::entry::excerpt;
+use crate::logs::notes::Notes;
+use crate::logs::time_slices::yield_now;
+use crate::logs::times::TimeFormat;
+use crate::logs::words::{is_in, words};
+
+impl Columns {
+    /// Chooses the column or columns that hold the time. The best is a column that is named like a
+    /// time and holds full timestamps. If there is none, the contents of the unassigned columns are
+    /// searched. If the named column has only the time of day, that search looks for the date.
+    pub(super) async fn find_time(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
+        let named = self.indexes_of(Meaning::Time);
+        let formats: Vec<TimeFormat> = named.iter().map(|at| sample.time_format(*at)).collect();
+        if let Some(whole) =
+            formats.iter().position(|it| [TimeFormat::DateAndTime, TimeFormat::Epoch].contains(it))
+        {
+            return self.choose(Meaning::Time, Some(named[whole]));
+        }
+        let mut wanted = match formats[..] {
+            [] => vec![TimeFormat::DateAndTime, TimeFormat::Epoch, TimeFormat::TimeOfDay],
+            [TimeFormat::Date] => {
+                vec![TimeFormat::DateAndTime, TimeFormat::Epoch, TimeFormat::TimeOfDay]
+            }
+            [TimeFormat::TimeOfDay] => vec![TimeFormat::Date],
+            // The column that is named like a time holds something else, perhaps a duration. Look
+            // for a full timestamp in another column.
+            [TimeFormat::Other] => vec![TimeFormat::DateAndTime],
+            _ => return,
+        };
+        let mut candidates = Vec::new();
+        for at in self.indexes_of(Meaning::Other) {
+            yield_now().await;
+            let has = |list: &str| words(&self.names[at]).any(|word| is_in(word, list));
+            let has_time_name =
+                has("time timestamp ts at date epoch created millis nanos micros unix");
+            match sample.time_format(at) {
+                _ if has("expires expiry deadline due until birth duration elapsed latency") => {}
+                TimeFormat::Epoch if !has_time_name => {}
+                format => candidates.push((format, at)),
+            }
+        }
+        let find = |format: &TimeFormat| candidates.iter().find(|it| it.0 == *format).copied();
+        let mut is_found = false;
+        while let Some((format, at)) = wanted.iter().find_map(find) {
+            if matches!(format, TimeFormat::DateAndTime | TimeFormat::Epoch) {
+                self.choose(Meaning::Time, None);
+            }
+            self.meanings[at] = Meaning::Time;
+            is_found = true;
+            let lacks_date = format == TimeFormat::TimeOfDay && formats.is_empty();
+            wanted = if lacks_date { vec![TimeFormat::Date] } else { Vec::new() };
+        }
+        let name = |at: &usize| excerpt(&self.names[*at]);
+        match &self.indexes_of(Meaning::Time).iter().map(name).collect::<Vec<String>>()[..] {
+            _ if !is_found => {}
+            [name] => notes.add_general(format!(
+                "The column “{name}” holds times, so events are ordered by it."
+            )),
+            names => notes.add_general(format!(
+                "The columns “{}” together give the time, so events are ordered by them.",
+                names.join("” and “")
+            )),
+        }
+    }
+}

@@ -1,0 +1,28 @@
+//! The limits on the size of a log, and the message for a file that is too large.
+
+/// Maximum size of a log, in bytes.
+pub const BYTES_MAX: u64 = 20 * 1024 * 1024;
+/// Maximum number of events in one execution. Later ones are left out.
+pub const EVENTS_MAX: usize = 50_000;
+/// Maximum number of hosts in one execution. A log with more is refused.
+pub const HOSTS_MAX: usize = 10_000;
+/// Maximum number of distinct field names. Further fields are left out.
+pub(super) const FIELDS_MAX: usize = 200;
+/// Maximum number of hosts for which vector clocks are shown beside the events. With more hosts, no
+/// clocks are shown.
+pub const CLOCKS_MAX: usize = 64;
+/// Maximum number of executions in one log. Later ones are left out.
+pub(super) const EXECUTIONS_MAX: usize = 1_000;
+
+/// Returns the message for a file that is too large to read, or `None` if it is small enough.
+pub fn size_error(name: &str, bytes: u64) -> Option<String> {
+    let size = |bytes: u64| bytes.div_ceil(1024 * 1024);
+    (bytes > BYTES_MAX).then(|| {
+        format!(
+            "{name} has {} MB, but the limit is {} MB. Cut out the part that matters, \
+             then open that.",
+            size(bytes),
+            size(BYTES_MAX),
+        )
+    })
+}

@@ -1,0 +1,31 @@
+//! Splits the text of a log into words, and looks words up in lists.
+
+/// Number of bytes at the start of a text that are searched for words.
+const PREFIX: usize = 300;
+
+/// Whether `word` is in a space-separated list, ignoring case.
+pub(super) fn is_in(word: &str, list: &str) -> bool {
+    list.as_bytes().split(|byte| *byte == b' ').any(|it| it.eq_ignore_ascii_case(word.as_bytes()))
+}
+
+/// Returns the part of a text that is searched for words.
+pub(super) fn prefix(text: &str) -> &str {
+    &text[..text.floor_char_boundary(PREFIX)]
+}
+
+/// Splits a text into words and numbers, also within `camelCase` and `snake_case` names.
+pub(super) fn words(text: &str) -> impl Iterator<Item = &str> + Clone {
+    let mut rest = prefix(text);
+    std::iter::from_fn(move || {
+        rest = rest.trim_start_matches(|c: char| !c.is_alphanumeric());
+        let mut previous = rest.chars().next()?;
+        let is_end = |next: char| {
+            let is_hump = previous.is_lowercase() && next.is_uppercase();
+            previous = next;
+            is_hump || !next.is_alphanumeric()
+        };
+        let word;
+        (word, rest) = rest.split_at(rest.find(is_end).unwrap_or(rest.len()));
+        Some(word)
+    })
+}

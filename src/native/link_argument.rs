@@ -1,0 +1,28 @@
+//! Reads the link on the command line and finds its pattern. Holds the error messages for a link
+//! that is missing, is too long or names an unknown pattern.
+
+use super::cli::Cli;
+use crate::lesson::{AnyLesson, Catalog};
+use crate::link::{LENGTH_MAX, Link, length};
+use clap::CommandFactory;
+
+pub(super) fn only_link(args: &[String]) -> Result<Link, String> {
+    match args {
+        [] => Err(format!("no link was given\n\n{}", Cli::command().render_help())),
+        [text] if length(text) > LENGTH_MAX => {
+            let (limit_kb, size_kb) = (LENGTH_MAX / 1_024, length(text).div_ceil(1_024));
+            Err(format!("the link is {size_kb} KB long, but the limit is {limit_kb} KB"))
+        }
+        [text] => Ok(Link::parse(text)),
+        _ => Err("expected one link; put it in quotes if it contains spaces".to_string()),
+    }
+}
+
+pub(super) fn find_lesson(catalog: &Catalog, name: &str) -> Result<&'static dyn AnyLesson, String> {
+    catalog.get(name).ok_or_else(|| {
+        let known: Vec<&str> = catalog.iter().map(|lesson| lesson.about().name).collect();
+        let near = catalog.nearest(name).map(|near| format!(" (did you mean {near}?)"));
+        let near = near.unwrap_or_default();
+        format!("there is no pattern “{name}”{near}; choose one of: {}", known.join(", "))
+    })
+}

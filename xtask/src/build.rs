@@ -1,0 +1,63 @@
+//! `cargo xtask build`: builds the release page with trunk, which then calls `seal`.
+
+use std::process::{Child, Command, Stdio};
+
+use crate::seal;
+use crate::shell::{self, Result};
+use crate::tools::{Tool, Toolbox};
+
+pub const BUILD_TOOLS: &[Tool] =
+    &[Tool::WasmTarget, Tool::WasmBindgen, Tool::WasmOpt, Tool::Esbuild, Tool::Trunk];
+
+/// Options for building the release page: (for trunk, for cargo). They leave out `--release`. With
+/// that flag, trunk would spend minutes running wasm-opt on a binary that `seal` then replaces with
+/// split modules.
+const RELEASE_OPTIONS: (&str, &str) =
+    ("--cargo-profile page --features chunks", "--profile page --features chunks");
+
+/// Starts compiling the page in the background, with the cargo `options` that trunk will use. The
+/// page's last crate occupies only one core, so other work can run meanwhile. Trunk later reuses
+/// the artifacts and reports any compile errors.
+pub fn compile_in_background(toolbox: &Toolbox, options: &str) -> Option<Child> {
+    let line = "build --quiet --target wasm32-unknown-unknown --package page";
+    let mut command = toolbox.shell.cargo(&format!("{line} {options}"));
+    command.stdin(Stdio::null()).stderr(Stdio::null()).spawn().ok()
+}
+
+/// A background compilation of the release page's wasm binary.
+pub struct BackgroundBuild(Child);
+
+impl BackgroundBuild {
+    /// Starts the compilation. Returns `None` if cargo cannot be started, in which case [`build`]
+    /// does all the work.
+    pub fn start(toolbox: &Toolbox) -> Option<Self> {
+        compile_in_background(toolbox, RELEASE_OPTIONS.1).map(Self)
+    }
+
+    pub fn wait(mut self) {
+        let _ = self.0.wait();
+    }
+}
+
+/// Cancels the compilation if it is still running.
+impl Drop for BackgroundBuild {
+    fn drop(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+pub fn build(toolbox: &mut Toolbox) -> Result {
+    toolbox.need(BUILD_TOOLS)?;
+    let line = format!("build {}", RELEASE_OPTIONS.0);
+    shell::run(trunk(toolbox, &line).env(seal::SPLIT, "true"))
+}
+
+pub fn trunk(toolbox: &Toolbox, args: &str) -> Command {
+    let mut command = toolbox.shell.command("trunk", args.split(' '));
+    // By convention any value of NO_COLOR counts, but trunk accepts only `true` and `false`.
+    if std::env::var_os("NO_COLOR").is_some() {
+        command.env("NO_COLOR", "true");
+    }
+    command
+}

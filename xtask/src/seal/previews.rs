@@ -1,0 +1,54 @@
+//! Copies the images for link previews into the build.
+
+use std::fs;
+use std::path::Path;
+
+use super::files::unreadable;
+use crate::shell::Result;
+
+/// Returns whether a file is a link preview image, which only other sites load.
+pub(super) fn is_preview(name: &str) -> bool {
+    name.starts_with("preview") && name.ends_with(".png")
+}
+
+/// Copies the images that the documents' Open Graph tags refer to. A pattern without an image gets
+/// that of the home page.
+pub(super) fn copy_previews(root: &Path, folder: &Path) -> Result {
+    let patterns = root.join("src/patterns");
+    let entries = fs::read_dir(&patterns).map_err(|error| unreadable(&patterns, &error))?;
+    let home = root.join("static/preview.png");
+    let of_patterns =
+        entries.flatten().filter(|it| it.path().join("guide").is_dir()).map(|entry| {
+            let name = entry.file_name().to_string_lossy().replace('_', "-");
+            let own = entry.path().join("guide/preview.png");
+            (if own.is_file() { own } else { home.clone() }, format!("preview-{name}.png"))
+        });
+    for (from, name) in of_patterns.chain([(home.clone(), "preview.png".to_string())]) {
+        let to = folder.join(name);
+        fs::copy(from, &to).map_err(|error| format!("Cannot write {}: {error}.", to.display()))?;
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+    use std::path::Path;
+
+    #[test]
+    fn every_pattern_gets_its_preview_under_its_link_name() {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+        let folder =
+            std::env::temp_dir().join(format!("patternscope-previews-{}", std::process::id()));
+        fs::create_dir_all(&folder).expect("a temporary folder");
+        super::copy_previews(&root, &folder).expect("copied previews");
+        // The folders of the golden files have the patterns' link names.
+        let golden = fs::read_dir(root.join("tests/golden")).expect("golden files").flatten();
+        let names = golden.filter(|it| it.path().join("digests.txt").is_file());
+        let files = names.map(|it| format!("preview-{}.png", it.file_name().display()));
+        let files = files.chain(["preview.png".to_string()]);
+        let missing: Vec<String> = files.filter(|file| !folder.join(file).is_file()).collect();
+        fs::remove_dir_all(&folder).expect("a removable folder");
+        assert_eq!(missing, [""; 0]);
+    }
+}

@@ -39,7 +39,7 @@ pub(super) struct Table {
     pub(super) rows: Vec<Row>,
     /// Number of records beyond [`ROWS_MAX`].
     pub(super) omitted: usize,
-    /// The index of the host column, if the format or `host_column::choose` has fixed it. Otherwise
+    /// The index of the host column, if the format or `host::choose` has fixed it. Otherwise
     /// the host column is inferred.
     pub(super) host: Option<usize>,
     /// Whether all rows share one list of columns, as in CSV.

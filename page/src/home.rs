@@ -1,30 +1,21 @@
-//! Shows the pages that have no run of their own: the home page, and the guide's pages such as the
-//! glossary. They all share one header.
+//! Shows the home page. Its header is in `guide_pages.rs`.
 //!
 //! The home page contains pictures of real runs. A release build serves it as static HTML before
 //! the engine loads. This module saves the pictures from that HTML, and reuses them when the reader
 //! returns to the home page. Missing pictures are drawn one at a time.
 
-use crate::browser::set_title;
 use crate::browser::window;
 use crate::context::AppContext;
-use crate::exercise::grading::Grading;
-use crate::exercise::list::AllExercises;
-use crate::header::brand;
-use crate::lazy::{Lazy, LazyView};
-use crate::practice::{self, Practice};
-use crate::progress::progress;
+use crate::practice::{self};
+use crate::saved_progress::progress;
 use crate::text::raw;
-use crate::theme::ThemeButton;
-use crate::worksheet::View;
 use gloo_timers::callback::Timeout;
 use patternscope::guide::home::{
     LIVE, LIVE_PATTERN, StoryProgress, entries, home_with_bookmarks, live_scene,
 };
-use patternscope::guide::write::UrlContext;
-use patternscope::guide::{Page, pages, pictures};
+use patternscope::guide::pictures;
 use patternscope::lesson::Catalog;
-use patternscope::link::{Complaint, Link};
+use patternscope::link::Link;
 use patternscope::patterns::catalog_with_exercises;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -97,36 +88,6 @@ fn bookmark(pattern: &str) -> Option<Link> {
     progress().bookmark(pattern).map(|bookmark| Link::parse(&bookmark.link))
 }
 
-/// Wraps a page that is not a pattern in the site header.
-pub fn with_header(inner: Html) -> Html {
-    let link = |page: Page, text: &'static str| {
-        html! { <a href={format!("#/{}", page.name())}>{ text }</a> }
-    };
-    html! {
-        <>
-            <header class="top">
-                { brand() }
-                <span class="space"></span>
-                <nav class="modes" aria-label="To read">
-                    { link(Page::Which, "Which pattern when?") }
-                    { link(Page::Interview, "Interview") }
-                    { link(Page::Exercises, "Exercises") }
-                    { link(Page::Glossary, "Glossary") }
-                    { link(Page::Log, "Your own log") }
-                </nav>
-                <ThemeButton />
-            </header>
-            { inner }
-        </>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-pub struct GuidePageProps {
-    pub context: AppContext,
-    pub link: Link,
-}
-
 /// The home page, which lists the catalog.
 #[component]
 pub fn Home(AppContext { catalog }: &AppContext) -> Html {
@@ -154,52 +115,4 @@ pub fn Home(AppContext { catalog }: &AppContext) -> Html {
     let mut markup = shown.into_string();
     DOCUMENTS.with_borrow(|links| markup.push_str(links));
     html! { <main class="home">{ raw(markup) }</main> }
-}
-
-/// The view for `#/` and for any address that does not name a pattern.
-pub fn view(context: &AppContext, link: &Link, complaint: Option<&Complaint>) -> Html {
-    // Only match the name here, because the pages and their texts are loaded lazily.
-    let content = match Page::named(&link.pattern) {
-        Some(Page::Log) => html! { <Lazy key="log" view={LazyView::Log(context.clone())} /> },
-        Some(Page::WORKSHEET) => {
-            let lazy_view = LazyView::Worksheet(context.clone(), View::Page(link.clone()));
-            html! { <Lazy key="worksheet" view={lazy_view} /> }
-        }
-        _ => html! { <Lazy view={LazyView::Guide(context.clone(), link.clone())} /> },
-    };
-    with_header(html! {
-        <>
-            if let Some(complaint) = complaint {
-                <p class="notice warn" role="status" data-test="complaints">
-                    <span><code>{ &complaint.part }</code>{ ": " }{ &complaint.why }{ "." }</span>
-                </p>
-            }
-            { content }
-        </>
-    })
-}
-
-/// The guide page that `link` names, or else the home page.
-#[component]
-pub fn GuidePage(GuidePageProps { context, link }: &GuidePageProps) -> Html {
-    let page = Page::named(&link.pattern);
-    use_effect_with(page, |page| {
-        let title = page.map(|page| format!("{} · patternscope", page.title()));
-        set_title(title.as_deref().unwrap_or("patternscope"));
-    });
-    let Some(page) = page else { return html! { <Home ..context.clone() /> } };
-    match page {
-        Page::Interview => {
-            let topic = link.param("topic").unwrap_or_default().to_string();
-            html! { <Practice context={context.clone()} {topic} /> }
-        }
-        Page::Exercises => html! { <AllExercises /> },
-        Page::Mark => {
-            let exercise = link.param("of").unwrap_or_default().to_string();
-            html! { <Grading context={context.clone()} {exercise} /> }
-        }
-        page => html! {
-            <main>{ raw(pages::page(page, &context.catalog, UrlContext::Lab).into_string()) }</main>
-        },
-    }
 }

@@ -61,7 +61,7 @@ pub enum LazyView {
     /// Surveys, comparisons and model checks.
     Measure(Panel),
     /// The menu for the node or message that is selected on the stage. The fields are the arguments
-    /// of `stage::toolbar::toolbar`.
+    /// of `stage::selection_toolbar::toolbar`.
     Toolbar(Panel, Side, Option<(f64, f64)>, Callback<()>),
     /// The analysis of the selected event or the cut.
     Selection(Panel),

@@ -18,22 +18,22 @@
 //! screen always shows the stage and the playback controls, with one other region between them.
 
 use super::algorithm::Listing;
-use super::deferred::{Deferred, Region};
+use super::deferred_redraw::{Deferred, Region};
 use super::diagram::Diagram;
+use super::embedded::embedded;
 use super::header::{ListKind, Modes, header};
 use super::panel::{Memo, Panel};
 use super::panels::{DefaultView, Panels, Tool};
 use super::playback_controls::playback_controls;
 use super::present::Present;
-use super::stage::caption::{caption, caption_with};
+use super::stage::caption::caption_with;
 use super::stage::{Props, Stage, lanes_style, mechanism_class};
-use super::story::{self, Column};
+use super::story::Column;
+use super::story::question::use_answer_keys;
 use super::widgets::experiment::use_experiment;
 use super::widgets::icon::icon;
 use super::widgets::node_picker::node_lists;
 use crate::lazy::{Lazy, LazyView, lazy};
-use patternscope::exercise::assignment::{is_assignment, student_of};
-use patternscope::session::{Embed, Guess, Session};
 use yew::prelude::*;
 
 /// The page of a pattern.
@@ -224,68 +224,5 @@ fn running_line(panel: &Panel, active_tab: &UseStateHandle<&'static str>) -> Htm
             onclick={move |_: MouseEvent| active_tab.set("code")}>
             { icon("right") }<span class="number">{ &line.number }</span><span>{ text }</span>
         </button>
-    }
-}
-
-/// Lets the digit keys answer the open question.
-#[hook]
-fn use_answer_keys(session: &Session, panel: &Panel) {
-    let open_question = session.question().map(|(part, it)| (part.name, session.option_order(it)));
-    let handler =
-        use_callback((open_question, panel.send.clone()), |key: String, (open_question, send)| {
-            let Some((name, order)) = open_question else { return false };
-            let chosen =
-                key.parse::<usize>().ok().and_then(|digit| order.get(digit.checked_sub(1)?));
-            if let Some(option) = chosen {
-                send.emit(patternscope::session::Action::Guess(name, Guess::Chose(*option)));
-            }
-            chosen.is_some()
-        });
-    super::shortcuts::use_keys(handler);
-}
-
-/// The layout for embedding in an iframe.
-fn embedded(props: &Props, part: Embed) -> Html {
-    let (session, panel) = (&props.session, props.panel());
-    let scenic = session.storyboard().map(|_| "has-scene");
-    let class = classes!("embedded", format!("part-{}", part.word()), scenic);
-    let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);
-    let is_assigned = is_assignment(id) || student_of(id).is_some();
-    // Show the exercise's task above the stage. This is not needed with `Embed::Story`, which shows
-    // the task in place of the story.
-    let exercise = session.exercise.as_ref().filter(|_| part != Embed::Story);
-    html! {
-        <div {class} style={lanes_style(session)}>
-            if exercise.is_some() || is_assigned {
-                <section class="task" aria-label="Task" data-test="task">
-                    if let Some(exercise) = exercise {
-                        if exercise.is_custom() {
-                            { &exercise.task }{ lazy(LazyView::Goals, &panel) }
-                        } else {
-                            <b>{ &exercise.title }{ ". " }</b>{ &exercise.task }
-                        }
-                    }
-                    if is_assigned { { lazy(LazyView::Assignment, &panel) } }
-                </section>
-            }
-            <main class="middle">
-                <h1 class="hidden">{ session.declared.about.title }</h1>
-                <Stage ..props.clone() />
-                { caption(&panel) }
-                { match part {
-                    Embed::Run | Embed::Chart => html! {
-                        <>
-                            { story::announcement(&panel) }{ story::notes(&panel) }
-                            <Diagram ..props.clone() />
-                        </>
-                    },
-                    Embed::Story => html! {
-                        <div class="column">{ story::current_part(&panel, &session.page()) }</div>
-                    },
-                    Embed::Code => html! { <Listing panel={panel.clone()} shown={true} /> },
-                } }
-            </main>
-            { playback_controls(&panel) }
-        </div>
     }
 }

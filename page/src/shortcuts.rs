@@ -1,6 +1,9 @@
 //! Handles keyboard shortcuts, and lists them for the help dialog.
 //!
 //! Every action can be reached by keyboard, either through a shortcut or with the Tab key.
+//!
+//! Some keys are handled where they act: zooming in `diagram/keys.rs`, answering in
+//! `story/question.rs`, presenting in `present.rs`, and `?` in `help.rs`.
 
 use crate::browser::window;
 use gloo_timers::callback::Timeout;

@@ -3,7 +3,7 @@
 //! Each line is its own component, so that stepping to another event redraws only the lines whose
 //! appearance changes.
 
-use super::{is_hidden, is_optional};
+use super::optional_rules::{is_hidden, is_optional};
 use crate::panel::Panel;
 use crate::widgets::field::Editor;
 use crate::widgets::icon::icon;

@@ -4,19 +4,22 @@
 //! A remark below the listing explains a line, or the effect of switching a rule off.
 
 mod line;
-pub mod tree;
+pub mod operator_tree;
+mod optional_rules;
 pub mod rule_off;
+mod scrolling;
 
-use crate::deferred::{Region, use_deferred};
+use crate::deferred_redraw::{Region, use_deferred};
 use crate::lazy::{LazyView as View, lazy};
 use crate::panel::Panel;
 use gloo_timers::callback::Timeout;
 use line::{ListingLine, Progress};
-use patternscope::lesson::algorithm::{Line, Row};
-use patternscope::session::Session;
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
+use optional_rules::is_hidden;
+use patternscope::lesson::algorithm::Row;
+use scrolling::roles;
 use yew::prelude::*;
+
+pub use optional_rules::disabled_lines;
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
@@ -182,83 +185,6 @@ fn whole_button(Props { is_whole, set_whole: choose, .. }: &Props) -> Html {
             }
         </button>
     }
-}
-
-/// Renders a button for each role in the algorithm, which scrolls to that role's code. The button
-/// is marked if one of the role's lines is in `off`.
-fn roles(ctx: &Context<Code>, off: &[&Line]) -> Html {
-    let rows = &ctx.props().panel.session.trace.algorithm.rows;
-    let button = |(at, row): (usize, &Row)| {
-        let Row::Role(role, _) = row else { return None };
-        let mut role_lines = rows[at + 1..].iter().map_while(|row| match row {
-            Row::Line(line) => Some(line),
-            Row::Role(..) => None,
-        });
-        let has_off = role_lines.any(|line| off.iter().any(|it| std::ptr::eq(*it, line)));
-        let onclick = ctx.link().callback(move |_: MouseEvent| Msg::ScrollToRole(at));
-        Some(html! {
-            <button data-test="role" {onclick}>
-                { role }
-                if has_off {
-                    <span class="tone-bad">{ " · rule off" }</span>
-                }
-            </button>
-        })
-    };
-    let buttons: Vec<Html> = rows.iter().enumerate().filter_map(button).collect();
-    html! {
-        if buttons.len() > 1 {
-            <div class="roles" role="group" aria-label="Go to a role">{ for buttons.into_iter() }
-            </div>
-        }
-    }
-}
-
-impl Code {
-    fn scroll_to_row(&self, row: usize) {
-        let Some(list) = self.list.cast::<HtmlElement>() else { return };
-        let found = list.query_selector(&format!(":scope > :nth-child({})", row + 1));
-        if let Some(row) = found.ok().flatten().and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
-            list.set_scroll_top(row.offset_top() - list.offset_top());
-        }
-    }
-
-    /// Scrolls to the running line, unless it is already in view or the list is hidden.
-    fn reveal(&mut self, now: Option<&Line>) {
-        let list = self.list.cast::<HtmlElement>().filter(|list| list.client_height() > 0);
-        let Some(list) = list else { return };
-        self.revealed_line = now.map(|line| line.number.clone());
-        let line = list.query_selector(".line.now").ok().flatten();
-        if let Some(line) = line.and_then(|line| line.dyn_into::<HtmlElement>().ok()) {
-            let (top, height) = (line.offset_top() - list.offset_top(), list.client_height());
-            let visible = list.scroll_top()..=list.scroll_top() + height - line.offset_height();
-            if !visible.contains(&top) {
-                list.set_scroll_top(top - height / 3);
-            }
-        }
-    }
-}
-
-/// Returns the lines that are switched off. A rule that is off by default is included only if the
-/// link's `off` parameter names it.
-pub fn disabled_lines(session: &Session) -> Vec<&Line> {
-    let lines = session.trace.algorithm.lines();
-    lines.filter(|line| !session.is_on(line) && !is_optional(session, line)).collect()
-}
-
-/// Whether a line is off by default and not explicitly switched off.
-fn is_optional(session: &Session, line: &Line) -> bool {
-    line.rule.is_some_and(|rule| rule.on.is_some()) && !is_explicitly_off(session, line)
-}
-
-/// Whether the link's `off` parameter names the line.
-fn is_explicitly_off(session: &Session, line: &Line) -> bool {
-    session.link.param("off").unwrap_or_default().split('~').any(|name| name == line.id)
-}
-
-/// Whether a line is an optional rule that is not switched on.
-fn is_hidden(session: &Session, line: &Line) -> bool {
-    !session.is_on(line) && is_optional(session, line)
 }
 
 /// Explains the line that the user clicked, or else the running line.

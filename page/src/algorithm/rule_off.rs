@@ -5,7 +5,7 @@
 //! breaks, and compares metrics with and without the rules. It can also search for the shortest run
 //! that fails without a rule.
 
-use super::{disabled_lines, is_explicitly_off};
+use super::optional_rules::{disabled_lines, is_explicitly_off};
 use crate::browser::href;
 use crate::panel::{Panel, event_button};
 use crate::text::{capitalize, prose};

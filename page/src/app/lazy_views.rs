@@ -3,16 +3,16 @@
 //! A release build moves these components into a separate wasm file (a chunk), which the page loads
 //! on demand. That works because they are reachable only through the `split_point!` in this file.
 
+use crate::algorithm::operator_tree::TreePanel;
 use crate::algorithm::rule_off::RuleOff;
-use crate::algorithm::tree::TreePanel;
 use crate::diagram::selection::selection;
 use crate::exercise::editor::Editor;
 use crate::exercise::goals::goals;
 use crate::exercise::list::of_pattern;
 use crate::exercise::solve::Solve;
-use crate::exercise::student;
+use crate::exercise::student_id;
+use crate::guide_pages::GuidePage;
 use crate::help;
-use crate::home::GuidePage;
 use crate::lazy::LazyView;
 use crate::logs;
 use crate::logs::save::SaveLog;
@@ -20,10 +20,10 @@ use crate::panel::{Memo, Panel};
 use crate::panels::contents::{MeasurePanel, inspect, settings};
 use crate::panels::guarantees::guarantees;
 use crate::panels::print::Print;
-use crate::progress::SaveProgress;
+use crate::saved_progress::SaveProgress;
 use crate::share::Share;
 use crate::stage::ring;
-use crate::stage::toolbar::toolbar;
+use crate::stage::selection_toolbar::toolbar;
 use crate::story::closing::Closing;
 use crate::story::end;
 use crate::story::experiments::experiments;
@@ -50,7 +50,7 @@ fn render_view(view: &LazyView) -> Html {
         }
         LazyView::Closing(panel) => html! { <Closing ..panel.clone() /> },
         LazyView::Exercises(panel) => of_pattern(panel),
-        LazyView::Assignment(panel) => html! { <student::Embedded ..panel.clone() /> },
+        LazyView::Assignment(panel) => html! { <student_id::Embedded ..panel.clone() /> },
         LazyView::Solve(panel) => html! { <Solve ..panel.clone() /> },
         LazyView::Settings(panel) => settings(panel),
         LazyView::Guarantees(panel) => guarantees(panel),

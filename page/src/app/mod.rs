@@ -3,17 +3,18 @@
 
 mod address;
 mod background_run;
+mod history;
 mod lazy_views;
 mod navigation;
 mod panic;
 mod pointer;
 
-use crate::browser::{hash, set_title};
+use crate::browser::set_title;
 use crate::context::AppContext;
 use crate::lazy::{self, Lazy, LazyView};
 use crate::widgets::player::Player;
 use crate::widgets::undo::History;
-use crate::{home, page, shortcuts};
+use crate::{guide_pages, home, page, shortcuts};
 use address::Address;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
@@ -126,7 +127,9 @@ impl Component for App {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let page = match &self.route {
-            Route::Home(link, complaint) => home::view(ctx.props(), link, complaint.as_ref()),
+            Route::Home(link, complaint) => {
+                guide_pages::view(ctx.props(), link, complaint.as_ref())
+            }
             Route::Lesson(session) => html! {
                 <ContextProvider<AppContext> context={ctx.props().clone()}>
                 <ContextProvider<History> context={self.history()}>
@@ -152,70 +155,5 @@ impl Component for App {
                 set_title(&format!("{title} · patternscope"));
             }
         }
-    }
-}
-
-impl App {
-    /// Returns whether undo and redo are available. A page without a run has neither. An embedded
-    /// run has neither, because an iframe shares its host page's history.
-    fn history(&self) -> History {
-        let is_disabled = match &self.route {
-            Route::Home(..) => true,
-            Route::Lesson(session) => session.embedded(),
-        };
-        let (back, forward) = self.address.history();
-        let go_history = self.go_history.clone();
-        History { back: back && !is_disabled, forward: forward && !is_disabled, go_history }
-    }
-
-    /// Applies an action to the session and updates the address. Returns whether to re-render.
-    fn apply(&mut self, action: Action) -> bool {
-        let Route::Lesson(session) = &self.route else {
-            return false;
-        };
-        let next = session.update(&self.catalog, action.clone());
-        // If the trace is the same object, the run has not changed. This cheap test avoids
-        // comparing long links below.
-        let rerun = !Rc::ptr_eq(&next.trace, &session.trace);
-        if let Action::Open(opened) = &action {
-            // A link from the address bar stays as the user typed it. But two views also open
-            // links: the editor of notes and exercises, and the list of the story's parts. Such a
-            // link can keep the run, and change only the notes or the current event. Update the
-            // address in that case.
-            let has_moved = || opened.at != Link::parse(&hash()).at;
-            if !rerun && (next.link.notes != session.link.notes || has_moved()) {
-                self.address.replace_soon(&next.address());
-            }
-        } else if next.is_closed() != session.is_closed() {
-            // The story's closing page gets its own history entry, so that Back returns to the last
-            // event.
-            self.address.push(&next.address(), &action);
-        } else if rerun && !next.link.same_experiment(&session.link) {
-            self.address.push(&next.address(), &action);
-        } else if next.link != session.link {
-            self.address.replace_soon(&next.address());
-        }
-        let has_changed = next != **session;
-        self.route = Route::Lesson(Rc::new(next));
-        has_changed
-    }
-
-    /// Navigates after the user edited the address, followed a link or pressed Back.
-    fn follow_address(&mut self, ctx: &Context<Self>) -> bool {
-        let Some(text) = self.address.changed() else {
-            return false;
-        };
-        let link = self.catalog.resolve_alias(Link::parse(&text));
-        self.loading = None;
-        match &self.route {
-            Route::Lesson(session) if session.link.pattern == link.pattern => {
-                let open = Action::Open(Box::new(self.catalog.normalize(link)));
-                if self.is_ready(ctx, &open) {
-                    self.apply(open);
-                }
-            }
-            _ => self.open(ctx, link),
-        }
-        true
     }
 }

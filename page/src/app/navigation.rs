@@ -15,7 +15,7 @@ use crate::lazy;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::run::Trace;
-use patternscope::session::Route;
+use patternscope::session::{Action, Route};
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
@@ -59,6 +59,25 @@ pub fn when_ready(on_ready: fn(Catalog)) {
 }
 
 impl App {
+    /// Navigates after the user edited the address, followed a link or pressed Back.
+    pub(super) fn follow_address(&mut self, ctx: &Context<Self>) -> bool {
+        let Some(text) = self.address.changed() else {
+            return false;
+        };
+        let link = self.catalog.resolve_alias(Link::parse(&text));
+        self.loading = None;
+        match &self.route {
+            Route::Lesson(session) if session.link.pattern == link.pattern => {
+                let open = Action::Open(Box::new(self.catalog.normalize(link)));
+                if self.is_ready(ctx, &open) {
+                    self.apply(open);
+                }
+            }
+            _ => self.open(ctx, link),
+        }
+        true
+    }
+
     /// Shows `link`, after loading its pattern if necessary.
     pub(super) fn open(&mut self, ctx: &Context<App>, link: Link) {
         (self.pending, self.loading) = (None, None);

@@ -1,32 +1,25 @@
 //! Shows a chart of the run below the space-time diagram, on the same time axis.
 //!
-//! The user can drag the chart's thresholds. A tooltip shows the values under the pointer. The
-//! legend shows a histogram and the values at the playhead (the current playback position).
+//! The user can drag the chart's thresholds. A tooltip shows the values under the pointer.
 
-use crate::panel::Panel;
 use crate::stage;
 use crate::widgets::field::Editor;
 use crate::widgets::gesture::{Gestures, position_in};
 use crate::widgets::player::Layer;
-use crate::widgets::svg::{Drawing, number, picture};
-use patternscope::draw::{Room, Subject};
-use patternscope::lesson::chart::{Chart, Level, Line};
+use crate::widgets::svg::{Drawing, number};
+use patternscope::lesson::chart::{Chart, Level};
 use patternscope::lesson::sort_by_key;
 use patternscope::run::Trace;
-use patternscope::session::{Action, Session};
-use patternscope::view::chart::histogram;
-use patternscope::view::{
-    Axis, ChartOptions, SpacetimeOptions, Target, YAxis, chart, sides, time_at,
-};
+use patternscope::session::Session;
+use patternscope::view::{Axis, ChartOptions, SpacetimeOptions, YAxis, chart, sides, time_at};
 use std::rc::Rc;
-use web_sys::{Element, HtmlSelectElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 /// Maximum number of series in the tooltip.
 const TOOLTIP_LINES: usize = 6;
 /// Padding at both ends of the time axis. Must match `PAD` in src/view/diagram/x_axis.rs.
 const PAD: f64 = 12.0;
-const HISTOGRAM_SIZE: (f64, f64) = (184.0, 104.0);
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
@@ -214,99 +207,13 @@ impl Render<'_> {
     }
 }
 
-#[derive(Properties, Clone, PartialEq)]
-pub struct LegendProps {
-    pub panel: Panel,
-    /// Index into the run's charts.
-    pub chart: usize,
-    /// Switches to the chart with this index.
-    pub show: Callback<usize>,
-}
-
-/// The chart's legend with the values at the playhead, and a histogram of the chosen series.
-#[component]
-pub fn ChartLegend(props: &LegendProps) -> Html {
-    let LegendProps { panel, chart: number, show } = props;
-    let (trace, cursor) = (&panel.session.trace, panel.session.cursor);
-    let chart = &trace.charts[*number];
-    let y_axis = YAxis::new(trace, &ChartOptions { chart: *number, ..ChartOptions::default() });
-    let values = trace.values_at(*number, cursor);
-    let chosen =
-        focused_series(&panel.session, chart).or_else(|| inset_series(&panel.session, chart));
-    let chosen = chosen.or(highest_series(chart, &values)).unwrap_or(0);
-    let values = values.into_iter().map(|value| y_axis.format_value(value));
-    let lines = chart.lines.iter().zip(values).enumerate();
-    let distribution = trace.distribution(*number, chosen, cursor);
-    let onchange = show.reform(|event: Event| {
-        let select: HtmlSelectElement = event.target_unchecked_into();
-        usize::try_from(select.selected_index()).unwrap_or(0)
-    });
-    html! {
-        <div class="readings" data-test="beside" role="group" aria-label="At the playhead">
-            if trace.charts.len() > 1 {
-                <select aria-label="Chart" {onchange}>
-                    { for trace.charts.iter().enumerate().map(|(at, it)| html! {
-                        <option selected={at == *number}>{ it.title }</option>
-                    }) }
-                </select>
-            }
-            <ul class="legend">
-                { for lines.map(|(at, (line, value))| entry(panel, at, line, value)) }
-            </ul>
-            if let Some(it) = distribution {
-                <div class="gaps">
-                    <p class="name">{ &it.title }</p>
-                    { picture(&histogram::histogram(&it, HISTOGRAM_SIZE.0, HISTOGRAM_SIZE.1)) }
-                    <p class="hint">{ &it.words }</p>
-                </div>
-            }
-        </div>
-    }
-}
-
-fn entry(panel: &Panel, at: usize, line: &Line, value: String) -> Html {
-    let pressed = line.node.is_some() && panel.session.selected == line.node.map(Target::Node);
-    let select = line.node.filter(|_| !pressed).map(Target::Node);
-    let label = html! {
-        <>{ swatch(at) }<span>{ &line.name }</span><b class="mono">{ value }</b></>
-    };
-    html! {
-        <li>
-            if line.node.is_some() {
-                <button class="plain" aria-pressed={pressed.to_string()}
-                    onclick={panel.on(Action::Select(select))}>{ label }</button>
-            } else {
-                <p>{ label }</p>
-            }
-        </li>
-    }
-}
-
 /// Returns the series of the hovered node, or else of the selected one.
-fn focused_series(session: &Session, chart: &Chart) -> Option<usize> {
+pub(super) fn focused_series(session: &Session, chart: &Chart) -> Option<usize> {
     chart::chosen(chart, session.hovered).or(chart::chosen(chart, session.selected))
 }
 
-/// Returns the series of the node that the scene's inset (its close-up box) currently shows.
-fn inset_series(session: &Session, chart: &Chart) -> Option<usize> {
-    match session.scene(Room::Wide)?.item("inset")?.subject? {
-        Subject::PartOf(node) => chart::chosen(chart, Some(Target::Node(node))),
-        Subject::Node(_) | Subject::Message(_) => None,
-    }
-}
-
-/// Returns the series with the highest value, if that value has reached one of the chart's
-/// thresholds. Used when no node is hovered or selected.
-fn highest_series(chart: &Chart, values: &[Option<f64>]) -> Option<usize> {
-    let lowest_threshold =
-        chart.levels.iter().map(|level| level.value).fold(f64::INFINITY, f64::min);
-    let values = values.iter().enumerate().filter_map(|(at, value)| Some((at, (*value)?)));
-    let over = values.filter(|(_, value)| *value >= lowest_threshold);
-    over.max_by(|one, other| one.1.total_cmp(&other.1)).map(|(at, _)| at)
-}
-
 /// The legend swatch of series `at`.
-fn swatch(at: usize) -> Html {
+pub(super) fn swatch(at: usize) -> Html {
     html! {
         <svg class={format!("drawing {}", chart::line_class(at))} width="18" height="8"
             aria-hidden="true"><path class="curve-line" d="M0 4H18" /></svg>

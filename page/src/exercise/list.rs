@@ -1,10 +1,10 @@
 //! Lists the exercises, and marks those that the reader has solved. One list shows the exercises of
 //! one pattern, and another shows those of all patterns.
 
+use super::progress_file::ProgressFile;
 use crate::browser::href;
 use crate::panel::Panel;
-use crate::progress::{progress, replace, saved_text};
-use crate::save::save_text;
+use crate::saved_progress::progress;
 use crate::widgets::icon::icon;
 use patternscope::exercise::assignment::{assignment_id, base_name, is_practice_only, student_of};
 use patternscope::exercise::{Exercise, declared};
@@ -13,8 +13,6 @@ use patternscope::guide::home::entries;
 use patternscope::lesson::{Catalog, CatalogEntry};
 use patternscope::link::Link;
 use patternscope::patterns::catalog_with_exercises;
-use patternscope::session::progress::Progress;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The hint below the lists, which explains assignment links and the "practice only" tag.
@@ -155,66 +153,4 @@ fn solved_count(catalog: &Catalog) -> (usize, usize) {
     });
     let names: Vec<String> = names.collect();
     (names.iter().filter(|name| saved.exercise(name).is_some()).count(), names.len())
-}
-
-#[derive(Properties, PartialEq)]
-struct ProgressFileProps {
-    on_import: Callback<()>,
-}
-
-/// Exports and imports progress, to move it to another browser or to back it up.
-#[component]
-fn ProgressFile(ProgressFileProps { on_import }: &ProgressFileProps) -> Html {
-    let status = use_state(String::new);
-    let field = use_node_ref();
-    let save = {
-        let status = status.setter();
-        move |_: MouseEvent| {
-            let text = saved_text().unwrap_or_else(|| Progress::default().text());
-            status.set(save_text("patternscope-progress.json", "application/json", &text));
-        }
-    };
-    let choose = {
-        let field = field.clone();
-        move |_: MouseEvent| {
-            if let Some(field) = field.cast::<HtmlInputElement>() {
-                field.click();
-            }
-        }
-    };
-    let onchange = {
-        let (status, on_import) = (status.setter(), on_import.clone());
-        move |event: Event| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            let (status, on_import) = (status.clone(), on_import.clone());
-            super::read_chosen_file(&field, move |bytes| {
-                let text = String::from_utf8_lossy(&bytes);
-                status.set(match Progress::read(text.trim()) {
-                    Some(progress) => {
-                        replace(&progress);
-                        on_import.emit(());
-                        "Your progress is as it was in the file.".to_string()
-                    }
-                    None => "This file holds no progress that this version can read. Nothing was \
-                             changed."
-                        .to_string(),
-                });
-            });
-        }
-    };
-    html! {
-        <section class="card keep">
-            <h2>{ "Your progress" }</h2>
-            <p>{ "It is kept in this browser only. Save it to a file to take it along." }</p>
-            <p class="row">
-                <button class="button" data-test="save-progress" onclick={save}>{ "Save to a file" }
-                </button>
-                <button class="button" data-test="read-progress" onclick={choose}>
-                    { "Read a file" }</button>
-                <input ref={field} type="file" accept=".json,application/json" hidden=true
-                    data-test="progress-file" {onchange} />
-            </p>
-            <p role="status" data-test="progress-news">{ &*status }</p>
-        </section>
-    }
 }

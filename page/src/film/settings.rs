@@ -1,5 +1,7 @@
 //! Defines the settings for exporting a run as an animated GIF or a video: the range of events, the
 //! frame size and the file format.
+//!
+//! The dimensions of each size are in `frame.rs`, and the limit on the duration is in `plan.rs`.
 
 use super::frame::Size;
 use super::plan::{self, Plan};

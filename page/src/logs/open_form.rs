@@ -1,7 +1,7 @@
 //! The form for opening a log from files or pasted text, with optional regular expressions that say
 //! how to parse it.
 
-use super::preview::Preview;
+use super::regex_preview::Preview;
 use super::{LogViewer, Msg};
 use crate::browser::window;
 use wasm_bindgen::JsCast;

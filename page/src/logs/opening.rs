@@ -1,6 +1,6 @@
 //! Opens logs in the viewer: loads the chosen files, parses them, and shows the result.
 
-use super::loader::Loader;
+use super::sliced_parsing::Loader;
 use super::{LogViewer, Msg, OpenLog};
 use crate::browser::read_file;
 use patternscope::logs::{Expressions, Log, LogReader, Meaning, Source, size_error};

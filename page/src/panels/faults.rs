@@ -4,8 +4,8 @@
 use crate::panel::Panel;
 use crate::panels::interventions::Interventions;
 use crate::panels::partition::Partition;
-use crate::stage::command::Command;
-use crate::stage::toolbar::node_buttons;
+use crate::stage::command_form::Command;
+use crate::stage::selection_toolbar::node_buttons;
 use crate::text;
 use crate::widgets::node_picker::node_select;
 use patternscope::session::Action;

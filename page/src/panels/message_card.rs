@@ -1,7 +1,7 @@
 //! The details of one message, with the faults that can be applied to it.
 
 use crate::panel::{Highlight, Panel, event_button};
-use crate::stage::toolbar::message_buttons;
+use crate::stage::selection_toolbar::message_buttons;
 use crate::text;
 use patternscope::run::trace::{Ending, Message};
 use patternscope::session::Loss;

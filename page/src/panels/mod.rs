@@ -12,17 +12,16 @@ mod interventions;
 mod message_card;
 mod model_checks;
 mod partition;
-mod plot;
 pub mod print;
 mod settings;
 mod survey;
+mod tool_menu;
 
 use crate::lazy::{LazyView, lazy};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
-use patternscope::run::trace::Verdict;
 use patternscope::session::Session;
-use patternscope::session::verdict::Sign;
+use tool_menu::tool_menu;
 use yew::prelude::*;
 
 /// A panel in the tool menu.
@@ -139,38 +138,4 @@ pub fn Panels(props: &Props) -> Html {
             { tool_menu(props, base) }
         </aside>
     }
-}
-
-/// The tool menu.
-fn tool_menu(Props { panel, open, show, .. }: &Props, base: DefaultView) -> Html {
-    let tree = panel.session.trace.tree.map(Tool::Tree);
-    let all = [Tool::Algorithm, Tool::Settings, Tool::Guarantees].into_iter().chain(tree);
-    let all = all.chain([Tool::Inspect, Tool::Measure]);
-    let word = |which: Tool| {
-        let (title, word) = which.label_and_id();
-        let title = if which == Tool::Algorithm { base.label() } else { title };
-        let is_open = *open == Some(which);
-        let onclick = show.reform(move |_: MouseEvent| (!is_open).then_some(which));
-        html! {
-            <button class={format!("to-{word}")} aria-expanded={is_open.to_string()}
-                data-test={format!("panel-{word}")} {onclick}>
-                { title }
-                if which == Tool::Guarantees {
-                    { status_icon(&panel.session) }
-                }
-            </button>
-        }
-    };
-    html! { <nav class="menu" aria-label="Tools">{ for all.map(word) }</nav> }
-}
-
-/// An icon that shows whether any guarantee is broken so far.
-fn status_icon(session: &Session) -> Html {
-    let broken = |verdict: &Verdict| session.guarantee_status(verdict).sign == Sign::Broken;
-    let is_broken = session.trace.verdicts.iter().any(broken);
-    let (class, icon_name, word) = match is_broken {
-        true => ("tone-bad", "cross", "one is broken"),
-        false => ("tone-good", "check", "none is broken"),
-    };
-    html! { <span {class}>{ icon(icon_name) }<span class="hidden">{ word }</span></span> }
 }

@@ -4,7 +4,7 @@
 pub mod open_answers;
 
 use crate::context::AppContext;
-use crate::progress::{change, progress};
+use crate::saved_progress::{change, progress};
 use crate::text::raw;
 use open_answers::use_open_answers;
 use patternscope::guide::home::entries;

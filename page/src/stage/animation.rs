@@ -1,7 +1,7 @@
 //! Draws a scene (a pattern's picture of one moment of a run), and animates the transition to the
 //! next scene.
 
-use super::patch::{Group, Handle, sync};
+use super::scene_patch::{Group, Handle, sync};
 use crate::browser::window;
 use crate::widgets::player::reduced_motion;
 use patternscope::draw::{Capsule, Item, Scene};

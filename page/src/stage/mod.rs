@@ -2,18 +2,18 @@
 //! it partitions the network.
 
 mod animation;
+mod broken_guarantee;
 pub mod caption;
-mod clock;
-pub mod command;
-mod dial;
-mod disk;
+mod clock_dial;
+mod clock_form;
+pub mod command_form;
+mod disk_form;
 mod key_settings;
 mod partition_gesture;
-mod patch;
 pub mod ring;
 mod scene;
-pub mod toolbar;
-mod verdict;
+mod scene_patch;
+pub mod selection_toolbar;
 
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
@@ -22,6 +22,7 @@ use crate::widgets::gesture::{Drag, Gestures, Phase, Pick};
 use crate::widgets::player::{Layer, Player};
 use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
+use broken_guarantee::VerdictBanner;
 use key_settings::key_settings;
 use partition_gesture::{CutLine, cut_menu, draw_line};
 use patternscope::draw::Room;
@@ -31,7 +32,6 @@ use patternscope::view::{Target, TopologyOptions};
 use ring::Ring;
 use scene::{Fitted, SceneView};
 use std::rc::Rc;
-use verdict::VerdictBanner;
 use yew::prelude::*;
 
 /// Approximate width and height of the menu for a selected message or a partition line, in CSS
@@ -142,7 +142,7 @@ pub fn Stage(props: &Props) -> Html {
     };
     let gestures = Gestures { pick, hover: props.on_hover(), drag, pinch: Callback::from(|_| ()) };
     let panel = props.panel();
-    let menu = toolbar::size(session).unwrap_or(TOOLBAR);
+    let menu = selection_toolbar::size(session).unwrap_or(TOOLBAR);
     let size = (menu.0 / zoom, menu.1 / zoom);
     // Place the menu near the selection, where it covers the least.
     let menu_position = match (session.selected, &fitted) {

@@ -5,7 +5,7 @@
 //! partition the network.
 
 use super::animation::Animation;
-use super::patch::Handle;
+use super::scene_patch::Handle;
 use crate::widgets::gesture::{Gestures, Phase, use_handlers};
 use patternscope::draw::text::MIN_SIZE;
 use patternscope::draw::{Point, Progress, Rect, Scene};

@@ -1,13 +1,8 @@
 //! Shows the navigation bar that links to each chapter of a story.
-//!
-//! This file also renders the extras below the story's current text: the "More detail" section and
-//! links to other runs.
 
 use crate::browser::href;
-use crate::panel::Panel;
-use crate::progress::saved_text;
-use patternscope::lesson::storyboard::{Chapter, Part};
-use patternscope::link::Link;
+use crate::saved_progress::saved_text;
+use patternscope::lesson::storyboard::Chapter;
 use patternscope::session::Session;
 use patternscope::session::progress::Progress;
 use yew::prelude::*;
@@ -62,26 +57,5 @@ fn OtherBars(props: &OtherBarsProps) -> Html {
         <div class="bars" aria-hidden="true">
             { for (0..props.parts).map(|_| html! { <i {class}></i> }) }
         </div>
-    }
-}
-
-/// The extras below `part`: its "More detail" text and its links to other runs.
-pub fn extras(panel: &Panel, part: &Part) -> Html {
-    let run = |(label, query): &(&'static str, &'static str)| {
-        let link = Link::parse(&format!("{}?{query}", panel.session.link.pattern));
-        html! { <a class="button" data-test="offered-run" href={href(&link)}>{ *label }</a> }
-    };
-    html! {
-        <>
-            if !part.detail.is_empty() {
-                <details class="more-detail" key={part.id}>
-                    <summary>{ "More detail" }</summary>
-                    <p>{ part.detail }</p>
-                </details>
-            }
-            if !part.runs.is_empty() {
-                <div class="offered">{ for part.runs.iter().map(run) }</div>
-            }
-        </>
     }
 }

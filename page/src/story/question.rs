@@ -3,11 +3,12 @@
 
 use crate::browser::href;
 use crate::panel::{Panel, event_button};
+use crate::shortcuts::use_keys;
 use crate::widgets::icon::icon;
 use patternscope::link::Link;
 use patternscope::session::predictions::Question;
 use patternscope::session::tour::GradedAnswer;
-use patternscope::session::{Action, Guess};
+use patternscope::session::{Action, Guess, Session};
 use yew::prelude::*;
 
 /// The open question. It shows the options or, once the reader has chosen one, that choice until
@@ -87,4 +88,21 @@ pub fn earlier_answers(panel: &Panel, all: &[GradedAnswer]) -> Html {
             </details>
         }
     }
+}
+
+/// Lets the digit keys answer the open question.
+#[hook]
+pub fn use_answer_keys(session: &Session, panel: &Panel) {
+    let open_question = session.question().map(|(part, it)| (part.name, session.option_order(it)));
+    let handler =
+        use_callback((open_question, panel.send.clone()), |key: String, (open_question, send)| {
+            let Some((name, order)) = open_question else { return false };
+            let chosen =
+                key.parse::<usize>().ok().and_then(|digit| order.get(digit.checked_sub(1)?));
+            if let Some(option) = chosen {
+                send.emit(Action::Guess(name, Guess::Chose(*option)));
+            }
+            chosen.is_some()
+        });
+    use_keys(handler);
 }

@@ -6,7 +6,7 @@
 //! which then positions them in every frame.
 
 use crate::browser::window;
-use crate::deferred;
+use crate::deferred_redraw;
 use crate::widgets::dom;
 use patternscope::run::Trace;
 use patternscope::session::{Session, Time};
@@ -196,7 +196,7 @@ impl Inner {
         let mut state = self.state.borrow_mut();
         let Some(tween) = &mut state.tween else {
             drop(state);
-            return deferred::flush();
+            return deferred_redraw::flush();
         };
         if tween.start_ms < 0.0 {
             tween.start_ms = now_ms;
@@ -210,14 +210,14 @@ impl Inner {
             }
             drop(state);
             self.request();
-            return deferred::redraw_next();
+            return deferred_redraw::redraw_next();
         }
         let is_playback = tween.is_playback;
         state.now_us = tween.to_us;
         state.tween = None;
         state.place();
         drop(state);
-        deferred::skip_frame();
+        deferred_redraw::skip_frame();
         if is_playback {
             self.tick.emit(());
         }

@@ -12,7 +12,6 @@
 mod pool;
 mod worker;
 
-use crate::browser::window;
 use crate::chunks::{is_loaded, when_loaded};
 use js_sys::Function;
 use patternscope::link::Link;
@@ -23,6 +22,8 @@ use std::rc::Rc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use wasm_bindgen::prelude::*;
 use yew::Callback;
+
+pub use pool::max_workers;
 
 /// The chunk's name in static/boot.js.
 const CHUNK: &str = "search";
@@ -85,11 +86,6 @@ pub fn outcomes(runs: Vec<(usize, Link)>, notify: &Callback<(usize, Outcome)>) -
         start(Request::Compare(link), on_report)
     };
     runs.into_iter().map(job).collect()
-}
-
-/// Returns the maximum number of workers: one per core, leaving one core for the page.
-pub fn max_workers() -> usize {
-    (window().navigator().hardware_concurrency() as usize).saturating_sub(1).max(1)
 }
 
 /// The entry point of a worker.

@@ -1,7 +1,8 @@
 //! The pool of web workers. It assigns each background job to a worker, and runs jobs on the main
 //! thread if workers are unavailable.
 
-use super::{OnProgress, hire, max_workers};
+use super::{OnProgress, hire};
+use crate::browser::window;
 use crate::chunks::when_loaded;
 use gloo_timers::callback::Timeout;
 use js_sys::Function;
@@ -12,6 +13,11 @@ use wasm_bindgen::prelude::*;
 
 /// Main-thread time slice, in ms.
 const SLICE_MS: f64 = 10.0;
+
+/// Returns the maximum number of workers: one per core, leaving one core for the page.
+pub fn max_workers() -> usize {
+    (window().navigator().hardware_concurrency() as usize).saturating_sub(1).max(1)
+}
 
 /// Starts `request` as job `number`.
 pub fn start(number: u32, request: Request, notify: OnProgress) {

@@ -2,7 +2,8 @@
 //! the hand-in, which is a link that holds all answers. The student can copy that link or save it
 //! as a file.
 
-use super::controls::{CopyLink, file_name, focus, sentence, url, with_id_label};
+use super::controls::{file_name, focus, sentence, url, with_id_label};
+use super::copy_link::CopyLink;
 use super::student::card_selector;
 use crate::save::save_text;
 use patternscope::exercise::assignment::normalize_id;

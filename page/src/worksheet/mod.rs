@@ -18,19 +18,21 @@
 mod bar;
 mod builder;
 mod controls;
+mod copy_link;
 mod hand_in;
 mod review;
+mod route;
 mod storage;
 mod student;
 
-use crate::browser::hash;
 use crate::context::AppContext;
 use crate::lazy::{Lazy, LazyView};
 use js_sys::{Array, Reflect};
 use patternscope::link::Link;
 use patternscope::session::Session;
 use patternscope::split_point;
-use patternscope::worksheet::{NAME, Submission, Worksheet};
+use patternscope::worksheet::NAME;
+use route::Route;
 use std::rc::Rc;
 use std::sync::Once;
 use web_sys::CssStyleSheet;
@@ -67,42 +69,6 @@ fn adopt_styles() {
     };
     if sheet.replace_sync(include_str!("style.css")).is_ok() {
         let _ = Reflect::set(&document, &"adoptedStyleSheets".into(), &Array::of1(&sheet));
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct RouteProps {
-    context: AppContext,
-    link: Link,
-}
-
-/// The builder, a worksheet or a hand-in, depending on the address.
-#[component]
-fn Route(RouteProps { context, link }: &RouteProps) -> Html {
-    // The order of a worksheet's fields matters, but `Link` does not preserve it. So read the URL's
-    // fragment directly.
-    let address = use_memo(link.clone(), |_| hash());
-    let key = address.as_str();
-    let shown = if Submission::is_link(key) {
-        Submission::from_link(key).map(|submission| html! { <review::Review {key} {submission} /> })
-    } else if Worksheet::is_link(key) || link.param("v").is_some() {
-        Worksheet::from_link(key)
-            .map(|sheet| html! { <student::Student {key} sheet={Rc::new(sheet)} /> })
-    } else {
-        Ok(html! { <builder::Builder ..context.clone() /> })
-    };
-    html! { <main>{ shown.unwrap_or_else(|why| unreadable(&why)) }</main> }
-}
-
-fn unreadable(why: &str) -> Html {
-    html! {
-        <article class="guide worksheet">
-            <h1>{ "This link cannot be opened" }</h1>
-            <p class="notice warn" role="alert" data-test="worksheet-error">
-                { controls::sentence(why) }</p>
-            <p>{ "Copy the whole link again, or ask its sender for a new one. Any answers that \
-                you have saved in this browser are unchanged." }</p>
-        </article>
     }
 }
 

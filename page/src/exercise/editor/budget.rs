@@ -2,7 +2,7 @@
 //! a node) students may use, how often, and on which nodes.
 
 use super::controls::{Select, problem, remove_button, suggestion, value};
-use super::state::Form;
+use super::drafts::Form;
 use patternscope::session::Session;
 use patternscope::session::draft::{BudgetRow, budget_verbs};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The "Check" section of the exercise editor. It reports whether the author's own solution works,
 //! and can search for a solution.
 
-use crate::exercise::solver::Solver;
+use crate::exercise::solution_search::Solver;
 use crate::widgets::icon::icon;
 use patternscope::lesson::text::pluralize;
 use patternscope::link::Link;

@@ -2,7 +2,7 @@
 //! that students will read.
 
 use super::controls::{Select, problem, remove_button, suggestion, value};
-use super::state::Form;
+use super::drafts::Form;
 use crate::text::prose;
 use patternscope::exercise::describe_goals;
 use patternscope::session::Session;

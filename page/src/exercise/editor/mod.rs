@@ -7,22 +7,22 @@
 mod budget;
 mod check;
 mod controls;
+mod drafts;
 mod goals;
+mod intervention_roles;
 mod notes;
-mod output;
-mod roles;
 mod settings;
-mod state;
+mod share_link;
 
 use crate::browser::{href, window};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use controls::{checked, focus, value};
+use drafts::{Form, Store, use_drafts};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::Session;
 use patternscope::session::draft::{Drafts, Review, Runs};
-use state::{Form, Store, use_drafts};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -115,7 +115,7 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
                     } }
                     { draft_buttons(&form, &drafts) }
                 </div>
-                <output::Output review={review.clone()} />
+                <share_link::Output review={review.clone()} />
             }
         </section>
     }
@@ -188,7 +188,7 @@ fn exercise(form: &Form, review: &Review) -> Html {
                 <textarea id="make-task" class="text" rows="2" data-test="make-task"
                     placeholder="What should the students do?" value={draft.task.clone()}
                     oninput={on_task} />
-                { roles::roles(form) }
+                { intervention_roles::roles(form) }
                 { goals::goals(form) }
                 { budget::budget(form) }
                 { settings::settings(form) }

@@ -2,7 +2,7 @@
 //! current event, and edits existing notes in place.
 
 use super::controls::{checked, focus, problem, remove_button, value};
-use super::state::Form;
+use super::drafts::Form;
 use crate::text::time;
 use crate::widgets::icon::icon;
 use patternscope::session::Action;

@@ -2,7 +2,7 @@
 //! may change, and their starting values.
 
 use super::controls::{problem, value};
-use super::state::Form;
+use super::drafts::Form;
 use patternscope::lesson::Param;
 use yew::prelude::*;
 

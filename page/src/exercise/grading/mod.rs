@@ -8,21 +8,18 @@
 //! 3. It shows the results and the answers to grade by hand, and offers the files for download.
 
 mod answers;
+mod files;
 mod form;
-mod storage;
+mod grader;
 mod manual_points;
 mod results;
+mod storage;
 
-use crate::browser::read_file;
-use crate::chunks::when_loaded;
 use crate::context::AppContext;
-use crate::save::save_text;
 use crate::text::capitalize;
 use gloo_timers::callback::Timeout;
-use js_sys::Date;
 use manual_points::ManualPoints;
-use patternscope::encoding::text_of;
-use patternscope::exercise::gradebook::{BYTES_MAX, Gradebook, Grader, Ids, Plan, Repeats};
+use patternscope::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Repeats};
 use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::worksheet::Worksheet;
@@ -32,8 +29,7 @@ use storage::{Attachment, Inputs};
 use web_sys::{File, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// Main-thread time slice, in ms.
-const SLICE_MS: f64 = 12.0;
+pub use files::Export;
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
@@ -78,17 +74,6 @@ pub enum Msg {
     SetPoints(usize, usize, String),
     /// Save a file.
     Save(Export),
-}
-
-/// A file that can be saved.
-#[derive(Copy, Clone)]
-pub enum Export {
-    /// One row per student.
-    Students,
-    /// One row per hand-in.
-    HandIns,
-    /// Gradescope's results for the student with this index.
-    Gradescope(usize),
 }
 
 enum State {
@@ -261,86 +246,5 @@ impl Grading {
         self.pass += 1;
         self.are_points_stored = self.manual_points.store();
         self.show_pasted();
-    }
-
-    fn read(&mut self, ctx: &Context<Self>, files: Vec<File>) -> Result<(), String> {
-        self.error = None;
-        let known: usize = self.inputs.files.iter().map(|file| file.text.len()).sum();
-        if known as f64 + files.iter().map(|file| file.size()).sum::<f64>() > BYTES_MAX as f64 {
-            return Err(format!("the files are larger than {} MB together", BYTES_MAX >> 20));
-        }
-        for file in files {
-            let (link, position, name) = (ctx.link().clone(), self.files_chosen, file.name());
-            self.files_chosen += 1;
-            read_file(&file, move |bytes| {
-                link.send_message(Msg::Read(position, name, text_of(&bytes)))
-            });
-        }
-        Ok(())
-    }
-
-    fn start(&mut self, ctx: &Context<Self>, ids: Ids) -> Result<(), String> {
-        (self.state, self.error, self.inputs.ids) = (State::Idle, None, ids);
-        self.pass += 1;
-        self.save_status.clear();
-        if self.inputs.tasks.trim().is_empty() {
-            return Err("first paste the link of an exercise, or choose a worksheet's file".into());
-        }
-        let plan = Plan::parse(&self.inputs.tasks)?;
-        let patterns = plan.patterns(&self.catalog);
-        self.state = State::Loading(plan, patterns);
-        self.load(ctx)
-    }
-
-    /// Loads the next pattern, or starts grading once all are loaded.
-    fn load(&mut self, ctx: &Context<Self>) -> Result<(), String> {
-        let State::Loading(plan, patterns) = &mut self.state else { return Ok(()) };
-        if let Some(pattern) = patterns.pop() {
-            let (link, pass) = (ctx.link().clone(), self.pass);
-            when_loaded(pattern, move |is_loaded| link.send_message(Msg::Loaded(pass, is_loaded)));
-            return Ok(());
-        }
-        let mut grader = Grader::new(&self.catalog, plan.clone(), self.inputs.ids.clone())?;
-        let pasted = self.pasted.cast::<HtmlTextAreaElement>().map(|field| field.value());
-        grader.load(pasted.unwrap_or_default());
-        for file in &self.inputs.files {
-            grader.load_file(&file.name, &file.text)?;
-        }
-        self.state = State::Grading(Box::new(grader), None);
-        self.slice(ctx)
-    }
-
-    fn slice(&mut self, ctx: &Context<Self>) -> Result<(), String> {
-        let State::Grading(grader, timer) = &mut self.state else { return Ok(()) };
-        let start = Date::now();
-        while grader.advance(&self.catalog)? {
-            if Date::now() - start >= SLICE_MS {
-                let link = ctx.link().clone();
-                *timer = Some(Timeout::new(0, move || link.send_message(Msg::Slice)));
-                return Ok(());
-            }
-        }
-        let book = self.manual_points.applied_to(grader.gradebook(self.inputs.repeats));
-        if book.students.is_empty() {
-            return Err("there are no hand-ins. Paste them, or choose a file".to_string());
-        }
-        if let State::Grading(grader, _) = std::mem::replace(&mut self.state, State::Idle) {
-            self.state = State::Done(grader, book);
-        }
-        self.listing = Listing::default();
-        Ok(())
-    }
-
-    fn save(&mut self, export: Export) {
-        let State::Done(grader, book) = &self.state else { return };
-        self.save_status = match export {
-            Export::Students => save_text("grades.csv", "text/csv", &book.csv()),
-            Export::HandIns => {
-                save_text("marks.csv", "text/csv", &grader.hand_ins_csv().unwrap_or_default())
-            }
-            Export::Gradescope(at) => {
-                save_text("results.json", "application/json", &book.gradescope(at))
-            }
-        };
     }
 }

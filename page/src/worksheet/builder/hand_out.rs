@@ -2,7 +2,8 @@
 //! students, a preview, and the lecturer's file with the answer keys.
 
 use crate::save::save_text;
-use crate::worksheet::controls::{CopyLink, file_name, sentence, url};
+use crate::worksheet::controls::{file_name, sentence, url};
+use crate::worksheet::copy_link::CopyLink;
 use patternscope::guide::Page;
 use patternscope::worksheet::{Problem, Worksheet};
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! The menu of actions for the selected node or message.
 
-use super::clock::Clock;
-use super::command::{Command, Fields};
-use super::disk::Disk;
+use super::clock_form::Clock;
+use super::command_form::{Command, Fields};
+use super::disk_form::Disk;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use patternscope::lesson::CommandSpec;

@@ -1,6 +1,6 @@
 //! The form that sets a node's clock offset and rate, by dial or by typing.
 
-use crate::stage::dial::{ClockDial, Setting, format_offset};
+use crate::stage::clock_dial::{ClockDial, Setting, format_offset};
 use crate::text;
 use patternscope::session::{Action, LocalTime, NodeId, Session};
 use patternscope::view::diagram::dial::Dial;

@@ -3,7 +3,7 @@
 //! Not every variant can be solved, so the button tries numbered variants until the solver finds a
 //! solution to one. It opens that variant, and remembers how many interventions the solver needed.
 
-use super::solver::Solver;
+use super::solution_search::Solver;
 use crate::browser::{href, window};
 use patternscope::link::Link;
 use patternscope::session::jobs::SolveResult;

@@ -2,8 +2,8 @@
 //! solution. A lecturer copies an assignment link, to send to a class.
 
 use crate::browser::{href, window};
+use crate::clipboard::copy;
 use crate::panel::Panel;
-use crate::save::copy;
 use patternscope::exercise::assignment::{assignment_id, practice_reason};
 use patternscope::link::Link;
 use std::rc::Rc;

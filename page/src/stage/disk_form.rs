@@ -1,6 +1,6 @@
 //! The form that sets a node's fsync latency.
 
-use crate::stage::clock::Props;
+use crate::stage::clock_form::Props;
 use patternscope::session::Action;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

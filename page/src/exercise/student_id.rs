@@ -1,7 +1,7 @@
 //! Asks for the student ID in an assignment, and shows the ID once it is entered. The ID selects
 //! the student's own variant of the exercise.
 
-use super::copy::HandIn;
+use super::copy_links::HandIn;
 use super::solve::{attempt_key, play_prompt};
 use crate::browser::{href, window};
 use crate::panel::Panel;

@@ -1,24 +1,25 @@
 //! The "Many runs" panel. A survey repeats a run with many seeds and summarizes the results. The
 //! panel offers the pattern's predefined surveys, and a survey of the user's current settings.
 
+mod charts;
+mod form;
+mod violations;
+
 use crate::browser::href;
-use crate::panels::plot::{SurveyKind, SurveyResults};
 use crate::widgets::progress_bar::ProgressBar;
 use crate::workers::{self, Job};
-use patternscope::lesson::statement::violation_by_title;
-use patternscope::lesson::{AnyLesson, Catalog, Plot, SortedMap, Sweep, pluralize};
+use charts::{SurveyKind, SurveyResults};
+use patternscope::lesson::{AnyLesson, Catalog, Plot, SortedMap, Sweep};
 use patternscope::link::Link;
 use patternscope::session::Session;
 use patternscope::session::jobs::{Report, Request};
-use patternscope::session::survey::{Batch, Finding, Survey, SurveyRow};
+use patternscope::session::survey::{Batch, Survey};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// Number of runs in the survey of the current settings, for each value of the varied parameter.
 const RUNS: u32 = 400;
-/// Maximum number of broken guarantees in the summary above the charts.
-const FINDINGS_SHOWN: usize = 2;
 /// Minimum interval between redraws while results arrive.
 const REDRAW_MS: f64 = 200.0;
 
@@ -280,54 +281,6 @@ impl Surveys {
         Survey::bare(&self.link, session.declared.study.measure)
     }
 
-    fn workload_select(&self, ctx: &Context<Self>, session: &Session) -> Html {
-        let onchange = ctx.link().callback(|event: Event| Msg::Workload(select_value(&event)));
-        let without = self.without_story;
-        html! {
-            if self.link_without_story(session).is_some() {
-                <select aria-label="What happens in a run" data-test="many-under" {onchange}>
-                    <option value="" selected={!without}>{ "with the story" }</option>
-                    <option value="bare" selected={without}>{ "without the story" }</option>
-                </select>
-            }
-        }
-    }
-
-    fn metric(&self, session: &Session) -> &'static str {
-        let all = &session.trace.metrics;
-        let chosen = all.iter().find(|metric| Some(metric.name) == self.metric.as_deref());
-        chosen.or(all.first()).map_or("", |metric| metric.name)
-    }
-
-    fn metrics(&self, ctx: &Context<Self>, session: &Session) -> Html {
-        let chosen = self.metric(session);
-        let onchange = ctx.link().callback(|event: Event| Msg::Metric(select_value(&event)));
-        html! {
-            <select aria-label="What is measured" data-test="many-metric" {onchange}>
-                { for session.trace.metrics.iter().map(|metric| html! {
-                    <option value={metric.name} selected={metric.name == chosen}>
-                        { metric.label }</option>
-                }) }
-            </select>
-        }
-    }
-
-    fn parameters(&self, ctx: &Context<Self>, session: &Session) -> Html {
-        let onchange = ctx.link().callback(|event: Event| Msg::Vary(select_value(&event)));
-        let (params, values) = (&session.declared.params, &session.declared.values);
-        let option = |name: &'static str| {
-            let label = params.get(name).map_or(name, |param| param.label);
-            let selected = self.vary.as_deref() == Some(name);
-            html! { <option value={name} {selected}>{ format!("for each {label}") }</option> }
-        };
-        html! {
-            <select aria-label="What is varied" data-test="many-vary" {onchange}>
-                <option value="" selected={self.vary.is_none()}>{ "as it is" }</option>
-                { for Survey::varying(params, values).into_iter().map(option) }
-            </select>
-        }
-    }
-
     /// Says whether the survey measured the current run as it is, or without the story and the
     /// user's interventions.
     fn measured(&self, survey: &Survey, session: &Session) -> Html {
@@ -341,37 +294,6 @@ impl Surveys {
                 <a {href}>{ session.declared.study.measure }</a>{ "." }
             </>
         }
-    }
-
-    /// The most frequent violations in plain words, each with a run that shows it.
-    fn verdict(&self, survey: &Survey) -> Html {
-        let done: u32 = survey.rows().map(|row| row.done).sum();
-        let Some(lesson) = self.lesson().filter(|_| done > 0) else { return html! {} };
-        let (findings, runs) = (survey.findings(lesson), pluralize(done, "run"));
-        let line = |Finding { statement, count, example, .. }: &Finding| {
-            html! {
-                <p data-test="many-broken">
-                    <b>{ format!("In {count} of {runs}, {statement}. ") }</b>
-                    <a href={href(example)}>{ "Open one" }</a>
-                </p>
-            }
-        };
-        html! {
-            <div class={classes!("pinned", if findings.is_empty() { "good" } else { "bad" })}
-                data-test="many-verdict">
-                if findings.is_empty() {
-                    <p><b>{ format!("No guarantee was broken in {runs}.") }</b></p>
-                }
-                { for findings.iter().take(FINDINGS_SHOWN).map(line) }
-            </div>
-        }
-    }
-
-    /// Lists the violations of each row, unless the summary above already shows them all.
-    fn broken(&self, survey: &Survey) -> Html {
-        let is_in_verdict =
-            survey.over.is_none() && survey.rows().all(|row| row.broken.len() <= FINDINGS_SHOWN);
-        self.lesson().filter(|_| !is_in_verdict).map(|it| broken(it, survey)).unwrap_or_default()
     }
 
     fn result(&self, survey: &Rc<Survey>, session: &Session) -> Html {
@@ -391,29 +313,4 @@ impl Surveys {
 pub fn select_value(event: &Event) -> String {
     let select: HtmlSelectElement = event.target_unchecked_into();
     select.value()
-}
-
-/// Lists the number of runs in which each guarantee was broken.
-fn broken(lesson: &dyn AnyLesson, survey: &Survey) -> Html {
-    let rows = survey.lines.iter().flat_map(|line| line.rows.iter().map(|row| (line.name, row)));
-    let row_html = |(name, row): (&str, &SurveyRow)| {
-        let name = if name.is_empty() { String::new() } else { format!(" ({name})") };
-        let prefix = survey.over.map(|over| format!("{} = {}{name}: in", over.label, row.value));
-        broken_in(lesson, row, prefix.as_deref().unwrap_or("In"))
-    };
-    rows.map(row_html).collect()
-}
-
-fn broken_in(lesson: &dyn AnyLesson, row: &SurveyRow, prefix: &str) -> Html {
-    let line = |(title, (count, seed)): (&&'static str, &(u32, u32))| {
-        let href = href(&row.link(*seed));
-        let (runs, statement) = (pluralize(row.done, "run"), violation_by_title(lesson, title));
-        html! {
-            <p class="hint" data-test="many-broken-row">
-                { format!("{prefix} {count} of {runs}, {statement}. ") }
-                <a {href}>{ format!("See it: seed {seed}") }</a>
-            </p>
-        }
-    };
-    html! { { for row.broken.iter().map(line) } }
 }

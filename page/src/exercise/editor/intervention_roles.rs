@@ -5,7 +5,7 @@
 //! students start. An intervention of the solution is left out of the students' link.
 
 use super::controls::remove_button;
-use super::state::Form;
+use super::drafts::Form;
 use crate::text::{capitalize, time};
 use patternscope::run::trace::{PlannedIntervention, Source};
 use patternscope::session::Action;

@@ -3,7 +3,7 @@
 
 use super::controls::focus;
 use crate::browser::{href, window};
-use crate::save::copy;
+use crate::clipboard::copy;
 use crate::worksheet::add_to_draft;
 use patternscope::lesson::text::pluralize;
 use patternscope::link::Link;

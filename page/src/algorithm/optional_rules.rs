@@ -1,0 +1,27 @@
+//! Separates the rules that the user has switched off from optional rules, which are off by default
+//! and hidden.
+
+use patternscope::lesson::algorithm::Line;
+use patternscope::session::Session;
+
+/// Returns the lines that are switched off. A rule that is off by default is included only if the
+/// link's `off` parameter names it.
+pub fn disabled_lines(session: &Session) -> Vec<&Line> {
+    let lines = session.trace.algorithm.lines();
+    lines.filter(|line| !session.is_on(line) && !is_optional(session, line)).collect()
+}
+
+/// Whether a line is off by default and not explicitly switched off.
+pub(super) fn is_optional(session: &Session, line: &Line) -> bool {
+    line.rule.is_some_and(|rule| rule.on.is_some()) && !is_explicitly_off(session, line)
+}
+
+/// Whether the link's `off` parameter names the line.
+pub(super) fn is_explicitly_off(session: &Session, line: &Line) -> bool {
+    session.link.param("off").unwrap_or_default().split('~').any(|name| name == line.id)
+}
+
+/// Whether a line is an optional rule that is not switched on.
+pub(super) fn is_hidden(session: &Session, line: &Line) -> bool {
+    !session.is_on(line) && is_optional(session, line)
+}

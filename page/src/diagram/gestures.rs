@@ -1,0 +1,109 @@
+//! Handles clicks, drags, pinches and the mouse wheel in the diagram.
+
+use super::Render;
+use crate::widgets::gesture::{Drag, Gestures, Phase, Pick, Pinch};
+use crate::widgets::wheel::WheelGesture;
+use patternscope::run::trace::RecordKind;
+use patternscope::session::Action;
+use patternscope::view::{Grip, Target, event_near, frontier_at, share_at, sides, time_at};
+use yew::prelude::*;
+
+/// Height of the time axis at the top of the diagram. A drag that starts on it moves the playhead.
+const AXIS_HEIGHT: f64 = 26.0;
+
+impl Render {
+    pub(super) fn gestures(&self) -> Gestures {
+        let (pick, drag, pinch) = (self.clone(), self.clone(), self.clone());
+        Gestures {
+            pick: Callback::from(move |it| pick.pick(it)),
+            hover: self.props.on_hover(),
+            drag: Callback::from(move |it| drag.drag(it)),
+            pinch: Callback::from(move |it| pinch.pinch(it)),
+        }
+    }
+
+    fn pick(&self, Pick { target, at, extends }: Pick) {
+        let send = &self.props.send;
+        // Pin the viewport so that it does not move under the pointer.
+        self.set_viewport.emit(self.viewport);
+        match target {
+            Some(Target::Event(event)) if extends => send.emit(Action::Compare(Some(event))),
+            Some(target) => {
+                if let Target::Event(event) = target {
+                    send.emit(Action::Go(event));
+                }
+                let was_selected = self.props.session.selected == Some(target);
+                send.emit(Action::Select((!was_selected).then_some(target)));
+            }
+            None => send.emit(Action::Go(event_near(self.trace(), &self.options, at))),
+        }
+    }
+
+    fn drag(&self, Drag { phase, grip, target, from, last, to }: Drag) {
+        let (trace, options, send) = (self.trace(), &self.options, &self.props.send);
+        self.set_viewport.emit(self.viewport);
+        // Dragging a delivery event is the same as dragging its arrowhead.
+        let arrival = match target {
+            Some(Target::Event(event)) if trace.record(event).kind == RecordKind::Deliver => {
+                trace.record(event).message.map(Grip::Head)
+            }
+            _ => None,
+        };
+        match grip.or(arrival) {
+            // Messages in an imported log cannot be delayed.
+            Some(Grip::Head(_)) if trace.is_imported() => self.pan(last.x - to.x),
+            Some(Grip::Head(message)) => {
+                let time = time_at(trace, options, to.x);
+                self.dragged.set((phase == Phase::Moving).then_some((message, time)));
+                if phase == Phase::Dropped {
+                    send.emit(Action::Arrive(message, time));
+                }
+            }
+            Some(Grip::Cut(node)) => {
+                let cut = self.props.session.cut.as_ref();
+                let cut = cut.map(|cut| cut.with(node, frontier_at(trace, options, node, to.x)));
+                send.emit(Action::Cut(cut));
+            }
+            Some(Grip::Line) => {
+                let event = event_near(trace, options, to);
+                send.emit(Action::Cut(Some(patternscope::run::cut::Cut::at(trace, event))));
+            }
+            Some(Grip::Playhead) => send.emit(Action::Go(event_near(trace, options, to))),
+            None if from.y < AXIS_HEIGHT => send.emit(Action::Go(event_near(trace, options, to))),
+            None => self.pan(last.x - to.x),
+        }
+    }
+
+    fn pan(&self, by: f64) {
+        self.set_viewport.emit(self.viewport.panned(self.fraction_of(by)));
+    }
+
+    /// Converts a horizontal distance in the drawing to a fraction of the whole axis.
+    fn fraction_of(&self, units: f64) -> f64 {
+        let (left, right) = sides(self.trace(), &self.options);
+        units * (self.viewport.to - self.viewport.from) / (right - left).max(1.0)
+    }
+
+    fn pinch(&self, Pinch { factor, at }: Pinch) {
+        let around = share_at(self.trace(), &self.options, at.x);
+        self.set_viewport.emit(self.viewport.zoomed(self.trace(), 1.0 / factor, around));
+    }
+
+    pub(super) fn wheel(&self) -> Callback<WheelGesture, bool> {
+        let me = self.clone();
+        Callback::from(move |gesture: WheelGesture| match gesture {
+            WheelGesture::Zoom(factor, x) => {
+                let around = share_at(me.trace(), &me.options, x);
+                me.set_viewport.emit(me.viewport.zoomed(me.trace(), factor, around));
+                true
+            }
+            WheelGesture::Pan(by) => {
+                let next = me.viewport.panned(me.fraction_of(by));
+                me.set_viewport.emit(next);
+                // Report the event as unhandled at either end of the axis, so that the page can
+                // scroll.
+                next != me.viewport
+            }
+        })
+    }
+}

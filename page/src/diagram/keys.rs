@@ -1,0 +1,31 @@
+//! Handles the diagram's keys, which zoom and switch the axis. `shortcuts.rs` has the keys for the
+//! cut and the clocks.
+
+use super::Render;
+use super::viewport::Viewport;
+use yew::prelude::*;
+
+impl Render {
+    pub(super) fn keys(&self) -> Callback<String, bool> {
+        let me = self.clone();
+        Callback::from(move |key: String| {
+            let next = match key.as_str() {
+                "+" | "=" => me.zoomed(0.5),
+                "-" | "_" => me.zoomed(2.0),
+                "0" => me.viewport.whole(),
+                "t" | "T" if me.trace().is_timed() => {
+                    me.viewport.with_other_axis(&me.props.session)
+                }
+                _ => return false,
+            };
+            me.set_viewport.emit(next);
+            true
+        })
+    }
+
+    /// Returns the viewport zoomed around the playhead.
+    pub(super) fn zoomed(&self, factor: f64) -> Viewport {
+        let here = self.viewport.playhead(&self.props.session);
+        self.viewport.zoomed(self.trace(), factor, here)
+    }
+}

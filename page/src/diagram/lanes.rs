@@ -1,0 +1,143 @@
+//! Chooses which nodes get a lane in the diagram, and lays the lanes out with the chart and the
+//! toolbar.
+
+use super::Render;
+use super::chart::RunChart;
+use super::chart_legend::ChartLegend;
+use super::viewport::Viewport;
+use crate::shortcuts::use_keys;
+use crate::stage::Props;
+use crate::widgets::player::Layer;
+use crate::widgets::size::use_size;
+use crate::widgets::svg::Drawing;
+use crate::widgets::wheel::use_wheel;
+use patternscope::session::{NodeId, Session, Time};
+use patternscope::view::diagram::fold;
+use patternscope::view::diagram::with_labels;
+use patternscope::view::{Ghost, SpacetimeOptions, Target, lane_height};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Minimum lane height when a cluster is too large to give every node a lane. This height
+/// determines how many lanes are shown.
+const LANE_HEIGHT_MIN: f64 = 24.0;
+
+#[component]
+pub(super) fn Lanes(props: &Props) -> Html {
+    let container = use_node_ref();
+    let (width, height) = use_size(&container);
+    let chart_container = use_node_ref();
+    let chart = use_size(&chart_container);
+    // A small screen shows either the diagram or the chart. If the diagram is hidden, its width is
+    // 0, so use the chart's.
+    let width = if width > 0.0 { width } else { chart.0 };
+    let session = &props.session;
+    let trace = &session.trace;
+    let stored_viewport = use_mut_ref(|| Viewport::initial(session));
+    let update = use_force_update();
+    let dragged = use_state(|| None::<(u32, Time)>);
+    let viewport = stored_viewport.borrow().following(session);
+    *stored_viewport.borrow_mut() = viewport;
+    let ghost = session.previous.as_ref().filter(|_| session.ghost);
+    let show_all = use_state(|| false);
+    let (lanes, lane_count) = match trace.cast.len() {
+        few if few <= fold::LANES_MAX || *show_all => (None, few),
+        _ => {
+            let max_lanes =
+                ((height - fold::BAND - 60.0) / LANE_HEIGHT_MIN).clamp(4.0, 12.0) as usize;
+            (Some(max_lanes), max_lanes)
+        }
+    };
+    let chosen = match session.selected {
+        Some(Target::Node(node)) => Some(node),
+        _ => None,
+    };
+    let top_lanes = use_memo(
+        (Rc::as_ptr(trace), [viewport.from, viewport.to, width], viewport.axis, chosen, lanes),
+        |_| {
+            let (axis, from, to) = (viewport.axis, viewport.from, viewport.to);
+            let window = SpacetimeOptions { width, axis, from, to, ..Default::default() };
+            lanes.map(|max_lanes| {
+                Rc::from(fold::most_relevant_nodes(trace, &window, chosen, max_lanes))
+            })
+        },
+    );
+    let active_lanes =
+        use_memo((Rc::as_ptr(trace), viewport.part(), chosen, height), |(_, part, ..)| {
+            fold::active_nodes_within(trace, (*part)?, chosen, height).map(Rc::<[NodeId]>::from)
+        });
+    let active_lanes = (*active_lanes).clone().filter(|_| lanes.is_none());
+    let can_fold = active_lanes.is_some() || trace.cast.len() > fold::LANES_MAX;
+    let requested = props.lanes.clone().or(active_lanes.filter(|_| !*show_all));
+    let lane_count = requested.as_ref().map_or(lane_count, |lanes| lanes.len());
+    let lanes = requested.or_else(|| Some(with_playhead((*top_lanes).clone()?, session)));
+    let band = if lanes.is_some() { fold::BAND } else { 0.0 };
+    let options = SpacetimeOptions {
+        width,
+        lane_height: lane_height(lane_count, height - band),
+        lanes,
+        axis: viewport.axis,
+        from: viewport.from,
+        to: viewport.to,
+        selected: session.selected,
+        hovered: session.hovered,
+        until: session.until(),
+        discreet: session.has_open_question(),
+        clocks: session.clocks(),
+        compared: session.compared,
+        cut: session.cut.clone(),
+        ghost: ghost
+            .and_then(|(trace, differs)| Some(Ghost { trace: trace.clone(), from: (*differs)? })),
+        dragged: *dragged,
+        differs: session.previous.as_ref().and_then(|(_, differs)| *differs),
+    };
+    let set_viewport = Callback::from(move |next: Viewport| {
+        *stored_viewport.borrow_mut() = next.pinned();
+        update.force_update();
+    });
+    let render = Render { props: props.clone(), options, viewport, set_viewport, dragged };
+    use_wheel(&container, render.wheel());
+    use_wheel(&chart_container, render.wheel());
+    use_keys(render.keys());
+    let shown = use_state(|| 0);
+    let charts = trace.charts.len();
+    let (number, has_chart) = ((*shown).min(charts.max(1) - 1), charts > 0);
+    let shown = shown.setter();
+    let part = session.part_range();
+    let scene = || Rc::new(with_labels(trace, session.cursor, &render.options, part));
+    html! {
+        <section class={classes!("diagram", has_chart.then_some("charted"))}
+            aria-label="Space-time diagram" data-test="diagram">
+            <div class="room" ref={container}>
+                if height > 0.0 {
+                    <Drawing scene={scene()} layer={Layer::Diagram} player={props.player.clone()}
+                        gestures={render.gestures()} />
+                }
+            </div>
+            <div class="chart" ref={chart_container.clone()}>
+                if has_chart && chart.1 > 0.0 {
+                    <RunChart drawing={props.clone()} options={render.options.clone()}
+                        chart={number} container={chart_container} height={chart.1}
+                        gestures={render.gestures()} />
+                }
+            </div>
+            if has_chart {
+                <ChartLegend panel={props.panel()} chart={number}
+                    show={move |chart| shown.set(chart)} />
+            }
+            { render.toolbar(can_fold.then_some(&show_all)) }
+        </section>
+    }
+}
+
+/// In an imported log, makes sure that the current event's node has a lane, by replacing the last
+/// lane if necessary. Users search such a log rather than play it, so the playhead can jump to any
+/// node.
+fn with_playhead(lanes: Rc<[NodeId]>, session: &Session) -> Rc<[NodeId]> {
+    let node = session.trace.record(session.cursor).node.filter(|_| session.trace.is_imported());
+    let Some(node) = node.filter(|node| !lanes.contains(node)) else { return lanes };
+    let mut lanes = lanes.to_vec();
+    lanes.pop();
+    lanes.insert(lanes.partition_point(|other| *other < node), node);
+    lanes.into()
+}

@@ -1,0 +1,59 @@
+//! Lays out a run that is embedded in another page's iframe. `share/embed.rs` writes the code that
+//! embeds it.
+
+use crate::algorithm::Listing;
+use crate::diagram::Diagram;
+use crate::lazy::{LazyView, lazy};
+use crate::playback_controls::playback_controls;
+use crate::stage::caption::caption;
+use crate::stage::{Props, Stage, lanes_style};
+use crate::story;
+use patternscope::exercise::assignment::{is_assignment, student_of};
+use patternscope::session::Embed;
+use yew::prelude::*;
+
+/// The layout for embedding in an iframe.
+pub fn embedded(props: &Props, part: Embed) -> Html {
+    let (session, panel) = (&props.session, props.panel());
+    let scenic = session.storyboard().map(|_| "has-scene");
+    let class = classes!("embedded", format!("part-{}", part.word()), scenic);
+    let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);
+    let is_assigned = is_assignment(id) || student_of(id).is_some();
+    // Show the exercise's task above the stage. This is not needed with `Embed::Story`, which shows
+    // the task in place of the story.
+    let exercise = session.exercise.as_ref().filter(|_| part != Embed::Story);
+    html! {
+        <div {class} style={lanes_style(session)}>
+            if exercise.is_some() || is_assigned {
+                <section class="task" aria-label="Task" data-test="task">
+                    if let Some(exercise) = exercise {
+                        if exercise.is_custom() {
+                            { &exercise.task }{ lazy(LazyView::Goals, &panel) }
+                        } else {
+                            <b>{ &exercise.title }{ ". " }</b>{ &exercise.task }
+                        }
+                    }
+                    if is_assigned { { lazy(LazyView::Assignment, &panel) } }
+                </section>
+            }
+            <main class="middle">
+                <h1 class="hidden">{ session.declared.about.title }</h1>
+                <Stage ..props.clone() />
+                { caption(&panel) }
+                { match part {
+                    Embed::Run | Embed::Chart => html! {
+                        <>
+                            { story::announcement(&panel) }{ story::notes(&panel) }
+                            <Diagram ..props.clone() />
+                        </>
+                    },
+                    Embed::Story => html! {
+                        <div class="column">{ story::current_part(&panel, &session.page()) }</div>
+                    },
+                    Embed::Code => html! { <Listing panel={panel.clone()} shown={true} /> },
+                } }
+            </main>
+            { playback_controls(&panel) }
+        </div>
+    }
+}

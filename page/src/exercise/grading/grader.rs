@@ -1,0 +1,67 @@
+//! Runs the grader: loads the patterns that it needs, and grades the hand-ins in time slices.
+
+use super::results::Listing;
+use super::{Grading, Msg, State};
+use crate::chunks::when_loaded;
+use gloo_timers::callback::Timeout;
+use js_sys::Date;
+use patternscope::exercise::gradebook::{Grader, Ids, Plan};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// Main-thread time slice, in ms.
+const SLICE_MS: f64 = 12.0;
+
+impl Grading {
+    pub(super) fn start(&mut self, ctx: &Context<Self>, ids: Ids) -> Result<(), String> {
+        (self.state, self.error, self.inputs.ids) = (State::Idle, None, ids);
+        self.pass += 1;
+        self.save_status.clear();
+        if self.inputs.tasks.trim().is_empty() {
+            return Err("first paste the link of an exercise, or choose a worksheet's file".into());
+        }
+        let plan = Plan::parse(&self.inputs.tasks)?;
+        let patterns = plan.patterns(&self.catalog);
+        self.state = State::Loading(plan, patterns);
+        self.load(ctx)
+    }
+
+    /// Loads the next pattern, or starts grading once all are loaded.
+    pub(super) fn load(&mut self, ctx: &Context<Self>) -> Result<(), String> {
+        let State::Loading(plan, patterns) = &mut self.state else { return Ok(()) };
+        if let Some(pattern) = patterns.pop() {
+            let (link, pass) = (ctx.link().clone(), self.pass);
+            when_loaded(pattern, move |is_loaded| link.send_message(Msg::Loaded(pass, is_loaded)));
+            return Ok(());
+        }
+        let mut grader = Grader::new(&self.catalog, plan.clone(), self.inputs.ids.clone())?;
+        let pasted = self.pasted.cast::<HtmlTextAreaElement>().map(|field| field.value());
+        grader.load(pasted.unwrap_or_default());
+        for file in &self.inputs.files {
+            grader.load_file(&file.name, &file.text)?;
+        }
+        self.state = State::Grading(Box::new(grader), None);
+        self.slice(ctx)
+    }
+
+    pub(super) fn slice(&mut self, ctx: &Context<Self>) -> Result<(), String> {
+        let State::Grading(grader, timer) = &mut self.state else { return Ok(()) };
+        let start = Date::now();
+        while grader.advance(&self.catalog)? {
+            if Date::now() - start >= SLICE_MS {
+                let link = ctx.link().clone();
+                *timer = Some(Timeout::new(0, move || link.send_message(Msg::Slice)));
+                return Ok(());
+            }
+        }
+        let book = self.manual_points.applied_to(grader.gradebook(self.inputs.repeats));
+        if book.students.is_empty() {
+            return Err("there are no hand-ins. Paste them, or choose a file".to_string());
+        }
+        if let State::Grading(grader, _) = std::mem::replace(&mut self.state, State::Idle) {
+            self.state = State::Done(grader, book);
+        }
+        self.listing = Listing::default();
+        Ok(())
+    }
+}

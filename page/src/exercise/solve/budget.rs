@@ -1,0 +1,67 @@
+//! Shows what the learner may use in an exercise: the remaining interventions, and the settings
+//! that can be changed.
+
+use crate::panel::Panel;
+use crate::widgets::field::field;
+use patternscope::exercise::{Allowed, Attempt, Exercise, noun};
+use yew::prelude::*;
+
+/// The allowed interventions and the remaining budget.
+pub(super) fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> Html {
+    let commands = &panel.session.declared.commands;
+    let name = |code: &String| {
+        let trace = &panel.session.trace;
+        trace.node(code).map_or_else(|| code.clone(), |node| trace.name(node).to_string())
+    };
+    let row = |(allowed, used): (&Allowed, &u32)| {
+        let targets: Vec<String> = match allowed.verb.as_str() {
+            "set" => Vec::new(),
+            _ => allowed.only.iter().map(name).collect(),
+        };
+        let (text, left) = match allowed.most {
+            Some(limit) => {
+                let left = limit.saturating_sub(*used);
+                (noun(&allowed.verb, limit, commands), Some(format!("{left} left")))
+            }
+            None if allowed.verb == "set" => {
+                ("the settings below".to_string(), Some(String::new()))
+            }
+            None => {
+                let many = noun(&allowed.verb, 2, commands);
+                (many.trim_start_matches("2 ").trim_start_matches("× ").to_string(), None)
+            }
+        };
+        let is_used_up = allowed.most.is_some_and(|limit| *used >= limit);
+        html! {
+            <li class={is_used_up.then_some("used-up")}>
+                <b>{ text }</b>
+                if !targets.is_empty() { { " " }{ targets.join(", ") } }
+                <span class="soft">{ left.unwrap_or_else(|| "as many as you like".to_string()) }
+                </span>
+            </li>
+        }
+    };
+    let instructions = match panel.session.gestures().join(" ").as_str() {
+        "" => "Everything else is locked.".to_string(),
+        gestures => format!(
+            "Play the run once, to see what happens by itself. Then go to a moment of it. \
+             {gestures} Undoing your own faults is free."
+        ),
+    };
+    let all = exercise.may.iter().zip(&attempt.spent.each);
+    html! {
+        <>
+            <h3>{ "You may use" }</h3>
+            <ul class="budget" data-test="budget">{ for all.map(row) }</ul>
+            <p class="hint">{ instructions }</p>
+        </>
+    }
+}
+
+/// Inline editors for the settings that the exercise lets the learner change.
+pub(super) fn settings(panel: &Panel, exercise: &Exercise) -> Html {
+    let names: Vec<&str> =
+        exercise.may.iter().flat_map(Allowed::settings).map(|(name, _)| name).collect();
+    let all = panel.session.declared.params.iter().filter(|it| names.contains(&it.name));
+    html! { <div class="may-set">{ for all.map(|param| field(panel, param)) }</div> }
+}

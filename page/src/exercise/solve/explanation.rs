@@ -1,0 +1,102 @@
+//! Explains why a solution works once the exercise is solved, and offers the next exercise.
+
+use super::hints::par;
+use super::{exercises_source, siblings};
+use crate::browser::href;
+use crate::exercise::another_variant::AnotherVariant;
+use crate::exercise::minimality::MinimalityCheck;
+use crate::panel::Panel;
+use crate::saved_progress::progress;
+use crate::text::{capitalize, prose};
+use patternscope::exercise;
+use patternscope::exercise::assignment::base_name;
+use patternscope::exercise::{Exercise, Par};
+use patternscope::link::Link;
+use patternscope::session::Action;
+use yew::prelude::*;
+
+/// Why a solution with `used` interventions works, and where to go next.
+pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html {
+    html! {
+        <section class="verdict as-said" aria-label="Why it works" data-test="explanation">
+            if panel.session.is_borrowed_solution(&progress()) {
+                <p class="soft" data-test="borrowed">{ "This solution came with the link, so \
+                    it does not count as your progress. Choose Start again to solve the \
+                    exercise yourself." }</p>
+            }
+            { violations(panel) }
+            if let Some(Par { count, proved }) = par(exercise).filter(|_| used > 1) {
+                <p class="soft">{ match (used.cmp(&count), proved) {
+                    (std::cmp::Ordering::Less, _) =>
+                        format!("Fewer than anybody has needed so far: the best was {count}."),
+                    (std::cmp::Ordering::Equal, true) => "It cannot be done with fewer: the \
+                        engine has tried every possibility.".to_string(),
+                    (std::cmp::Ordering::Equal, false) => "No solution with fewer is known."
+                        .to_string(),
+                    (std::cmp::Ordering::Greater, _) => format!("It can be done with {count}."),
+                } }</p>
+            }
+            if used > 1 && !exercise.least.is_some_and(|least| least.proved) {
+                <MinimalityCheck link={Link { acts: Vec::new(), ..panel.session.hand_in() }}
+                    count={used - 1} />
+            }
+            if !exercise.solved.is_empty() {
+                <p class="reason">{ &exercise.solved }</p>
+            }
+            if !exercise.known.is_empty() {
+                <p class="reason">{ "Known as: " }<b>{ &exercise.known }</b></p>
+            }
+            { next_buttons(panel, exercise) }
+        </section>
+    }
+}
+
+/// For each guarantee that the goals ask to break, shows why it broke and a button that goes to
+/// that event.
+fn violations(panel: &Panel) -> Html {
+    use patternscope::run::trace::PropertyStatus;
+    let goals = panel.session.exercise.iter().flat_map(|it| &it.goals);
+    let names = goals.filter_map(|goal| match goal {
+        exercise::Goal::Break(name) => Some(name.as_str()),
+        _ => None,
+    });
+    let found = names.filter_map(|name| {
+        let mut all = panel.session.trace.verdicts.iter();
+        let verdict = all.find(|it| it.id == Some(name) || it.name == name)?;
+        let headline = panel.session.trace.statements().headline(verdict);
+        match &verdict.standing {
+            PropertyStatus::Broken(event, why) => Some((*event, headline, why.clone())),
+            _ => None,
+        }
+    });
+    let item = |(event, headline, why): (u32, String, String)| {
+        html! {
+            <>
+                <p class="reason"><b>{ headline }{ ". " }</b>{ prose(&capitalize(&why)) }{ "." }</p>
+                <button class="button" data-test="where" onclick={panel.on(Action::Go(event))}>
+                    { "See where it breaks" }</button>
+            </>
+        }
+    };
+    html! { <>{ for found.map(item) }</> }
+}
+
+/// Buttons for the next exercise and for another variant.
+fn next_buttons(panel: &Panel, solved: &Exercise) -> Html {
+    let pattern = panel.session.trace.pattern;
+    let (all, name) = (siblings(pattern), base_name(&solved.id));
+    let at = all.iter().position(|it| it.id == name);
+    let next = at.and_then(|at| all.get(at + 1));
+    let link = |id: &str| Link { exercise: Some(id.to_string()), ..Link::of(pattern) };
+    html! {
+        <p class="onward">
+            if let Some(next) = next {
+                <a class="button" data-test="next-exercise" href={href(&link(&next.id))}>
+                    { format!("Next: {}", next.title) }</a>
+            }
+            if exercise::has_practice_variants(exercises_source(pattern), name) {
+                <AnotherVariant {pattern} id={solved.id.clone()} />
+            }
+        </p>
+    }
+}

@@ -1,0 +1,53 @@
+//! Shows an exercise's hints one at a time, and the fewest interventions known to solve it.
+
+use super::interventions;
+use crate::exercise::another_variant;
+use patternscope::exercise::{Exercise, Par};
+use yew::prelude::*;
+
+/// Returns the par, which is the fewest interventions known to solve the exercise. It is declared
+/// by the exercise or, for a generated variant, found by the solver.
+pub(super) fn par(exercise: &Exercise) -> Option<Par> {
+    let found = || another_variant::par(&exercise.id).map(|count| Par { count, proved: false });
+    exercise.least.or_else(found)
+}
+
+/// States the fewest interventions known to solve the exercise, unless finding that number is the
+/// task.
+pub(super) fn par_hint(exercise: &Exercise) -> Html {
+    let shown = par(exercise).filter(|_| !exercise.asks_for_fewest());
+    let Some(Par { count, proved }) = shown else { return html! {} };
+    html! {
+        <p class="hint" data-test="least">
+            { format!("It can be done with {}.", interventions(count)) }
+            if count > 1 && proved {
+                { format!(" It cannot be done with {}: the engine has tried every possibility.",
+                    count - 1) }
+            }
+        </p>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct HintsProps {
+    pub(super) hints: Vec<String>,
+}
+
+/// Reveals the hints one at a time.
+#[component]
+pub(super) fn Hints(HintsProps { hints }: &HintsProps) -> Html {
+    let shown = use_state(|| 0);
+    let more = {
+        let shown = shown.clone();
+        move |_: MouseEvent| shown.set(*shown + 1)
+    };
+    let label = if *shown == 0 { "Give me a hint" } else { "Another hint" };
+    html! {
+        <div class="hints" role="status">
+            { for hints.iter().take(*shown).map(|hint| html! { <p data-test="hint">{ hint }</p> }) }
+            if *shown < hints.len() {
+                <button class="button small" data-test="give-hint" onclick={more}>{ label }</button>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,165 @@
+//! Shows the exercise that the learner is solving, in the column that otherwise holds the story.
+//!
+//! The column shows the task, the budget of allowed interventions (such as crashes), and the
+//! interventions that the learner has made. It also says whether the exercise is solved, and has
+//! the hand-in button.
+
+mod budget;
+mod explanation;
+mod hints;
+mod own_interventions;
+mod verdict;
+
+use super::copy_links::{Assign, HandIn};
+use super::student_id::{AskForId, identity};
+use crate::panel::Panel;
+use crate::saved_progress::change;
+use crate::text::capitalize;
+use budget::{budget, settings};
+use explanation::explanation;
+use hints::{Hints, par_hint};
+use own_interventions::{item, learners_act};
+use patternscope::exercise;
+use patternscope::exercise::assignment::{base_name, is_assignment, student_of};
+use patternscope::exercise::{Attempt, Exercise};
+use patternscope::link::Link;
+use patternscope::run::trace::PlannedIntervention;
+use patternscope::session::{Action, Session};
+use std::rc::Rc;
+use verdict::verdict;
+use yew::prelude::*;
+
+pub(super) use verdict::play_prompt;
+
+/// The column of an exercise.
+#[component]
+pub fn Solve(panel: &Panel) -> Html {
+    let session = &panel.session;
+    let attempt = use_memo(attempt_key(session), |_| session.attempt());
+    let solved = attempt.as_ref().as_ref().is_some_and(Attempt::is_solved);
+    use_solved(session);
+    let (Some(exercise), Some(attempt)) = (&session.exercise, attempt.as_ref()) else {
+        return html! {};
+    };
+    if is_assignment(&exercise.id) {
+        return html! {
+            <div class="telling exercise" data-test="exercise">
+                { heading(panel, exercise) }
+                <AskForId ..panel.clone() />
+            </div>
+        };
+    }
+    let pattern = session.trace.pattern;
+    let own_acts: Vec<(u32, &PlannedIntervention)> =
+        session.trace.acts.iter().filter_map(learners_act).collect();
+    // The explanation goes below the settings. Above them, it would appear out of view while the
+    // learner drags a slider.
+    let has_settings = exercise.allows("set");
+    html! {
+        <>
+            <div class="telling exercise" data-test="exercise">
+                <div class="exercise-verdict" role="status">
+                    if let Some(parts) = exercise::Altered::recorded(&session.link).parts() {
+                        <p class="notice warn" data-test="altered"><span>{ format!("This hand-in \
+                            altered the exercise's {parts}. It is shown and judged with the \
+                            original exercise.") }</span></p>
+                    }
+                    { verdict(session, attempt, &own_acts) }
+                    if let Some(why) = &session.refused {
+                        <p class="notice warn" role="alert" data-test="refused">
+                            <span>{ capitalize(why) }{ ". Nothing was changed." }</span></p>
+                    }
+                </div>
+                { heading(panel, exercise) }
+                if solved && !has_settings {
+                    { explanation(panel, exercise, attempt.spent.count) }
+                }
+                { budget(panel, exercise, attempt) }
+                if !own_acts.is_empty() {
+                    <h3>{ "What you have done" }</h3>
+                    <ul class="done" data-test="done">
+                        { for own_acts.into_iter().map(|(index, act)| item(panel, index, act)) }
+                    </ul>
+                }
+                { settings(panel, exercise) }
+                if solved && has_settings {
+                    { explanation(panel, exercise, attempt.spent.count) }
+                }
+                if !solved {
+                    { par_hint(exercise) }
+                    <Hints key={exercise.id.clone()} hints={exercise.hints.clone()} />
+                }
+            </div>
+            <div class="steps">
+                <button class="button" data-test="start-again" onclick={panel.on(Action::Reset)}>
+                    { "Start again" }</button>
+                <HandIn panel={panel.clone()} {solved} />
+            </div>
+            if !exercise.is_custom() && student_of(&exercise.id).is_none() {
+                <Assign {pattern} exercises={exercises_source(pattern)} id={exercise.id.clone()} />
+            }
+        </>
+    }
+}
+
+/// Returns the memoization key for an attempt's verdict: the run plus the exercise's id. The id is
+/// needed because two variants can have the same run but different goals.
+pub(super) fn attempt_key(session: &Session) -> Link {
+    Link { exercise: session.link.exercise.clone(), ..session.link.experiment() }
+}
+
+/// Records the exercise as solved in the saved progress, if the learner solved it themselves.
+#[hook]
+fn use_solved(session: &Rc<Session>) {
+    let session = session.clone();
+    use_effect_with(attempt_key(&session), move |_| {
+        change(|progress| session.record_solution(progress));
+    });
+}
+
+fn heading(panel: &Panel, exercise: &Exercise) -> Html {
+    let all = siblings(panel.session.trace.pattern);
+    let index = all.iter().position(|it| it.id == base_name(&exercise.id));
+    let title = match exercise.title.as_str() {
+        "" => "Your task",
+        title => title,
+    };
+    html! {
+        <>
+            <p class="eyebrow">
+                { match index {
+                    Some(at) => {
+                        let suffix = exercise.id.split_once('.').map(|(_, suffix)| suffix);
+                        let variant = suffix.and_then(|suffix| suffix.parse::<u32>().ok());
+                        let variant =
+                            variant.map_or_else(String::new, |it| format!(", variant {it}"));
+                        format!("Exercise {} of {}{variant}", at + 1, all.len())
+                    }
+                    None => "Exercise, from the person who made this link".to_string(),
+                } }
+            </p>
+            <h2>{ title }</h2>
+            { identity(&panel.session) }
+            <p data-test="task">{ &exercise.task }</p>
+            { super::goals::goals(panel) }
+            if let Some(why) = exercise.wrong.first() {
+                <p class="notice warn"><span>{ "This exercise cannot be judged: " }{ why }{ "." }
+                </span></p>
+            }
+        </>
+    }
+}
+
+fn interventions(count: u32) -> String {
+    format!("{count} intervention{}", if count == 1 { "" } else { "s" })
+}
+
+/// Returns the source text of the pattern's exercises.
+fn exercises_source(pattern: &str) -> &'static str {
+    patternscope::patterns::catalog().get(pattern).map_or("", |lesson| lesson.exercises())
+}
+
+/// All exercises of the pattern.
+fn siblings(pattern: &str) -> Vec<Exercise> {
+    exercise::declared(pattern, exercises_source(pattern))
+}

@@ -1,0 +1,44 @@
+//! Lists the interventions that the learner has made in an exercise, each with a button that takes
+//! it back.
+
+use crate::panel::Panel;
+use crate::text::{capitalize, time};
+use crate::widgets::icon::icon;
+use patternscope::run::trace::{PlannedIntervention, Source};
+use patternscope::session::Action;
+use yew::prelude::*;
+
+/// Returns `act` with its index in the link if the learner added it, or `None` if it comes from the
+/// story or the exercise.
+pub(super) fn learners_act(act: &PlannedIntervention) -> Option<(u32, &PlannedIntervention)> {
+    match act.source {
+        Source::Link(index) => Some((index, act)),
+        Source::Script(_) | Source::Given(_) => None,
+    }
+}
+
+pub(super) fn item(panel: &Panel, index: u32, act: &PlannedIntervention) -> Html {
+    let label_text = capitalize(&act.text);
+    let label = format!("Take back: {label_text}");
+    let why = match (&act.unread, act.void) {
+        (Some(why), _) => Some(why.as_str()),
+        (None, why) => why,
+    };
+    let text = match act.event {
+        Some(event) => html! {
+            <button class="plain" onclick={panel.on(Action::Go(event))}>{ label_text }</button>
+        },
+        None => html! { <span>{ label_text }</span> },
+    };
+    html! {
+        <li>
+            <span class="mono soft">{ act.time.map_or_else(String::new, time) }</span>
+            <span>{ text }
+                if let Some(why) = why { <small>{ format!(" No effect: {why}.") }</small> }
+            </span>
+            <button class="button square small bare" aria-label={label.clone()} title={label}
+                data-test="take-back" onclick={panel.on(Action::RemoveAct(index))}>
+                { icon("cross") }</button>
+        </li>
+    }
+}

@@ -1,0 +1,135 @@
+//! Chooses the executions (recorded runs) that the panes show, and lists the differences between
+//! two of them.
+
+use super::event_links::{events, list};
+use super::pane::Pane;
+use super::{LogViewer, Msg};
+use patternscope::logs::Execution;
+use patternscope::logs::compare::{Difference, compare, flagged};
+use patternscope::session::{Action, Session};
+use std::rc::Rc;
+use web_sys::HtmlSelectElement;
+use yew::html::Scope;
+use yew::prelude::*;
+
+/// The result of comparing two executions, prepared for display.
+pub struct Comparison<'c> {
+    /// Number of events that both have.
+    pub shared: usize,
+    /// For each execution: its name, the execution itself, and the events that the other one lacks.
+    pub only: [(String, &'c Execution, &'c Vec<u32>); 2],
+}
+
+/// Renders, for each of two compared executions, the events that the other one lacks. Renders
+/// nothing if `comparison` is `None`.
+pub fn comparison_lists(link: &Scope<LogViewer>, comparison: &Option<Comparison<'_>>) -> Html {
+    let Some(Comparison { shared, only }) = comparison else { return html! {} };
+    let list = |(at, (name, execution, only)): (usize, &(String, &Execution, &Vec<u32>))| {
+        html! {
+            <section class="card" data-test={format!("only-{at}")}>
+                <h2>{ format!("{} only in {name}", events(only.len())) }</h2>
+                { list(link, at, execution, only) }
+            </section>
+        }
+    };
+    html! {
+        <>
+            <p role="status" data-test="log-difference">
+                { format!("{} are the same in both: same host, same text.", events(*shared)) }
+            </p>
+            <div class="beside">{ for only.iter().enumerate().map(list) }</div>
+        </>
+    }
+}
+
+impl LogViewer {
+    /// Shows the execution at `place` (log index, execution index) in a pane, or closes the pane if
+    /// `place` is `None`. Then updates the comparison.
+    pub(super) fn set_pane(&mut self, pane: usize, place: Option<(usize, usize)>) {
+        let shown = place.and_then(|place| Some(Pane::new(place, self.execution(place)?)));
+        match (shown, pane < self.panes.len()) {
+            (Some(shown), true) => self.panes[pane] = shown,
+            (Some(shown), false) => self.panes.push(shown),
+            (None, true) => drop(self.panes.remove(pane)),
+            (None, false) => {}
+        }
+        if let [one, other] = self.panes.as_slice()
+            && one.place == other.place
+        {
+            self.panes.truncate(1);
+        }
+        self.active_pane = 0;
+        self.difference = match self.panes.as_slice() {
+            [one, other] => Some(compare(&one.execution, &other.execution)),
+            _ => None,
+        };
+        let first = self.difference.as_ref().map(|it| [it.first.first(), it.second.first()]);
+        let first = first.map(|both| both.map(|event| event.copied()));
+        let none = Vec::new();
+        let only = self.difference.as_ref().map(|it| [&it.first, &it.second]);
+        for (at, pane) in self.panes.iter_mut().enumerate() {
+            let only = only.map_or(&none, |only| only[at]);
+            let trace = match only.is_empty() {
+                true => pane.execution.trace.clone(),
+                false => flagged(&pane.execution, only),
+            };
+            pane.session = Rc::new(Session::of_log(trace));
+        }
+        // Move both panes to their first difference.
+        for (pane, event) in first.into_iter().flatten().enumerate() {
+            event.map(|event| self.dispatch(pane, Action::Go(event)));
+        }
+    }
+
+    /// Returns the events that only one pane has, with each pane's name.
+    pub(super) fn comparison(&self) -> Option<Comparison<'_>> {
+        let Difference { first, second, shared } = self.difference.as_ref()?;
+        let [one, other] = self.panes.as_slice() else { return None };
+        let only = [(one, first), (other, second)]
+            .map(|(pane, events)| (self.name(pane.place), &*pane.execution, events));
+        Some(Comparison { shared: *shared, only })
+    }
+
+    /// The selectors for the shown execution and the one to compare it with.
+    pub(super) fn selectors(&self, ctx: &Context<Self>) -> Html {
+        let places = || {
+            let logs = self.logs.iter().enumerate();
+            logs.flat_map(|(log, it)| (0..it.executions.len()).map(move |at| (log, at)))
+        };
+        let select = |pane: usize, label: &'static str, test: &'static str| {
+            let chosen = self.panes.get(pane).map(|pane| pane.place);
+            let beside = self.panes.first().map(|pane| pane.place).filter(|_| pane > 0);
+            let all: Vec<(usize, usize)> = places().collect();
+            // A browser keeps the option that the user picked, even if `selected` changes. The key
+            // forces a new element whenever the chosen execution or the number of logs changes.
+            let key = format!("{chosen:?} {}", self.logs.len());
+            // An execution cannot be compared with itself.
+            let options = all.clone().into_iter().enumerate();
+            let options = options.filter(|(_, place)| Some(*place) != beside);
+            let onchange = ctx.link().callback(move |event: Event| {
+                let select: HtmlSelectElement = event.target_unchecked_into();
+                let place = select.value().parse::<usize>().ok();
+                Msg::Show(pane, place.and_then(|place| all.get(place).copied()))
+            });
+            html! {
+                <label class="soft">{ label }{ " " }
+                    <select {key} data-test={test} {onchange} style="max-width:min(360px,80vw)">
+                        if pane > 0 {
+                            <option value="" selected={chosen.is_none()}>{ "nothing" }</option>
+                        }
+                        { for options.map(|(at, place)| html! {
+                            <option value={at.to_string()} selected={chosen == Some(place)}>
+                                { self.name(place) }</option>
+                        }) }
+                    </select>
+                </label>
+            }
+        };
+        html! {
+            <p class="row">
+                { select(0, "Shown", "log-shown") }
+                if places().nth(1).is_some() { { select(1, "Compared with", "log-beside") } }
+            </p>
+        }
+    }
+}

@@ -1,0 +1,43 @@
+//! Renders a short list of links to events, for a comparison or for an event's past and future. The
+//! scrollable list beside the diagram is in `event_list.rs`.
+
+use super::{LogViewer, Msg};
+use patternscope::lesson::pluralize;
+use patternscope::logs::Execution;
+use yew::html::Scope;
+use yew::prelude::*;
+
+/// Maximum number of events in a list.
+const EVENTS_MAX: usize = 100;
+
+pub(super) fn events(count: usize) -> String {
+    pluralize(count as u64, "event")
+}
+
+/// A list of events. Clicking one selects it in the diagram of the pane with index `pane`.
+pub(super) fn list(
+    link: &Scope<LogViewer>,
+    pane: usize,
+    execution: &Execution,
+    events: &[u32],
+) -> Html {
+    let trace = &execution.trace;
+    let item = |event: &u32| {
+        let (event, record) = (*event, trace.record(*event));
+        let host = record.node.map_or("", |node| trace.name(node));
+        let go = link.callback(move |_: MouseEvent| Msg::Reveal(pane, event));
+        html! {
+            <li><button class="inline" onclick={go}>{ format!("Event {event}") }</button>
+                { " " }<b>{ host }</b>{ ": " }{ &record.text }</li>
+        }
+    };
+    html! {
+        <>
+            <ul class="events">{ for events.iter().take(EVENTS_MAX).map(item) }</ul>
+            if events.len() > EVENTS_MAX {
+                <p class="soft">
+                    { format!("{} more are not listed.", events.len() - EVENTS_MAX) }</p>
+            }
+        </>
+    }
+}

@@ -1,0 +1,62 @@
+//! Lists the contradictions in a log, and the importer's other remarks.
+
+use super::Pane;
+use crate::logs::{LogViewer, Msg};
+use patternscope::logs::Note;
+use yew::html::Scope;
+use yew::prelude::*;
+
+/// Number of contradictions that are always visible. Further ones are in a collapsed section. Notes
+/// that are not contradictions are always visible.
+const CONTRADICTIONS_SHOWN: usize = 4;
+
+impl Pane {
+    /// Lists the importer's notes: contradictions in the log, and remarks such as lines that could
+    /// not be used.
+    pub(super) fn notes(&self, link: &Scope<LogViewer>, at: usize) -> Html {
+        let notes = &self.execution.notes;
+        let item = |note: &Note| {
+            let event = note.event(&self.execution);
+            let location = format!("Line {}", note.line);
+            let go = event.map(|event| link.callback(move |_: MouseEvent| Msg::Reveal(at, event)));
+            html! {
+                <li data-test={if note.is_wrong { "contradiction" } else { "remark" }}>
+                    { match go {
+                        Some(onclick) => html! {
+                            <button class="inline" {onclick}>{ location }</button>
+                        },
+                        None if note.line > 0 => html! { location },
+                        None => html! {},
+                    } }
+                    { if note.line > 0 { ": " } else { "" } }{ &note.text }
+                </li>
+            }
+        };
+        let contradictions = notes.iter().filter(|note| note.is_wrong).count();
+        let unfolded = notes[..contradictions.min(CONTRADICTIONS_SHOWN)]
+            .iter()
+            .chain(&notes[contradictions..]);
+        let title = match contradictions {
+            0 => "About this log",
+            _ => "This log contradicts itself",
+        };
+        html! {
+            if !notes.is_empty() {
+                <section
+                    class={classes!("notice", if contradictions > 0 { "warn" } else { "info" })}
+                    data-test="log-notes">
+                    <h2>{ title }</h2>
+                    <ul>{ for unfolded.map(item) }</ul>
+                    if contradictions > CONTRADICTIONS_SHOWN {
+                        <details>
+                            <summary>{ "Show more contradictions" }</summary>
+                            <ul>
+                                { for notes[CONTRADICTIONS_SHOWN..contradictions].iter().map(item) }
+                            </ul>
+                        </details>
+                    }
+                </section>
+            }
+        }
+    }
+}

@@ -1,0 +1,125 @@
+//! One pane of the log viewer.
+//!
+//! A pane shows one execution (a recorded run in the user's log) as a diagram and an event list. It
+//! has a search field and a host filter. The viewer has two panes while it compares executions.
+
+mod contradictions;
+mod event_details;
+mod host_filter;
+mod search;
+
+use super::event_list::EventList;
+use super::past_and_future::past_and_future;
+use super::save::SaveLogProps;
+use super::{LogViewer, Msg};
+use crate::browser::window;
+use crate::diagram::Diagram;
+use crate::lazy::{Lazy, LazyView};
+use crate::stage::{Props, TEXT_PX};
+use crate::widgets::player::Player;
+use host_filter::BUTTONS_MAX;
+use patternscope::lesson::pluralize;
+use patternscope::logs::Execution;
+use patternscope::session::{Action, NodeId, Session};
+use patternscope::view::Target;
+use std::rc::Rc;
+use yew::html::Scope;
+use yew::prelude::*;
+
+const NO_ARROWS: &str = "No arrows are drawn, so an event seems to depend only on its own host. \
+    Arrows need a message ID, a request ID or a vector clock. Where your log has one, choose it \
+    under “Columns” or give it a group in the expression.";
+
+/// The state of one pane: the execution that it shows, with its cursor, search and host filter.
+pub struct Pane {
+    /// Indices of the log and of the execution within it.
+    pub place: (usize, usize),
+    pub execution: Rc<Execution>,
+    pub session: Rc<Session>,
+    player: Player,
+    /// The search text, and the events that match it.
+    pub query: String,
+    matches: Rc<[u32]>,
+    /// The hosts that the user chose to show, or `None` to let the diagram show as many as fit.
+    lanes: Option<Rc<[NodeId]>>,
+    /// Number of hosts that match the name filter, if one is set.
+    matching_hosts: Option<usize>,
+}
+
+impl Pane {
+    pub fn new(place: (usize, usize), execution: Rc<Execution>) -> Pane {
+        let session = Rc::new(Session::of_log(execution.trace.clone()));
+        let player = Player::new(Callback::noop());
+        Pane {
+            place,
+            execution,
+            session,
+            player,
+            query: String::new(),
+            matches: Rc::from([]),
+            lanes: None,
+            matching_hosts: None,
+        }
+    }
+
+    /// Renders the pane with index `at`.
+    pub fn view(&self, link: &Scope<LogViewer>, at: usize, name: &str) -> Html {
+        let trace = &self.execution.trace;
+        let props = Props {
+            session: self.session.clone(),
+            send: link.callback(move |action| Msg::Do(at, action)),
+            player: self.player.clone(),
+            inspect: Callback::noop(),
+            lanes: self.lanes.clone(),
+            text_px: TEXT_PX,
+        };
+        let lanes = self.lanes.as_ref().map_or(trace.cast.len(), |lanes| lanes.len());
+        let height = lanes.min(BUTTONS_MAX) * 44 + 180;
+        let (execution, lanes_shown) = (self.execution.clone(), self.lanes.clone());
+        let (session, file) = (self.session.clone(), stem(name).into());
+        let save_props = SaveLogProps { execution, session, lanes: lanes_shown, name: file };
+        let (hosts, events) =
+            (pluralize(trace.cast.len() as u64, "host"), pluralize(trace.last(), "event"));
+        let has_no_messages = trace.letters.is_empty() && trace.cast.len() > 1;
+        html! {
+            <section class="logged" key={format!("{:p}", Rc::as_ptr(&self.execution))}
+                aria-label={name.to_string()} data-test={format!("side-{at}")}>
+                <p class="row">
+                    <b>{ name }</b>
+                    <span data-test="log-size">{ format!("{hosts}, {events}") }</span>
+                    <Lazy view={LazyView::SaveLog(save_props)} />
+                </p>
+                { self.notes(link, at) }
+                if has_no_messages {
+                    <p class="notice info" data-test="log-silent">{ NO_ARROWS }</p>
+                }
+                <div class="row">{ self.search(link, at) }{ self.hosts(link, at) }</div>
+                { self.event(link, at) }
+                <div class="log-panes" style={format!("--high:clamp(340px,{height}px,66vh)")}>
+                    <div class="frame"><Diagram ..props /></div>
+                    <EventList execution={self.execution.clone()} cursor={self.session.cursor}
+                        matches={(!self.query.trim().is_empty()).then(|| self.matches.clone())}
+                        on_select={link.callback(move |event| Msg::Do(at, Action::Go(event)))} />
+                </div>
+                if let Some(Target::Event(event)) = self.session.selected {
+                    { past_and_future(link, at, &self.execution, event) }
+                }
+            </section>
+        }
+    }
+}
+
+/// Scrolls a pane's diagram into view.
+pub fn reveal(pane: usize) {
+    let diagram = format!("[data-test=side-{pane}] .frame");
+    let diagram = window().document().and_then(|it| it.query_selector(&diagram).ok().flatten());
+    diagram.into_iter().for_each(|it| it.scroll_into_view_with_bool(true));
+}
+
+/// Returns a sanitized file name without its extension.
+fn stem(name: &str) -> String {
+    let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
+    let is_plain = |c: char| c.is_alphanumeric() || matches!(c, '-' | '_' | '.');
+    let stem: String = stem.chars().map(|c| if is_plain(c) { c } else { '-' }).take(60).collect();
+    if stem.is_empty() { "log".to_string() } else { stem }
+}

@@ -1,0 +1,60 @@
+//! Searches the text of a pane's events, and shows the search field.
+
+use super::Pane;
+use crate::logs::{LogViewer, Msg};
+use crate::widgets::icon::icon;
+use patternscope::logs::search::{matching_events, next};
+use web_sys::HtmlInputElement;
+use yew::html::Scope;
+use yew::prelude::*;
+
+impl Pane {
+    /// Searches for `query`. Returns the first match from the cursor on, wrapping around.
+    pub fn set_query(&mut self, query: String) -> Option<u32> {
+        self.matches = matching_events(&self.execution, &query).into();
+        self.query = query;
+        let here = self.session.cursor;
+        self.matches.iter().find(|at| **at >= here).or(self.matches.first()).copied()
+    }
+
+    /// Returns the next or the previous match.
+    pub fn next(&self, is_back: bool) -> Option<u32> {
+        next(&self.matches, self.session.cursor, is_back)
+    }
+
+    pub(super) fn search(&self, link: &Scope<LogViewer>, at: usize) -> Html {
+        let oninput = link.callback(move |event: InputEvent| {
+            Msg::Search(at, event.target_unchecked_into::<HtmlInputElement>().value())
+        });
+        let onkeydown = link.batch_callback(move |event: KeyboardEvent| {
+            (event.key() == "Enter").then(|| Msg::Next(at, event.shift_key()))
+        });
+        let index = self.matches.binary_search(&self.session.cursor);
+        let count = match (self.matches.len(), index) {
+            _ if self.query.trim().is_empty() => String::new(),
+            (0, _) => "No event says that.".to_string(),
+            (1, _) => "1 event".to_string(),
+            (many, Ok(index)) => format!("{} of {many} events", index + 1),
+            (many, Err(_)) => format!("{many} events"),
+        };
+        let step =
+            |label: &'static str, icon_name: &'static str, is_back: bool, test: &'static str| {
+                html! {
+                    <button class="button square small" aria-label={label} title={label}
+                        data-test={test} disabled={self.matches.is_empty()}
+                        onclick={link.callback(move |_: MouseEvent| Msg::Next(at, is_back))}>
+                        { icon(icon_name) }</button>
+                }
+            };
+        html! {
+            <>
+                <input class="text" type="search" placeholder="Search events"
+                    aria-label="Search events" data-test="log-search" value={self.query.clone()}
+                    {oninput} {onkeydown} />
+                { step("Event before that was found", "back", true, "log-before") }
+                { step("Next event that was found", "forward", false, "log-next") }
+                <span role="status" class="soft" data-test="log-found">{ count }</span>
+            </>
+        }
+    }
+}

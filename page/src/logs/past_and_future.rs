@@ -1,0 +1,35 @@
+//! Lists an event's causal past and future: the events that may have influenced it, and those that
+//! it may have influenced.
+
+use super::LogViewer;
+use super::event_links::{events, list};
+use patternscope::logs::Execution;
+use patternscope::run::trace::Relation;
+use yew::html::Scope;
+use yew::prelude::*;
+
+/// The causal past and future of an event, each with the nearest event first.
+pub fn past_and_future(
+    link: &Scope<LogViewer>,
+    pane: usize,
+    execution: &Execution,
+    event: u32,
+) -> Html {
+    let relations = execution.trace.relations(event);
+    let is = |relation: Relation, at: u32| relations[at as usize] == relation;
+    let (earlier, later) = ((1..event).rev(), event..=execution.trace.last());
+    let past: Vec<u32> = earlier.filter(|at| is(Relation::Before, *at)).collect();
+    let future: Vec<u32> = later.filter(|at| is(Relation::After, *at)).collect();
+    html! {
+        <div class="beside">
+            <section class="card" data-test="log-past">
+                <h2>{ format!("{} could have influenced event {event}", events(past.len())) }</h2>
+                { list(link, pane, execution, &past) }
+            </section>
+            <section class="card" data-test="log-future">
+                <h2>{ format!("Event {event} could have influenced {}", events(future.len())) }</h2>
+                { list(link, pane, execution, &future) }
+            </section>
+        </div>
+    }
+}

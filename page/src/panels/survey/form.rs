@@ -1,0 +1,57 @@
+//! Shows the selectors of the survey of the current settings: what is measured, what is varied, and
+//! whether the story takes part.
+
+use super::{Msg, Surveys, select_value};
+use patternscope::session::Session;
+use patternscope::session::survey::Survey;
+use yew::prelude::*;
+
+impl Surveys {
+    pub(super) fn workload_select(&self, ctx: &Context<Self>, session: &Session) -> Html {
+        let onchange = ctx.link().callback(|event: Event| Msg::Workload(select_value(&event)));
+        let without = self.without_story;
+        html! {
+            if self.link_without_story(session).is_some() {
+                <select aria-label="What happens in a run" data-test="many-under" {onchange}>
+                    <option value="" selected={!without}>{ "with the story" }</option>
+                    <option value="bare" selected={without}>{ "without the story" }</option>
+                </select>
+            }
+        }
+    }
+
+    pub(super) fn metric(&self, session: &Session) -> &'static str {
+        let all = &session.trace.metrics;
+        let chosen = all.iter().find(|metric| Some(metric.name) == self.metric.as_deref());
+        chosen.or(all.first()).map_or("", |metric| metric.name)
+    }
+
+    pub(super) fn metrics(&self, ctx: &Context<Self>, session: &Session) -> Html {
+        let chosen = self.metric(session);
+        let onchange = ctx.link().callback(|event: Event| Msg::Metric(select_value(&event)));
+        html! {
+            <select aria-label="What is measured" data-test="many-metric" {onchange}>
+                { for session.trace.metrics.iter().map(|metric| html! {
+                    <option value={metric.name} selected={metric.name == chosen}>
+                        { metric.label }</option>
+                }) }
+            </select>
+        }
+    }
+
+    pub(super) fn parameters(&self, ctx: &Context<Self>, session: &Session) -> Html {
+        let onchange = ctx.link().callback(|event: Event| Msg::Vary(select_value(&event)));
+        let (params, values) = (&session.declared.params, &session.declared.values);
+        let option = |name: &'static str| {
+            let label = params.get(name).map_or(name, |param| param.label);
+            let selected = self.vary.as_deref() == Some(name);
+            html! { <option value={name} {selected}>{ format!("for each {label}") }</option> }
+        };
+        html! {
+            <select aria-label="What is varied" data-test="many-vary" {onchange}>
+                <option value="" selected={self.vary.is_none()}>{ "as it is" }</option>
+                { for Survey::varying(params, values).into_iter().map(option) }
+            </select>
+        }
+    }
+}

@@ -1,0 +1,97 @@
+//! Saves a run as a file, in one of the export formats.
+
+mod download;
+mod pictures;
+
+use patternscope::draw::Room;
+use patternscope::export::json::Document;
+use patternscope::export::mermaid::{self, mermaid};
+use patternscope::export::shiviz::shiviz;
+use patternscope::patterns::catalog;
+use patternscope::session::Session;
+use patternscope::view::{Sheet, stage};
+use pictures::{save_svg, scene};
+use yew::Callback;
+
+pub use download::{blob, blob_of, download, save_text, status_message};
+pub use pictures::{drawing_css, save_drawing, whole_run_options};
+
+/// An export format.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Format {
+    /// A drawing as vector graphics.
+    Svg(Sheet),
+    /// A drawing as a bitmap.
+    Png(Sheet),
+    /// The run as a document.
+    Json,
+    /// The run as a sequence diagram.
+    Mermaid,
+    /// The run as a log with vector clocks.
+    Shiviz,
+}
+
+impl Format {
+    /// The format's name.
+    pub fn name(self) -> &'static str {
+        match self {
+            Format::Svg(_) => "SVG",
+            Format::Png(_) => "PNG",
+            Format::Json => "JSON",
+            Format::Mermaid => "Mermaid",
+            Format::Shiviz => "ShiViz",
+        }
+    }
+
+    /// Returns the accessible label of the format's button.
+    pub fn label(self) -> String {
+        match self {
+            Format::Svg(sheet) | Format::Png(sheet) => {
+                format!("Save {} as {}", sheet.word(), self.name())
+            }
+            _ => format!("Download {}", self.name()),
+        }
+    }
+
+    /// Returns the suffix of the file name.
+    pub fn suffix(self) -> String {
+        match self {
+            Format::Svg(sheet) => format!("{}.svg", sheet.word()),
+            Format::Png(sheet) => format!("{}.png", sheet.word()),
+            Format::Json => "json".to_string(),
+            Format::Mermaid => "mmd".to_string(),
+            Format::Shiviz => "shiviz.log".to_string(),
+        }
+    }
+}
+
+/// Exports the session in the given format, and calls `notify` with a status message.
+pub fn save(session: &Session, format: Format, notify: Callback<String>) {
+    let name = format!("{}.{}", session.link.pattern, format.suffix());
+    let (link, trace) = (&session.link, &session.trace);
+    let (mime, text) = match format {
+        Format::Svg(sheet) | Format::Png(sheet) => {
+            if let Some(scene) = session.scene(Room::Wide).filter(|_| sheet == Sheet::Stage) {
+                let (text, area) = (stage::to_svg(&scene, &drawing_css()), scene.room.area());
+                return save_svg(name, text, (area.width, area.height), notify);
+            }
+            return save_drawing(name, &scene(session, sheet), sheet, notify);
+        }
+        Format::Json => {
+            // In a chapter, export a fresh run of the link that has no chapter attached. The JSON
+            // then equals the command line's output.
+            let plain = session.chapter().and_then(|_| catalog().run(link));
+            let text = serde_json::to_string(&Document::new(link, plain.as_ref().unwrap_or(trace)));
+            ("application/json", text.unwrap_or_default())
+        }
+        Format::Mermaid => ("text/plain", mermaid(link, trace)),
+        Format::Shiviz => ("text/plain", shiviz(trace)),
+    };
+    let saved = blob(mime, &text).and_then(|blob| download(&name, &blob));
+    notify.emit(status_message(&name, saved.is_ok()));
+}
+
+/// Returns a warning about this run's Mermaid export, if there is one.
+pub fn mermaid_warning(session: &Session) -> Option<String> {
+    mermaid::size_warning(&mermaid(&session.link, &session.trace))
+}

@@ -1,0 +1,92 @@
+//! Shows the current part of the story: its text, its "More detail" section and links to other
+//! runs, and its question.
+
+use super::paragraph::Paragraph;
+use super::{announcement, notes, question};
+use crate::browser::href;
+use crate::lazy::{LazyView, lazy};
+use crate::panel::Panel;
+use patternscope::lesson::storyboard::Part;
+use patternscope::link::Link;
+use patternscope::run::trace::NarratedPart;
+use patternscope::session::tour::Page;
+use yew::prelude::*;
+
+/// The current part of the story, with its question and graded answers. During an exercise, it
+/// shows the task instead.
+pub fn current_part(panel: &Panel, page: &Page) -> Html {
+    if let Some(exercise) = &panel.session.exercise {
+        return html! {
+            <section class="telling" aria-label="Exercise">
+                { announcement(panel) }
+                <h2>{ if exercise.is_custom() { "Your task" } else { &exercise.title } }</h2>
+                <p>{ &exercise.task }</p>
+                if exercise.is_custom() { { lazy(LazyView::Goals, panel) } }
+                { notes(panel) }
+            </section>
+        };
+    }
+    let about = panel.session.declared.about;
+    if panel.session.hides_story() {
+        return html! {
+            <section class="telling" aria-label="Notes">
+                <h2>{ about.title }</h2>
+                { announcement(panel) }
+                { notes(panel) }
+            </section>
+        };
+    }
+    let part = |part: &&NarratedPart| {
+        html! {
+            <>
+                <h2>{ part.title }</h2>
+                <Paragraph text={part.text.clone()} panel={panel.clone()} />
+                { for panel.session.part().map(|part| extras(panel, part)) }
+            </>
+        }
+    };
+    html! {
+        <section class="telling" aria-label="The story so far">
+            { announcement(panel) }
+            if page.parts.is_empty() && page.number == 0 {
+                if let Some(experiment) = panel.session.experiment() {
+                    <p class="watch">{ experiment.watch }</p>
+                } else {
+                    <h2>{ about.scenario }</h2>
+                    <p data-test="beat-text">{ about.idea }</p>
+                }
+            }
+            { for page.parts.iter().map(part) }
+            { for page.judged.iter().map(|one| question::graded_answer(panel, one)) }
+            if let Some(result) = panel.session.experiment_result() {
+                <p class="experiment-result" data-test="experiment-result">
+                    <b>{ "Result: " }</b>{ result }</p>
+            }
+            { notes(panel) }
+            if let Some(open_question) = &page.question {
+                { question::question(panel, open_question) }
+            }
+        </section>
+    }
+}
+
+/// The extras below `part`: its "More detail" text and its links to other runs.
+fn extras(panel: &Panel, part: &Part) -> Html {
+    let run = |(label, query): &(&'static str, &'static str)| {
+        let link = Link::parse(&format!("{}?{query}", panel.session.link.pattern));
+        html! { <a class="button" data-test="offered-run" href={href(&link)}>{ *label }</a> }
+    };
+    html! {
+        <>
+            if !part.detail.is_empty() {
+                <details class="more-detail" key={part.id}>
+                    <summary>{ "More detail" }</summary>
+                    <p>{ part.detail }</p>
+                </details>
+            }
+            if !part.runs.is_empty() {
+                <div class="offered">{ for part.runs.iter().map(run) }</div>
+            }
+        </>
+    }
+}

@@ -1,0 +1,52 @@
+//! Shows the story's Back and Next buttons, and chooses the label of Next.
+
+use crate::panel::Panel;
+use crate::widgets::icon::icon;
+use patternscope::session::{Action, Guess};
+use yew::prelude::*;
+
+/// The Back and Next buttons, which always stay in the same place.
+pub fn step_buttons(panel: &Panel) -> Html {
+    let session = &panel.session;
+    let is_first = session.cursor <= if session.hides_story() { 0 } else { session.trace.opening };
+    html! {
+        <div class="steps">
+            <button class="button" data-test="beat-back" disabled={is_first}
+                onclick={panel.on(Action::Beat(-1))}>{ "Back" }</button>
+            { next_button(panel, "beat-next") }
+        </div>
+    }
+}
+
+/// The button that advances the story. It is not the primary button while a question is open.
+pub fn next_button(panel: &Panel, test: &'static str) -> Html {
+    let session = &panel.session;
+    let last = session.trace.last();
+    let (has_question, is_at_end) = (session.question(), session.cursor == last);
+    let next = session.next_stop();
+    let is_note = session.notes().iter().any(|note| note.at == next && note.stops);
+    let more = !session.hides_story() && session.stops().iter().any(|stop| stop.at == next);
+    let label = match has_question {
+        Some(_) => "Skip question",
+        None if session.playing => "Skip the wait",
+        None if session.next_chapter().is_some() => "Next chapter",
+        None if session.ends_chapter() => "What you have seen",
+        None if session.has_another_part_here() => "Next part",
+        None if is_at_end && session.hides_story() => "Play again",
+        None if is_at_end => "What you have seen",
+        None if more => "Next part",
+        None if is_note => "Next note",
+        None if next == last => "Play to the end",
+        None => "See the answer",
+    };
+    let action = match has_question {
+        Some((part, _)) if !session.playing => Action::Guess(part.name, Guess::Skipped),
+        _ if is_at_end && session.hides_story() => Action::TogglePlay,
+        _ => Action::Onward,
+    };
+    let class = classes!("button", "next", has_question.is_none().then_some("primary"));
+    html! {
+        <button {class} data-test={test} onclick={panel.on(action)}>
+            { label }{ if has_question.is_none() { icon("right") } else { html! {} } }</button>
+    }
+}

@@ -25,9 +25,6 @@ pub enum Guess {
     Skipped,
 }
 
-/// The playback speeds, in percent.
-pub const SPEEDS: [u16; 7] = [25, 50, 100, 200, 400, 800, 1600];
-
 /// A change to a session, requested by the user or by automatic playback.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {

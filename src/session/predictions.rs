@@ -48,6 +48,18 @@ pub struct Predictions<'s> {
 }
 
 impl Session {
+    /// Returns the open question, if any. A question is open until the reader answers it, the run
+    /// reveals its answer, or the story moves past it.
+    pub fn question(&self) -> Option<(&NarratedPart, &trace::Question)> {
+        let now = self.predictions().now.filter(|_| self.follows())?;
+        (now.answer.is_none() && now.guess.is_none()).then_some((now.told, now.puzzle))
+    }
+
+    /// Whether a question is open and the run has events left to answer it.
+    pub fn has_open_question(&self) -> bool {
+        self.cursor < self.trace.last() && self.question().is_some()
+    }
+
     /// Returns the questions and answers to display at the current event.
     pub fn predictions(&self) -> Predictions<'_> {
         let mut reached: Vec<Question> = self.reached().collect();

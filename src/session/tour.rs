@@ -1,15 +1,16 @@
-//! Presents the story as a guided tour. It decides where playback stops, which text each stop
-//! shows, and how much of the run is revealed.
+//! Presents the story as a guided tour. It decides where playback stops, and how much of the run is
+//! revealed. `story_panel.rs` decides which text each stop shows.
 //!
 //! A story is a sequence of parts, each a text that is tied to an event of the run. Playback stops
 //! at each part. A part may ask the reader to predict what happens next. Once the reader has
 //! answered, playback also stops at the event that decides the question, to show whether the answer
 //! was right and why.
 
-use super::predictions::Question;
 use super::{Guess, Session};
 use crate::run::trace::NarratedPart;
 use crate::sim::sorted::sort_by_key;
+
+pub use super::story_panel::{GradedAnswer, Page};
 
 #[doc(hidden)]
 pub use crate::compat::renamed::session_tour::*;
@@ -21,44 +22,6 @@ pub struct Stop<'s> {
     pub at: u32,
     /// The parts, in declared order.
     pub parts: Vec<&'s NarratedPart>,
-}
-
-/// A graded answer.
-#[derive(Clone, Debug)]
-pub struct GradedAnswer<'s> {
-    /// The question, with the reader's answer and the correct one.
-    pub question: Question<'s>,
-    /// The explanation of the correct answer, or `None` if the current story part gives it.
-    pub reason: Option<String>,
-}
-
-impl GradedAnswer<'_> {
-    /// If the reader's answer is wrong, returns another run in which that answer would be right.
-    /// The run is given as a link's query, without the pattern's name.
-    pub fn elsewhere(&self) -> Option<&'static str> {
-        let Some(Guess::Chose(chosen)) = self.question.guess else { return None };
-        let runs = &self.question.puzzle.elsewhere;
-        let own = runs.iter().find(|(answer, _)| *answer == chosen);
-        own.map(|(_, run)| *run).filter(|_| self.question.verdict() == Some(false))
-    }
-}
-
-/// The content of the story panel at one event.
-#[derive(Clone, Debug, Default)]
-pub struct Page<'s> {
-    /// The number of the current stop, counted from 1, or 0 before the first.
-    pub number: usize,
-    /// The total number of stops.
-    pub of: usize,
-    /// The parts to show.
-    pub parts: Vec<&'s NarratedPart>,
-    /// The answers whose verdict is new: they were decided during the cursor's last move, or since
-    /// the current stop.
-    pub judged: Vec<GradedAnswer<'s>>,
-    /// The question that the reader has yet to answer, or that the run has yet to decide.
-    pub question: Option<Question<'s>>,
-    /// The answers graded earlier.
-    pub earlier: Vec<GradedAnswer<'s>>,
 }
 
 impl Session {
@@ -78,12 +41,6 @@ impl Session {
     pub fn is_own_run(&self) -> bool {
         let left = self.story.as_ref().filter(|_| self.exercise.is_none());
         left.is_some_and(|left| !left.same_experiment(&self.link))
-    }
-
-    /// Whether `part` is current: the cursor has reached it, but no later part.
-    pub(super) fn is_current_part(&self, part: &NarratedPart) -> bool {
-        let now = self.beat_now().and_then(|now| now.at);
-        part.at.is_some_and(|at| at <= self.cursor && Some(at) >= now)
     }
 
     /// Returns the story's stops, in order. In a chapter, every part is a stop of its own.
@@ -148,71 +105,6 @@ impl Session {
         let seen = if self.has_open_question() { self.cursor } else { self.furthest_seen };
         (self.is_guided() && seen < self.trace.last()).then_some(seen)
     }
-
-    /// Returns the current content of the story panel.
-    pub fn page(&self) -> Page<'_> {
-        let stops = self.stops();
-        let number =
-            stops.iter().take_while(|stop| stop.at <= self.cursor).count() - self.pending_parts;
-        let here = number.checked_sub(1).map(|at| &stops[at]);
-        let since = here.map_or(0, |stop| stop.at);
-        let mut page = Page {
-            number,
-            of: stops.len(),
-            parts: here.map(|stop| stop.parts.clone()).unwrap_or_default(),
-            ..Page::default()
-        };
-        let shown = self.predictions();
-        let mut answered = shown.judged;
-        match shown.now {
-            Some(question) if question.answer.is_some() => answered.push(question),
-            pending => page.question = pending.filter(|it| it.guess != Some(Guess::Skipped)),
-        }
-        for question in answered.into_iter().filter(|it| it.guess.is_some()) {
-            let Some((_, event)) = question.answer else { continue };
-            if let Some(reason) = self.quiz_reason(question.told) {
-                // In a chapter, the verdict is new only in the part right after the question.
-                // `place` counts from 0 and `number` from 1, so that part's number is `place + 2`.
-                let is_next = question.told.place as usize + 2 == number;
-                let judged = GradedAnswer { question, reason: Some(reason.to_string()) };
-                if is_next { &mut page.judged } else { &mut page.earlier }.push(judged);
-            } else if event > self.previous_cursor || event >= since {
-                let reason = self.reason(event, &mut page.parts);
-                page.judged.push(GradedAnswer { question, reason });
-            } else {
-                let reason = self.reason(event, &mut Vec::new());
-                page.earlier.push(GradedAnswer { question, reason });
-            }
-        }
-        page
-    }
-
-    /// Returns the reason that a chapter gives for the answer to this part's question.
-    fn quiz_reason(&self, part: &NarratedPart) -> Option<&'static str> {
-        let (_, chapter) = self.chapter()?;
-        Some(chapter.parts.get(part.place as usize)?.quiz?.reason)
-    }
-
-    /// Returns the explanation of the answer that was decided at `event`: the text of the first
-    /// story part there, or else the event's own text.
-    ///
-    /// `shown` holds the story parts on the page. If they belong to `event`, the explanation would
-    /// appear twice, which is avoided as follows. With several parts, the first is removed from
-    /// `shown` and becomes the explanation. With only one, that part stays on the page and the
-    /// result is `None`.
-    fn reason(&self, event: u32, shown: &mut Vec<&NarratedPart>) -> Option<String> {
-        let on_page = shown.first().is_some_and(|part| part.at == Some(event));
-        if on_page {
-            return (shown.len() > 1).then(|| shown.remove(0).text.clone());
-        }
-        let mut parts: Vec<&NarratedPart> =
-            self.trace.beats.iter().filter(|part| part.at == Some(event)).collect();
-        sort_by_key(&mut parts, |part| part.place);
-        Some(match parts.first() {
-            Some(part) => part.text.clone(),
-            None => self.trace.record(event).text.clone(),
-        })
-    }
 }
 
 #[cfg(test)]
@@ -269,33 +161,6 @@ mod tests {
             assert_eq!(number, stops, "{name}");
             let end = session.update(&catalog, Action::Onward);
             assert_eq!((end.cursor, end.playing), (session.cursor, false), "{name}: the end");
-        }
-    }
-
-    #[test]
-    fn an_answer_is_judged_with_its_reason() {
-        let catalog = catalog();
-        for (chosen, elsewhere) in [(0, false), (1, true), (2, true)] {
-            let mut session = open("quorum?seed=1&at=12");
-            let (part, question) = session.question().expect("what will the doctor see?");
-            let name = part.name;
-            assert_eq!(question.options.len(), 3);
-            session = session.update(&catalog, Action::Guess(name, Guess::Chose(chosen)));
-            let page = session.page();
-            assert!(page.judged.is_empty(), "not before it is seen");
-            assert_eq!(page.question.map(|it| it.told.name), Some(name), "it waits for the run");
-            let event = session.next_stop();
-            session = session.update(&catalog, Action::Go(event));
-            let page = session.page();
-            let judged = page.judged.last().expect("a verdict");
-            assert_eq!(judged.question.verdict(), Some(chosen == 0));
-            let reason = judged.reason.as_deref().unwrap_or_default();
-            assert!(reason.len() > 40 && !page.parts.is_empty(), "{reason}");
-            assert!(page.parts.iter().all(|part| part.text != reason), "nothing is shown twice");
-            assert_eq!(judged.elsewhere().is_some(), elsewhere);
-            // Later it is one of the earlier answers.
-            let end = session.update(&catalog, Action::Step(1)).update(&catalog, Action::End);
-            assert_eq!(end.page().earlier.len(), 1, "{chosen}");
         }
     }
 

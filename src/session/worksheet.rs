@@ -3,7 +3,7 @@
 //! run.
 
 use super::Session;
-use super::view_state::canonical_link;
+use super::canonical_link;
 use crate::exercise::Vocabulary;
 use crate::lesson::Catalog;
 use crate::link::Link;

@@ -1,47 +1,18 @@
-//! Text in drawings: width estimates, truncation, and labels for tooltips and screen readers.
+//! Words the labels of events, messages and nodes, for tooltips and screen readers.
 
 use super::ring::log_strip;
-use super::shapes::Target;
 use crate::lesson::inspect::has_groups;
-use crate::lesson::{Card, Cell, Tone};
-use crate::run::trace::{Ending, Message, MessageRole, RecordKind, StretchKind, Trace};
+use crate::lesson::{Card, Cell};
+use crate::run::trace::{Ending, Message, StretchKind, Trace};
 use crate::sim::simulation::Loss;
 use crate::sim::time::{NodeId, Time};
 use crate::sim::world::Status;
 
+pub use super::css_classes::{kind_class, look_class, mark_target, tone_class};
+pub use super::text_width::{Face, SMALL, fit, text_width};
+
 #[doc(hidden)]
 pub use crate::compat::renamed::view_labels::*;
-
-/// The smallest font size in a drawing.
-pub const SMALL: f64 = 12.0;
-
-/// A typeface, for estimating text widths.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Face {
-    /// The proportional face, for prose.
-    Sans,
-    /// The monospace face, for versions, clocks and times.
-    Mono,
-}
-
-/// Estimates the width of `text` at font size `size`, erring on the wide side.
-pub fn text_width(text: &str, size: f64, face: Face) -> f64 {
-    text.chars().map(|c| char_width(c, face)).sum::<f64>() * size
-}
-
-fn char_width(c: char, face: Face) -> f64 {
-    match (face, c) {
-        // East Asian characters and emoji are one em wide in either typeface.
-        (_, '\u{1100}'..='\u{115f}' | '\u{2e80}'..='\u{ffdc}' | '\u{1f000}'..) => 1.0,
-        (Face::Mono, _) => 0.61,
-        // Widths in em, measured on DejaVu Sans, the widest of the page's fallback fonts.
-        (Face::Sans, 'i' | 'j' | 'l' | '\'' | '|') => 0.29,
-        (Face::Sans, 'f' | 'r' | 't' | '.' | ',' | ':' | ';' | ' ' | '-' | '(' | ')') => 0.40,
-        (Face::Sans, 'm' | 'w' | 'M' | 'W' | '…' | '→' | '“' | '”') => 0.98,
-        (Face::Sans, 'A'..='Z') => 0.70,
-        (Face::Sans, _) => 0.63,
-    }
-}
 
 /// Rounds `time` to three significant digits, for short labels.
 pub fn rounded(time: Time) -> Time {
@@ -50,27 +21,6 @@ pub fn rounded(time: Time) -> Time {
         unit *= 10;
     }
     Time((time.0 + unit / 2) / unit * unit)
-}
-
-/// Truncates `text` with an ellipsis so that it is at most `width` wide.
-pub fn fit(text: &str, width: f64, size: f64, face: Face) -> String {
-    if text_width(text, size, face) <= width {
-        return text.to_string();
-    }
-    let mut room = width - char_width('…', face) * size;
-    let mut out = String::new();
-    for c in text.chars() {
-        room -= char_width(c, face) * size;
-        if room < 0.0 {
-            break;
-        }
-        out.push(c);
-    }
-    let out = out.trim_end();
-    if out.is_empty() {
-        return String::new();
-    }
-    format!("{out}…")
 }
 
 /// Returns an event's label: "event 9, 20.6ms: Clinic A receives ACK v2 from Clinic B."
@@ -174,68 +124,4 @@ pub fn stopped_at(trace: &Trace, node: NodeId, at: u32) -> Option<Time> {
     let stretch =
         all.find(|stretch| stops_node(&stretch.kind) && open(stretch.from, stretch.to))?;
     Some(trace.record(stretch.from).time)
-}
-
-/// Returns the CSS class of a message's role.
-pub fn look_class(role: MessageRole) -> &'static str {
-    match role {
-        MessageRole::Request => "look-request",
-        MessageRole::Answer => "look-answer",
-        MessageRole::Question => "look-question",
-    }
-}
-
-/// Returns the CSS class of a tone.
-pub fn tone_class(tone: Tone) -> &'static str {
-    match tone {
-        Tone::Plain => "tone-plain",
-        Tone::Active => "tone-active",
-        Tone::Good => "tone-good",
-        Tone::Warn => "tone-warn",
-        Tone::Bad => "tone-bad",
-    }
-}
-
-/// Returns the CSS class of an event kind.
-pub fn kind_class(kind: RecordKind) -> &'static str {
-    match kind {
-        RecordKind::Start => "kind-start",
-        RecordKind::Deliver => "kind-deliver",
-        RecordKind::Lost => "kind-lost",
-        RecordKind::Timer => "kind-timer",
-        RecordKind::Forced => "kind-forced",
-        RecordKind::Command => "kind-command",
-        RecordKind::Fault => "kind-fault",
-        RecordKind::Fate => "kind-fate",
-    }
-}
-
-/// Appends the classes `selected` and `hovered` if they apply to `target`.
-pub fn mark_target(
-    class: &mut String,
-    target: Target,
-    selected: Option<Target>,
-    hovered: Option<Target>,
-) {
-    if selected == Some(target) {
-        class.push_str(" selected");
-    }
-    if hovered == Some(target) {
-        class.push_str(" hovered");
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_text_is_truncated_to_its_width() {
-        let fits = |text: &str, width| fit(text, width, 10.0, Face::Mono);
-        assert_eq!(fits("v2", 20.0), "v2");
-        assert_eq!(fits("a longer word", 40.0), "a lon…");
-        assert_eq!(fits("two words", 31.0), "two…");
-        assert_eq!(fits("anything", 3.0), "");
-        assert_eq!(fits("記録記録", 30.0), "記録…");
-    }
 }

@@ -11,18 +11,21 @@
 //! Nothing here depends on a pattern or on the browser. [`shapes`] lists the CSS classes in use.
 
 pub mod chart;
+mod css_classes;
 pub mod diagram;
 #[doc(hidden)]
 pub mod diff;
 #[doc(hidden)]
 pub mod icons;
+mod label_placement;
 #[doc(hidden)]
 pub mod labels;
-mod marks;
 pub mod ring;
 pub mod shapes;
 pub mod stage;
 pub mod svg;
+mod symbols;
+mod text_width;
 #[doc(hidden)]
 pub mod tree;
 

@@ -1,9 +1,11 @@
 //! Helpers shared by all patterns, which keep boilerplate out of each pattern.
 
 pub(crate) mod cards;
+mod experiments;
 pub mod faults;
 pub mod guarantees;
 pub mod history;
+mod model_checks;
 pub mod names;
 pub mod settings;
 pub mod story;

@@ -1,19 +1,12 @@
 //! Constructors for the constant lists that every pattern declares: trade-offs, citations,
-//! experiments, model checks and rules.
-//!
-//! This example declares one experiment, which demonstrates the pattern's claim number 1. Its id,
-//! `two-down`, selects its wording from the phrases in `EXPERIMENTS`. The last argument is its
-//! link, which skips the story's own interventions and crashes node D at 1 ms.
-//!
-//! ```text
-//! const EXPERIMENT: Experiments = Experiments(EXPERIMENTS);
-//! const PRESETS: &[Preset] = &[EXPERIMENT.claim(1, "two-down", "skip=all&do=1ms.crash.D")];
-//! ```
+//! alternate answers and rules. Those for experiments and model checks are re-exported from
+//! `experiments.rs` and `model_checks.rs`.
 
-use crate::lesson::phrase::{description_by_id, phrase_by_id};
-use crate::lesson::{
-    AlternateAnswer, Bounds, Check, Citation, Expected, Phrase, Preset, Rule, Shows, TradeOff,
-};
+use crate::lesson::phrase::description_by_id;
+use crate::lesson::{AlternateAnswer, Citation, Rule, TradeOff};
+
+pub use super::experiments::Experiments;
+pub use super::model_checks::{CRASH, Commands, LOSS, TWICE, breaks, holds, shortest};
 
 /// Creates an advantage of a pattern, with the number of the claim that demonstrates it.
 pub const fn good(claim: u8, text: &'static str) -> TradeOff {
@@ -37,22 +30,6 @@ pub const fn when(part: &'static str, answer: usize, run: &'static str) -> Alter
     AlternateAnswer { part, answer, run }
 }
 
-/// Builds experiments whose wording comes from these phrases.
-#[derive(Copy, Clone, Debug)]
-pub struct Experiments(pub &'static [Phrase]);
-
-impl Experiments {
-    /// Creates an experiment that demonstrates claim number `claim`.
-    pub const fn claim(self, claim: u8, id: &str, link: &'static str) -> Preset {
-        Preset::of(Shows::Claim(claim), phrase_by_id(id, self.0), link)
-    }
-
-    /// Creates an experiment in which breaking a rule violates a guarantee.
-    pub const fn broken(self, id: &str, link: &'static str) -> Preset {
-        Preset::of(Shows::Mistake, phrase_by_id(id, self.0), link)
-    }
-}
-
 /// Builds rules. Holds a table that maps the id of a pseudocode line to the reason why that line is
 /// needed.
 #[derive(Copy, Clone, Debug)]
@@ -66,53 +43,4 @@ impl Rules {
         let why = description_by_id(line, self.0);
         Rule { line, on: None, off: None, why, breaks, run, check: None }
     }
-}
-
-/// One message may be lost.
-pub const LOSS: Bounds = Bounds { drops: 1, ..Bounds::CALM };
-/// One message may arrive twice.
-pub const TWICE: Bounds = Bounds { duplicates: 1, ..Bounds::CALM };
-/// One node may crash and restart.
-pub const CRASH: Bounds = Bounds { crashes: 1, restarts: 1, ..Bounds::CALM };
-
-/// The user commands of a check. Each is issued once, in this order, at any moment.
-pub type Commands = &'static [&'static str];
-
-/// Creates a model check that expects the guarantee `property` to hold in every interleaving, and
-/// expects the search to visit `states` distinct states.
-pub const fn holds(
-    title: &'static str,
-    params: &'static str,
-    commands: Commands,
-    bounds: Bounds,
-    property: &'static str,
-    states: u32,
-) -> Check {
-    let expected = Expected::Holds(states);
-    Check { title, params, commands, bounds, property, expected }
-}
-
-/// Creates a model check that expects the guarantee `property` to be violated, and expects the
-/// shortest counterexample to have `moves` steps.
-pub const fn breaks(
-    title: &'static str,
-    params: &'static str,
-    commands: Commands,
-    bounds: Bounds,
-    property: &'static str,
-    moves: usize,
-) -> Check {
-    let expected = Expected::Breaks(moves);
-    Check { title, params, commands, bounds, property, expected }
-}
-
-/// Creates the check that finds the shortest counterexample when a rule is switched off.
-pub const fn shortest(
-    params: &'static str,
-    commands: Commands,
-    bounds: Bounds,
-    property: &'static str,
-    moves: usize,
-) -> Option<Check> {
-    Some(breaks("The shortest run that breaks it", params, commands, bounds, property, moves))
 }

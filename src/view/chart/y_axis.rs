@@ -1,5 +1,5 @@
 //! Converts between values and y-coordinates on the y-axis of a time-series chart. Also formats
-//! values.
+//! values. `time_series.rs` draws the grid lines and labels of both axes.
 //!
 //! This file draws nothing. `Frame::axes` in `chart/mod.rs` draws the axis's grid lines and labels,
 //! and uses this file's `step` to space them.

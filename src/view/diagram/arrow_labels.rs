@@ -3,7 +3,7 @@
 
 use super::layout::Plot;
 use super::routes::{self, clip, route};
-use super::tags::{BoundingBox, Placer};
+use crate::view::label_placement::{BoundingBox, Placer};
 use crate::view::labels::{Face, look_class, text_width};
 use crate::view::shapes::{Anchor, Group, Shape};
 use std::ops::RangeInclusive;

@@ -6,9 +6,9 @@ use super::routes::{self, clip, route};
 use crate::run::trace::{Ending, Message, MessageRole};
 use crate::sim::time::Time;
 use crate::view::labels;
-use crate::view::marks;
 use crate::view::shapes::{Anchor, Grip, Group, Point, Shape, Target};
 use crate::view::svg::path::PathData;
+use crate::view::symbols;
 
 /// Distance from an arrowhead's tip to the center of its target event.
 const HEAD_STOP: f64 = 5.0;
@@ -138,7 +138,7 @@ fn orphan_mark(plot: &Plot<'_>, path: &[Point]) -> Option<Shape> {
         at,
         class: "orphan-mark".into(),
         label: Some("arrives before it is sent, says the cut".into()),
-        shapes: vec![ring, marks::cross(Point::default(), 3.2, "cross")],
+        shapes: vec![ring, symbols::cross(Point::default(), 3.2, "cross")],
         ..Group::default()
     }))
 }
@@ -247,7 +247,7 @@ impl<'p> Pen<'p> {
     fn cross(&mut self, path: &[Point], ended: bool) {
         if let Some(end) = path.last().filter(|end| self.plot.scale.contains(end.x)) {
             let class = if ended { "cross" } else { "cross future" };
-            self.shapes.push(marks::cross(*end, 4.0, class));
+            self.shapes.push(symbols::cross(*end, 4.0, class));
         }
     }
 

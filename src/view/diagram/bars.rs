@@ -16,9 +16,9 @@
 //! ```
 
 use super::layout::Plot;
-use super::tags::{BoundingBox, Placer};
 use crate::run::trace::Bar;
 use crate::sim::time::Time;
+use crate::view::label_placement::{BoundingBox, Placer};
 use crate::view::labels::{self, Face, SMALL, fit, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
 use crate::view::svg::path::PathData;

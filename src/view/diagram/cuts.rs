@@ -2,7 +2,7 @@
 //! cut) and a future. It is drawn as a line across the nodes' lanes. On each lane, the line passes
 //! just right of the last event inside the cut.
 
-use super::lanes::DIVERGENCE_FLAG_WIDTH;
+use super::divergence_flag::DIVERGENCE_FLAG_WIDTH;
 use super::layout::{Plot, RAIL};
 use crate::run::cut::Cut;
 use crate::sim::time::NodeId;

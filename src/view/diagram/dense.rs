@@ -2,11 +2,15 @@
 //! lowest level of detail. Events become tick marks, and message arrivals become a histogram on
 //! each node's lane.
 
+use super::arrows::{self, ArrowDetail};
+use super::detail::{SINGLES_MAX, Visible, draw_labels, has_flag};
+use super::events;
 use super::layout::{Plot, relation_class};
 use crate::run::trace::{Ending, Message, RecordKind, Relation};
 use crate::sim::sorted::SortedMap;
-use crate::view::labels::look_class;
-use crate::view::shapes::Shape;
+use crate::view::label_placement::Placer;
+use crate::view::labels::{self, look_class};
+use crate::view::shapes::{Shape, Target};
 use crate::view::svg::path::PathData;
 
 /// The width of one histogram bucket, in drawing units.
@@ -98,4 +102,58 @@ fn shift(class: &str) -> f64 {
 /// Whether `event` is the current or the selected event. Those are always drawn individually.
 pub fn is_emphasized(plot: &Plot<'_>, event: u32) -> bool {
     event == plot.cursor || plot.relation(event) == Some(Relation::Same)
+}
+
+pub(super) fn draw_dense(
+    plot: &Plot<'_>,
+    visible: &Visible,
+    placer: &mut Placer,
+    shapes: &mut Vec<Shape>,
+) {
+    let trace = plot.trace;
+    let messages = visible.messages.iter().map(|id| &trace.letters[*id as usize]);
+    shapes.extend(density(plot, messages.filter(|message| arrows::is_end_revealed(plot, message))));
+    let singles = individual_messages(plot, visible);
+    let arrow = |id: &u32| arrows::arrow(plot, *id, ArrowDetail::Full);
+    shapes.extend(singles.iter().filter_map(arrow).map(Shape::Group));
+    shapes.extend(ticks(plot, &visible.events));
+    let fault = |at: u32| trace.record(at).kind == RecordKind::Fault;
+    let is_focused =
+        |at: &&u32| is_emphasized(plot, **at) || plot.focus.is_highlighted(Target::Event(**at));
+    let faults = visible.events.iter().filter(|at| fault(**at) && !is_focused(at));
+    let singles = faults.take(SINGLES_MAX);
+    for at in singles.chain(visible.events.iter().filter(is_focused)) {
+        let label = labels::event(trace, *at);
+        shapes.push(Shape::Group(events::event(plot, *at, &visible.transitions, Some(label))));
+    }
+    draw_labels(plot, visible, placer, shapes, |at| has_flag(plot, at));
+}
+
+/// Returns the messages that a dense diagram draws individually, the most important last.
+fn individual_messages(plot: &Plot<'_>, visible: &Visible) -> Vec<u32> {
+    let trace = plot.trace;
+    let current = trace.record(plot.cursor);
+    let is_current = |id: u32, message: &Message| {
+        current.message == Some(id)
+            || message.sent_by == plot.cursor
+            || is_emphasized(plot, message.sent_by)
+    };
+    let is_important = |id: u32, message: &Message| {
+        plot.focus.is_highlighted(Target::Letter(id))
+            || plot.focus.is_in_chain(message)
+            || plot.focus.is_orphan(id)
+    };
+    let (mut important, mut others) = (Vec::new(), Vec::new());
+    for id in &visible.messages {
+        let message = &trace.letters[*id as usize];
+        if is_important(*id, message) {
+            important.push(*id);
+        } else if is_current(*id, message) {
+            others.push(*id);
+        }
+    }
+    important.truncate(SINGLES_MAX);
+    others.truncate(SINGLES_MAX - important.len());
+    others.extend(important);
+    others
 }

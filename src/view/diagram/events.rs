@@ -5,9 +5,9 @@ use super::layout::{Plot, RAIL};
 use crate::run::trace::{MessageRole, PropertyStatus, Record, RecordKind, Relation, StretchKind};
 use crate::sim::sorted::SortedMap;
 use crate::view::labels;
-use crate::view::marks;
 use crate::view::shapes::{Group, Point, Shape, Target};
 use crate::view::svg::path::PathData;
+use crate::view::symbols;
 
 /// The events that start or end a fault, by event number.
 pub type FaultTransitions = SortedMap<u32, FaultTransition>;
@@ -66,13 +66,13 @@ pub fn event(
     let mut shapes = Vec::new();
     if at == plot.cursor {
         class.push_str(" now");
-        shapes.push(marks::disc(8.5, "event-now"));
+        shapes.push(symbols::disc(8.5, "event-now"));
     }
     if plot.relation(at) == Some(Relation::Same) {
-        shapes.push(marks::disc(11.5, "event-selected"));
+        shapes.push(symbols::disc(11.5, "event-selected"));
     }
     if plot.focus.is_compared(at) {
-        shapes.push(marks::frame(10.5, "event-compared"));
+        shapes.push(symbols::frame(10.5, "event-compared"));
     }
     let r = (plot.gap * 0.2).clamp(1.6, 4.0);
     shapes.push(marker(record.kind, look, transitions.get(&at).copied(), r));
@@ -80,7 +80,7 @@ pub fn event(
         record.kind != RecordKind::Fault && transitions.get(&at) == Some(&FaultTransition::Crash);
     if crashed {
         // The node crashed in the middle of the step.
-        shapes.push(marks::cross(Point::default(), r * 1.6, "cross"));
+        shapes.push(symbols::cross(Point::default(), r * 1.6, "cross"));
     }
     let target = Target::Event(at);
     plot.push_state_classes(&mut class, target, at, plot.relation(at));
@@ -111,22 +111,28 @@ fn marker(
     let origin = Point::default();
     match (kind, transition) {
         (RecordKind::Fault, Some(FaultTransition::Recovery)) => {
-            marks::check_mark(r * 1.2, "mark tick")
+            symbols::check_mark(r * 1.2, "mark tick")
         }
-        (RecordKind::Fault, Some(FaultTransition::Pause)) => marks::pause(origin, r * 1.3, "pause"),
-        (RecordKind::Fault, Some(FaultTransition::Crash)) => marks::cross(origin, r * 1.4, "cross"),
+        (RecordKind::Fault, Some(FaultTransition::Pause)) => {
+            symbols::pause(origin, r * 1.3, "pause")
+        }
+        (RecordKind::Fault, Some(FaultTransition::Crash)) => {
+            symbols::cross(origin, r * 1.4, "cross")
+        }
         (RecordKind::Fault, Some(FaultTransition::ClockSkew)) => {
-            marks::clock(r * 1.4, "mark clock")
+            symbols::clock(r * 1.4, "mark clock")
         }
-        (RecordKind::Fault, Some(FaultTransition::SlowDisk)) => marks::disk(r * 1.4, "mark clock"),
+        (RecordKind::Fault, Some(FaultTransition::SlowDisk)) => {
+            symbols::disk(r * 1.4, "mark clock")
+        }
         // This fault event starts or ends no fault interval: it takes effect later, or had no
         // effect.
-        (RecordKind::Fault, None) => marks::square(r * 0.9, "mark"),
-        (RecordKind::Lost, _) => marks::cross(origin, r, "cross"),
-        (RecordKind::Deliver, _) => marks::role_mark(role.unwrap_or(MessageRole::Request), r),
-        (RecordKind::Timer, _) => marks::disc(r * 0.9, "mark"),
-        (RecordKind::Forced, _) => marks::bar(r, "mark"),
-        (RecordKind::Command | RecordKind::Fate, _) => marks::square(r * 0.9, "mark"),
+        (RecordKind::Fault, None) => symbols::square(r * 0.9, "mark"),
+        (RecordKind::Lost, _) => symbols::cross(origin, r, "cross"),
+        (RecordKind::Deliver, _) => symbols::role_mark(role.unwrap_or(MessageRole::Request), r),
+        (RecordKind::Timer, _) => symbols::disc(r * 0.9, "mark"),
+        (RecordKind::Forced, _) => symbols::bar(r, "mark"),
+        (RecordKind::Command | RecordKind::Fate, _) => symbols::square(r * 0.9, "mark"),
         (RecordKind::Start, _) => {
             Shape::path(PathData::default().move_to(0.0, -r * 1.4).down(r * 2.8), "mark")
         }
@@ -165,7 +171,7 @@ pub fn violation_line(plot: &Plot<'_>, at: u32) -> Option<Group> {
         label: Some(label.join(" ")),
         shapes: vec![
             Shape::line(Point::new(0.0, top), end, "break-line"),
-            marks::cross(end, 4.0, "cross"),
+            symbols::cross(end, 4.0, "cross"),
         ],
         ..Group::default()
     })

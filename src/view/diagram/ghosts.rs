@@ -8,9 +8,9 @@ use super::routes::{arc, clip};
 use super::{Axis, Ghost};
 use crate::run::trace::{Ending, Message, Record, RecordKind, Trace};
 use crate::sim::time::NodeId;
-use crate::view::marks;
 use crate::view::shapes::{Group, Point, Shape};
 use crate::view::svg::path::PathData;
+use crate::view::symbols;
 
 /// Maximum number of arrows drawn for the other run. The first ones are kept.
 const ARROWS_MAX: usize = 600;
@@ -95,7 +95,7 @@ fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (PathData, PathData) {
         }
         match path.as_slice() {
             [.., tip] if !scale.contains(tip.x) => {}
-            [.., tip] if lost => losses = marks::append_cross(losses, *tip, 3.0),
+            [.., tip] if lost => losses = symbols::append_cross(losses, *tip, 3.0),
             [.., before, tip] => arrows = arrows.and(head(*before, *tip)),
             _ => {}
         }

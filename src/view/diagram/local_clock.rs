@@ -17,10 +17,10 @@
 
 use super::Axis;
 use super::layout::Plot;
-use super::tags::{BoundingBox, Placer};
 use crate::run::clocks::ClockInterval;
 use crate::run::trace::StretchKind;
 use crate::sim::time::{LocalTime, NodeId, Span, TRUE_RATE_PPM, Time};
+use crate::view::label_placement::{BoundingBox, Placer};
 use crate::view::labels::{Face, SMALL, text_width};
 use crate::view::shapes::{Anchor, Point, Shape};
 use crate::view::svg::path::PathData;

@@ -12,9 +12,9 @@
 
 use super::bars::BAR_TOP;
 use super::layout::Plot;
-use super::tags::{BoundingBox, Placer};
 use crate::run::intervals::Overlap;
 use crate::run::trace::Trace;
+use crate::view::label_placement::{BoundingBox, Placer};
 use crate::view::labels::{Face, SMALL, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
 use crate::view::svg::path::PathData;

@@ -1,12 +1,12 @@
 //! Zooms and pans the window of the space-time diagram, which is the visible part of its x-axis.
-//! This file also maps x-coordinates back to times and events.
 //!
 //! A window is a pair `(from, to)` of fractions (0 to 1) of the whole axis.
 
-use super::x_axis::{NARROWEST, Scale, axis_length};
-use super::{Axis, SpacetimeOptions, scale_of};
+use super::Axis;
+use super::x_axis::{NARROWEST, axis_length};
 use crate::run::trace::Trace;
-use crate::sim::time::{NodeId, Time};
+
+pub use super::pointer::{frontier_at, moment, share_at, time_at};
 
 /// Approximate number of events in the narrowest useful window.
 const EVENTS_MIN: usize = 8;
@@ -55,46 +55,6 @@ pub fn least_width(trace: &Trace, axis: Axis) -> f64 {
         }
     };
     (least / length).clamp(NARROWEST, 1.0)
-}
-
-/// Returns the fraction (0 to 1) of the whole axis at coordinate `x`.
-pub fn share_at(trace: &Trace, options: &SpacetimeOptions, x: f64) -> f64 {
-    let scale = scale_of(trace, options);
-    (value(&scale, x) / axis_length(trace, options.axis)).clamp(0.0, 1.0)
-}
-
-/// Returns the time at coordinate `x`. On the event axis, it is interpolated linearly between
-/// events.
-pub fn time_at(trace: &Trace, options: &SpacetimeOptions, x: f64) -> Time {
-    moment(trace, &scale_of(trace, options), options.axis, x)
-}
-
-/// Returns the time at coordinate `x` of `scale`.
-pub fn moment(trace: &Trace, scale: &Scale, axis: Axis, x: f64) -> Time {
-    let value = value(scale, x).max(0.0);
-    match axis {
-        Axis::Time => Time((value + 0.5) as u64),
-        Axis::Steps => {
-            let before = (value as u32).min(trace.last());
-            let (start, end) = (trace.record(before).time, trace.record(before + 1).time);
-            let fraction = (value - f64::from(before)).clamp(0.0, 1.0);
-            Time(start.0 + (end.since(start).0 as f64 * fraction + 0.5) as u64)
-        }
-    }
-}
-
-/// Returns the last event of `node` at or left of `x`, or 0 (the start) if there is none.
-pub fn frontier_at(trace: &Trace, options: &SpacetimeOptions, node: NodeId, x: f64) -> u32 {
-    let scale = scale_of(trace, options);
-    let left = scale.events_until(trace, value(&scale, x));
-    let is_own = |at: &u32| trace.record(*at).node == Some(node);
-    (0..left).rev().find(is_own).unwrap_or(0)
-}
-
-/// Returns the axis value (µs or event number) at `x`, with `x` clamped to the plot area.
-fn value(scale: &Scale, x: f64) -> f64 {
-    let x = if x.is_nan() { scale.left } else { x };
-    scale.value(x.clamp(scale.left, scale.right))
 }
 
 #[cfg(test)]

@@ -13,7 +13,7 @@ use crate::lesson::Card;
 use crate::sim::sorted::SortedSet;
 use crate::sim::time::NodeId;
 use crate::sim::world::Status;
-use crate::view::diagram::tags::{BoundingBox, Placer};
+use crate::view::label_placement::{BoundingBox, Placer};
 use crate::view::labels::{self, Face, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
 

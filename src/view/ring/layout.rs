@@ -3,10 +3,14 @@
 //!
 //! The layout does not depend on the current event, so no node moves during playback.
 
-use crate::run::trace::Actor;
+use super::{TopologyOptions, cards};
+use crate::run::trace::{Actor, Trace};
 use crate::view::labels::{Face, text_width};
 use crate::view::shapes::Point;
 use std::f64::consts::{PI, TAU};
+
+/// Stage height below which compact cards are used.
+const LOW_HEIGHT: f64 = 360.0;
 
 /// The form in which a node is drawn, from small to large.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -348,6 +352,31 @@ fn tag_width(cast: &[Actor], badges: &[f64]) -> f64 {
     let codes = cast.iter().map(|actor| text_width(&actor.code, 13.0, Face::Sans));
     let badges = badges.iter().map(|badge| badge - 6.0);
     (codes.chain(badges).fold(0.0, f64::max) + 20.0).clamp(54.0, 80.0)
+}
+
+/// Lays out the nodes of `trace` for these options.
+pub(super) fn ring(trace: &Trace, options: &TopologyOptions) -> Ring {
+    let stage = Point::new(options.width, options.height);
+    let largest = if options.compact { Form::Tag } else { Form::Card };
+    let loops = trace.letters.iter().any(|message| message.name.from == message.name.to);
+    let row = cards::row(trace);
+    let compact = row.and_then(|row| row.compact_card_size());
+    // A stage with little height uses compact cards, to leave room beside them.
+    let full = row.map(|row| row.card_size(CARD_WIDTHS.1));
+    let cells = if options.height < LOW_HEIGHT { compact.or(full) } else { full };
+    Ring::new(
+        &trace.cast,
+        stage,
+        Requirements {
+            largest,
+            loops,
+            cells,
+            compact_card: compact,
+            badges: &cards::badge_widths(trace),
+            dials: &cards::dial_widths(trace),
+            tag: row.map_or(Point::default(), |row| row.tag_size()),
+        },
+    )
 }
 
 #[cfg(test)]

@@ -14,7 +14,7 @@
 //!
 //! `BC` is above the last entry that peers B and C have. `›D` is above the next entry for peer D.
 
-use super::cards::cell_label;
+use super::cells::cell_label;
 use crate::lesson::inspect::{CellDiff, diff_cells, mark_names};
 use crate::lesson::{Card, Cell, Durability, Mark, Tone};
 use crate::sim::sorted::sort_by_key;

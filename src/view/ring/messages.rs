@@ -11,11 +11,11 @@ use crate::sim::simulation::Loss;
 use crate::sim::sorted::SortedMap;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::time::{Span, Time};
-use crate::view::diagram::tags::{BoundingBox, Placer};
+use crate::view::label_placement::{BoundingBox, Placer};
 use crate::view::labels::{self, Face, SMALL, fit, text_width};
-use crate::view::marks;
 use crate::view::shapes::{Anchor, Group, Motion, Point, Shape, Target};
 use crate::view::svg::path::PathData;
+use crate::view::symbols;
 
 /// Maximum number of in-flight messages drawn at once.
 const MESSAGES_MAX: usize = 400;
@@ -200,9 +200,9 @@ fn group(stage: &Stage<'_>, flight: &Flight<'_>, label: Option<Shape>) -> Group 
         let back = Point::new(from.x - flight.at.x, from.y - flight.at.y);
         shapes.push(Shape::line(back, Point::default(), "trail"));
     }
-    shapes.push(marks::role_mark(message.look, r));
+    shapes.push(symbols::role_mark(message.look, r));
     if flight.state == State::Lost {
-        shapes.push(marks::cross(Point::default(), r * 1.3, "cross"));
+        shapes.push(symbols::cross(Point::default(), r * 1.3, "cross"));
     }
     shapes.extend(label);
     if flight.state == State::Held && stage.ring.form != Form::Disc {

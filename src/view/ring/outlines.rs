@@ -19,7 +19,7 @@ use super::layout::Form;
 use crate::lesson::Outline;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::time::NodeId;
-use crate::view::diagram::tags::{BoundingBox, Placer};
+use crate::view::label_placement::{BoundingBox, Placer};
 use crate::view::labels::{Face, look_class, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape};
 use crate::view::svg::path::PathData;

@@ -5,7 +5,7 @@ use super::layout::Ring;
 use super::{TopologyOptions, ring, with_valid_size};
 use crate::run::trace::Trace;
 use crate::sim::time::NodeId;
-use crate::view::diagram::tags::BoundingBox;
+use crate::view::label_placement::BoundingBox;
 use crate::view::shapes::Point;
 
 #[doc(hidden)]

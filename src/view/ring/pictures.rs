@@ -11,8 +11,8 @@ use crate::lesson::{Card, Picture};
 use crate::sim::time::{NodeId, Time};
 use crate::sim::world::Status;
 use crate::view::labels::{self, Face, fit, text_width};
-use crate::view::marks;
 use crate::view::shapes::{Anchor, Point, Shape};
+use crate::view::symbols;
 use illustrations::Area;
 
 pub use illustrations::gauge;
@@ -66,15 +66,15 @@ pub fn card(
     shapes.push(Shape::text(name_at, Anchor::Start, name, "node-name"));
     if !is_timed {
         let dial_position = Point::new(half - DIAL_RADIUS - 1.5, name_at.y - 4.5);
-        shapes.extend(marks::dial(stage.trace, id, stage.cursor, dial_position, DIAL_RADIUS));
+        shapes.extend(symbols::dial(stage.trace, id, stage.cursor, dial_position, DIAL_RADIUS));
     }
     let icon_position = Point::new(end - 6.0, name_at.y - 4.5);
     shapes.push(match status {
         Status::Up => {
             Shape::text(Point::new(end, name_at.y), Anchor::End, badge, badge_class(card))
         }
-        Status::Paused => marks::pause(icon_position, 5.0, "pause"),
-        Status::Down => marks::cross(icon_position, 5.0, "cross"),
+        Status::Paused => symbols::pause(icon_position, 5.0, "pause"),
+        Status::Down => symbols::cross(icon_position, 5.0, "cross"),
     });
     let picture_top = name_at.y + 7.0;
     let area = Area {
@@ -122,8 +122,8 @@ pub fn tag(
             let badge = if fits && is_new { card.badge.as_str() } else { "" };
             Shape::text(Point::new(half, baseline), Anchor::End, badge, badge_class(card))
         }
-        Status::Paused => marks::pause(icon_position, 4.5, "pause"),
-        Status::Down => marks::cross(icon_position, 4.5, "cross"),
+        Status::Paused => symbols::pause(icon_position, 4.5, "pause"),
+        Status::Down => symbols::cross(icon_position, 4.5, "cross"),
     });
     if status == Status::Up {
         let room = Area { at: Point::new(-half, top + 25.0), width: 2.0 * half, height: 26.0 };

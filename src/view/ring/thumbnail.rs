@@ -19,7 +19,7 @@ use super::{Stage, TopologyOptions};
 use crate::lesson::Outline;
 use crate::run::trace::Trace;
 use crate::sim::time::NodeId;
-use crate::view::diagram::tags::{BoundingBox, Placer};
+use crate::view::label_placement::{BoundingBox, Placer};
 use crate::view::labels::{Face, fit, look_class, text_width};
 use crate::view::ring;
 use crate::view::shapes::{Anchor, Group, Point, Scene, Shape};

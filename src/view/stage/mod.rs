@@ -2,14 +2,14 @@
 //! pattern draws its scenes. This module adds what all patterns share: highlighting, message
 //! placement, animation and SVG output.
 
-mod partitions;
 mod markup;
 mod motion;
+mod partition_text;
 mod placement;
 
 pub use markup::{Element, element, to_svg};
 pub use motion::frame;
-pub use partitions::describe_cuts;
+pub use partition_text::describe_cuts;
 pub use placement::{menu_position, sides_of_line};
 
 use crate::draw::{Item, Room, Scene};

@@ -1,7 +1,7 @@
 //! Invariants of any drawing: coordinates are finite and in bounds, boxes do not overlap, and
 //! groups are labeled.
 
-use crate::view::diagram::tags::BoundingBox;
+use crate::view::label_placement::BoundingBox;
 use crate::view::labels::{Face, SMALL, text_width};
 use crate::view::shapes::{Anchor, Group, Motion, Point, Scene, Shape, Track};
 

@@ -2,8 +2,8 @@
 //! them, and labels in the diagram do not cover each other.
 
 use super::runs;
-use crate::view::diagram::tags::BoundingBox;
 use crate::view::diagram::{SpacetimeOptions, spacetime};
+use crate::view::label_placement::BoundingBox;
 use crate::view::labels::{Face, SMALL, text_width};
 use crate::view::ring::overlay::{beside, best_side};
 use crate::view::ring::{TopologyOptions, topology};

@@ -1,12 +1,7 @@
-//! Finds the event that wrote a value, and the points at which a node can crash.
-//!
-//! `Session::origin` finds the event that wrote a value on a node's card (its displayed state).
-//! `Session::crash_points` lists the points within an event at which its node can crash, such as
-//! between two sends.
+//! Lists the points within an event at which its node can crash, such as between two sends.
 
 use super::Session;
-use crate::lesson::Cell;
-use crate::sim::time::{NodeId, Time};
+use crate::sim::time::Time;
 
 /// A point within an event at which its node can crash.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,32 +13,6 @@ pub struct CrashPoint {
 }
 
 impl Session {
-    /// Returns the event that gave a cell on the card of `node` its current value: the last event
-    /// up to the cursor that changed it. `row` is the name of the cell's row, and `cell` is its
-    /// label.
-    pub fn origin(&self, node: NodeId, row: &str, cell: &str) -> Option<u32> {
-        let stage = self.trace.stage();
-        let find = |at: u32| -> Option<Cell> {
-            let card = stage.card(at, node);
-            let row = card.rows.iter().find(|one| one.name == row)?;
-            row.cells.iter().find(|one| one.label == cell).cloned()
-        };
-        let now = find(self.cursor)?;
-        // A node's state changes only in its own events, so skip all others except the start.
-        let is_own = |at: &u32| {
-            let record = self.trace.record(*at);
-            record.node == Some(node) || *at == 0
-        };
-        let mut origin = None;
-        for at in (0..=self.cursor).rev().filter(is_own) {
-            match find(at) {
-                Some(earlier) if earlier.has_same_content(&now) => origin = Some(at),
-                _ => break,
-            }
-        }
-        origin
-    }
-
     /// Returns the crash points of an event: before it, before each message that it sends, and
     /// after it. Empty if the event is not a node's step.
     pub fn crash_points(&self, event: u32) -> Vec<CrashPoint> {
@@ -98,21 +67,6 @@ mod tests {
             Route::Lesson(session) => (*session).clone(),
             Route::Home(..) => panic!("{link} does not open"),
         }
-    }
-
-    #[test]
-    fn a_cell_leads_to_the_event_that_wrote_it() {
-        let session = open("vector-clock?at=11");
-        let node = NodeId(1);
-        // Server S2 counts its own like in event 2. It learns the counter of S1 in event 4.
-        for (cell, event) in [("S2", 2), ("S1", 4)] {
-            assert_eq!(session.origin(node, "version vector", cell), Some(event), "{cell}");
-        }
-        assert_eq!(session.origin(node, "version vector", "S9"), None);
-        assert_eq!(session.origin(node, "no such row", "S1"), None);
-        let asked = Action::Origin(node, "version vector".to_string(), "S1".to_string());
-        let session = session.update(&catalog(), asked);
-        assert_eq!(session.selected, Some(crate::view::Target::Event(4)));
     }
 
     /// Crashes the node at every crash point of every event, and checks that it sends exactly as

@@ -18,17 +18,16 @@
 //! ```
 
 use super::Stage;
-use super::cards::{
-    BADGE_SIZE, NAME_SIZE, Row, badge_class, strip_of, visible_cells, with_own_marks,
-};
+use super::cards::{BADGE_SIZE, NAME_SIZE, Row, badge_class, strip_of, with_own_marks};
+use super::cells::visible_cells;
 use super::log_strip::HEIGHT;
 use super::pictures;
 use crate::lesson::{Card, Cell, Durability};
 use crate::sim::time::NodeId;
 use crate::sim::world::Status;
 use crate::view::labels::{self, Face, fit, text_width};
-use crate::view::marks;
 use crate::view::shapes::{Anchor, Group, Point, Shape};
+use crate::view::symbols;
 
 /// The radius of the countdown dial on a tag.
 const DIAL_RADIUS: f64 = 4.0;
@@ -69,7 +68,7 @@ pub fn tag(
             room / 2.0 - DIAL_RADIUS,
             if is_dial_below { left.y + HEIGHT / 2.0 } else { icon_position.y },
         );
-        shapes.extend(marks::dial(stage.trace, id, stage.cursor, dial_position, DIAL_RADIUS));
+        shapes.extend(symbols::dial(stage.trace, id, stage.cursor, dial_position, DIAL_RADIUS));
         // The marks of other nodes would overlap the badge.
         shapes.extend(strip_of(&with_own_marks(card), old, status, (entry, room - below), left));
         return shapes;
@@ -86,7 +85,7 @@ pub fn tag(
     shapes.push(badge_or_status(card, status, room, (low, at, Anchor::Middle)));
     shapes.extend(strip);
     let corner = Point::new(stage.ring.width / 2.0 - 8.0, -stage.ring.height / 2.0 + 8.0);
-    shapes.extend(marks::dial(stage.trace, id, stage.cursor, corner, DIAL_RADIUS));
+    shapes.extend(symbols::dial(stage.trace, id, stage.cursor, corner, DIAL_RADIUS));
     shapes
 }
 
@@ -98,8 +97,8 @@ fn badge_or_status(
     (icon_position, at, anchor): (Point, Point, Anchor),
 ) -> Shape {
     match status {
-        Status::Down => marks::cross(icon_position, 4.5, "cross"),
-        Status::Paused => marks::pause(icon_position, 4.5, "pause"),
+        Status::Down => symbols::cross(icon_position, 4.5, "cross"),
+        Status::Paused => symbols::pause(icon_position, 4.5, "pause"),
         Status::Up => {
             let badge = fit(&card.badge, room, BADGE_SIZE, Face::Mono);
             Shape::text(at, anchor, badge, badge_class(card))
@@ -143,8 +142,8 @@ pub fn disc(stage: &Stage<'_>, id: NodeId, status: Status) -> Vec<Shape> {
     let r = stage.ring.width / 2.0;
     let here = Point::default();
     let inner = match status {
-        Status::Down => Some(marks::cross(here, r * 0.6, "cross")),
-        Status::Paused => Some(marks::pause(here, r * 0.6, "pause")),
+        Status::Down => Some(symbols::cross(here, r * 0.6, "cross")),
+        Status::Paused => Some(symbols::pause(here, r * 0.6, "pause")),
         Status::Up => {
             let code = &stage.trace.cast[id.index()].code;
             let fits = r >= 8.0 && text_width(code, NAME_SIZE, Face::Sans) <= 2.0 * r - 2.0;
@@ -153,7 +152,7 @@ pub fn disc(stage: &Stage<'_>, id: NodeId, status: Status) -> Vec<Shape> {
         }
     };
     // On a very small disc, the dial would be as large as the disc itself.
-    let dial = if r < 8.0 { None } else { marks::dial(stage.trace, id, stage.cursor, here, r) };
+    let dial = if r < 8.0 { None } else { symbols::dial(stage.trace, id, stage.cursor, here, r) };
     inner.into_iter().chain(dial).collect()
 }
 

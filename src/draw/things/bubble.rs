@@ -1,0 +1,43 @@
+//! Draws a speech bubble in a scene.
+
+use crate::draw::color::Color;
+use crate::draw::geometry::Rect;
+use crate::draw::item::Item;
+use crate::draw::shape::Shape;
+use crate::draw::text;
+
+/// The side of a speech bubble that points at the speaker.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Tail {
+    /// The speaker is on the left.
+    Left,
+    /// The speaker is on the right.
+    Right,
+    /// The speaker is below.
+    Down,
+}
+
+/// Returns a speech bubble as wide as `slot` and as high as its wrapped `label` needs. The tail
+/// reaches 10 units beyond the slot.
+pub fn bubble(key: &str, slot: Rect, label: &str, color: Color, tail: Tail) -> Item {
+    const SIZE: f64 = 14.0;
+    const LINE: f64 = 19.0;
+    let lines = text::wrap(label, SIZE, slot.width - 12.0);
+    let height = 14.0 + LINE * lines.len() as f64;
+    let frame = match tail {
+        Tail::Left | Tail::Right => Rect::around(slot.center(), slot.width, height),
+        Tail::Down => slot.part(0.0, slot.height - height, slot.width, height),
+    };
+    let tail = match tail {
+        Tail::Left => Shape::path(frame.at(1.0, height / 2.0), "M0-6l-11 6 11 6"),
+        Tail::Right => Shape::path(frame.at(frame.width - 1.0, height / 2.0), "M0-6l11 6-11 6"),
+        Tail::Down => Shape::path(frame.at(frame.width / 2.0, height - 1.0), "M-6 0l6 11 6-11"),
+    };
+    let line = |(row, label): (u32, String)| {
+        let center = frame.at(frame.width / 2.0, 7.0 + LINE * (f64::from(row) + 0.5));
+        Shape::label(center, label, SIZE).fill(color)
+    };
+    Item::new(key, frame)
+        .shapes([Shape::rect(frame, 12.0).tinted(color), tail.tinted(color)])
+        .shapes((0..).zip(lines).map(line))
+}

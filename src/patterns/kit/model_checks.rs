@@ -1,0 +1,52 @@
+//! Constructors for a pattern's model checks, and the fault bounds that checks commonly use.
+
+use crate::lesson::{Bounds, Check, Expected};
+
+/// One message may be lost.
+pub const LOSS: Bounds = Bounds { drops: 1, ..Bounds::CALM };
+/// One message may arrive twice.
+pub const TWICE: Bounds = Bounds { duplicates: 1, ..Bounds::CALM };
+/// One node may crash and restart.
+pub const CRASH: Bounds = Bounds { crashes: 1, restarts: 1, ..Bounds::CALM };
+
+/// The user commands of a check. Each is issued once, in this order, at any moment.
+pub type Commands = &'static [&'static str];
+
+/// Creates a model check that expects the guarantee `property` to hold in every interleaving, and
+/// expects the search to visit `states` distinct states.
+pub const fn holds(
+    title: &'static str,
+    params: &'static str,
+    commands: Commands,
+    bounds: Bounds,
+    property: &'static str,
+    states: u32,
+) -> Check {
+    let expected = Expected::Holds(states);
+    Check { title, params, commands, bounds, property, expected }
+}
+
+/// Creates a model check that expects the guarantee `property` to be violated, and expects the
+/// shortest counterexample to have `moves` steps.
+pub const fn breaks(
+    title: &'static str,
+    params: &'static str,
+    commands: Commands,
+    bounds: Bounds,
+    property: &'static str,
+    moves: usize,
+) -> Check {
+    let expected = Expected::Breaks(moves);
+    Check { title, params, commands, bounds, property, expected }
+}
+
+/// Creates the check that finds the shortest counterexample when a rule is switched off.
+pub const fn shortest(
+    params: &'static str,
+    commands: Commands,
+    bounds: Bounds,
+    property: &'static str,
+    moves: usize,
+) -> Option<Check> {
+    Some(breaks("The shortest run that breaks it", params, commands, bounds, property, moves))
+}

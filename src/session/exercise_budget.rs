@@ -1,0 +1,62 @@
+//! Applies an exercise's budget to the session: which interventions the page offers, and which
+//! changes it refuses.
+
+use super::Session;
+use crate::exercise::Vocabulary;
+use crate::link::Link;
+
+impl Session {
+    /// Returns the reason why the exercise forbids changing this session into `next`, or `None` if
+    /// it allows the change. If the current link already has a change that the exercise forbids,
+    /// every change is allowed, so that the user can undo it.
+    pub(super) fn refusal(&self, next: &Session) -> Option<String> {
+        let refused = |session: &Session| {
+            let attempt = session.attempt()?;
+            attempt.spent.refused.into_iter().next()
+        };
+        // A custom exercise takes its starting settings from its own link. The exercise of `next`
+        // would therefore treat a changed setting as its starting value and not notice the change.
+        // So check `next` against this session's exercise instead.
+        let changes_lock = || {
+            let exercise = self.exercise.as_ref().filter(|it| it.is_custom())?;
+            let (params, commands) = (&next.declared.params, &next.declared.commands);
+            let vocabulary = Vocabulary { params, commands, cast: &next.trace.cast };
+            let is_repair = self.trace.complaints.len() > next.trace.complaints.len();
+            exercise
+                .spent(&next.link, &vocabulary)
+                .refused
+                .into_iter()
+                .next()
+                .filter(|_| !is_repair)
+        };
+        refused(next).or_else(changes_lock).filter(|_| refused(self).is_none())
+    }
+
+    /// Whether the page should offer interventions with this verb. An exercise may forbid them.
+    pub fn offers(&self, verb: &str) -> bool {
+        self.exercise.as_ref().is_none_or(|exercise| exercise.allows(verb))
+    }
+
+    /// Whether the exercise's budget has room for `act`, such as `crash.B` or `dup.A-B.1`. Outside
+    /// an exercise, every intervention is accepted.
+    pub fn accepts(&self, act: &str) -> bool {
+        let Some(exercise) = &self.exercise else { return true };
+        // Adjusting a clock or a delay replaces the earlier intervention, which costs nothing.
+        let is_adjustable = act.starts_with("clock.") || act.starts_with("delay.");
+        if is_adjustable && self.link.acts.iter().any(|it| it.contains(&format!(".{act}."))) {
+            return true;
+        }
+        let (params, commands) = (&self.declared.params, &self.declared.commands);
+        let vocabulary = Vocabulary { params, commands, cast: &self.trace.cast };
+        let refusals = |link: &Link| exercise.spent(link, &vocabulary).refused.len();
+        refusals(&self.with_appended_act(self.intervention(act).1)) <= refusals(&self.link)
+    }
+
+    /// Whether this is an exercise that allows no further intervention, except repairs.
+    pub fn is_budget_spent(&self) -> bool {
+        self.exercise.as_ref().zip(self.attempt()).is_some_and(|(exercise, attempt)| {
+            let mut entries = exercise.may.iter().zip(attempt.spent.each);
+            entries.all(|(allowed, used)| allowed.most.is_some_and(|most| used >= most))
+        })
+    }
+}

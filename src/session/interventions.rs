@@ -1,0 +1,128 @@
+//! Adds, edits and removes the user's interventions in a session's link, and skips lines of the
+//! script.
+
+use super::{Session, target_text};
+use crate::lesson::Catalog;
+use crate::link::{Link, intervention};
+use crate::run::trace::{RecordKind, Source};
+use crate::sim::time::{NodeId, Span, Time};
+
+impl Session {
+    pub(super) fn with_act(&self, index: u32, text: Option<String>) -> Link {
+        let mut link = self.link.clone();
+        let index = index as usize;
+        match text {
+            Some(text) if index < link.acts.len() => link.acts[index] = text,
+            None if index < link.acts.len() => drop(link.acts.remove(index)),
+            _ => {}
+        }
+        link
+    }
+
+    pub(super) fn with_skip(&self, line: u32, skip: bool) -> Link {
+        let mut link = self.link.clone();
+        let text = line.to_string();
+        if link.skips.iter().any(|typed| typed == "all") {
+            let script = self.trace.acts.iter().filter_map(|act| match act.source {
+                Source::Script(line) => Some(line.to_string()),
+                Source::Link(_) | Source::Given(_) => None,
+            });
+            link.skips = script.collect();
+        }
+        link.skips.retain(|typed| *typed != text);
+        if skip {
+            link.skips.push(text);
+        }
+        link
+    }
+
+    /// Prepares the intervention `act` for the current time. Returns the index that it will have in
+    /// `link.acts`, and its text with the time prepended.
+    pub(super) fn intervention(&self, act: &str) -> (usize, String) {
+        (self.link.acts.len(), format!("{}.{act}", self.act_time().exact()))
+    }
+
+    /// Prepares an intervention that sets the clock of `node` at the current moment. Returns its
+    /// index in `link.acts` and its text. If the link already sets that clock at that moment, the
+    /// index is that of the existing intervention, which is then replaced.
+    pub(super) fn clock_intervention(
+        &self,
+        node: NodeId,
+        offset_us: i64,
+        rate_ppm: u32,
+    ) -> (usize, String) {
+        let time = self.act_time();
+        let prefix = format!("clock.{}.", self.trace.cast[node.index()].code);
+        let sign = if offset_us < 0 { "-" } else { "" };
+        let offset = Span(offset_us.unsigned_abs()).exact();
+        let rate = f64::from(rate_ppm) / 10_000.0;
+        let act = format!("{}.{prefix}{sign}{offset},{rate}%", time.exact());
+        let earlier = |text: &String| {
+            intervention::split_time(text)
+                .is_some_and(|(at, rest)| at == time && rest.starts_with(&prefix))
+        };
+        let index = self.link.acts.iter().position(earlier);
+        (index.unwrap_or(self.link.acts.len()), act)
+    }
+
+    /// Returns the link with `act` at position `index` of its interventions. It replaces the
+    /// intervention there, or is appended if there is none.
+    pub(super) fn with_intervention(&self, (index, act): (usize, String)) -> Link {
+        let mut link = self.link.clone();
+        match link.acts.get_mut(index) {
+            Some(old) => *old = act,
+            None => link.acts.push(act),
+        }
+        link
+    }
+
+    /// Applies an intervention and moves to its effect: the intervention's own event, or the
+    /// arrival of a message that it released.
+    pub(super) fn intervened(&self, catalog: &Catalog, act: (usize, String)) -> Session {
+        let index = act.0 as u32;
+        let next = self.rerun(catalog, self.with_intervention(act));
+        let planned = &next.trace.acts;
+        let own = planned.iter().find(|act| act.source == Source::Link(index));
+        let Some(event) = own.and_then(|act| act.event) else {
+            return next;
+        };
+        let (record, after) = (next.trace.record(event), next.trace.record(event + 1));
+        let arrives = record.message.is_some()
+            && after.kind == RecordKind::Deliver
+            && (record.message, record.time) == (after.message, after.time);
+        next.with_cursor(event + u32::from(arrives))
+    }
+
+    /// Returns the time that a new intervention would get.
+    pub fn act_time(&self) -> Time {
+        self.trace.record(self.cursor).time
+    }
+
+    /// Returns the link with `act` appended. The text already includes its time.
+    pub(super) fn with_appended_act(&self, act: String) -> Link {
+        let mut link = self.link.clone();
+        link.acts.push(act);
+        link
+    }
+
+    /// Returns a link in which the message with index `message` arrives at `time`, but no sooner
+    /// than 1 µs after it is sent. An existing `delay` intervention for that message is replaced.
+    pub(super) fn with_arrival(&self, message: u32, time: Time) -> Link {
+        let Some(message) = self.trace.letters.get(message as usize) else {
+            return self.link.clone();
+        };
+        let name = target_text::message_name(&self.trace, message);
+        let span = Span(time.since(message.sent).0.max(1)).exact();
+        let prefix = format!("delay.{name}.");
+        let act = format!("{}.{prefix}{span}", message.sent.exact());
+        let mut link = self.link.clone();
+        let earlier = |act: &&mut String| {
+            intervention::split_time(act).is_some_and(|(_, rest)| rest.starts_with(&prefix))
+        };
+        match link.acts.iter_mut().find(earlier) {
+            Some(existing) => *existing = act,
+            None => link.acts.push(act),
+        }
+        link
+    }
+}

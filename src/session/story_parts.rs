@@ -1,0 +1,45 @@
+//! Finds the current part of the story, orders the list of parts, and tells which parts do not
+//! occur in this run.
+
+use super::Session;
+use crate::run::trace::NarratedPart;
+use crate::sim::sorted::sort_by_key;
+
+impl Session {
+    /// Returns the current story part.
+    pub fn beat_now(&self) -> Option<&NarratedPart> {
+        let past = |part: &&NarratedPart| part.at.is_some_and(|at| at <= self.cursor);
+        self.trace.beats.iter().rev().filter(past).nth(self.pending_parts)
+    }
+
+    /// Returns the story parts in an order that does not give away what happens next. Parts that
+    /// have occurred come first, in event order. Those that may still occur follow in the pattern's
+    /// declared order. Parts that are already known not to occur come last.
+    pub fn beats_now(&self) -> Vec<&NarratedPart> {
+        let mut beats: Vec<&NarratedPart> = self.trace.beats.iter().collect();
+        sort_by_key(&mut beats, |part| match part.at {
+            Some(at) if at <= self.cursor => (0, at, part.place),
+            _ if self.missed(part) => (2, 0, part.place),
+            _ => (1, 0, part.place),
+        });
+        beats
+    }
+
+    /// Whether `part` does not occur in this run, and the page may already reveal that. The page
+    /// may reveal it in two cases. Either the cursor is at the end of the run, or the story has
+    /// reached a later part and no question is open.
+    pub fn missed(&self, part: &NarratedPart) -> bool {
+        let is_at_end = self.cursor == self.trace.last();
+        let past = |other: &NarratedPart| {
+            other.place > part.place && other.at.is_some_and(|at| at <= self.cursor)
+        };
+        part.at.is_none()
+            && (is_at_end || !self.has_open_question() && self.trace.beats.iter().any(past))
+    }
+
+    /// Whether `part` is current: the cursor has reached it, but no later part.
+    pub(super) fn is_current_part(&self, part: &NarratedPart) -> bool {
+        let now = self.beat_now().and_then(|now| now.at);
+        part.at.is_some_and(|at| at <= self.cursor && Some(at) >= now)
+    }
+}

@@ -1,0 +1,29 @@
+//! Computes how far the ring view may be enlarged on a large screen.
+
+use super::layout::{Form, ring};
+use super::{TopologyOptions, with_valid_size};
+use crate::run::trace::Trace;
+
+/// Returns the largest zoom factor, up to `max`, at which a stage of this size still has room for
+/// full cards and for the messages between them.
+pub fn max_zoom(trace: &Trace, (width, height): (f64, f64), max: f64) -> f64 {
+    /// Maximum fraction of the stage's area that the cards may cover.
+    const SHARE: f64 = 0.2;
+    const STEP: f64 = 0.1;
+    let at = |zoom: f64| {
+        let (width, height) = (width / zoom, height / zoom);
+        ring(
+            trace,
+            &with_valid_size(&TopologyOptions { width, height, ..TopologyOptions::default() }),
+        )
+    };
+    let usual = at(1.0);
+    let fits = |zoom: &f64| {
+        let ring = at(*zoom);
+        let cards = ring.width * ring.height * ring.centers.len() as f64 * zoom * zoom;
+        (ring.form, ring.has_cells) == (Form::Card, usual.has_cells)
+            && cards <= SHARE * width * height
+    };
+    let steps = ((max - 1.0) / STEP).clamp(0.0, 40.0) as u32;
+    (1..=steps).rev().map(|step| 1.0 + STEP * f64::from(step)).find(fits).unwrap_or(1.0)
+}

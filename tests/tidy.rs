@@ -74,8 +74,9 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("src/sim/sorted/stable_sort.rs", ".sort_by("),
     // Holds hundreds of thousands of states, for which a sorted vector would be too slow.
     ("src/sim/linearizable.rs", "BTreeSet"),
-    // Serialized as a JSON object, only by the command and by Share.
+    // Serialized as JSON objects, only by the command and by Share.
     ("src/export/json.rs", "BTreeMap"),
+    ("src/export/seed_line.rs", "BTreeMap"),
     // Compiled only for tests, which may draw scenes.
     ("src/patterns/testing/scenes.rs", "crate::view"),
 ];

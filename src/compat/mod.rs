@@ -5,7 +5,7 @@
 //! - `methods` has the old names of methods.
 //!
 //! The module that used to have an item re-exports the list. A pattern keeps its old names in its
-//! own `compat.rs`.
+//! own `compat` module.
 
 pub mod intervention;
 pub mod lesson;

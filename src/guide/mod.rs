@@ -23,7 +23,7 @@ pub mod pictures;
 pub mod read;
 pub mod recap;
 pub mod terms;
-mod urls;
+pub(crate) mod urls;
 pub mod write;
 
 pub use citations::document;

@@ -5,7 +5,6 @@ use super::read::{Item, Section};
 use maud::{Markup, html};
 
 pub use super::citations::{cited_sources, sources, strip_citations};
-pub(crate) use super::urls::LAB;
 pub use super::urls::UrlContext;
 
 #[doc(hidden)]

@@ -6,7 +6,7 @@ use crate::guide::closing::{
     interview_questions, misconceptions_and_figures, next_pattern_link, story_url, when_to_use,
 };
 use crate::guide::home::entries;
-use crate::guide::write::{LAB, UrlContext};
+use crate::guide::urls::{LAB, UrlContext};
 use crate::guide::{self, Page, recap};
 use crate::lesson::{About, Catalog};
 use maud::{DOCTYPE, Markup, html};

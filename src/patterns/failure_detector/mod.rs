@@ -170,7 +170,7 @@ impl Lesson for FailureDetector {
     }
 
     fn new(values: &Values) -> FailureDetector {
-        settings::read(values)
+        FailureDetector::set(values)
     }
 
     fn looks_at_seed() -> bool {

@@ -237,8 +237,3 @@ pub(super) fn params() -> Params {
     let all = monitor.iter().chain(members.iter());
     Params::new(all.filter(|param| common.get(param.name).is_none()).cloned().collect())
 }
-
-/// Reads the settings from the values of a link.
-pub(super) fn read(values: &Values) -> FailureDetector {
-    FailureDetector::set(values)
-}

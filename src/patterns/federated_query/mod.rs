@@ -136,7 +136,7 @@ impl Lesson for Federation {
     }
 
     fn params() -> Params {
-        settings::params()
+        Federation::settings()
     }
 
     fn phrases() -> Phrases {

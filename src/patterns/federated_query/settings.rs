@@ -13,7 +13,7 @@ use super::text::{
 };
 use super::{algorithm, setup};
 use crate::lesson::algorithm::off;
-use crate::lesson::{Choice, Group, Latency, Param, Params, Switch, Value, Values, choice};
+use crate::lesson::{Choice, Group, Latency, Param, Switch, Value, Values, choice};
 use crate::patterns::kit::settings::settings;
 use crate::sim::{Lines, Span};
 use std::rc::Rc;
@@ -109,11 +109,6 @@ settings! {
         /// For each feed, the symbol whose price appears on its card.
         shown: Rc<[Option<Name>]> = |_| Rc::new([]);
     }
-}
-
-/// Returns the pattern's parameters.
-pub(super) fn params() -> Params {
-    Federation::settings()
 }
 
 /// Reads the settings from the values of a link. `setup::federation` completes the result.

@@ -56,11 +56,11 @@ impl Lesson for Idempotency {
     }
 
     fn params() -> Params {
-        settings::params()
+        Idempotency::settings()
     }
 
     fn new(values: &Values) -> Idempotency {
-        settings::read(values)
+        Idempotency::set(values)
     }
 
     fn network(&self) -> Network {

@@ -4,7 +4,7 @@
 use super::algorithm;
 use super::algorithm::Line;
 use crate::lesson::algorithm::off;
-use crate::lesson::{Choice, Group, Param, Params, Phrase, Switch, Value, Values, choice, phrase};
+use crate::lesson::{Choice, Group, Param, Phrase, Switch, Value, Values, choice, phrase};
 use crate::patterns::kit::settings::settings;
 use crate::sim::{Lines, Span};
 
@@ -88,14 +88,4 @@ impl Idempotency {
     pub(super) fn short_ttl(&self) -> Option<Span> {
         self.key_ttl.filter(|ttl| self.keys && *ttl < self.retry_window())
     }
-}
-
-/// Returns the pattern's parameters.
-pub(super) fn params() -> Params {
-    Idempotency::settings()
-}
-
-/// Builds the pattern from parameter values.
-pub(super) fn read(values: &Values) -> Idempotency {
-    Idempotency::set(values)
 }

@@ -141,7 +141,7 @@ macro_rules! settings {
 
         impl $name {
             /// Returns the pattern's parameters.
-            fn settings() -> $crate::lesson::Params {
+            pub(super) fn settings() -> $crate::lesson::Params {
                 use $crate::lesson::phrase::phrase_by_id;
                 use $crate::patterns::kit::settings::{Setting, name};
 
@@ -157,7 +157,7 @@ macro_rules! settings {
             }
 
             /// Builds the pattern from parameter values.
-            fn set(values: &$crate::lesson::Values) -> $name {
+            pub(super) fn set(values: &$crate::lesson::Values) -> $name {
                 use $crate::patterns::kit::settings::{Setting, name};
 
                 $name {

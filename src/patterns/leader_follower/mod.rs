@@ -78,11 +78,11 @@ impl Lesson for LeaderFollower {
     }
 
     fn params() -> Params {
-        settings::params()
+        LeaderFollower::settings()
     }
 
     fn new(values: &Values) -> LeaderFollower {
-        settings::read(values)
+        LeaderFollower::set(values)
     }
 
     fn network(&self) -> Network {

@@ -4,7 +4,7 @@
 use super::algorithm;
 use super::algorithm::Line;
 use crate::lesson::algorithm::off;
-use crate::lesson::{Group, Latency, Param, Params, Phrase, Value, Values, choice, phrase};
+use crate::lesson::{Group, Latency, Param, Phrase, Value, Values, choice, phrase};
 use crate::patterns::kit::settings::settings;
 use crate::sim::{Lines, Span};
 
@@ -97,14 +97,4 @@ impl LeaderFollower {
     pub(super) fn resend_interval(&self) -> Span {
         Span(self.timeout.0 / 2)
     }
-}
-
-/// Returns the pattern's parameters.
-pub(super) fn params() -> Params {
-    LeaderFollower::settings()
-}
-
-/// Builds the pattern from parameter values.
-pub(super) fn read(values: &Values) -> LeaderFollower {
-    LeaderFollower::set(values)
 }

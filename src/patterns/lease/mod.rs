@@ -103,7 +103,7 @@ impl Lesson for Lease {
     }
 
     fn params() -> Params {
-        settings::params()
+        Lease::settings()
     }
 
     fn phrases() -> Phrases {
@@ -151,7 +151,7 @@ impl Lesson for Lease {
     }
 
     fn new(values: &Values) -> Lease {
-        settings::from_values(values)
+        Lease::set(values)
     }
 
     fn looks_at_seed() -> bool {

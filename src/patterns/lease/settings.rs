@@ -5,7 +5,7 @@ use super::algorithm::{self, Line};
 use super::text::{COORDINATION, COORDINATOR, MISTAKE, SETTINGS, WORKLOAD};
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Choice, Group, Latency, Param, Params, Switch, Value, Values, choice};
+use crate::lesson::{Choice, Group, Latency, Param, Switch, Value, Values, choice};
 use crate::patterns::kit::settings::settings;
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{Lines, Span};
@@ -63,16 +63,6 @@ settings! {
         off: Lines = Param::off(algorithm::OFF_VALUES).when(leased),
             |it| off::<Line>(&algorithm::RULES, it);
     }
-}
-
-/// Returns the parameters that describe the settings in links and forms.
-pub(super) fn params() -> Params {
-    Lease::settings()
-}
-
-/// Builds the pattern from the values of its parameters.
-pub(super) fn from_values(values: &Values) -> Lease {
-    Lease::set(values)
 }
 
 /// Whether the settings use leases. Most other settings apply only if they do.

@@ -100,7 +100,7 @@ impl Lesson for Quorum {
     }
 
     fn params() -> Params {
-        settings::params()
+        Quorum::settings()
     }
 
     fn phrases() -> Phrases {
@@ -140,7 +140,7 @@ impl Lesson for Quorum {
     }
 
     fn new(values: &Values) -> Quorum {
-        settings::from_values(values)
+        Quorum::set(values)
     }
 
     fn looks_at_seed() -> bool {

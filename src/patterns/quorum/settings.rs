@@ -5,7 +5,7 @@ use super::Latency;
 use super::algorithm::{self, Line};
 use super::text::{CONFLICT, CONTACT, HANDOFF, MISTAKE, SETTINGS, WORKLOAD};
 use crate::lesson::algorithm::off;
-use crate::lesson::{Choice, Group, Param, Params, Switch, Value, Values, choice};
+use crate::lesson::{Choice, Group, Param, Switch, Value, Values, choice};
 use crate::patterns::kit::settings::settings;
 use crate::sim::{Lines, NodeId, Span};
 
@@ -58,16 +58,6 @@ settings! {
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
     }
-}
-
-/// Returns the parameters that describe the settings in links and forms.
-pub(super) fn params() -> Params {
-    Quorum::settings()
-}
-
-/// Builds the pattern from the values of its parameters.
-pub(super) fn from_values(values: &Values) -> Quorum {
-    Quorum::set(values)
 }
 
 fn majority(values: &Values) -> Value {

@@ -2,15 +2,15 @@
 //! defines the rules, which are the lines that the user can switch off. The pseudocode's text is in
 //! `pseudocode.rs`.
 
-use super::checks::{
-    DISRUPTIVE_SERVER, EMPTY_VOTER, FIGURE_8, LEASE_AND_RESTART, TWO_LEADERS, crash, duplicate,
-    leased, small, timers,
-};
 use super::guarantees::{
     ALONE, CAN_COMMIT, COMPLETE, COPIED, DURABLE, ELECTED, HEARD, IN_ORDER, LINEARIZABLE,
     NOT_DEPOSED, ONCE, ONE_VOTE,
 };
 use super::lease::{LATE_ANSWER, RESTARTED, SLOW_LEADER_ALLOWED};
+use super::model_checks::{
+    DISRUPTIVE_SERVER, EMPTY_VOTER, FIGURE_8, LEASE_AND_RESTART, TWO_LEADERS, crash, duplicate,
+    leased, small, timers,
+};
 use super::paper::{FIGURE_4_3, FIGURE_8_D, TWO_CHANGES};
 use super::{Mistake, Raft, Replication, text};
 use crate::lesson::algorithm::{Named, rule_options};

@@ -37,7 +37,7 @@
 //! | Consensus | `election`, `leader`, `follower`, `membership`, `disk`, `recovery` |
 //! | Serving clients | `client`, `service`, `read_index`, `lease`, `stream` |
 //! | Recording a run | `history`, `calls`, `deliveries`, `timings` |
-//! | Judging a run | `guarantees`, `checks`, `measures`, `verdicts` |
+//! | Judging a run | `guarantees`, `model_checks`, `measures`, `verdicts` |
 //! | Prepared runs | `experiments`, `paper`, `lease_runs` |
 //! | Teaching | `about`, `chapters`, `story`, `cards`, `scene`, `text`, `guide` |
 //! | Old links | `fingerprint`, `corrections` |
@@ -48,7 +48,7 @@ pub mod calls;
 mod cards;
 mod cast;
 mod chapters;
-mod checks;
+mod model_checks;
 mod client;
 mod commands;
 mod compat;
@@ -116,7 +116,7 @@ impl Lesson for Raft {
     }
 
     fn params() -> Params {
-        settings::params()
+        Raft::settings()
     }
 
     fn phrases() -> Phrases {
@@ -152,7 +152,7 @@ impl Lesson for Raft {
     }
 
     fn checks() -> &'static [Check] {
-        checks::CHECKS
+        model_checks::CHECKS
     }
 
     fn checker_covers(&self, _guarantee: &str) -> bool {

@@ -5,7 +5,7 @@ use super::algorithm::{self, Line};
 use super::text::{MISTAKE, READS, REPLICATION, SETTINGS, WORKLOAD};
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Choice, Group, Latency, Param, Params, Switch, Value, Values, choice};
+use crate::lesson::{Choice, Group, Latency, Param, Switch, Value, Values, choice};
 use crate::patterns::kit::settings::settings;
 use crate::sim::{Lines, Span};
 
@@ -176,11 +176,6 @@ impl Mistake {
         use Mistake::{EarlyAnswer, ForgetVote, NoCheck, OldTerms, Truncate};
         !matches!(self, ForgetVote | OldTerms | NoCheck | EarlyAnswer | Truncate)
     }
-}
-
-/// Returns the parameters of all settings.
-pub(super) fn params() -> Params {
-    Raft::settings()
 }
 
 /// Builds the pattern from the values of its settings. Without replication there are no voters, so

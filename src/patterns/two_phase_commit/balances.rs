@@ -86,7 +86,7 @@ pub(super) fn money_in_transit(
 pub(super) fn open_sagas(world: &World<TwoPhaseCommit>) -> Vec<(Tx, &Changes)> {
     let slot = world.slot(COORDINATOR);
     let records = || {
-        let lines = slot.node.log().lines();
+        let lines = slot.node.wal().lines();
         let kept = lines.filter(|(.., is_durable)| *is_durable || slot.status != Status::Down);
         kept.map(|(_, line, _)| &line.record)
     };

@@ -240,7 +240,7 @@ fn never_overdrawn(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Ch
 fn logged_first(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     for (tx, tx_history) in world.history().transactions() {
         for (who, _) in tx_history.votes.iter().filter(|(_, vote)| **vote == Vote::Yes) {
-            let mut durable = world.node(*who).log().durable();
+            let mut durable = world.node(*who).wal().durable();
             let prepared =
                 |record: &Record| matches!(record, Record::Prepared { .. }) && record.tx() == tx;
             if !durable.any(prepared) {

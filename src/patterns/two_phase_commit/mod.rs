@@ -42,7 +42,7 @@
 //! | Pseudocode | `algorithm`, `pseudocode` |
 //! | Other protocols | `no_protocol`, `saga`, `replicas` |
 //! | Recording a run | `history`, `balances`, `transit` |
-//! | Judging a run | `guarantees`, `abort_reasons`, `checks`, `symmetry`, `measures`, `verdicts` |
+//! | Judging a run | `guarantees`, `abort_reasons`, `model_checks`, `symmetry`, `measures`, `verdicts` |
 //! | Story | `chapters`, `story`, `refusal` |
 //! | Teaching | `about`, `experiments`, `cards`, `scene`, `text`, `guide` |
 //! | Old links | `fingerprint`, `corrections` |
@@ -53,7 +53,7 @@ pub mod algorithm;
 mod balances;
 mod cards;
 mod chapters;
-mod checks;
+mod model_checks;
 mod commands;
 mod compat;
 pub mod coordinator;
@@ -112,7 +112,7 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn params() -> Params {
-        settings::params()
+        TwoPhaseCommit::settings()
     }
 
     fn phrases() -> Phrases {
@@ -148,7 +148,7 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn checks() -> &'static [Check] {
-        checks::CHECKS
+        model_checks::CHECKS
     }
 
     fn checker_covers(&self, guarantee: &str) -> bool {
@@ -156,7 +156,7 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn new(values: &Values) -> TwoPhaseCommit {
-        settings::read(values)
+        TwoPhaseCommit::set(values)
     }
 
     fn looks_at_seed() -> bool {

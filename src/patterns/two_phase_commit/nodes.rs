@@ -46,8 +46,8 @@ pub enum Node {
 }
 
 impl Node {
-    /// Returns the node's log.
-    pub fn log(&self) -> &Log {
+    /// Returns the node's write-ahead log.
+    pub fn wal(&self) -> &Log {
         match self {
             Node::Desk(coordinator) => &coordinator.log,
             Node::Bank(bank) => &bank.log,

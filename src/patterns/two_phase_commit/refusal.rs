@@ -45,7 +45,7 @@ pub(super) fn reason(now: &Now, who: NodeId, tx: Tx) -> Option<Refusal> {
         _ => {}
     }
     let change = *now.world.history().transaction(tx)?.changes.get(&who)?;
-    shortfall(now.protocol, now.world.node(who).log(), tx, change)
+    shortfall(now.protocol, now.world.node(who).wal(), tx, change)
 }
 
 /// Returns why the account could not cover `change` when the node wrote REFUSED for `tx`.

@@ -5,7 +5,7 @@ use super::algorithm::{self, Line};
 use super::text::{MISTAKE, PROTOCOL, SETTINGS};
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Choice, Group, Latency, Param, Params, Value, Values, choice};
+use crate::lesson::{Choice, Group, Latency, Param, Value, Values, choice};
 use crate::patterns::kit::settings::{Setting, settings};
 use crate::sim::{Lines, Span};
 
@@ -108,14 +108,4 @@ choice! {
         ForgetPrepared = "forget-prepared";
         NoLocks = "no-locks";
     }
-}
-
-/// Returns the parameters of all settings.
-pub(super) fn params() -> Params {
-    TwoPhaseCommit::settings()
-}
-
-/// Builds the pattern from the values of its settings.
-pub(super) fn read(values: &Values) -> TwoPhaseCommit {
-    TwoPhaseCommit::set(values)
 }

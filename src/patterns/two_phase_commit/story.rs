@@ -174,7 +174,7 @@ fn forced(now: &Now) -> Option<(NodeId, Vec<Record>)> {
     if now.step.applied.outcome != Outcome::Done {
         return None;
     }
-    Some((*node, now.world.node(*node).log().made_durable_by(*token)?))
+    Some((*node, now.world.node(*node).wal().made_durable_by(*token)?))
 }
 
 /// Returns the name of `tx` inside a sentence.

@@ -73,7 +73,7 @@ impl Lesson for VectorClocks {
     }
 
     fn params() -> Params {
-        settings::params()
+        VectorClocks::settings()
     }
 
     fn phrases() -> Phrases {
@@ -119,7 +119,7 @@ impl Lesson for VectorClocks {
     }
 
     fn new(values: &Values) -> VectorClocks {
-        settings::read(values)
+        VectorClocks::set(values)
     }
 
     fn looks_at_seed() -> bool {

@@ -5,7 +5,7 @@ use super::algorithm;
 use super::algorithm::Line;
 use super::text::{CAUSAL, DISK, MERGE, MISTAKE, SETTINGS, TOPOLOGY};
 use crate::lesson::algorithm::off;
-use crate::lesson::{Latency, Param, Params, Value, Values, choice};
+use crate::lesson::{Latency, Param, Value, Values, choice};
 use crate::patterns::kit::settings::settings;
 use crate::sim::{Lines, Span};
 
@@ -102,14 +102,4 @@ choice! {
         ReuseSlot = "reuse-slot";
         SharedSlot = "shared-slot";
     }
-}
-
-/// Returns the pattern's parameters.
-pub(super) fn params() -> Params {
-    VectorClocks::settings()
-}
-
-/// Builds the pattern from parameter values.
-pub(super) fn read(values: &Values) -> VectorClocks {
-    VectorClocks::set(values)
 }

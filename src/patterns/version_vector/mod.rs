@@ -84,7 +84,7 @@ impl Lesson for VersionVectors {
     }
 
     fn params() -> Params {
-        settings::params()
+        VersionVectors::settings()
     }
 
     fn phrases() -> Phrases {

@@ -6,7 +6,7 @@ use super::algorithm::Line;
 use super::text::{CONTEXT, MISTAKE, RESOLVE, SCHEME, SETTINGS, WORKLOAD};
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Choice, Group, Latency, Param, Params, Value, Values, choice};
+use crate::lesson::{Choice, Group, Latency, Param, Value, Values, choice};
 use crate::patterns::kit::settings::{Setting, settings};
 use crate::sim::{Lines, Span};
 
@@ -151,11 +151,6 @@ impl Mistake {
             Mistake::CompareBySum => values.choice::<Scheme>("scheme") == Scheme::VersionVector,
         }
     }
-}
-
-/// Returns the pattern's parameters.
-pub(super) fn params() -> Params {
-    VersionVectors::settings()
 }
 
 /// Builds the pattern from parameter values.

@@ -12,7 +12,8 @@ use std::path::Path;
 use super::files::{read_text, write};
 use crate::shell::Result;
 
-/// The style sheet that is not bundled, because page/src/save.rs copies it into saved drawings.
+/// The style sheet that is not bundled, because page/src/save/pictures.rs copies it into saved
+/// drawings.
 const DRAWING: &str = "drawing";
 
 /// A kind of file, with the text around its name in the tag that trunk writes.

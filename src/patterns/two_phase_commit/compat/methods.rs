@@ -53,9 +53,9 @@ mod nodes {
 
     impl Node {
         #[doc(hidden)]
-        #[deprecated(note = "now called `log`")]
+        #[deprecated(note = "now called `wal`")]
         pub fn journal(&self) -> &Log {
-            self.log()
+            self.wal()
         }
 
         #[doc(hidden)]

@@ -114,7 +114,7 @@ impl Log {
 pub(super) fn is_chosen(world: &World<TwoPhaseCommit>, tx: Tx) -> bool {
     let logs = || {
         let coordinators = world.nodes().filter(|(_, node)| node.bank().is_none());
-        coordinators.map(|(_, node)| node.log())
+        coordinators.map(|(_, node)| node.wal())
     };
     let is_commit = |record: &&Record| {
         matches!(record, Record::Accepted { decision: Decision::Commit, .. }) && record.tx() == tx

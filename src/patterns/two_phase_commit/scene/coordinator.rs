@@ -107,7 +107,7 @@ fn status_text(ctx: &SceneContext<'_>, row: Rect) -> Item {
 fn has_presumed_abort(ctx: &SceneContext<'_>) -> bool {
     let mut delivered = ctx.shot.deliveries().map(|(_, sent)| sent);
     let latest = delivered.rfind(|sent| sent.from == COORDINATOR).map(|sent| sent.message);
-    let log = ctx.shot.world.node(COORDINATOR).log();
+    let log = ctx.shot.world.node(COORDINATOR).wal();
     matches!(latest, Some(Message::Abort { tx }) if log.decided(*tx).is_none())
 }
 
@@ -191,7 +191,7 @@ pub(super) fn backup(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let (frame, status) = (ctx.layout.node(id), ctx.shot.status(id));
     let names = [node(id), format!("N{}", id.0)];
     let name = text::first_fitting(&names, MIN_SIZE, frame.width - 40.0);
-    let log = ctx.shot.world.node(id).log();
+    let log = ctx.shot.world.node(id).wal();
     let latest = log.durable().last().map(|record| record.tx());
     let is_leading = match ctx.shot.world.node(id) {
         Node::Backup(backup) => backup.leads.values().any(|proposer| proposer.ballot > 0),

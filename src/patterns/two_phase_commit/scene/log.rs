@@ -23,7 +23,7 @@ fn label_and_color(record: &Record) -> (String, Color) {
 /// Returns a disk icon and as many of the newest records as fit into one row of `slot`.
 pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
     let is_down = ctx.shot.status(node) == Status::Down;
-    let lines = ctx.shot.world.node(node).log().lines();
+    let lines = ctx.shot.world.node(node).wal().lines();
     let has_disk = slot.width >= 118.0;
     let indent = if has_disk { DISK_WIDTH } else { 0.0 };
     let (mut newest, mut used) = (Vec::new(), indent - GAP);
@@ -66,7 +66,7 @@ pub(super) fn tail_or_empty(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) ->
     const EMPTY: &str = "nothing on disk";
     let items = tail(ctx, node, slot);
     let has_room = text::width(EMPTY, 14.0) + DISK_WIDTH <= slot.width;
-    let is_empty = ctx.shot.world.node(node).log().durable().next().is_none();
+    let is_empty = ctx.shot.world.node(node).wal().durable().next().is_none();
     if !(items.is_empty() && is_empty && has_room) {
         return items;
     }

@@ -155,7 +155,7 @@ pub(super) fn restart(now: &Now) -> Option<String> {
             Some(text::RESTARTS_UNREAD.to_string())
         }
         Note::Recovered { .. } => {
-            let log = now.world.node(who).log();
+            let log = now.world.node(who).wal();
             let names = text::Names::Words(now.protocol, now.world.history());
             let records: Vec<String> = log.durable().map(|record| names.record(record)).collect();
             Some(text::restart(who, &records))

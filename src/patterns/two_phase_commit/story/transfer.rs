@@ -254,7 +254,7 @@ pub(super) fn decision_applied(now: &Now) -> Option<String> {
             // disabled.
             let has_locking =
                 [Line::Lock, Line::LockAgain].into_iter().all(|it| now.protocol.is_enabled(it));
-            let unlocks = has_locking && now.world.node(who).log().prepared(*tx).is_some();
+            let unlocks = has_locking && now.world.node(who).wal().prepared(*tx).is_some();
             let still_locked = match decision {
                 Decision::Commit => locked_until_applied(now, *tx),
                 Decision::Abort => Vec::new(),

@@ -1,5 +1,5 @@
-//! Chooses the page for an address that names no pattern, such as the glossary or the home page,
-//! and puts the site header above it.
+//! Chooses the page to show when the address names no pattern. Examples are the glossary and the
+//! home page. This module also puts the site header above the chosen page.
 
 use crate::browser::set_title;
 use crate::context::AppContext;

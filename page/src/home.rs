@@ -1,8 +1,8 @@
-//! Shows the home page. Its header is in `guide_pages.rs`.
+//! Shows the home page. The site header above the page is in `guide_pages.rs`.
 //!
-//! The home page contains pictures of real runs. A release build serves it as static HTML before
-//! the engine loads. This module saves the pictures from that HTML, and reuses them when the reader
-//! returns to the home page. Missing pictures are drawn one at a time.
+//! The home page contains pictures of real runs. A release build serves the page as static HTML
+//! before the engine loads. This module saves the pictures from that HTML, and reuses them when the
+//! reader returns to the home page. Missing pictures are drawn one at a time.
 
 use crate::browser::window;
 use crate::context::AppContext;

@@ -1,5 +1,5 @@
-//! Draws the button that switches the color theme. The switching and remembering are done by
-//! `static/boot.js`, so that the button works before the engine loads.
+//! Draws the button that switches the color theme. `static/boot.js` switches the theme and
+//! remembers the choice, so that the button works before the engine loads.
 
 use crate::browser::window;
 use crate::widgets::icon::icon;

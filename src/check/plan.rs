@@ -1,4 +1,5 @@
-//! Parses the settings and commands that a check declares, and describes the commands.
+//! Parses the settings and commands that a pattern declares for a model check. Also describes those
+//! commands as text.
 
 use super::Check;
 use crate::lesson::text::describe_intervention;

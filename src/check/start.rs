@@ -1,4 +1,5 @@
-//! Starts a check: turns its bounds into an untimed or a timed checker, and advances the search.
+//! Starts a model check and advances its search. The check's bounds determine whether it uses the
+//! timed or the untimed checker.
 
 use super::plan::{Plan, plan};
 use super::{Bounds, Check, CheckResult, Checked, Checking, STATES_MAX, Timers};

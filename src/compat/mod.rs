@@ -4,8 +4,8 @@
 //! - `renamed` lists the old names of types, functions and constants.
 //! - `methods` has the old names of methods.
 //!
-//! The module that used to have an item re-exports the list. A pattern keeps its old names in its
-//! own `compat` module.
+//! Each module that has lost or renamed an item re-exports its old names from here, so the old
+//! paths still work. A pattern keeps its old names in its own `compat` module.
 
 pub mod intervention;
 pub mod lesson;

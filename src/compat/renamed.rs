@@ -1,5 +1,7 @@
-//! The released names of renamed items. Each module here is re-exported by the module that it is
-//! named after, so `run_clocks` keeps the old names of `run::clocks`.
+//! Keeps the released names of items that have been renamed.
+//!
+//! Each module here holds the old names for one module of the crate. For example, `run_clocks`
+//! holds the old names for `run::clocks`, and `run::clocks` re-exports them.
 
 pub mod check {
     pub use crate::check::{

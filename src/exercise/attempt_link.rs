@@ -1,5 +1,5 @@
-//! Builds the link of a learner's attempt: the full form that is run, and the short form that is
-//! handed in.
+//! Builds the link for a learner's attempt at an exercise. The link has two forms. The full form is
+//! used to run the attempt, and the short form is handed in.
 
 use super::Exercise;
 use crate::link::Link;

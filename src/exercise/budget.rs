@@ -9,8 +9,8 @@
 //! set.r:5          a change to the setting R, whose original value is 5
 //! ```
 //!
-//! For a message fault, the listed nodes are the allowed senders. For a split, they are the nodes
-//! that may be cut off.
+//! An entry can list nodes, such as `A,B` above. For a message fault, these nodes are the allowed
+//! senders. For a network split, they are the nodes that may be cut off.
 //!
 //! Repairing a fault that the learner caused is free. For example, a budget that allows a crash
 //! also allows restarting that node.

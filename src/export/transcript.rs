@@ -1,5 +1,5 @@
-//! Exports a run as a plain-text transcript, which is the command's default output and the format
-//! of the golden files.
+//! Exports a run as a plain-text transcript. The transcript is the default output of the
+//! command-line tool, and the format of the golden files that tests compare against.
 
 use super::json::{end_word, standing_word};
 use crate::lesson::metric::Costs;

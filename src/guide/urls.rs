@@ -1,4 +1,5 @@
-//! Builds the URLs of runs and pages, which differ between the lab and the static pages.
+//! Builds the URLs of runs and pages. A URL has one form inside the lab, and another in a static
+//! HTML page.
 
 /// The URL of the lab, relative to a static page. It names `index.html` explicitly, because some
 /// web hosts do not serve that file for the URL of its folder.

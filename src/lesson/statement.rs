@@ -1,11 +1,11 @@
 //! Defines statements: the sentences with which a pattern says what happened in a run.
 //!
-//! For example, if a guarantee is broken, the learner reads a statement of what went wrong instead
-//! of the guarantee's title. Likewise, a metric's value is shown in a statement instead of beside
-//! its label.
+//! For example, if a guarantee is broken, the learner does not see the guarantee's title, but a
+//! statement that says what went wrong. Likewise, a metric's value is shown in a statement instead
+//! of beside its label.
 //!
-//! A statement starts in lowercase and has no period, as the reason for a violation does. It must
-//! be true for every run in which it is shown, whatever the settings.
+//! Like the reason for a violation, a statement starts in lowercase and has no period. A statement
+//! must be true for every run in which it is shown, whatever the settings.
 
 pub use super::erased::violation_by_title;
 use super::metric::format_number;

@@ -2,8 +2,10 @@
 //! parts (steps of the narration). Only patterns that draw their own scene use them.
 //!
 //! A chapter is one fixed link, so its run is always the same. Each part can therefore be tied to
-//! an event number. Runs that are not chapters are narrated by
-//! [`Lesson::beats`](super::Lesson::beats) instead, whose parts wait for trigger conditions.
+//! an event number.
+//!
+//! All other runs are narrated by [`Lesson::beats`](super::Lesson::beats). There, a part appears
+//! when its trigger condition is met, not at a fixed event.
 
 use super::direction::Direction;
 use crate::draw::Color;

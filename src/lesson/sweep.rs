@@ -2,9 +2,12 @@
 //! metrics against those values.
 //!
 //! A plot has the parameter's values on the x-axis and a metric on the y-axis. It shows one or more
-//! series, each of which adds its own settings to the sweep's base link. Each point of a series is
-//! the mean of the metric over many seeds, with its 95% confidence interval. If the pattern has a
-//! theoretical value for that link, the plot shows it too.
+//! series. The sweep has a base link with the shared settings, and each series adds its own
+//! settings to that link.
+//!
+//! Each point of a series is the mean of the metric over many seeds, with its 95% confidence
+//! interval. If the pattern has a theoretical value for a point's settings, the plot shows that
+//! value too.
 //!
 //! A pattern declares only the parameter to vary and the metrics to plot. The code for the runs,
 //! the statistics, the chart and the table is shared by all patterns.

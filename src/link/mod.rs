@@ -17,8 +17,8 @@
 //! run can also be annotated, with the event number and a text: `note=17.Why+does+D+wait%3F`.
 //!
 //! Mail, chat and wiki software often damages links, and `pasted.rs` repairs them during parsing.
-//! Misspelled settings and interventions are interpreted later, once the pattern's declarations are
-//! known.
+//! Parsing does not correct misspelled settings or interventions. Those are interpreted later, once
+//! the pattern's declarations are known.
 
 pub(crate) mod actor;
 pub mod choice;

@@ -1,5 +1,5 @@
 //! Extracts mentions from a log's events. A mention is what one event says about a message: whether
-//! it is sent or received, which host is at the other end, and what kind of message it is.
+//! the message is sent or received, which host is at the other end, and what kind of message it is.
 //! `message_pairs.rs` pairs the mentions into the diagram's arrows.
 
 use super::columns::{RECEIVERS, SENDERS, leaf};

@@ -1,6 +1,6 @@
-//! Implements the session's methods for solving an exercise. They evaluate the current attempt,
-//! choose the initial values of forms, and build the links to hand in, restart and leave the
-//! exercise.
+//! Implements the session's methods for solving an exercise. The methods evaluate the current
+//! attempt and choose the initial values of forms. They also build the links with which the learner
+//! hands in, restarts or leaves the exercise.
 
 use super::{NodeId, Session};
 use crate::exercise::altered::goal_without_record;

@@ -1,5 +1,5 @@
-//! Applies an exercise's budget to the session: which interventions the page offers, and which
-//! changes it refuses.
+//! Applies an exercise's budget, which limits the interventions that the learner may make. Decides
+//! which interventions the page offers, and which changes the page refuses.
 
 use super::Session;
 use crate::exercise::Vocabulary;

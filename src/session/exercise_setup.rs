@@ -1,5 +1,6 @@
-//! Finds the event at which a run opens. An exercise opens at the end of its setup, which consists
-//! of its given interventions and their effects.
+//! Finds the event that is shown first when a run is opened. For an exercise, this is the last
+//! event of the setup. The setup consists of the interventions (commands and faults) that come with
+//! the exercise, and their effects.
 
 use super::Session;
 use super::target_text::message_name;

@@ -1,5 +1,5 @@
-//! Adds, edits and removes the user's interventions in a session's link, and skips lines of the
-//! script.
+//! Adds, edits and removes the user's interventions in a session's link. Also marks lines of the
+//! story's script as skipped. The script lists the interventions that happen by default.
 
 use super::{Session, target_text};
 use crate::lesson::Catalog;

@@ -1,5 +1,6 @@
-//! Moves the cursor (the current event): seeking, playing and pausing at the available speeds, and
-//! going to the closing page. `pace.rs` computes how long playback stays on each event.
+//! Moves the cursor, which marks the current event. This covers seeking, pausing, playing at the
+//! available speeds, and going to the story's closing page. `pace.rs` computes how long playback
+//! stays on each event.
 
 use super::{END, Guess, Session};
 

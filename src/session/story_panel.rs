@@ -1,5 +1,5 @@
-//! Assembles the content of the story panel at the current event: the parts, the question, and the
-//! graded answers with their explanations.
+//! Assembles the content of the story panel at the current event: the story's parts, the question
+//! for the learner, and the learner's graded answers with their explanations.
 
 use super::predictions::Question;
 use super::{Guess, Session};

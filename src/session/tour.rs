@@ -1,5 +1,5 @@
-//! Presents the story as a guided tour. It decides where playback stops, and how much of the run is
-//! revealed. `story_panel.rs` decides which text each stop shows.
+//! Presents the story as a guided tour. This module decides where playback stops, and how much of
+//! the run is revealed. `story_panel.rs` decides which text is shown at each stop.
 //!
 //! A story is a sequence of parts, each a text that is tied to an event of the run. Playback stops
 //! at each part. A part may ask the reader to predict what happens next. Once the reader has

@@ -1,5 +1,5 @@
-//! Reads a session's view settings from its link (`at=`, `select=`, `with=`, …), and complains
-//! about invalid ones. These settings change what is shown, but not the run.
+//! Reads a session's view settings from its link (`at=`, `select=`, `with=`, …), and reports
+//! invalid ones. These settings change what is shown, but not the run.
 //!
 //! This file also switches the logical clocks and sets the cut, which divides the events into past
 //! and future. `selection.rs` changes the selection, and `playback.rs` moves the cursor.

@@ -1,7 +1,8 @@
 //! Worksheets: titled sequences of chapters, runs, exercises and questions.
 //!
-//! A lecturer keeps a worksheet as a file, which includes the answer keys. Students get it as a
-//! link, which does not. Each student hands in all answers as another link, a `Submission`.
+//! A lecturer keeps a worksheet as a file, which includes the answer keys. Students get the
+//! worksheet as a link, without the keys. Each student hands in all answers as another link, a
+//! `Submission`.
 //!
 //! 1. `Worksheet::from_file` reads the lecturer's file, and `to_link` makes the students' link.
 //! 2. A student opens that link and answers in the page, which makes the hand-in link.

@@ -1,4 +1,5 @@
-//! `cargo xtask build`: builds the release page with trunk, which then calls `seal`.
+//! `cargo xtask build`: builds the release page with the bundler trunk. At the end, trunk calls
+//! `cargo xtask seal`, which makes the page self-contained and usable offline.
 
 use std::process::{Child, Command, Stdio};
 

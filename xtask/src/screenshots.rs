@@ -1,7 +1,7 @@
-//! `cargo xtask screenshots`: builds the page and takes screenshots of it, with a program of the
-//! end-to-end harness.
+//! `cargo xtask screenshots`: builds the page and takes screenshots of it. The screenshots are
+//! taken by a program in the end-to-end test harness (the `e2e` package).
 //!
-//! `cargo xtask bench` runs its program of that harness in the same way.
+//! `cargo xtask bench` runs another program from that package in the same way.
 
 use std::path::{Path, PathBuf};
 

@@ -1,5 +1,8 @@
-//! Separates the rules that the user has switched off from optional rules, which are off by default
-//! and hidden.
+//! Distinguishes two kinds of rules that can be off. (A rule is a pseudocode line that can be
+//! switched off.)
+//!
+//! A *disabled* rule is one that the user has switched off. An *optional* rule is off by default,
+//! and stays hidden until the user switches it on.
 
 use patternscope::lesson::algorithm::Line;
 use patternscope::session::Session;

@@ -1,5 +1,5 @@
-//! Applies an action, and decides whether it gets its own entry in the browser's history, which
-//! undo and redo move through.
+//! Applies an action, and decides whether the action gets its own entry in the browser's history.
+//! Undo and redo move through that history.
 
 use super::App;
 use crate::browser::hash;

@@ -1,5 +1,6 @@
-//! Handles the diagram's keys, which zoom and switch the axis. `shortcuts.rs` has the keys for the
-//! cut and the clocks.
+//! Handles the keyboard shortcuts that zoom the diagram and switch its axis between time and
+//! events. The shortcuts for the cut (a line across all nodes' timelines) and for the clocks are in
+//! `shortcuts.rs`.
 
 use super::Render;
 use super::viewport::Viewport;

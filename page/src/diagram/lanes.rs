@@ -1,5 +1,5 @@
-//! Chooses which nodes get a lane in the diagram, and lays the lanes out with the chart and the
-//! toolbar.
+//! Chooses which nodes get a lane (a horizontal line) in the diagram. Also arranges the lanes, the
+//! chart and the toolbar on the page.
 
 use super::Render;
 use super::chart::RunChart;

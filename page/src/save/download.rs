@@ -1,4 +1,4 @@
-//! Hands a file to the browser as a download, and words the status message.
+//! Hands a file to the browser as a download, and returns a status message for the user.
 
 use crate::browser::window;
 use gloo_timers::callback::Timeout;

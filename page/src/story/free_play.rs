@@ -1,4 +1,5 @@
-//! Shows the story column in free play: ideas to try, and buttons that return to the story.
+//! Shows the story column during free play, when the learner explores without following the story.
+//! The column offers ideas to try, and buttons that return to the story.
 
 use super::question;
 use crate::panel::Panel;

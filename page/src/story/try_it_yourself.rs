@@ -1,5 +1,5 @@
-//! Shows the "Try it yourself" section at the end of a run that has no chapter open. The last page
-//! of a story with chapters is in `closing.rs`.
+//! Shows the "Try it yourself" section at the end of a run. The section appears when no chapter of
+//! the story is open. A story with chapters ends with its own page, which is in `closing.rs`.
 
 use super::{about, experiments};
 use crate::panel::{Memo, Panel};

@@ -1,5 +1,5 @@
-//! Writes the grades as CSV, with one row per student. If a single exercise is graded, there is
-//! also a table with one row per submission (hand-in).
+//! Writes the grades as CSV, with one row per student. When only one exercise is being graded, this
+//! file also provides a table with one row per submission (hand-in).
 
 use super::{Gradebook, Grader, Status, Student, points_text};
 use crate::exercise::hand_in::{HEAD, Row};

@@ -1,8 +1,8 @@
 //! Grades one entry (row) of the lecturer's list of what students handed in.
 //!
 //! An entry can contain two kinds of link. One kind solves a single exercise, and the other holds
-//! the answers to a whole worksheet. This file matches each link to its item, and `points.rs`
-//! awards the points.
+//! the answers to a whole worksheet. This file matches each answer to the exercise or question that
+//! it belongs to. `points.rs` awards the points.
 
 use super::id_owners::Ownership;
 use super::{Grade, Grader, Ids, Status};

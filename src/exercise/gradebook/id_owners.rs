@@ -1,11 +1,12 @@
 //! Checks whether the student ID in a worksheet submission (hand-in) belongs to the student who
 //! handed it in.
 //!
-//! The lecturer has a list of hand-ins, with a row for each one. A student may enter a student
-//! number even though that list identifies students by email address. Any cell in a student's row
-//! therefore counts as evidence that an ID is theirs. But students can also type a classmate's ID
-//! into a form. So an ID belongs to a student only if their evidence for it is stronger than
-//! everyone else's (see [`Strength`]).
+//! The lecturer has a list of hand-ins, with a row for each one. The list may identify a student by
+//! email address, while the student's hand-in gives a student number. Any cell in the student's row
+//! therefore counts as evidence that an ID belongs to that student.
+//!
+//! But a student can also type a classmate's ID into a form. So an ID belongs to a student only if
+//! that student has stronger evidence than everyone else (see [`Strength`]).
 
 use super::entry::claimed_student_id;
 use crate::exercise::assignment::normalize_id;

@@ -1,5 +1,5 @@
-//! Awards the points for one student's answer to one item, with a sentence that explains them. The
-//! lecturer can overrule the points.
+//! Awards the points for one student's answer to one exercise or question, and writes a sentence
+//! that explains the score. The lecturer can override the score.
 
 use super::entry::Task;
 use crate::exercise::hand_in::{HandIn, Judgment};

@@ -1,10 +1,12 @@
 //! Decides which student an entry belongs to. An entry is one row in the lecturer's list of
 //! submitted links (hand-ins).
 //!
-//! The list is authoritative. A link can contain a student ID too, but that is only a claim,
-//! because a student can enter any ID. Claims have two uses. Comparing them with the cells reveals
-//! which column of the list holds the IDs (`id_column.rs`). And if a row does not name its student,
-//! the claim is used instead.
+//! The list is authoritative. A link can contain a student ID too, but that ID is only a claim,
+//! because a student can enter any ID.
+//!
+//! The claimed IDs have two uses. First, `id_column.rs` compares them with the list's cells to find
+//! the column that holds the IDs. Second, if a row does not name its student, the ID in the row's
+//! link is used instead.
 
 use super::list::{Column, HandIn, List};
 use crate::exercise::assignment::normalize_id;

@@ -1,17 +1,17 @@
-//! Uses the model checker to prove that an exercise has no solution with a given number of
-//! interventions or fewer. This works for exercises that ask the student to break a guarantee, and
-//! that allow only commands and message faults.
+//! Uses the model checker to prove that an exercise cannot be solved with n or fewer interventions.
+//! The exercise must ask the student to break a guarantee. It must also allow only commands and
+//! message faults.
 //!
 //! The proof runs one model check for each possible sequence of commands. A sequence interleaves
 //! the exercise's own commands with commands that the student could add, with any arguments.
 //!
 //! In each check, a message may be lost, duplicated or delayed without limit, and a timer may fire
-//! at any moment. So if the guarantee holds in every check, no student can break it with that many
+//! at any moment. So if the guarantee holds in every check, no student can break it with n or fewer
 //! interventions.
 //!
-//! There is no proof for an exercise that allows other faults, because the checker would miss some
-//! of its runs. For example, a student can crash a node in the middle of a step, and a crash or a
-//! pause loses or reorders commands. A guarantee may also depend on which connections are cut.
+//! If an exercise allows other faults, there is no proof, because the checker would miss some
+//! possible runs. For example, a student can crash a node in the middle of a step. A crash or a
+//! pause also loses or reorders commands. And a guarantee may depend on which connections are cut.
 
 use crate::check::{Bounds, Check, DeliveryMode, Expected, Timers};
 use crate::exercise::{Allowed, Exercise, Goal};

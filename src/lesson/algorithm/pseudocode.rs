@@ -4,9 +4,9 @@
 //! As the protocol runs, it reports the id of each line that it reaches, and the page highlights
 //! that line. Some lines are rules, which the learner can switch off.
 //!
-//! In the text, a `##` heading names a role and says who plays it. A trailing `#` tag ties a line
-//! to an id. The tag `# id` marks the main line for that id, which the table below calls "the
-//! line". A tag with a sign, such as `# +id`, attaches another line to the main one. For example:
+//! In the listing's source text, a `##` heading names a role and says who plays it. A trailing `#`
+//! tag ties a line to an id. The tag `# id` marks the main line for that id. A tag with a sign,
+//! such as `# +id`, attaches another line to the main line. For example:
 //!
 //! ```text
 //! ## Participant: each node with an account
@@ -21,11 +21,11 @@
 //!
 //! | Tag | Highlighted | Switched off |
 //! |---|---|---|
-//! | `# id` | when the engine runs the line | if it is a rule |
-//! | `# +id` | with the line | with the line |
-//! | `# ~id` | never, because it runs only sometimes | with the line |
-//! | `# ^id` | in place of the line, when the step also runs [`SECOND_OCCURRENCE`] | never |
-//! | `# -id` | never | listed only while the line is off, as the code that runs instead |
+//! | `# id` | when the engine runs this line | if it is a rule |
+//! | `# +id` | with the main line | with the main line |
+//! | `# ~id` | never, because it runs only sometimes | with the main line |
+//! | `# ^id` | instead of the main line, if the step reports [`SECOND_OCCURRENCE`] | never |
+//! | `# -id` | never | listed only while the main line is off, as the code that runs instead |
 //!
 //! Ids may appear in any order, and a listing may omit the ids that the current settings do not
 //! use. Lines are numbered from top to bottom, and blank lines are ignored.

@@ -1,5 +1,5 @@
-//! Finds the arrows that vector clocks imply, and leaves out the redundant ones. Also reports
-//! clocks that decrease or contradict a sender's clock.
+//! Finds the arrows between a log's events that their vector clocks imply, and leaves out redundant
+//! arrows. Also reports any clock that decreases, or that contradicts a sender's clock.
 
 use super::EdgeFinder;
 use crate::lesson::pluralize;

@@ -1,4 +1,5 @@
-//! Reports events that are missing or duplicated, according to a host's own counts in its clocks.
+//! Reports events that are missing or duplicated in a log. Each host numbers its events in its own
+//! entry of the vector clock, so these events show up as skipped or repeated numbers.
 
 use super::EdgeFinder;
 use crate::logs::entry::excerpt;

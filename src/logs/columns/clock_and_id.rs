@@ -1,4 +1,5 @@
-//! Checks that a column really holds vector clocks or message IDs before it is used for arrows.
+//! Checks that a column of a log really holds vector clocks or message IDs. The check runs before
+//! the diagram's arrows are derived from that column.
 
 use super::infer::Sample;
 use super::{Columns, Meaning};

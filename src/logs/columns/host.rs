@@ -1,8 +1,8 @@
 //! Chooses the host column of a log that has been parsed into a table. If no column is suitable,
 //! the file's name serves as the host. Each host becomes a lane in the diagram.
 //!
-//! The names that suggest a host are in `names.rs`. The guess for a table with no such name is in
-//! `unnamed.rs`.
+//! `names.rs` lists the column names that suggest a host. If no column has such a name,
+//! `unnamed.rs` guesses the host column from the table's contents.
 
 use super::infer::Sample;
 use super::names::{SENDERS, leaf, rank};

@@ -1,5 +1,7 @@
-//! Runs the steps that infer the meanings of a table's columns, on a sample of its rows. Also
-//! decides which source of arrows wins if a log has several.
+//! Infers the meaning of each column in a log's table, from a sample of the rows.
+//!
+//! The diagram's arrows can be derived from several kinds of column, such as clocks or request IDs.
+//! If a log has more than one kind, this file decides which to use.
 
 use super::names::{AMBIGUOUS_NAMES, SENDERS, meanings};
 use super::{Columns, Meaning};

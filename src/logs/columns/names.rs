@@ -1,4 +1,5 @@
-//! Recognizes what a column means from its name, with the lists of known names.
+//! Recognizes what a column of a log means by looking up its name. This file also holds the lists
+//! of known names.
 
 use super::Meaning;
 use crate::logs::words::{is_in, prefix};

@@ -1,4 +1,5 @@
-//! Guesses the event and host columns from their contents if no column has a known name for them.
+//! Guesses which column of a log holds the event's text and which holds the host. If the column
+//! names do not tell, the guess is based on the columns' contents.
 
 use super::infer::Sample;
 use super::names::leaf;

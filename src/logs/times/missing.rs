@@ -1,5 +1,5 @@
-//! Handles events whose time is missing or unreadable: estimates it, or ignores all of the log's
-//! times if too few can be read.
+//! Handles log events whose time is missing or unreadable. Normally, the time of such an event is
+//! estimated. If the log has too few readable times, all of its times are ignored.
 
 use super::read;
 use crate::logs::entry::{Entry, excerpt, is_blank};

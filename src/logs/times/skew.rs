@@ -1,5 +1,6 @@
-//! Reports times that contradict the order of events: a host's time that goes backward, and clock
-//! skew between hosts. Also sorts each host's events by time.
+//! Reports timestamps that contradict the order of events. There are two cases: a host's time goes
+//! backward, or clock skew makes a message seem to arrive before it was sent. This file also sorts
+//! each host's events by time.
 
 use crate::logs::edge::Edge;
 use crate::logs::entry::{Entry, excerpt};

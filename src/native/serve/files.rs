@@ -1,8 +1,9 @@
 //! Answers requests with the files of a folder, adding compression and cache validation.
 //!
-//! A slow client must never keep a file open, so files are read into memory whole, one at a time.
-//! Every request reads its file again, so the files of a new build are served at once. The cache
-//! only avoids compressing and storing the same content twice.
+//! A slow client must never keep a file open. So each file is read completely into memory, and only
+//! one file is read at a time. Every request reads its file again, so the files of a new build are
+//! served at once. The server keeps a cache only to avoid compressing and storing the same content
+//! twice.
 //!
 //! Brotli compression is too slow to run on demand, so a file is sent with Brotli only if the build
 //! has left a `.br` copy of it.

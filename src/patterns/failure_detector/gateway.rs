@@ -1,5 +1,5 @@
-//! The gateway, which routes each service's client traffic, and the standby, to which it moves that
-//! traffic in a failover.
+//! Implements the gateway and the standby. The gateway routes each service's client traffic. In a
+//! failover, the gateway moves that traffic to the standby, which is a spare machine.
 
 use super::FailureDetector;
 use super::algorithm::Line;

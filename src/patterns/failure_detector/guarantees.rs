@@ -1,5 +1,5 @@
-//! The guarantees of the heartbeat monitor, and the model checks for them. They also cover the
-//! monitor's dispatcher, which orders failovers and restarts.
+//! Defines the guarantees of the heartbeat monitor and of its dispatcher, which orders failovers
+//! and restarts. Also defines the model checks for these guarantees.
 //!
 //! The model checker tries every interleaving of messages, timers and crashes. It does not model
 //! time, so a timer may fire after any silence. Guarantees that depend on durations, such as when

@@ -1,7 +1,8 @@
 //! The ground truth of a run, from which guarantees and metrics are evaluated.
 //!
-//! A monitor cannot know whether a suspicion is right. The history can, because it sees all nodes:
-//! it records process states, machine faults, routes and the monitor's decisions.
+//! A monitor cannot know whether it is right to suspect a service. The history defined here can
+//! tell, because it sees all nodes. It records process states, machine faults, routes and the
+//! monitor's decisions.
 
 use super::gaps::Gaps;
 use super::message::{FIRST, GATEWAY, GapHandling, Level, MONITOR, Note, STANDBY, Site};

@@ -13,8 +13,9 @@
 //! - REPLACE goes to the orchestrator, which sends START to the service. The service's new process
 //!   then sends heartbeats to the monitor again.
 //!
-//! A monitor cannot see a crash, only silence. The accrual detector computes how unlikely the
-//! silence is for a live service, and each action has its own threshold (Hayashibara et al. 2004).
+//! A monitor cannot see a crash, only silence. So φ measures how unlikely the silence is for a live
+//! service, and each of the monitor's actions has its own φ threshold (Hayashibara et al. 2004).
+//!
 //! With `detector=swim` there is no monitor: members probe each other ([`swim`]).
 //!
 //! These parts can also be used as a library:

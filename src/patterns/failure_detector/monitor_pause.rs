@@ -1,5 +1,6 @@
-//! Corrects the monitor's measurements after the monitor itself was paused or its clock was set, so
-//! that it does not blame the services for the silence.
+//! Corrects the monitor's measurements after the monitor itself was paused or its clock was
+//! changed. Without this correction, the monitor could conclude that the services had stopped
+//! sending heartbeats.
 
 use super::FailureDetector;
 use super::algorithm::Line;

@@ -1,5 +1,5 @@
-//! The orchestrator, which starts a new process for a service when the dispatcher orders a
-//! replacement.
+//! The orchestrator, which starts a new process for a service when the monitor orders a
+//! replacement. The order comes from the part of the monitor called the dispatcher.
 
 use super::FailureDetector;
 use super::algorithm::Line;

@@ -1,5 +1,5 @@
-//! Keeps the central copy of all sources' tables, which the engine queries with `centralised=on`.
-//! The engine refreshes the copy at a fixed interval.
+//! Keeps a central copy of all sources' tables, and refreshes it at a fixed interval. If the
+//! setting `centralised` is on, the query engine reads this copy instead of the sources.
 
 use super::Federation;
 use super::algorithm::Line;

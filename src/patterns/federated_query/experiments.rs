@@ -1,5 +1,6 @@
-//! Defines the experiments, the parameter sweeps and the default study. An experiment is a prepared
-//! run that demonstrates one behavior. The titles and hints are in `text/experiments.rs`.
+//! Defines the experiments, the parameter sweeps and the study. An experiment is a prepared run
+//! that demonstrates one behavior. The study holds the defaults for **Compare settings** and **Many
+//! runs**. The titles and hints are in `text/experiments.rs`.
 
 use super::text::{self, EXPERIMENTS};
 use crate::lesson::phrase::phrase_by_id;

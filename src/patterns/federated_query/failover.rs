@@ -1,5 +1,6 @@
-//! Chooses the replica for a sub-query, and fails over to the next one. The query engine fails over
-//! if a replica times out, or rejects the sub-query because its data is too old.
+//! Chooses the replica for a sub-query, and fails over to the next replica. The query engine fails
+//! over in two cases: a replica times out, or a replica rejects the sub-query because the replica's
+//! data is too old.
 //!
 //! If a replica is merely slow, the engine can hedge instead (see `hedging.rs`).
 

@@ -1,14 +1,15 @@
 //! Federated queries: a query engine answers questions about clients' stock portfolios from data
 //! that stays in several autonomous systems, the sources.
 //!
-//! The manager sends a query (ASK) to the engine. The engine sends sub-queries (QUERY) to the
-//! sources, combines their ROWS, and returns the result (ANSWER). There are three kinds of source:
+//! A portfolio manager sends a query (ASK) to the engine. The engine sends sub-queries (QUERY) to
+//! the sources, which reply with rows (ROWS). The engine combines the rows and returns the result
+//! (ANSWER). There are three kinds of source:
 //!
 //! - The portfolio databases hold the clients' positions.
 //! - Feed A and Feed B hold prices.
 //! - Analytics holds risk profiles.
 //!
-//! Each source has a primary and replicas, and one of these nodes is queried.
+//! Each source consists of a primary node and its replicas. A sub-query goes to one of these nodes.
 //!
 //! The engine is a mediator in the sense of Wiederhold (1992). Its catalog says which source holds
 //! which rows. It uses the catalog to split a query into sub-queries, sends each to one replica of
@@ -19,8 +20,9 @@
 //! answered, which version it read, and when that version was current. Every result is checked
 //! against a single database that holds the same versions.
 //!
-//! The result equals that of a single database, no matter how the data is distributed. This example
-//! plans a query across six sources, executes it, and compares the two:
+//! The result of a federated query equals the result from a single database, no matter how the data
+//! is distributed. This example plans a query across six sources, executes it, and compares the two
+//! results:
 //!
 //! ```
 //! use patternscope::patterns::federated_query::data::{Data, Setup};
@@ -42,8 +44,9 @@
 //! assert_eq!(result, evaluate(&query, &data.centralised()).unwrap());
 //! ```
 //!
-//! The database is self-contained and independent of simulated time. `split` turns its plans into
-//! sub-queries that can be sent as messages.
+//! The table below lists the pattern's files. The database code is self-contained and independent
+//! of simulated time. The `split` module turns query plans into sub-queries that can be sent as
+//! messages.
 //!
 //! | Part | Files |
 //! |---|---|

@@ -1,5 +1,5 @@
-//! Determines which sources and prices matter for the selected query, including the symbol that
-//! each feed displays.
+//! Determines which data sources and prices matter for the selected query. Also chooses the stock
+//! symbol that each market feed displays.
 
 use super::Federation;
 use super::prices::cents;

@@ -1,5 +1,5 @@
-//! Makes the engine's catalog out of date for `catalog=stale`, by moving symbols to another feed
-//! without telling the catalog.
+//! Implements the setting `catalog=stale`. The query engine's catalog says which price feed holds
+//! each stock symbol. This file moves some symbols to another feed without updating the catalog.
 
 use super::data::{self, Data};
 use super::plan::Catalog;

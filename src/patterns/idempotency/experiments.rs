@@ -1,6 +1,8 @@
-//! Defines the experiments (prepared runs), the sweeps and the study. A sweep is a series of runs
-//! over the values of one setting. Each experiment demonstrates a numbered claim about the pattern,
-//! or shows what breaks when one rule is switched off.
+//! Defines the experiments, the sweeps and the study.
+//!
+//! An experiment is a prepared run. It demonstrates a numbered claim about the pattern, or shows
+//! what breaks when one rule is switched off. A sweep is a series of runs over the values of one
+//! setting. The study names the setting to compare and the workload to measure by default.
 
 use crate::lesson::{Phrase, Plot, Preset, Setting, Spacing, Study, Sweep, phrase};
 use crate::patterns::kit::tables::Experiments;

@@ -2,9 +2,9 @@
 //! order in an outbox, and resends it until the warehouse acknowledges it.
 //!
 //! The simulator can crash a node in the middle of a step, just as the node sends a message. The
-//! step's writes are then kept, but all output after that point is dropped. This includes notes,
-//! with which a node reports what it did. Every handler therefore emits its notes before it sends a
-//! message.
+//! step's writes are then kept, but any output after the crash is dropped. That output includes
+//! notes, which are a node's reports of what it did. Every handler therefore emits its notes before
+//! it sends a message.
 
 use super::Idempotency;
 use super::algorithm::Line;

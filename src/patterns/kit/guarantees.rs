@@ -1,9 +1,9 @@
-//! A builder for a pattern's guarantees. `guarantee` creates one with default options, and chained
-//! methods override them.
+//! A builder for a pattern's guarantees. The function `guarantee` creates a guarantee with default
+//! options. Chained methods override those options.
 //!
-//! This example declares the guarantee with the id `FRESH`: the function `fresh` must always return
-//! `Ok`. The guarantee depends only on the history, and applies only to the settings that the
-//! function `quorums_overlap` accepts.
+//! This example declares a guarantee with the id `FRESH`. It requires that the function `fresh`
+//! always returns `Ok`. `of_history` says that the guarantee depends only on the run's history.
+//! `given` limits the guarantee to the settings that the function `quorums_overlap` accepts.
 //!
 //! ```text
 //! guarantee(FRESH, Always, fresh).of_history().given(quorums_overlap)

@@ -1,6 +1,8 @@
-//! Constructors for the constant lists that every pattern declares: trade-offs, citations,
-//! alternate answers and rules. Those for experiments and model checks are re-exported from
-//! `experiments.rs` and `model_checks.rs`.
+//! Constructors for the constant lists that every pattern declares: trade-offs, citations, rules
+//! and alternate answers. An alternate answer names a run in which a story's question has a
+//! particular correct answer.
+//!
+//! This file also re-exports the constructors in `experiments.rs` and `model_checks.rs`.
 
 use crate::lesson::phrase::description_by_id;
 use crate::lesson::{AlternateAnswer, Citation, Rule, TradeOff};

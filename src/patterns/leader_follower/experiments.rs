@@ -1,5 +1,6 @@
-//! Defines the experiments (prepared runs), the sweeps and the study. A sweep is a series of runs
-//! over the values of one setting. Each experiment demonstrates one behavior of the pattern.
+//! Defines the experiments, the sweeps and the study. An experiment is a prepared run that
+//! demonstrates one behavior of the pattern. A sweep is a series of runs over the values of one
+//! setting. The study names the setting to compare, and the settings under which to measure.
 
 use crate::lesson::{Phrase, Plot, Preset, Setting, Spacing, Study, Sweep, phrase};
 use crate::patterns::kit::tables::Experiments;

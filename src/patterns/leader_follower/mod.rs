@@ -4,10 +4,14 @@
 //! The leader takes every write and appends it to its log. The followers copy that log and answer
 //! reads. The code uses these terms:
 //!
-//! A *position* says how much of the leader's log a node has. A user's *session* is the highest
-//! position that the user has written or read. An *epoch* is a numbered period with at most one
-//! leader. A *failover* starts a new epoch with a new leader. It also *fences* the old leader,
-//! which means that the other nodes reject its writes.
+//! - A *position* says how much of the leader's log a node has.
+//!
+//! - A user's *session* is the highest position that the user has written or read.
+//!
+//! - An *epoch* is a numbered period with at most one leader.
+//!
+//! - A *failover* starts a new epoch with a new leader. It also *fences* the old leader: the other
+//!   nodes then reject that leader's writes.
 //!
 //! In this example, Ana is a user, A is the leader, and B and C are followers:
 //!

@@ -1,8 +1,8 @@
 //! A replica: a node that stores a copy of the log, as either the leader or a follower.
 //!
-//! Suppose that the leader waits for at least one follower's acknowledgment before it confirms a
-//! change. Then replacing the leader (a failover) loses no change that was confirmed to a user or
-//! read by one. Here is why.
+//! Replacing the leader is called a failover. Suppose that the leader confirms a change only after
+//! at least one follower has acknowledged it. Then a change survives a failover if the leader has
+//! confirmed it, or if a user has read it. Here is why.
 //!
 //! Such a change is on at least two nodes. The failover manager asks all nodes how far their logs
 //! reach, and waits for reports from all but one. So at least one report includes the change. After

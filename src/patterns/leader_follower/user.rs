@@ -1,5 +1,5 @@
-//! Implements a user's app, which sends writes to the leader and reads to any replica. The app
-//! keeps a session: the highest log position that the user has written or seen.
+//! Implements a user's app. The app sends each write to the leader, and each read to any replica.
+//! It keeps a session: the highest log position that the user has written or seen.
 
 use super::LeaderFollower;
 use super::address::Address;

@@ -7,8 +7,9 @@
 //! A crash can erase the coordinator's record of the lease while the holder is still using it.
 //! After such a crash, the coordinator waits one full lease duration before it grants a new lease.
 //!
-//! The coordinator reserves the lease for longer than the holder uses it, and starts counting later
-//! (at the grant, not at the request). So the reservation ends after the holder has stopped.
+//! The coordinator reserves the lease for longer than the holder uses it. The coordinator also
+//! starts counting later: it counts from the grant, while the holder counts from the request. So
+//! the reservation ends after the holder has stopped using the lease.
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Why};

@@ -1,6 +1,8 @@
-//! Defines the experiments (prepared runs that each demonstrate one behavior), the sweeps, and the
-//! default study. A sweep varies one setting over many seeds. The titles and hints are in
+//! Defines the experiments and the sweeps. An experiment is a prepared run that demonstrates one
+//! behavior. A sweep varies one setting over many seeds. Their titles and hints are in
 //! `text/experiments.rs`.
+//!
+//! Also defines the study, which says which setting to compare and which run to measure by default.
 
 use super::text::{self, EXPERIMENTS};
 use crate::lesson::phrase::phrase_by_id;

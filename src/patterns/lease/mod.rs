@@ -4,9 +4,10 @@
 //! its cached copy of the price, without further coordination. If the holder goes silent, the
 //! others only have to wait.
 //!
-//! A node requests the lease from a server called the coordinator. The node then uses the lease for
-//! the duration in the `deadline` setting, counted from its request. The coordinator reserves the
-//! lease for the longer duration in the `lease` setting, counted from the grant.
+//! A node requests the lease from a server called the coordinator. The `deadline` setting says how
+//! long the node may use the lease, counted from its request. The `lease` setting says how long the
+//! coordinator reserves the lease, counted from the grant. `lease` is the longer of the two
+//! durations.
 //!
 //! Each new lease comes with a higher number, called a fencing token. The price is kept in a store.
 //! Once the store has seen a token, it rejects writes with lower ones.
@@ -31,10 +32,10 @@
 //! not counted in the costs, for any kind of coordinator.
 //!
 //! With the setting `coordinator=replicated`, there are three coordinators, which do not
-//! communicate with each other. A node needs two of them to hold the lease. A new lease also takes
-//! a second round of messages, which makes its token higher than all earlier ones. This is not
-//! state machine replication: there is no leader and no log, membership is fixed, and the nodes
-//! contact all three coordinators themselves.
+//! communicate with each other. To hold the lease, a node needs grants from two of them. Acquiring
+//! a new lease also takes a second round of messages, which makes the new token higher than all
+//! earlier ones. This is not state machine replication: there is no leader and no log, membership
+//! is fixed, and the nodes contact all three coordinators themselves.
 //!
 //! This file connects the other files to the lab:
 //!

@@ -2,8 +2,8 @@
 //! which event triggers each part.
 //!
 //! A part depends only on what happens in the run, not on the script (`script.rs`), so it can
-//! narrate any run. The wording is in `text/story.rs`, and the answers to the questions are in
-//! `story_questions.rs`.
+//! narrate any run. The wording is in `text/story.rs`. The story also asks the learner questions,
+//! whose answers are in `story_questions.rs`.
 
 use super::cards::harmful_write;
 use super::guarantees::holders;

@@ -1,5 +1,6 @@
-//! Anti-entropy: each replica periodically sends its copy to a random other one, so that the copies
-//! converge without any reads. The receiver handles `Sync` in `replica.rs`.
+//! Anti-entropy: each replica periodically sends its copy of the data to another replica, chosen at
+//! random. The copies therefore converge without any reads. The copy travels in a `Sync` message,
+//! which is handled in `replica.rs`.
 
 use super::Quorum;
 use super::algorithm::Line;

@@ -1,5 +1,6 @@
-//! Defines the experiments (prepared runs that each demonstrate one behavior), the sweeps, and the
-//! default study. A sweep varies one setting over many seeds. The titles and hints are in
+//! Defines the experiments, the sweeps and the study. An experiment is a prepared run that
+//! demonstrates one behavior. A sweep varies one setting over many seeds. The study holds the
+//! defaults for **Compare settings** and **Many runs**. The titles and hints are in
 //! `text/experiments.rs`.
 
 use super::text::{self, EXPERIMENTS};

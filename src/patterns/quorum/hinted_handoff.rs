@@ -1,6 +1,6 @@
-//! Hinted handoff: keeps a write for a replica that has not acknowledged it, and delivers it later.
-//! The kept write is called a hint. With a sloppy quorum, a fallback node keeps the hint instead of
-//! the coordinator.
+//! Hinted handoff: if a replica has not acknowledged a write, another node keeps the write and
+//! delivers it later. The kept write is called a hint. Normally, the write's coordinator keeps the
+//! hint. With a sloppy quorum, a fallback node keeps it.
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer};

@@ -1,5 +1,6 @@
-//! Creates the clinics and dispatches each input to the handler for its role: replica or
-//! coordinator. This implements `Protocol`, which connects the pattern to the simulator.
+//! Implements `Protocol`, which connects the pattern to the simulator. The implementation creates
+//! the clinics (nodes). A clinic acts both as a replica and as a coordinator, so each input is
+//! dispatched to the handler for one of these roles.
 
 use super::algorithm::{Line, switched_off};
 use super::history::History;

@@ -1,9 +1,9 @@
 //! Tells the model checker which clinics (nodes) are interchangeable. The checker renames such
 //! clinics to recognize equivalent states, which shortens its search.
 //!
-//! Versions and operation ids need no renaming, although each names a clinic (which breaks ties
-//! between versions). The clinic that they name is always one that received a command, and the
-//! checker never renames those.
+//! Versions and operation ids also name a clinic. In a version, that name breaks ties. Neither
+//! needs renaming: the named clinic has always received a command, and the checker never renames a
+//! clinic that has received one.
 
 use super::algorithm::Line;
 use super::coordinator::Op;

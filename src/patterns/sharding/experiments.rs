@@ -1,5 +1,6 @@
 //! Defines the experiments (prepared runs), the sweeps and the study. A sweep is a series of runs
-//! over the values of one setting.
+//! over the values of one setting. The study says which setting to compare and which run to measure
+//! by default.
 
 use crate::lesson::{Phrase, Plot, Preset, Setting, Spacing, Study, Sweep, phrase};
 use crate::patterns::kit::tables::Experiments;

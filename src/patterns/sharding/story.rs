@@ -1,8 +1,8 @@
 //! Defines the default script and the story parts.
 //!
 //! The script lists the commands and faults that a run schedules by itself. A story part is a
-//! caption that appears when a certain event occurs. The prepared chapters have their own text, so
-//! these parts narrate only other runs.
+//! caption that appears when a certain event occurs. These parts narrate only runs that are not
+//! chapters, because each chapter has its own text.
 
 use super::Sharding;
 use super::message::{Change, Command, Message, Note, Origin, describe_carts};

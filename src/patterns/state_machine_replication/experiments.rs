@@ -1,5 +1,7 @@
-//! Defines the experiments: prepared runs (presets), sweeps over many seeds, and the default study.
-//! Their titles and descriptions are in `text/experiments.rs`.
+//! Defines the experiments, which are prepared runs (presets) and sweeps over many seeds. Their
+//! titles and descriptions are in `text/experiments.rs`.
+//!
+//! This file also sets the defaults for "Compare settings" and "Many runs" (the `Study`).
 
 use super::text::EXPERIMENTS;
 use super::{lease, paper, text};

@@ -1,12 +1,12 @@
-//! Computes the metrics of a run and predicts them from theory. The sweeps, which compare the two
-//! over many seeds, are in `experiments.rs`.
+//! Computes the metrics of a run and predicts them from theory. `experiments.rs` has the sweeps,
+//! which compare measured and predicted values over many seeds.
 //!
 //! For example, this predicts the probability of a split vote:
 //!
 //! ```
 //! use patternscope::patterns::state_machine_replication::measures::split_vote;
 //!
-//! // One of five nodes has failed, and a candidate is heard after a tenth of the range.
+//! // One of five nodes has failed. Message latency is a tenth of the election timeout range.
 //! assert!((split_vote(5, 4, 0.1) - 0.0523).abs() < 0.0001);
 //! ```
 

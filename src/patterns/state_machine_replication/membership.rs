@@ -2,9 +2,9 @@
 //! voting nodes is called the configuration. The leader changes it by appending a new configuration
 //! to the log.
 //!
-//! Before a node is added, it catches up on the log as a learner, without a vote. The leader
-//! appends a configuration only after the previous change is committed. It must also have committed
-//! an entry of its own term.
+//! Before a node is added, it catches up on the log as a non-voting member (a Raft learner). The
+//! leader appends a configuration only after the previous change is committed. The leader must also
+//! have committed an entry of its own term.
 //!
 //! A node uses the latest configuration in its log as soon as that configuration is appended. So a
 //! new node counts toward committing the entry that adds it. Likewise, a leader that removes itself

@@ -5,8 +5,8 @@
 //! is bounded, because elections could otherwise repeat forever. Clocks stand still, so a node that
 //! has heard from a leader once considers that leader alive forever.
 //!
-//! Most checks turn off Raft's PreVote and CheckQuorum extensions, which only ever suppress votes
-//! and messages. They are on only in checks that are about them.
+//! Most checks turn off Raft's PreVote and CheckQuorum extensions, because these extensions only
+//! ever suppress votes and messages. Only the checks that test these extensions turn them on.
 //!
 //! The bounds here are small enough for the checks to run in the browser. `tests/runs/checker` uses
 //! larger ones.

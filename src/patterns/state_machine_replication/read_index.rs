@@ -1,8 +1,9 @@
 //! Serves reads with Raft's ReadIndex protocol, which avoids stale results (Ongaro 2014, 6.4).
 //!
-//! The leader must have committed an entry of its own term. It confirms with a majority that it
-//! still leads. It replies once it has applied everything that was committed when the read arrived.
-//! With a lease, it skips the confirmation (see `lease`).
+//! Before it serves a read, the leader must have committed an entry of its own term. The leader
+//! confirms with a majority that it still leads. It replies once it has applied everything that was
+//! committed when the read arrived. A leader that holds a lease skips the confirmation (see
+//! `lease`).
 
 use super::Raft;
 use super::algorithm::Line;

@@ -2,9 +2,10 @@
 //! wait until it has nothing left to process.
 //!
 //! The simulator therefore treats some messages as background activity, which does not keep a run
-//! going. These include the messages that replicate log entries and publish to the event stream.
-//! But a run must not end while such work can still finish. Nor may it wait for work that a crash
-//! or a partition blocks. This module inspects the nodes' state to tell the two cases apart.
+//! going. Examples are the messages that replicate log entries or publish to the event stream. But
+//! a run must not end while replication or publishing can still finish. The run also must not wait
+//! for work that is blocked by a crash or a partition. This module inspects the nodes' state to
+//! decide whether the remaining work can finish or is blocked.
 
 use super::algorithm::Line;
 use super::state::{Node, Role, Server, Stream, Subscription};

@@ -1,9 +1,9 @@
-//! Detects the simulation steps that a bug fix has changed since an earlier release (commit
-//! 158ba08). This keeps such fixes from making old links look broken.
+//! Keeps bug fixes from making old links look broken. This file detects the simulation steps that
+//! behave differently than in an earlier release (commit 158ba08) because of a fix.
 //!
-//! A shared link contains a digest (a hash) of its run, and the page compares that digest with the
-//! run that it computes. If the two first differ at a changed step, the page reports that the link
-//! is from an earlier version, instead of reporting a mismatch.
+//! A shared link contains a digest (a hash) of its run. The page computes the run again and
+//! compares it with that digest. If the first difference is at a step that a fix changed, the page
+//! does not report a mismatch. It reports that the link is from an earlier version.
 
 use super::algorithm::Line;
 use super::message::Message;

@@ -1,5 +1,7 @@
-//! Defines the experiments: prepared runs (presets), sweeps over many seeds, and the default study.
-//! Their titles and descriptions are in `text/experiments.rs`.
+//! Defines the experiments (prepared runs, or presets) and the sweeps, which vary one setting over
+//! many seeds. Their titles and descriptions are in `text/experiments.rs`.
+//!
+//! Also defines the study, which says which setting to compare and which run to measure by default.
 
 use super::text::EXPERIMENTS;
 use super::{algorithm, text};

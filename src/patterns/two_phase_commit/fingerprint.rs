@@ -1,8 +1,9 @@
 //! Lists the fields of node state that go into a run's digest. The digest is a hash of the run. A
 //! shared link carries it, so that the lab can verify that the link still produces the same run.
 //!
-//! Changing these lists can invalidate the digests in links that are already shared. So do not add
-//! a new field here, and add a new enum variant only at the end of its list.
+//! Changing the lists in this file can invalidate the digests in links that are already shared. So
+//! when a struct gains a field, do not list that field here. When an enum gains a variant, list the
+//! variant last.
 
 use super::coordinator::{Coordinator, Phase, Transaction};
 use super::message::Why;

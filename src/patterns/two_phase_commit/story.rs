@@ -1,6 +1,7 @@
 //! The story that narrates a run, as a series of short parts. This file defines the transfers that
-//! every run starts with, lists the parts, and chooses the captions of steps. The submodules
-//! decide when each part is shown, and determine the right answers to its question.
+//! every run starts with, lists the parts, and chooses the captions of steps. The submodules decide
+//! when each part is shown. If a part asks the learner a question, they also determine the right
+//! answers.
 //!
 //! Each part is a function of the current step. It returns its narration if it applies to that
 //! step, and `None` if it does not. Parts depend only on the events of the run, so they can narrate

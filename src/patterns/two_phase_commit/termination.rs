@@ -1,16 +1,18 @@
 //! The termination protocols, which let a waiting participant find out how its transaction ended. A
 //! participant is *in doubt* if it has voted yes and has not learned the decision.
 //!
-//! Such a participant asks the coordinator for the decision. In the cooperative and three-phase
+//! A participant in doubt asks the coordinator for the decision. In the cooperative and three-phase
 //! protocols, it also asks the other participants (its peers), normally after the vote timeout has
-//! passed. It then acts on the states of the peers that reply:
+//! passed. The participant then acts on the states of the peers that reply:
 //!
-//! - If a peer has committed, it commits.
-//! - If a peer has aborted, it aborts.
-//! - If a peer has not voted yet, it aborts. That peer aborts too, and never votes yes.
-//! - If all peers are prepared, it is blocked. In three-phase commit, it aborts instead.
-//! - In three-phase commit, if one participant is precommitted, it has the others precommit too,
-//!   and then commits.
+//! - If a peer has committed, the participant commits.
+//! - If a peer has aborted, the participant aborts.
+//! - If a peer has not voted yet, the participant aborts. That peer aborts too, and never votes
+//!   yes.
+//! - If all peers are prepared (have voted yes), the participant is blocked. In three-phase commit,
+//!   the participant aborts instead.
+//! - In three-phase commit, if the participant or a peer is precommitted, the participant tells the
+//!   remaining peers to precommit. The participant then commits.
 //!
 //! The two three-phase rules above assume that a node that does not reply has crashed. If the node
 //! is merely cut off by a partition, the two sides may decide differently (Skeen 1981; the

@@ -1,7 +1,8 @@
 //! Posts and broadcasts users' comments, and holds back received ones so that they are shown in
 //! causal order.
 //!
-//! Each comment carries a clock of the comments that it was written after. For example:
+//! Each comment carries a vector clock, which records the comments that came before it. For
+//! example:
 //!
 //! 1. Server S1 broadcasts comment `a`. It reaches S2 quickly, but is slow to reach S3.
 //! 2. S2 broadcasts `b`, a reply to `a`.

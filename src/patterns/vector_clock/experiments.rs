@@ -1,5 +1,8 @@
-//! Defines the experiments (prepared runs), the sweeps and the study. A sweep is a series of runs
-//! over the values of one setting. Their wording is in `text/experiments.rs`.
+//! Defines the pattern's experiments, sweeps and study. An experiment is a prepared run. A sweep is
+//! a series of runs over the values of one setting. The study gives the defaults for comparing
+//! settings and for measuring many runs.
+//!
+//! The text that learners see is in `text/experiments.rs`.
 
 use super::text;
 use crate::lesson::phrase::phrase_by_id;

@@ -1,5 +1,6 @@
-//! Exchanges state between servers. It picks a server's neighbors, sends them the state, merges a
-//! received state, and repeats until every neighbor has acknowledged it (gossip).
+//! Exchanges state between servers by gossip. A server sends its state to its neighbors, and
+//! resends it until every neighbor has acknowledged it. A server that receives a state merges it
+//! into its own.
 
 use super::algorithm::Line;
 use super::feed::{Feed, VersionOrder};

@@ -1,5 +1,6 @@
-//! Defines the pattern's guarantees, such as "no like is lost". Each has a check for a single run,
-//! the settings under which it is promised, and model checks that cover every order of events.
+//! Defines the pattern's guarantees, such as "no like is lost". For each guarantee, this file says
+//! how to check it in a single run, and which settings it requires. The file also defines the model
+//! checks, which test guarantees in every order of events.
 
 use super::crdt::Dot;
 use super::feed::{Feed, Post};

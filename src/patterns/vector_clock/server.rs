@@ -1,11 +1,14 @@
 //! The server, which keeps a copy of the post, counts likes and handles each input.
 //!
 //! A server counts a like immediately and without coordination, in its own entry of the post's
-//! version vector. It sends its state to its neighbors on a `Sync` command. It also sends the state
-//! periodically (gossip) until every neighbor has acknowledged it. This follows Almeida, Shoker and
-//! Baquero (2018), except that the full state is sent instead of deltas. The receiver compares
-//! version vectors and merges the state if it contains anything new. That exchange is in
-//! `gossip.rs`.
+//! version vector.
+//!
+//! A server sends its state to its neighbors when it gets a `Sync` command. It also sends the state
+//! periodically (gossip), until every neighbor has acknowledged that state. The design follows
+//! Almeida, Shoker and Baquero (2018), except that a server sends its full state instead of deltas.
+//!
+//! The receiver compares version vectors, and merges the incoming state if that state contains
+//! anything new. The code for sending and receiving is in `gossip.rs`.
 //!
 //! Besides the post's version vector, each server keeps a vector clock that counts all of its
 //! events. The code calls it the event clock.

@@ -1,6 +1,8 @@
-//! Prepares the state of warehouses and clerks (their clients) for display. Each node gets a short
-//! badge, and a card for the main view and the inspector. A warehouse also gets a bar in the
-//! diagram while it holds conflicting versions.
+//! Prepares the state of each node for display. The nodes are warehouses and clerks. A clerk is a
+//! client of the warehouses.
+//!
+//! Each node gets a short badge, and a card for the main view and the inspector. While a warehouse
+//! holds conflicting versions, it also gets a bar in the diagram.
 
 use super::algorithm::Line;
 use super::clerk::{Clerk, Reading};

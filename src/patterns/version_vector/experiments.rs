@@ -1,5 +1,8 @@
-//! Defines the experiments (prepared runs), the sweeps and the study. A sweep is a series of runs
-//! over the values of one setting. Their wording is in `text/experiments.rs`.
+//! Defines the experiments, the sweeps and the study. An experiment is a prepared run. A sweep is a
+//! series of runs over the values of one setting. The study suggests which setting to compare and
+//! which workload to measure.
+//!
+//! The wording of the experiments and sweeps is in `text/experiments.rs`.
 
 use super::text;
 use crate::lesson::phrase::phrase_by_id;

@@ -1,10 +1,13 @@
 //! Tracks the true causal history of every version, as the ground truth for checking the
 //! guarantees. The history uses plain sets of write ids, and no version vectors.
 //!
-//! Each write creates one version, and a `Dot` identifies both. A version's *past* consists of the
-//! version itself, the versions that its writer had read, and their pasts. A warehouse has *seen* a
-//! version if the version was in its own record or in a record that it received. It has then also
-//! seen that version's past.
+//! Each write creates one version, and the same id (a `Dot`) identifies the write and the version.
+//!
+//! A version's *past* consists of the version itself, the versions that its writer had read, and
+//! the pasts of those versions.
+//!
+//! A warehouse has *seen* every version that was in its own stock record or in a record that it
+//! received. The warehouse has also seen the past of each such version.
 //!
 //! The same condition is checked under every versioning scheme. Take the versions that a warehouse
 //! has seen, and remove each one that is in the past of another. The warehouse's record must hold

@@ -1,5 +1,5 @@
-//! The version vector pattern. Its example is the stock of one item, of which several warehouses
-//! each keep a replica (a *record*).
+//! The version vector pattern, illustrated by the stock of one item. Several warehouses each keep a
+//! replica of the stock, called a *record*.
 //!
 //! In this example, warehouses A and B concurrently change an opening stock of 100. The version
 //! vectors count the writes at A, B and C, in that order. A *movement* is a delivery or a shipment.
@@ -8,16 +8,17 @@
 //! 2. Meanwhile, B ships 40. It has a stock of 60, with the vector `[0, 1, 0]`.
 //! 3. A sends its record to B. Each vector includes a write that the other lacks, so the two
 //!    versions are concurrent (written ∥). This is a conflict.
-//! 4. Counting every movement once resolves it: 100 + 20 + 10 − 40 = 90. The merged vector,
-//!    `[2, 1, 0]`, descends from both of the others.
+//! 4. Counting every movement once resolves the conflict: 100 + 20 + 10 − 40 = 90. The merged
+//!    vector, `[2, 1, 0]`, descends from both earlier vectors, which means that it includes all
+//!    their writes.
 //!
 //! A version vector has an entry for each replica that accepts writes to the record. Unlike a
 //! vector clock, it counts only those writes and not every event (Parker and others 1983).
 //!
-//! Conflicting versions stay in the record side by side, as *siblings*. A later write replaces them
-//! only if its author had read them. Until then, a resolution rule derives a stock from the
-//! siblings. Dotted version vectors (Almeida and others 2014) also distinguish concurrent writes
-//! that two clients make through the same replica.
+//! Conflicting versions stay in the record side by side, as *siblings*. A later write replaces the
+//! siblings only if the writer had read them. While a record has siblings, a resolution rule
+//! derives a stock from them. Dotted version vectors (Almeida and others 2014) also distinguish
+//! concurrent writes that two clients make through the same replica.
 //!
 //! The core logic is public and pure: [`vectors`] compares, merges and prunes plain version
 //! vectors, [`dvvset`] implements dotted version vectors, and [`resolve`](mod@resolve) has the

@@ -1,13 +1,14 @@
 //! A warehouse's stock record under each of the three versioning schemes.
 //!
-//! Suppose that warehouse A writes a stock of 130, and B concurrently writes 60. A record that has
-//! received both writes holds the following:
+//! Suppose that warehouse A's second write sets the stock to 130. Concurrently, warehouse B's first
+//! write sets it to 60. A record that has received both writes holds the following:
 //!
 //! - With `last-writer-wins`, it holds only the version with the later timestamp.
 //! - With `version-vector`, it holds both versions as *siblings*, each with its own vector: 130
 //!   with `[2, 0, 0]`, and 60 with `[0, 1, 0]`.
-//! - With `dotted`, it holds both siblings under one vector, and each has a *dot*: `A.2` for 130,
-//!   and `B.1` for 60. `A.2` is the id of the second write that warehouse A accepted (coordinated).
+//! - With `dotted`, it holds both siblings under one vector. Each sibling also has a *dot*, which
+//!   identifies its write: `A.2` for 130, and `B.1` for 60. `A.2` means the second write that
+//!   warehouse A accepted (coordinated).
 
 use super::Scheme;
 use super::dvvset::DvvSet;

@@ -1,6 +1,6 @@
-//! Syncs the stock record between warehouses. It sends the record, repeats until every peer has
-//! acknowledged it, and compares and merges a received record. `warehouse.rs` picks the reply to
-//! each message.
+//! Syncs the stock record between warehouses. A warehouse sends its record, and resends it until
+//! every peer has acknowledged it. The receiver compares that record with its own, and merges the
+//! two. `warehouse.rs` picks the reply to each message.
 
 use super::algorithm::Line;
 use super::message::{CompareBy, Comparison, Message, Note, Revision, Timer};

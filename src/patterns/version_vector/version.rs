@@ -1,6 +1,8 @@
 //! The types for one version of the stock record and for version vectors, with helpers that format
-//! them. A version holds a stock, its writer, and the *movements* (deliveries and shipments) that
-//! produced the stock.
+//! them.
+//!
+//! A version records who wrote it and how many items are in stock. It also lists the *movements*
+//! (deliveries and shipments) that led to that number.
 //!
 //! Every write has an id called a *dot*. For example, `A.2` is the second write that Warehouse A
 //! accepted (coordinated). A movement is stored under the dot of the write that recorded it. This

@@ -1,8 +1,8 @@
 //! Simulates the beginning of a run, and reports only its timers, fsyncs and sent messages.
 //!
-//! Such probe runs are used to turn a counterexample from the model checker into a link that
-//! reproduces it. That takes hundreds of runs, so they save time by computing no captions, metrics
-//! or verdicts.
+//! These short runs are called probe runs. They are used to turn a counterexample from the model
+//! checker into a link that reproduces it. Building one link takes hundreds of probe runs. To save
+//! time, a probe run computes no captions, metrics or verdicts.
 
 use super::measure::Plan;
 use super::new_simulation;

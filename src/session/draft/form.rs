@@ -1,6 +1,6 @@
-//! The rows of the form in which an author defines an exercise. A row is either a goal or a budget
-//! entry, which names an intervention that students may use. Rows convert to and from the text that
-//! represents them in a link.
+//! Defines the rows of the form in which an author creates an exercise. Each row is either a goal
+//! or a budget entry. A budget entry names an intervention that students may use. Rows can be
+//! converted to and from their text in a link.
 
 use crate::exercise::goal_text::verdict;
 use crate::exercise::{Allowed, Goal, noun};

@@ -1,5 +1,6 @@
-//! Splits an author's run into what students are given and what they must find. This covers the
-//! role of each intervention, and the settings that students may change.
+//! Turns an author's run into an exercise by splitting the run into two parts: the given part and
+//! the solution. Each intervention is either given to the students or left for them to find. This
+//! file also decides which settings students may change.
 
 use super::Draft;
 use crate::link::Link;

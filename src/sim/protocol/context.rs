@@ -1,5 +1,5 @@
-//! Defines `Context`, through which a node sends messages, sets timers, forces writes, reads its
-//! clock and draws random values.
+//! Defines `Context`, a node's interface to the simulator. A node uses it to send messages, set
+//! timers, force writes to disk (fsync), read its clock and draw random values.
 
 use super::{Effect, Protocol};
 use crate::sim::lines::Lines;

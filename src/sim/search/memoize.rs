@@ -4,8 +4,10 @@
 //! computed only once, and afterward looked up.
 //!
 //! A state consists of four kinds of parts, and each distinct part has an id. A *slot* is one
-//! node's state. The *history* is the record that properties read. The *mail* is the messages in
-//! flight, and the *rest* is all remaining state. The cache has one table for each kind of part:
+//! node's state. The *history* is the record that the checked properties read. The *mail* is the
+//! messages in flight, and the *rest* is all remaining state.
+//!
+//! A *move* is one step from a state to the next. The cache has one table for each kind of part:
 //!
 //! - The slot table maps a slot and a move to every possible outcome of that move. An outcome is
 //!   the node's next slot and its effects.

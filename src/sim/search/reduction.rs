@@ -4,9 +4,9 @@
 //! gets a signature: a hash of everything in the state that concerns that node. Renaming the nodes
 //! in signature order gives the canonical form.
 //!
-//! Equal signatures, whether from a true tie or a hash collision, can make the search miss a
-//! duplicate. But it never merges states that are not equivalent, because a canonical form is
-//! always a permutation of its state.
+//! Two nodes can have equal signatures, because of a true tie or a hash collision. The search may
+//! then miss a duplicate state. However, the search never merges states that are not equivalent,
+//! because a canonical form is always the original state with its nodes renamed.
 //!
 //! The canonical form serves only to recognize duplicates. When several states share a form, the
 //! search continues from the first one that it finds, with that state's real node names. So every

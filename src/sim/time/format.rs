@@ -1,5 +1,5 @@
-//! Formats times and durations, exactly for links and rounded for people, and parses the exact
-//! form.
+//! Formats times and durations in two forms: an exact form for links, and a rounded form for
+//! display. Also parses the exact form.
 
 use super::{LocalTime, Span, Time};
 use std::fmt;

@@ -2,9 +2,11 @@
 //! has a curve for each data series (`Line`), horizontal lines for thresholds (`Level`), and shaded
 //! intervals.
 //!
-//! Below the plot area are rows of small marks that show events. Each curve has its own row, but
-//! many curves share a single one. The playhead is a vertical line at the current event. An overlay
-//! covers the time after the playhead.
+//! Below the plot area are rows of small marks that show events. Normally, each curve has its own
+//! row. If the chart has many curves, they all share one row.
+//!
+//! The playhead is a vertical line at the current event. An overlay covers the time after the
+//! playhead.
 
 use super::line_class;
 use super::y_axis::{ROW_HEIGHT, ROWS_MAX, TIME_LABELS_HEIGHT, YAxis, step};

@@ -1,12 +1,13 @@
 //! Converts between values and y-coordinates on the y-axis of a time-series chart. Also formats
-//! values. `time_series.rs` draws the grid lines and labels of both axes.
+//! values.
 //!
-//! This file draws nothing. `Frame::axes` in `chart/mod.rs` draws the axis's grid lines and labels,
-//! and uses this file's `step` to space them.
+//! This file draws nothing. `Frame::axes` in `time_series.rs` draws the grid lines and labels of
+//! both axes. It spaces those of the y-axis with this file's `step` function.
 //!
 //! From top to bottom, a chart has its title, the plot area, the rows of event marks and the time
-//! labels. The plot area's upper edge is at the y-coordinate `roof`, and its lower edge is at
-//! `floor`. They stand for the values `top` and 0. Values above `top` are drawn at the upper edge.
+//! labels. The plot area's upper edge has the y-coordinate `roof` and stands for the value `top`.
+//! Its lower edge has the y-coordinate `floor` and stands for the value 0. Values above `top` are
+//! drawn at the upper edge.
 
 use super::ChartOptions;
 use crate::lesson::chart::Chart;

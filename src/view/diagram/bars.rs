@@ -5,9 +5,9 @@
 //! An interval in which the node holds concurrent versions of a value is drawn as a fork instead:
 //! the lane branches into one line (strand) per version.
 //!
-//! Below, each dot is an event. N1 has a bar for the time in which it is in doubt about transaction
-//! t1. N2 has a fork with two strands. Each is labeled with a version's value and id, where `A.2`
-//! is the second write at node A.
+//! In the example below, each dot is an event. Node N1 has a bar for the time in which it is in
+//! doubt about transaction t1. Node N2 has a fork with two strands. Each strand is labeled with a
+//! version's value and id. The id `A.2` means the second write at node A.
 //!
 //! ```text
 //! N1  ──●───────●─────────────────●────        N2  ──●─╮─────────────────╭─●────

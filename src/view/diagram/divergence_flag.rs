@@ -1,4 +1,5 @@
-//! Draws the flag "the run changes here" in the space-time diagram.
+//! Draws the flag labeled "the run changes here" in the space-time diagram. The flag marks the
+//! first event at which the current run differs from another run.
 
 use super::layout::{Plot, RAIL};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};

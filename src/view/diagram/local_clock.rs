@@ -8,7 +8,7 @@
 //! ┼──┼──┼──┼──┼──┼──┼──┼──┼─   A fast clock: the ticks are closer together.
 //! ┼────┼──┼────┼────┼────┼──   A clock that is set ahead: the jump is labeled with its size.
 //!        +2s
-//! ┼────┼╌╌╌╌╌╌╌╌╌╌╌╌╌╌┼────┼   A paused node has a gap: its clock runs, but it cannot read it.
+//! ┼────┼╌╌╌╌╌╌╌╌╌╌╌╌╌╌┼────┼   A gap: the clock runs, but the paused node cannot read it.
 //! ```
 //!
 //! A node gets ticks only if the pattern declares its clock relevant, or if an intervention sets

@@ -1,5 +1,6 @@
-//! Draws a node in the ring view with an illustration of its state, on either a full card or a
-//! small one (a tag). The illustrations themselves are in `illustrations`.
+//! Draws a node in the ring view, with an illustration of the node's state. The node appears as
+//! either a full card or a small card (a tag). The module `illustrations` draws the illustrations
+//! themselves.
 //!
 //! A crashed or paused node shows its status instead of the illustration.
 

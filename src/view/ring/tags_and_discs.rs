@@ -2,9 +2,9 @@
 //! forms. A tag is a small box with the node's code (its short name) and its badge (its state in
 //! brief). A disc is a circle that shows at most the code.
 //!
-//! On a full card, a cell is a box with a labeled value. On a tag, cells have no text and show only
-//! whether they are durable. Log entries are the exception: they are drawn as a strip, with their
-//! text.
+//! A full card shows labeled values in boxes called cells. A tag draws these cells without text,
+//! and shows only whether each value is durable. Log entries are the exception: a tag draws them as
+//! a strip, with their text.
 //!
 //! Below, the left tag has the code `S1` and the badge `v2`. The right tag has a strip, so its code
 //! `N1` and badge `T3` share the top line. The strip shows two entries of term 3, and `…9` stands

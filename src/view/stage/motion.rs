@@ -1,5 +1,5 @@
-//! Animates the transition between two scenes. Items that have the same key in both scenes are
-//! interpolated.
+//! Animates the transition between two scenes. Each item of a scene has a key that identifies it.
+//! If a key occurs in both scenes, its item is interpolated.
 //!
 //! A transition has three phases: a message arrives, the state changes, and new messages leave. Its
 //! progress runs from 0 to 1. To step backward, play the same transition from 1 to 0.

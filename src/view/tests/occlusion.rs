@@ -1,5 +1,5 @@
-//! Tests that nothing hides anything else: a panel over a ring of up to three nodes covers none of
-//! them, and labels in the diagram do not cover each other.
+//! Tests that drawn items do not hide each other. In the ring view with up to three nodes, the
+//! selection panel must not cover any node. In the diagram, labels must not cover each other.
 
 use super::runs;
 use crate::view::diagram::{SpacetimeOptions, spacetime};

@@ -1,5 +1,6 @@
-//! Edits the built `index.html`: inserts the policy, the list of wasm chunks and the engine's size,
-//! and defers the preloads.
+//! Edits the built `index.html`. Inserts the content security policy, the list of wasm chunks, and
+//! the size of the main wasm file (the engine). Also defers the preloads of the script and the
+//! engine until `static/boot.js` asks for them.
 
 use serde_json::{Value, json};
 

@@ -1,5 +1,6 @@
-//! The page's Content Security Policy, and the check for inline scripts that it would block. Only
-//! trunk's auto-reload script is allowed, under `trunk serve`.
+//! Defines the page's Content Security Policy, which blocks inline scripts, and checks that the
+//! page has no such script. The only exception is trunk's auto-reload script, which is allowed
+//! under `trunk serve`.
 
 use super::files::File;
 use super::index_html::{page_with, replace_one};

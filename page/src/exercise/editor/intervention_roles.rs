@@ -1,8 +1,9 @@
 //! The section of the exercise editor that lists the author's interventions in the run, such as
 //! crashes.
 //!
-//! The author gives each intervention one of two roles. A given intervention is already there when
-//! students start. An intervention of the solution is left out of the students' link.
+//! The author gives each intervention one of two roles, "Given" or "Solution". An intervention
+//! marked "Given" is already in the run when students start. An intervention marked "Solution" is
+//! left out of the students' link.
 
 use super::controls::remove_button;
 use super::drafts::Form;

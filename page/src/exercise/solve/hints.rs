@@ -1,4 +1,5 @@
-//! Shows an exercise's hints one at a time, and the fewest interventions known to solve it.
+//! Shows an exercise's hints one at a time. Also shows how many interventions the shortest known
+//! solution uses.
 
 use super::interventions;
 use crate::exercise::another_variant;

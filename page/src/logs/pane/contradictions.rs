@@ -1,4 +1,5 @@
-//! Lists the contradictions in a log, and the importer's other remarks.
+//! Lists the problems found while importing a log: places where the log contradicts itself, and
+//! remarks such as lines that could not be used.
 
 use super::Pane;
 use crate::logs::{LogViewer, Msg};

@@ -1,5 +1,5 @@
-//! Shows the selectors of the survey of the current settings: what is measured, what is varied, and
-//! whether the story takes part.
+//! Shows the selectors for a survey, which runs the current settings with many seeds. The user
+//! chooses the metric to measure, the parameter to vary, and whether the runs include the story.
 
 use super::{Msg, Surveys, select_value};
 use patternscope::session::Session;

@@ -1,4 +1,5 @@
-//! Says which guarantees a survey found broken, how often, and in which run.
+//! Shows which guarantees were broken in a survey (a batch of many runs). Each finding says how
+//! often the guarantee was broken, and links to an example run.
 
 use super::Surveys;
 use crate::browser::href;

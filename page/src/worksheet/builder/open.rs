@@ -1,5 +1,6 @@
-//! The panel of the worksheet builder that replaces the current draft with another worksheet. That
-//! can be a built-in ("ready") worksheet, one from a file or a link, or an empty one.
+//! The worksheet builder's panel for opening another worksheet, which replaces the current draft.
+//! The lecturer can open a built-in ("ready") worksheet, load one from a file or a link, or start
+//! an empty one.
 
 use crate::browser::read_file;
 use crate::worksheet::controls::{sentence, text_field};

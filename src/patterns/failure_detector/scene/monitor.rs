@@ -1,5 +1,6 @@
-//! Draws the monitor. For each service, it shows the recent heartbeats as hearts that slide along a
-//! timeline as they age, and a gauge of the suspicion level.
+//! Draws the monitor. For each service, the drawing has a gauge of the suspicion level and a
+//! timeline of recent heartbeats. Each heartbeat is a heart that slides along the timeline as it
+//! ages.
 //!
 //! The drawing uses only information that the monitor has.
 

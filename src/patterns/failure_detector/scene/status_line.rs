@@ -1,6 +1,7 @@
-//! Writes the status line above the scene of the services and their monitor, which is the live
-//! verdict, and the summary of the scene for screen readers. The status line for SWIM is in
-//! `group/status_line.rs`.
+//! Writes two texts for the scene of the services and their monitor: the status line above the
+//! scene, and a summary for screen readers. The status line gives the verdict at the current event.
+//!
+//! The status line for SWIM is in `group/status_line.rs`.
 
 use super::fleet::Fleet;
 use super::labels::seconds;

@@ -1,4 +1,5 @@
-//! Keeps released paths and names working after they have changed. The project does not use them.
+//! Keeps the released paths and names of items that have been moved or renamed. The project itself
+//! uses only the new ones.
 
 pub use super::{ProbeOutcome as Last, member_status as standing};
 

@@ -5,7 +5,7 @@
 //! example, this is what happens when member M8, in incarnation 0, stops answering:
 //!
 //! 1. M1 sends PING to M8, and gets no answer.
-//! 2. M1 sends PING-REQ to M4, which asks M4 to ping M8. M4 gets no answer either.
+//! 2. M1 sends PING-REQ to M4, to request that M4 ping M8. M4 gets no answer either.
 //! 3. M1 suspects M8 in incarnation 0, and that update spreads by gossip.
 //! 4. M8 either refutes the suspicion by announcing that it is alive in incarnation 1, or is
 //!    declared dead.

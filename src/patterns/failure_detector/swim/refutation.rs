@@ -1,9 +1,11 @@
 //! Handles an update that a SWIM member hears about itself, and refutes suspicions.
 //!
-//! Each update carries an *incarnation number*, which only the member that it describes may
-//! increment. A member that hears that it is suspected increments its number, and this refutes the
-//! suspicion. Death cannot be refuted. A member that hears that it was declared dead starts over as
-//! a new *instance*, as it would after a restart.
+//! Each update describes one member and carries that member's *incarnation number*. Only the member
+//! itself may increment this number. When a member hears that it is suspected, it increments the
+//! number to refute the suspicion.
+//!
+//! Death cannot be refuted. When a member hears that it was declared dead, it starts over as a new
+//! *instance*, as it would after a restart.
 
 use super::gossip::Update;
 use super::handler::Handler;

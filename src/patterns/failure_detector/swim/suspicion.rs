@@ -22,8 +22,8 @@
 //! follows memberlist: log10 n is truncated to three decimal places, and a timeout between the
 //! minimum and the maximum is truncated to whole milliseconds.
 //!
-//! This file also has a member's handlers that start and confirm a suspicion, and that declare the
-//! suspect dead when the timeout expires.
+//! This file also has the handlers with which a member starts a suspicion, confirms a suspicion,
+//! and declares the suspect dead when the timeout expires.
 
 use super::gossip::Update;
 use super::handler::Handler;

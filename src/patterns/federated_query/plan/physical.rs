@@ -15,11 +15,11 @@
 //!   └ part_2      sent once parts 0 and 1 have replied, with the join keys from their rows
 //! ```
 //!
-//! To execute such a plan, first send every part that has no [`Bind`]. A part that has one waits
-//! until all parts in the bind's `after` list have replied. Then evaluate [`Bind::keys`] over their
-//! results, pass the keys to [`SubQuery::bound`], and send the plan that it returns. Finally,
-//! evaluate [`Federated::finish`]. It reads the result of each part as a table: `part_0`, `part_1`
-//! and so on.
+//! To execute such a plan, first send every part that has no [`Bind`]. For a part that has a bind,
+//! wait until all parts in the bind's `after` list have replied. Then evaluate [`Bind::keys`] over
+//! the results of those parts, pass the keys to [`SubQuery::bound`], and send the returned plan.
+//! Finally, evaluate [`Federated::finish`], which reads the result of each part as a table:
+//! `part_0`, `part_1` and so on.
 
 use super::cardinality::Estimate;
 use super::catalog::{Catalog, SourceId};

@@ -1,6 +1,7 @@
 //! Draws the query engine, with a simplified query plan inside it. The plan has one box for each
-//! data source. That box shows either the scan of the source or the central copy of its tables.
-//! Another box joins or unions the rows, and a last box computes the result.
+//! data source. Each of these boxes shows either a scan of the source or the central copy of the
+//! source's tables. Another box combines the rows with a join or a union, and a last box computes
+//! the result.
 
 use super::shapes::{self, CylinderStyle, Line};
 use super::{SceneContext, format, sources};

@@ -1,5 +1,5 @@
-//! Tests that each chapter's scenes show what its text says, and that scenes reflect settings that
-//! no chapter uses.
+//! Tests that each chapter's scenes show what the chapter's text says. Also tests the scenes under
+//! settings that the chapters do not use.
 
 use super::format::price;
 use crate::draw::{Color, Item, Room, Scene};

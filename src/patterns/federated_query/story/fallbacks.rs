@@ -1,4 +1,5 @@
-//! Triggers the story parts about cache hits, rejections, hedging, failover and missing sources.
+//! Decides when the story narrates a cache hit, a rejection, a hedged request, a failover or a
+//! missing source.
 
 use super::{Now, note};
 use crate::patterns::federated_query::algorithm::Line;

@@ -1,4 +1,5 @@
-//! Triggers the story parts about a query and its plan, the queue and the central copy.
+//! Decides when to show the story parts that describe a query, its plan, the query queue and the
+//! central copy of the sources' tables.
 
 use super::{Now, note};
 use crate::lesson::Switch;

@@ -1,5 +1,5 @@
-//! The story's script: the queries, the cut connection, the price fall and the sale that happen
-//! without the learner's help.
+//! The story's script, which lists what happens without the learner's help. The portfolio manager
+//! sends queries, a connection is cut, prices fall, and she sells shares.
 
 use crate::lesson::Cue;
 use crate::patterns::federated_query::cast::MANAGER;

@@ -1,7 +1,7 @@
-//! Draws the inset, which is the scene's detail panel. It normally shows the tally: the requests,
-//! charges and parcels of Ana's latest purchase. Ana is the main customer. If there are other
-//! customers, it shows a chart of all requests over time instead. A chapter can replace either with
-//! a table.
+//! Draws the inset, which is the scene's detail panel. The inset normally shows a tally for Ana,
+//! the main customer: the requests, charges and parcels of her latest purchase. If there are other
+//! customers, the inset shows a chart of all requests over time instead. A chapter can replace the
+//! tally or the chart with a table.
 
 use super::{View, icons, tables};
 use crate::draw::text::MIN_SIZE;

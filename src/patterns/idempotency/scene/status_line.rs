@@ -1,4 +1,5 @@
-//! Words the live verdict above the scene: what the settings mean for Ana's payment.
+//! Builds the status line above the scene (the verdict). The line says what the settings mean for
+//! the payment of the customer, Ana.
 
 use super::View;
 use crate::draw::Color;

@@ -1,4 +1,5 @@
-//! Words the live verdict above the scene: what saves and reads wait for.
+//! Builds the status line above the scene (the verdict). The line says how many nodes a save needs,
+//! and whether reads may have to wait.
 
 use crate::draw::Color;
 use crate::patterns::kit::words::pluralize;

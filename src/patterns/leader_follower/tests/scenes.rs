@@ -1,5 +1,5 @@
-//! Tests what the scene shows beyond the parts of the chapters: with other settings, in other
-//! layout sizes and at other moments.
+//! Tests the scene in situations that the story's chapters do not show: with other settings, in
+//! other layout sizes and at other moments.
 
 use super::run;
 use crate::draw::{Color, Form, Progress, Room, Scene};

@@ -1,5 +1,6 @@
-//! Acquires and renews the lease at a client. Sends the requests, handles the coordinators'
-//! replies, and retries after a rejection or a split vote.
+//! Acquires and renews the lease at a client. Sends the requests, and handles the replies of the
+//! coordinators (the servers that grant the lease). The client retries after a rejection, or after
+//! a split vote, in which the coordinators disagree.
 
 use super::{Client, Holding, Leaving, PendingRequest, Stage};
 use crate::patterns::lease::algorithm::Line;

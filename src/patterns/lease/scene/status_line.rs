@@ -1,6 +1,6 @@
-//! Writes the status line, the live verdict above the scene. It names a current problem, such as a
-//! trade at an outdated price. If there is no problem, it gives the safety margin. That is the time
-//! between the holder's stop and the lease's expiry.
+//! Writes the status line, the live verdict above the scene. The line names a current problem, such
+//! as a trade at an outdated price. If there is no problem, the line gives the safety margin: the
+//! time from when the holder stops using the lease until the lease expires.
 
 use super::SceneContext;
 use super::labels::{amount, seconds};

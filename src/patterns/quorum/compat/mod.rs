@@ -1,4 +1,5 @@
-//! Keeps released paths and names working after they have changed. The project does not use them.
+//! Keeps old paths and names from earlier releases working. The project itself uses only the new
+//! ones.
 
 mod methods;
 

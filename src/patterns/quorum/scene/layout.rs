@@ -1,6 +1,7 @@
 //! Computes the positions of the scene's items, and the paths (tracks) that messages follow.
-//! Doctors and coordinators are on top. The clinics form one row, with the write and read quorums
-//! in rows below it. A clinic that is in both quorums therefore stands out as a column.
+//! Doctors and coordinators are on top. The clinics form one row. Below that row, one row marks the
+//! clinics in the write quorum, and another marks those in the read quorum. A clinic that is in
+//! both quorums therefore stands out, with two marks in its column.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::quorum::message::OpKind;

@@ -1,8 +1,8 @@
 //! Tests that, with overlapping quorums, a read returns the latest confirmed write.
 //!
-//! The tests use their own checker, `Oracle`. It looks only at the values of writes and at the
-//! events at which they were invoked and confirmed, so it does not depend on how the protocol
-//! orders versions.
+//! The tests use their own checker, `Oracle`. For each write, the checker looks only at the value,
+//! the event that invoked the write and the event that confirmed it. The checker therefore does not
+//! depend on how the protocol orders versions.
 
 use crate::lesson::{AnyLesson, Entry, Moment};
 use crate::link::Link;

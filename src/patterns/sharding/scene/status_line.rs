@@ -1,4 +1,5 @@
-//! Words the live verdict above the scene: how many carts move when a node joins.
+//! Builds the status line above the scene (the verdict). The line says how many carts move when a
+//! node joins.
 
 use crate::draw::Color;
 use crate::lesson::pluralize;

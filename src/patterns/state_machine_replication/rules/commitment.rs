@@ -1,5 +1,5 @@
-//! Decides how far a leader's log is committed: which entries a majority has, and which of those
-//! count.
+//! Decides how far a leader's log is committed. The leader finds the last entry that a majority has
+//! acknowledged. It commits up to that entry only if the entry is from the leader's own term.
 
 use super::majority;
 

@@ -1,5 +1,6 @@
-//! Words the live verdict above the scene: whether a majority can still commit, and how many
-//! failures the cluster tolerates. The lines below the table of logs are in `footer_lines.rs`.
+//! Writes the status line above the scene. The line says whether a majority can still commit, and
+//! how many failures the cluster tolerates. The lines below the table of logs are in
+//! `footer_lines.rs`.
 
 use super::SceneContext;
 use crate::draw::Color;

@@ -1,5 +1,5 @@
-//! Story parts about requests and the machine's state: readings, alerts, shutdowns, reads and
-//! published events.
+//! Story parts about requests and the state of the factory machine. They cover sensor readings,
+//! alerts, shutdowns, read requests and published events.
 
 use super::{Now, cluster, name, shutdown_counts};
 use crate::patterns::state_machine_replication::Replication;

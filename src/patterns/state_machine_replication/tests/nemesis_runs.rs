@@ -1,5 +1,6 @@
-//! Plays runs under the nemesis, the random fault injector of `nemesis.rs`. No run may violate a
-//! guarantee, or end before the subscribers have received every change of the machine's status.
+//! Plays runs with faults from the nemesis, the random fault injector in `nemesis.rs`. No run may
+//! violate a guarantee. By the end of each run, the subscribers must have received every change of
+//! the factory machine's status.
 //!
 //! The environment variable `STORMS` overrides the number of runs.
 

@@ -1,4 +1,4 @@
-//! Words a count of nodes or voters, as in "3 of 5 nodes".
+//! Formats a count of nodes or voters as text, such as "3 of 5 nodes".
 
 use crate::patterns::state_machine_replication::voters::Voters;
 

@@ -1,6 +1,6 @@
 //! A replicated coordinator, which lets a transaction finish even if the coordinator fails. The
-//! coordinator has backups, and they all agree on each decision with Paxos. A decision is final
-//! once a majority of them has it on disk. After the coordinator fails, a backup can therefore find
+//! coordinator and its backups use Paxos to agree on each decision. A decision is final once a
+//! majority of these nodes has it on disk. After the coordinator fails, a backup can therefore find
 //! any decision that may have been made, and announce it.
 //!
 //! Each attempt to decide has a number, its *ballot*. Ballot 0 belongs to the coordinator, and
@@ -10,7 +10,8 @@
 //! 2. The backups reply ACCEPTED. The commit point is reached once a majority has accepted. The
 //!    coordinator counts toward that majority.
 //!
-//! A backup takes over when a participant that is in doubt asks it for the decision:
+//! A participant is in doubt if it has voted yes but does not know the decision. When such a
+//! participant asks a backup for the decision, that backup takes over:
 //!
 //! 1. The backup sends BALLOT, with a higher ballot, to the coordinator and the other backups.
 //! 2. Each replies PROMISE, reports what it has accepted, and ignores lower ballots from then on.
@@ -18,10 +19,11 @@
 //!    the highest ballot, or ABORT if none was reported.
 //!
 //! Each transfer is one instance of Paxos (Lamport 1998). A backup proposes COMMIT only if it finds
-//! an earlier proposal of COMMIT. The original proposal always comes from the coordinator, after
-//! every participant has voted yes. Until then, the coordinator may abort without asking the
-//! backups, because there is no COMMIT for them to find. After a restart, the coordinator does not
-//! know whether it had proposed COMMIT, so it leaves its open transactions to the backups.
+//! an earlier proposal of COMMIT. The first such proposal always comes from the coordinator, after
+//! every participant has voted yes. Before the coordinator has proposed COMMIT, it may abort
+//! without asking the backups, because there is no COMMIT for them to find. After a restart, the
+//! coordinator does not know whether it had proposed COMMIT, so it leaves its open transactions to
+//! the backups.
 //!
 //! Paxos Commit (Gray and Lamport 2006), which is not modeled here, is faster: the participants
 //! send their votes directly to all acceptors.

@@ -1,4 +1,5 @@
-//! Draws the coordinator, with the replies that it has collected, and the backup coordinators.
+//! Draws the coordinator and the backup coordinators. The coordinator is shown with the replies
+//! that it has collected.
 
 use super::{DEPENDS, GOAL, SceneContext, log};
 use crate::draw::text::MIN_SIZE;

@@ -1,5 +1,5 @@
-//! Story parts for disabled rules and for silent, slow or crashed nodes, and the right answers to
-//! their questions.
+//! Story parts that narrate failures: a disabled rule, or a node that is silent, slow or crashed.
+//! This file also computes the right answers to the questions that these parts ask.
 
 use super::{Now, find_note, in_doubt, name, tx_history};
 use crate::patterns::kit::faults::crashed;

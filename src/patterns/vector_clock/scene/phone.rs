@@ -1,5 +1,5 @@
-//! Draws a user's phone, which shows its server's like count, and the heart that travels from the
-//! phone to the server.
+//! Draws a user's phone, which shows the like count from the user's server. Also draws the heart
+//! that travels from the phone to that server.
 
 use super::cells::{caption, fit_likes, fit_number};
 use super::clicks::{heart, hidden};

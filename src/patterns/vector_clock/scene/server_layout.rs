@@ -1,5 +1,6 @@
-//! Computes the positions of one server and of the phone, users and comments next to it (a
-//! `ServerLayout`). Each function serves one of the arrangements in `layout.rs`.
+//! Computes a `ServerLayout`: the positions of one server and of the phone, users and comments next
+//! to it. `layout.rs` arranges the servers in several ways, and each function here handles one of
+//! those arrangements.
 
 use crate::draw::{Point, Rect, Track};
 

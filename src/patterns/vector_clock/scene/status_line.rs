@@ -1,5 +1,5 @@
-//! Words the live verdict above the scene: the likes that users gave, and the counts that the
-//! servers show.
+//! Builds the status line above the scene (the verdict). The line shows how many likes the users
+//! have given, and the like count that each running server displays.
 
 use super::{Accuracy, SceneContext, cells};
 use crate::draw::Color;

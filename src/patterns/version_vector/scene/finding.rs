@@ -1,8 +1,11 @@
 //! Decides what the inset (the scene's explanatory panel) reports about the latest write or sync.
 //!
-//! The result is a `Finding`, which reports one of four things. These are conflicting versions
-//! (siblings), a write that replaced siblings, a comparison of two version vectors, and the
-//! recorded stock next to the true stock.
+//! The result is a `Finding`, which reports one of four things:
+//!
+//! - Conflicting versions, called siblings.
+//! - A write that replaced siblings.
+//! - A comparison of two version vectors.
+//! - The recorded stock next to the true stock.
 
 use super::labels::{TextSpans, amount, width};
 use super::{Accuracy, SceneContext, color, cue};

@@ -1,5 +1,5 @@
-//! Words the live verdict above the scene: the true stock, and the stocks that the warehouses'
-//! records show.
+//! Builds the status line above the scene (the verdict). The line compares the true stock with the
+//! stock that each warehouse has on record.
 
 use super::{Accuracy, SceneContext, labels};
 use crate::draw::Color;

@@ -1,5 +1,6 @@
-//! Collects the recent versions of the stock record for the graph of its history. Each version
-//! becomes a `VersionCard`, which also lists the versions that its author had read.
+//! Collects the recent versions of the stock record, for the graph that shows the record's history.
+//! Each version becomes a `VersionCard`. The card also lists the version's parents, which are the
+//! earlier versions that the writer had read.
 
 use super::{SceneContext, cue};
 use crate::patterns::version_vector::message::{Note, Read, StoredWrite, WriteKind};

@@ -1,4 +1,5 @@
-//! Tests the default story: its parts, its length, and its outcome under each scheme and rule.
+//! Tests the default story: its parts, its length, and its outcome under each versioning scheme and
+//! each conflict resolution rule.
 
 use super::{A, C, events, narration, run, shown, stocks};
 use crate::lesson::text::command_issued;

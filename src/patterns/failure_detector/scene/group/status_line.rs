@@ -1,5 +1,5 @@
-//! Writes the status line above the scene of a SWIM group, which is the live verdict, and the
-//! summary of the scene for screen readers.
+//! Writes two texts for the scene of a SWIM group: the status line above the scene, and a summary
+//! for screen readers. The status line gives the verdict at the current event.
 
 use super::{Group, beliefs};
 use crate::draw::Color;

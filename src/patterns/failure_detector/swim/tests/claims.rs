@@ -1,7 +1,8 @@
-//! Tests claims 9 to 12, which are about SWIM, and what happens when one of SWIM's rules is
-//! switched off. A claim is a numbered statement about the pattern, and an experiment (a preset
-//! run) demonstrates it. The tests run those experiments, and check statistical claims over many
-//! seeds.
+//! Tests claims 9 to 12, which are about SWIM. A claim is a numbered statement about the pattern,
+//! and an experiment (a preset run) demonstrates it. The tests run those experiments, and check
+//! statistical claims over many seeds.
+//!
+//! This file also tests what happens when one of SWIM's rules is switched off.
 
 use crate::lesson::Lesson;
 use crate::patterns::failure_detector::FailureDetector;

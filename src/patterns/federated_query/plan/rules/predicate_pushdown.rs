@@ -7,8 +7,8 @@
 //! - Aggregation: it moves only if its predicate references nothing but grouping keys.
 //! - Union: it moves into every branch.
 //! - Inner join: it moves to the side that its predicate references.
-//! - Left join: a WHERE predicate on the left side moves to that side, and an ON predicate on the
-//!   right side moves to that side.
+//! - Left join: a WHERE predicate moves to the left input if it references only that input. An ON
+//!   predicate moves to the right input if it references only that input.
 //! - Limit: it never moves.
 //!
 //! A left join becomes an inner join if a WHERE predicate rejects its NULL-padded rows. The rule

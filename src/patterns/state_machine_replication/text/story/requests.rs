@@ -1,5 +1,5 @@
-//! Narrates the opening of the story, and requests: how they are sent, committed, applied, answered
-//! and published.
+//! Narrates the opening of the story. Also narrates how requests are sent, committed, applied and
+//! answered, and how the resulting changes are published.
 
 use super::clauses::{
     ALERT_IS_COMMITTED, ALONE, CHANGE_IS_COMMITTED, COMMIT_IS_KNOWN, CONFIRMED, HAS, IS,

@@ -2,7 +2,8 @@
 //!
 //! The home page contains pictures of real runs. A release build serves the page as static HTML
 //! before the engine loads. This module saves the pictures from that HTML, and reuses them when the
-//! reader returns to the home page. Missing pictures are drawn one at a time.
+//! reader returns to the home page. If any pictures were not saved, this module draws them one at a
+//! time.
 
 use crate::browser::window;
 use crate::context::AppContext;

@@ -1,5 +1,6 @@
-//! Draws the button that switches the color theme. `static/boot.js` switches the theme and
-//! remembers the choice, so that the button works before the engine loads.
+//! Draws the button that switches the color theme. The switching itself is done by
+//! `static/boot.js`, which also remembers the choice. The button therefore works even before the
+//! lab's WebAssembly code has loaded.
 
 use crate::browser::window;
 use crate::widgets::icon::icon;

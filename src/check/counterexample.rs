@@ -4,9 +4,10 @@
 //! message. A path says only in which order things happen. A link must say when they happen, with a
 //! list of timed interventions.
 //!
-//! Below, each move of a path is beside the intervention that it becomes. An intervention starts
-//! with its time, and `A-B.1` names the first message from A to B. A message fault at time 0 takes
-//! effect when its message is sent. In the link, the interventions are joined by `~`.
+//! The table below shows each move of a path beside the intervention that it becomes. An
+//! intervention starts with its time, and `A-B.1` names the first message from A to B. An
+//! intervention on a message, such as a delay, can have the time 0. It then takes effect when the
+//! message is sent. In the link, the interventions are joined by `~`.
 //!
 //! ```text
 //! move in the path                intervention in the link
@@ -24,8 +25,8 @@
 //! postpones it by slowing down the node's clock or disk.
 //!
 //! Postponing does not always work, because slowing a clock cannot reorder the timers of one node.
-//! If it fails, timers and fsyncs are allowed to happen early, so the run may deviate from the
-//! path.
+//! If postponing fails, timers and fsyncs are allowed to happen early, so the run may deviate from
+//! the path.
 //!
 //! Paths from the timed checker (`TimedChecker`) are simpler. That checker advances time in steps
 //! called ticks, so its paths already respect the timers, and nothing is postponed. The moves are

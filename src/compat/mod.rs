@@ -1,6 +1,7 @@
 //! Keeps the paths and names of earlier releases working. The project itself does not use them.
 //!
-//! - `intervention`, `lesson` and `view` list the items that have moved out of those modules.
+//! - `intervention`, `lesson` and `view` each list the items that have moved out of the crate's
+//!   module of the same name.
 //! - `renamed` lists the old names of types, functions and constants.
 //! - `methods` has the old names of methods.
 //!

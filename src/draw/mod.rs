@@ -1,7 +1,7 @@
 //! Provides the building blocks of a scene, which is a pattern's picture of one moment of a run.
 //!
-//! The blocks are shapes, ready-made objects such as servers, capsules and tracks. A capsule
-//! represents a message, and a track is the path that it follows.
+//! There are four kinds of building block: shapes, ready-made objects (such as servers), capsules
+//! and tracks. A capsule represents a message, and a track is the path that the capsule follows.
 //!
 //! A [`Scene`] is plain data. A pattern builds it in
 //! [`Lesson::scene`](crate::lesson::Lesson::scene), and contains no animation code. Instead,

@@ -2,10 +2,10 @@
 //! three parts: the goal, the budget of allowed interventions, and the interventions that the
 //! exercise starts with (`given`).
 //!
-//! Such a link is always run with the original definition, but the lab must still be able to report
-//! the change. So the link that is run gets an extra entry in its `goal` parameter. The entry
-//! starts with `altered.` and lists the changed parts. In this example, the student has replaced
-//! the goal:
+//! The lab always runs such a link with the original definition, but it must still be able to
+//! report the change. So before the run, the lab adds an entry to the link's `goal` parameter. The
+//! entry starts with `altered.` and lists the changed parts. In this example, the student has
+//! replaced the goal:
 //!
 //! ```text
 //! as handed in:   quorum?exercise=stale-read&goal=least.reads.0

@@ -4,9 +4,10 @@
 //! A [`Goal`](super::Goal) sees only a run's metrics and the outcomes of its guarantees, but a
 //! condition sees the whole trace.
 //!
-//! In a `need` line, the text after `|` (omitted below) is what the learner reads if the condition
-//! is not met. Some conditions name a fact, which is something that a node reports (announces)
-//! during a step. These examples show each form and what it requires:
+//! Some conditions name a fact, which is something that a node announces (reports) during a step.
+//!
+//! A `need` line ends with `|` and a message. The learner sees that message if the condition is not
+//! met. These examples omit the message, and show each form of condition:
 //!
 //! - `need nodes.leads.2`: at least 2 different nodes announce the fact `leads`.
 //! - `need nodes.waits-for-lock.2.aborts`: at least 2 different nodes announce `waits-for-lock`

@@ -1,9 +1,10 @@
 //! Exports a run as a log for ShiViz (Beschastnikh et al. 2016), which draws logs with vector
 //! clocks.
 //!
-//! The log's first line is the regular expression that parses it, which is ShiViz's default. The
-//! second line is the delimiter between runs, and is left empty. After that, each event takes two
-//! lines: its text, and then its host and vector clock. Here is the header with one event:
+//! The log's first line is the regular expression with which ShiViz parses the log. This file uses
+//! ShiViz's default expression. The second line is the delimiter between runs, and is left empty.
+//! After that, each event takes two lines: its text, and then its host and vector clock. Here is
+//! the header with one event:
 //!
 //! ```text
 //! (?<event>.*)\n(?<host>\S*) (?<clock>{.*})

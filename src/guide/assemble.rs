@@ -1,8 +1,8 @@
 //! Assembles the texts of the guide, such as the home page, at compile time. Each pattern
 //! contributes text files, which it registers in its `Profile`.
 //!
-//! Each assembled text is a separate constant. The WebAssembly build is split into chunks that load
-//! on demand, and this way a chunk contains only the texts that it uses.
+//! The WebAssembly build is split into chunks that load on demand. Each assembled text is a
+//! separate constant, so that a chunk contains only the texts that it uses.
 
 use crate::patterns::PROFILES;
 use crate::patterns::registry::{Profile, split_line};

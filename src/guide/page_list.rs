@@ -1,4 +1,5 @@
-//! Lists the guide's pages, each with its name in links, its title and its description.
+//! Lists the guide's pages. Each page has a title, a description, and a name that links use to
+//! refer to it.
 
 use super::COMPARISONS;
 use super::read::sections;

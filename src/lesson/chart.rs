@@ -5,7 +5,7 @@
 //! - A *line* plots a value over time. The value is sampled from the state, so it can also change
 //!   between events.
 //! - A *level* is a horizontal threshold. If it stands for a parameter, the user can drag it.
-//! - A *tick* is a mark on the time axis for an event that feeds a line.
+//! - A *tick* is a mark on the time axis. It marks an event that provides data for a line.
 
 use super::inspect::Tone;
 use crate::link::params::{Kind, Param, Value, Values};

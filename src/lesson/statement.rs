@@ -4,8 +4,9 @@
 //! statement that says what went wrong. Likewise, a metric's value is shown in a statement instead
 //! of beside its label.
 //!
-//! Like the reason for a violation, a statement starts in lowercase and has no period. A statement
-//! must be true for every run in which it is shown, whatever the settings.
+//! A statement starts in lowercase and has no period, like the text that explains why a guarantee
+//! was violated. A statement must be true for every run in which it is shown, whatever the
+//! settings.
 
 pub use super::erased::violation_by_title;
 use super::metric::format_number;

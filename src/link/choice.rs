@@ -1,4 +1,5 @@
-//! Declares the options of a parameter as an enum that links, forms, handlers and tests share.
+//! Declares the options of a parameter as an enum. The same enum is then used by links, forms,
+//! handlers and tests.
 //!
 //! ```
 //! use patternscope::lesson::{Choice, choice};

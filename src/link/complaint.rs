@@ -1,4 +1,4 @@
-//! Reports about invalid parts of a link, which are shown to the user.
+//! Defines `Complaint`, a report that tells the user about an invalid part of a link.
 
 use serde::Serialize;
 use std::fmt;

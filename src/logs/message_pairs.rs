@@ -1,9 +1,10 @@
-//! Finds the messages in a log by pairing each send event with its receive event (receipt). Events
-//! are matched by message ID or by content. Events with a request ID instead are handled in
-//! `request_ids.rs`.
+//! Finds the messages in a log by pairing each send event with its receive event. Events are
+//! matched by message ID or by content. Some events have a request ID instead of a message ID, and
+//! `request_ids.rs` handles those.
 //!
-//! Each pair becomes an arrow in the diagram. A wrong arrow is worse than none, so a receipt that
-//! fits several sends gets an arrow only if the order of the events leaves a single choice.
+//! Each pair becomes an arrow in the diagram. A wrong arrow is worse than none. So if a receive
+//! event matches several send events, it gets an arrow only when the order of the events rules out
+//! all but one of them.
 
 use super::direction::Role;
 use super::edge::{Edge, EdgeKind};

@@ -4,8 +4,8 @@
 //!
 //! 1. `decode` turns each file into text.
 //! 2. `formats` detects the format and parses the text. The result is typically a table, the spans
-//!    of a distributed trace, or a `Search`. For a `Search`, the caller runs a regular expression
-//!    and returns the matches as `Found`.
+//!    of a distributed trace, or a `Search`. A `Search` asks the caller to run a regular expression
+//!    and to return the matches as `Found`.
 //! 3. The rows, spans or matches become a `Draft`, which holds events that are not yet ordered. For
 //!    a table, `columns` first decides what each column means.
 //! 4. The draft's times are converted, its message arrows are derived, and its events are ordered.

@@ -1,13 +1,13 @@
 //! Implements `--pages FOLDER [URL]`, which adds static HTML pages to the built site in `FOLDER`.
-//! They can be read without loading the engine (the lab's WebAssembly code).
+//! These pages can be read without loading the engine (the lab's WebAssembly code).
 //!
-//! It writes these files in `FOLDER`:
+//! The command writes these files in `FOLDER`:
 //!
-//! - `index.html` already exists, and gains the home page, which renders before any script has
-//!   loaded.
-//! - `quorum.html`, `glossary.html` and so on are one document for each pattern and guide page.
-//!   Each has its own title and description, for search engines, previews and browsers without
-//!   Wasm.
+//! - `index.html` already exists. The command inserts the home page into it, so that the home page
+//!   renders before any script has loaded.
+//! - Each pattern and each guide page gets one document, such as `quorum.html` or `glossary.html`.
+//!   Each document has its own title and description, for search engines, previews and browsers
+//!   without Wasm.
 //! - `first-….json` files hold the opening of each chapter, which is shown while the engine loads.
 //! - `sitemap.xml` lists the documents. It is written only if the URL of the site is given.
 

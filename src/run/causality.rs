@@ -1,9 +1,11 @@
 //! The happened-before relation between the events of a run (Lamport 1978).
 //!
-//! An event depends on the previous event at its node, and on its cause, such as a send or the
-//! arming of a timer. Below, time runs to the right, and each dot is an event at node A or B. The
-//! diagonals are a message from A to B and its reply. A's second event depends on A's first event
-//! and on the sending of the reply.
+//! An event depends on the previous event at the same node. It also depends on its cause, such as
+//! the sending of a message or the arming of a timer.
+//!
+//! Below, time runs to the right, and each dot is an event at node A or B. A sends a message to B,
+//! and B replies. A's second event is the arrival of the reply. It depends on A's first event, and
+//! on the event in which B sent the reply.
 //!
 //! ```text
 //! A  ──●─────────●────────▶

@@ -5,10 +5,12 @@
 //! (24), a four-character hash of the whole run (`kD93`), and one character for each checkpoint.
 //! The checkpoints are up to 64 evenly spaced events of the run.
 //!
-//! A checkpoint's character hashes all events up to that checkpoint, so the first mismatch shows
-//! where two runs diverge. It gives the exact event in a run of up to 64 events, and a short range
-//! in a longer run. One checkpoint misses a difference with probability 1/64. Two in a row miss it
-//! with probability 1/4,096, and so on.
+//! A checkpoint's character is a hash of all events up to that checkpoint. The first character that
+//! differs therefore shows where two runs diverge. In a run of up to 64 events, this locates the
+//! exact event. In a longer run, it locates a short range of events.
+//!
+//! A character can match by chance, so one checkpoint misses a difference with probability 1/64.
+//! Two checkpoints in a row miss it with probability 1/4,096, and so on.
 //!
 //! The digest hashes only the `EventFacts` of each event, such as its time, kind and node. It never
 //! hashes displayed text, so rewording does not invalidate shared links.

@@ -1,9 +1,9 @@
 //! Finds out which switched-off rule is to blame for a broken guarantee. A rule is a line of the
 //! pseudocode that the user can switch off.
 //!
-//! A rule is blamed only if the guarantee holds when the run is repeated with that rule switched
-//! back on. This takes one extra run per disabled rule. If several rules are disabled, it takes one
-//! more run with all of them on.
+//! A rule is blamed only if switching it back on makes the guarantee hold. To test this, the run is
+//! repeated once for each switched-off rule. If several rules are off, the run is also repeated
+//! with all of them on.
 
 use super::Session;
 use super::variants::Outcome;

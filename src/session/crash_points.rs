@@ -1,4 +1,4 @@
-//! Lists the points within an event at which its node can crash, such as between two sends.
+//! Lists the points at which a node can crash while it handles an event, such as between two sends.
 
 use super::Session;
 use crate::sim::time::Time;

@@ -1,7 +1,7 @@
 //! Opens experiments (`Preset`), which are a pattern's prepared runs.
 //!
-//! An experiment opens just before its first intervention. Its narration skips whatever the
-//! pattern's default run already tells.
+//! An experiment opens just before its first intervention. The experiment's narration omits the
+//! story parts that also appear in the pattern's default run.
 
 use super::Session;
 use crate::lesson::{AnyLesson, Preset};

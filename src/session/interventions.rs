@@ -1,5 +1,6 @@
-//! Adds, edits and removes the user's interventions in a session's link. Also marks lines of the
-//! story's script as skipped. The script lists the interventions that happen by default.
+//! Adds, edits and removes the user's interventions in a session's link. The story has its own list
+//! of interventions, called the script, which happen by default. This file can also mark lines of
+//! that script as skipped.
 
 use super::{Session, target_text};
 use crate::lesson::Catalog;

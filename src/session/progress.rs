@@ -1,5 +1,5 @@
-//! Records the learner's progress in stories, exercises and interview questions. It is stored in
-//! the browser as one JSON string, and is never sent anywhere.
+//! Records the learner's progress in stories, exercises and interview questions. The progress is
+//! stored in the browser as one JSON string, and is never sent anywhere.
 //!
 //! For example:
 //!

@@ -1,5 +1,5 @@
-//! Finds the current part of the story, orders the list of parts, and tells which parts do not
-//! occur in this run.
+//! Finds the current part of the story, and sorts the story's parts for display. Also determines
+//! which parts do not occur in this run.
 
 use super::Session;
 use crate::run::trace::NarratedPart;

@@ -1,9 +1,9 @@
 //! Monte Carlo surveys, which measure a pattern's metrics over many seeds and compare them with the
 //! values that theory predicts.
 //!
-//! A `Survey` can vary one parameter. Its results have three levels. A line is one curve in the
-//! chart, and has its own values for the other parameters. Each line has a row for each value of
-//! the varied parameter. Each row has a run for each seed.
+//! A `Survey` can vary one parameter. Its results have three levels: lines, rows and runs. A *line*
+//! is one curve in the chart. Each line has its own values for the parameters that are not varied.
+//! A line has one *row* for each value of the varied parameter. A row has one *run* for each seed.
 //!
 //! A survey is either a [`Sweep`] that the pattern declares, or an ad hoc survey of the current
 //! link. An ad hoc survey has a single line. The runs are split into batches that any worker can

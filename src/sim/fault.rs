@@ -1,7 +1,7 @@
 //! Faults and other interventions that a user can apply to a cluster at any moment.
 //!
-//! This file only defines them. `world/faults.rs` applies faults to the cluster, and
-//! `simulation/delivery.rs` applies them to messages.
+//! This file only defines the interventions. `world/faults.rs` applies faults to the cluster, and
+//! `simulation/delivery.rs` applies faults to messages.
 
 use super::protocol::Protocol;
 use super::time::{NodeId, Span};

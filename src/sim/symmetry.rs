@@ -1,6 +1,6 @@
-//! Lets a protocol declare which of its nodes are interchangeable, for symmetry reduction. Many
-//! states differ only by a permutation of those nodes, and the untimed model checker needs to visit
-//! only one of them.
+//! Lets a protocol declare which of its nodes are interchangeable, for symmetry reduction. States
+//! that differ only by a permutation of those nodes are equivalent. The untimed model checker needs
+//! to visit only one state from each group of equivalent states.
 
 use super::protocol::Protocol;
 use super::sorted::{SortedMap, SortedSet};

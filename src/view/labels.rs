@@ -1,4 +1,4 @@
-//! Words the labels of events, messages and nodes, for tooltips and screen readers.
+//! Builds the label texts of events, messages and nodes, for tooltips and screen readers.
 
 use super::ring::log_strip;
 use crate::lesson::inspect::has_groups;

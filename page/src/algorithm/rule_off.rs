@@ -1,9 +1,9 @@
 //! Explains what changes when the user switches off a rule. A rule is a line of the pseudocode that
 //! has a switch.
 //!
-//! The explanation appears below the pseudocode while a rule is off. It names the guarantee that
-//! breaks, and compares metrics with and without the rules. It can also search for the shortest run
-//! that fails without a rule.
+//! The explanation appears below the pseudocode while any rule is off. It names the guarantee that
+//! breaks. It compares the metrics of the current run with those of the same run with the rules
+//! back on. It can also search for the shortest run that breaks a guarantee when a rule is off.
 
 use super::optional_rules::{disabled_lines, is_explicitly_off};
 use crate::browser::href;

@@ -1,4 +1,5 @@
-//! Scrolls the listing to the running line, or to the role whose button was pressed.
+//! Scrolls the pseudocode listing to the line that is running. Also shows a button for each role in
+//! the algorithm, such as the coordinator. The button scrolls to that role's code.
 
 use super::{Code, Msg};
 use patternscope::lesson::algorithm::{Line, Row};

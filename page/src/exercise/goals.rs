@@ -1,5 +1,5 @@
-//! States the goals of a custom exercise in plain words. A custom exercise is defined by its link.
-//! A built-in exercise needs no such statement, because its task text already has the goals.
+//! States the goals of a custom exercise in plain words. An exercise is custom if a link defines
+//! it. A built-in exercise needs no such statement, because its task text already states the goals.
 
 use crate::panel::Panel;
 use crate::text::prose;

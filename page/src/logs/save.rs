@@ -1,7 +1,7 @@
 //! Saves an execution (one recorded run in the user's log) as a picture or a text file.
 //!
-//! A release build loads this code together with the other exports, in their wasm chunk. It is not
-//! part of the log viewer's chunk.
+//! A release build is split into wasm chunks that load on demand. This code is in the chunk that
+//! holds the other export code, not in the log viewer's chunk.
 
 use crate::save::{save_drawing, save_text, whole_run_options};
 use patternscope::logs::{Execution, export};

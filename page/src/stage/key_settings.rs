@@ -1,7 +1,7 @@
 //! Shows the pattern's most important settings in a row above the picture of the nodes.
 //!
-//! The row also has a short text, called the verdict, that sums up the effect of the settings. It
-//! updates as they change.
+//! The row also has a short text, called the verdict, that sums up the effect of the settings. The
+//! verdict updates whenever a setting changes.
 
 use crate::panel::Panel;
 use crate::widgets::field::{Editor, STOPS_MAX, choice, off_switch, slider, switch};

@@ -1,8 +1,9 @@
 //! Gives access to the lazily loaded code that draws the nodes as a ring of cards.
 //!
-//! Most runs are shown as a scene (the pattern's own picture) instead, so the ring is in a separate
-//! wasm chunk. The chunk is loaded only in three cases: the run has very many nodes, the run has
-//! many nodes and the screen is small, or the pattern has no scene.
+//! Most runs do not need the ring, because they are shown as a scene (the pattern's own picture).
+//! The ring's code is therefore in a separate wasm chunk. The chunk is loaded only if the pattern
+//! has no scene, or if the run has too many nodes for a scene. The limit on nodes is lower on a
+//! small screen.
 
 use crate::chunks::is_loaded;
 use crate::lazy::RING;

@@ -1,5 +1,5 @@
 //! Shows the story's questions, which ask the reader to predict what happens next. Once the run
-//! reveals the outcome, it also shows whether the reader was right.
+//! reveals the outcome, the page also shows whether the reader was right.
 
 use crate::browser::href;
 use crate::panel::{Panel, event_button};

@@ -1,7 +1,7 @@
 //! Turns mouse wheel events into zooming and panning of the diagram.
 //!
-//! The wheel zooms while Ctrl or ⌘ is held, or if there is nothing to scroll. It pans while Shift
-//! is held, or when it is moved sideways.
+//! The wheel zooms while Ctrl or ⌘ is held, or if there is nothing to scroll. The wheel pans while
+//! Shift is held, or when the user scrolls sideways.
 
 use super::gesture::position_in;
 use std::f64::consts::LN_2;

@@ -1,8 +1,9 @@
 //! The views of a worksheet, which is a list of tasks that a lecturer hands out as one link.
 //!
-//! The lecturer composes it in the builder, and students work on it in the student's view. The
-//! review shows the answers that a student has handed in. While a student works on an item, a bar
-//! appears above the pattern's page. In a release build, these views form a separate wasm chunk.
+//! The lecturer composes a worksheet in the *builder*. Students solve its tasks in the *student's
+//! view*. The *review* shows the answers that a student has handed in. While a student works on a
+//! task, a *bar* appears above the pattern's page. In a release build, these views form a separate
+//! wasm chunk.
 //!
 //! The address selects the view:
 //!

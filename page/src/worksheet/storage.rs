@@ -1,5 +1,5 @@
-//! Saves worksheets in the browser's storage after every edit: the lecturer's draft of a worksheet,
-//! and a student's answers to one.
+//! Saves a lecturer's draft worksheet, or a student's answers, in the browser's storage after every
+//! edit.
 //!
 //! If storage is blocked or full, the values are kept in memory, where a reload loses them.
 //! [`is_failing`] then returns `true`, and the views show a warning.

@@ -4,10 +4,10 @@
 //! In a round, each worker gets a range of states to expand (to compute their successors). A worker
 //! that runs out of states takes some from another worker (work stealing).
 //!
-//! How the states are divided affects only the speed, not the result. States with adjacent ids
+//! The division of the states affects only the speed, not the result. States with adjacent ids
 //! share ancestors, successors and memoized steps, so splitting them between workers would
-//! duplicate work. Each worker therefore gets one contiguous range. It also gets the same part of
-//! every round: the first worker always gets the first range, and so on.
+//! duplicate work. Each worker therefore gets one contiguous range. The ranges are assigned in the
+//! same order in every round: the first worker always gets the first range, and so on.
 
 use super::{AnyWorker, NO_PANIC};
 use crate::sim::search::tree::{Batch, Ending, Tree};

@@ -4,10 +4,10 @@
 //! offers every student the same moments at which to intervene. Two kinds of evidence count:
 //!
 //! - **Shared choices.** A choice is a setting, an intervention, or an intervention's timestamp or
-//!   duration. A shared choice is scored in bits: n bits mean a 1 in 2^n chance of coincidence. The
-//!   score depends on how a student would arrive at the choice (its [`Origin`]), and is lower if
-//!   other students make the same choice. A larger class has more coincidences, so a match needs
-//!   more bits.
+//!   duration. A choice that two solutions share gets a score in bits: n bits mean a 1 in 2^n
+//!   chance of coincidence. The score depends on how a student would arrive at the choice (its
+//!   [`Origin`]). The score is lower if other students make the same choice. A larger class has
+//!   more coincidences, so it takes more bits to flag a hand-in.
 //! - **A nudge.** The solutions are equal, except that one has a tiny change to a timestamp or
 //!   duration, such as 40.001 ms for 40 ms.
 //!

@@ -1,12 +1,13 @@
 //! Checks whether the student ID in a worksheet submission (hand-in) belongs to the student who
 //! handed it in.
 //!
-//! The lecturer has a list of hand-ins, with a row for each one. The list may identify a student by
-//! email address, while the student's hand-in gives a student number. Any cell in the student's row
-//! therefore counts as evidence that an ID belongs to that student.
+//! The lecturer has a list with one row for each hand-in. The list may identify a student by email
+//! address, while the ID in the hand-in is a student number. So if the ID appears in any cell of
+//! the student's row, that counts as evidence that the ID belongs to the student.
 //!
-//! But a student can also type a classmate's ID into a form. So an ID belongs to a student only if
-//! that student has stronger evidence than everyone else (see [`Strength`]).
+//! But a student can also type a classmate's ID into a form, so several students may have evidence
+//! for the same ID. The ID belongs to a student only if that student has stronger evidence than
+//! everyone else (see [`Strength`]).
 
 use super::entry::claimed_student_id;
 use crate::exercise::assignment::normalize_id;

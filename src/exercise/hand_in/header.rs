@@ -1,8 +1,8 @@
 //! Recognizes the header row in a CSV list of student submissions (hand-ins). Also finds the list's
 //! delimiter, and the headings that suggest student names and IDs.
 //!
-//! A hand-in is a link, but a row without a link need not be a header: the student may have
-//! submitted nothing. If that row were taken for a header, the student would be missing from the
+//! A hand-in is a link, and a header has no link. But the row of a student who submitted nothing
+//! has no link either. If that row were taken for a header, the student would be missing from the
 //! results. So a row counts as a header only if it has known headings, or if it has a text label
 //! above a column of IDs.
 

@@ -1,6 +1,6 @@
 //! Uses the model checker to prove that an exercise cannot be solved with n or fewer interventions.
-//! The exercise must ask the student to break a guarantee. It must also allow only commands and
-//! message faults.
+//! The proof applies only to exercises that ask the student to break a guarantee. The student's
+//! interventions must also be limited to commands and message faults.
 //!
 //! The proof runs one model check for each possible sequence of commands. A sequence interleaves
 //! the exercise's own commands with commands that the student could add, with any arguments.
@@ -9,9 +9,10 @@
 //! at any moment. So if the guarantee holds in every check, no student can break it with n or fewer
 //! interventions.
 //!
-//! If an exercise allows other faults, there is no proof, because the checker would miss some
-//! possible runs. For example, a student can crash a node in the middle of a step. A crash or a
-//! pause also loses or reorders commands. And a guarantee may depend on which connections are cut.
+//! There is no proof for an exercise that allows other faults, such as crashes, because the checker
+//! would miss some possible runs. For example, a student can crash a node in the middle of a step.
+//! A crash or a pause can also cause commands to be lost or reordered. And a guarantee may depend
+//! on which connections are cut.
 
 use crate::check::{Bounds, Check, DeliveryMode, Expected, Timers};
 use crate::exercise::{Allowed, Exercise, Goal};

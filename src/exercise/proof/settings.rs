@@ -1,4 +1,4 @@
-//! Proves that an exercise has no solution with a given number of changes or fewer. This works for
+//! Proves that an exercise cannot be solved within a given number of changes. This works for
 //! exercises in which the student may only change settings.
 //!
 //! The proof grades every combination of the allowed changes.

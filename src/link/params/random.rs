@@ -1,4 +1,4 @@
-//! Draws random parameter values for tests.
+//! Generates random parameter values for tests.
 
 use super::{Kind, Param, Params, Value, Values};
 use crate::sim::random::below;

@@ -1,5 +1,5 @@
-//! Finds the arrows between a log's events that their vector clocks imply, and leaves out redundant
-//! arrows. Also reports any clock that decreases, or that contradicts a sender's clock.
+//! Uses the vector clocks in a log to find the causal arrows between events. Redundant arrows are
+//! left out. Also reports any clock that decreases, or that contradicts a sender's clock.
 
 use super::EdgeFinder;
 use crate::lesson::pluralize;

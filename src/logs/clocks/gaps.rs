@@ -1,5 +1,6 @@
-//! Reports events that are missing or duplicated in a log. Each host numbers its events in its own
-//! entry of the vector clock, so these events show up as skipped or repeated numbers.
+//! Reports events that are missing or duplicated in a log. Each host numbers its events, using its
+//! own entry of the vector clock. A missing event shows up as a skipped number, and a duplicated
+//! event as a repeated number.
 
 use super::EdgeFinder;
 use crate::logs::entry::excerpt;

@@ -1,4 +1,4 @@
-//! Finds and repairs counts in vector clocks that are too high.
+//! Repairs vector clocks in which a count is too high.
 
 use super::arrows::WORK_MAX;
 use super::{EdgeFinder, count_of};

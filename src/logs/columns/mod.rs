@@ -11,7 +11,7 @@
 //! | `time` | Chooses the time column |
 //! | `host` | Chooses the host column, or uses the file's name |
 //! | `unnamed` | Guesses the event and host columns from their contents |
-//! | `clock_and_id` | Checks the columns that give arrows |
+//! | `clock_and_id` | Checks the columns that hold vector clocks or message IDs |
 
 mod clock_and_id;
 pub(super) mod host;

@@ -6,8 +6,8 @@
 //! - A connection is served only once it has a slot. Further connections wait in the listen queue,
 //!   where they use no descriptor.
 //! - At most half of the slots hold keep-alive connections. On the other connections, each response
-//!   says `Connection: close`, which frees the slot. Closing an idle connection without such a
-//!   notice would race with the client's next request.
+//!   says `Connection: close`, which frees the slot. If the server closed an idle connection
+//!   without sending this header, the close would race with the client's next request.
 //! - Browsers open connections in advance and may never use them. Such a connection is closed when
 //!   another client is waiting for a slot.
 

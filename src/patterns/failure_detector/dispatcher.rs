@@ -1,6 +1,6 @@
-//! Handles a service that the monitor suspects of having failed. The part of the monitor that
-//! responds is the dispatcher. Three other nodes do the work: the gateway routes client traffic,
-//! the standby is a spare machine, and the orchestrator starts processes.
+//! Implements the dispatcher, the part of the monitor that acts when a service is suspected of
+//! having failed. The dispatcher directs three other nodes. The gateway routes client traffic, the
+//! standby is a spare machine, and the orchestrator starts processes.
 //!
 //! The dispatcher opens an incident for the service and sends *orders* (commands). It orders the
 //! gateway to route the service's traffic to the standby, which is a failover. It orders the

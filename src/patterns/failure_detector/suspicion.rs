@@ -1,13 +1,14 @@
 //! Converts a silence (the time since the last heartbeat) to a suspicion level, and a suspicion
 //! level back to a silence.
 //!
-//! The accrual models measure suspicion on a continuous scale. Their level is φ, which is computed
-//! from the recent gaps between heartbeats. For the fixed and adaptive timeouts, the level is the
+//! The level depends on the kind of failure detector, called the model. The accrual models measure
+//! suspicion on a continuous scale. Their level is φ, which is computed from the recent gaps
+//! between heartbeats. The other models use a fixed or an adaptive timeout. Their level is the
 //! fraction of the timeout that has elapsed.
 //!
-//! The accrual models also have an alert threshold: a lower level at which the on-call team is
-//! alerted before the service is suspected. A timeout gives a binary verdict, so it has no such
-//! threshold.
+//! A service is suspected when its level reaches a threshold. The accrual models also have a
+//! second, lower threshold, at which the on-call team is alerted. A timeout gives a binary verdict,
+//! so it has no alert threshold.
 //!
 //! The formulas for φ are in `phi.rs`. `monitor.rs` acts when a level reaches a threshold.
 

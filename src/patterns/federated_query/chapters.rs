@@ -2,8 +2,8 @@
 //! several sources' data, and the copy is out of date. In chapter 2, a federated query reads the
 //! sources directly. In chapter 3, a source can be stale or missing.
 //!
-//! No chapter starts at time 0. The page opens every run of this pattern, including the chapters,
-//! either at the first query or when the first central copy is made.
+//! No chapter starts at time 0, because the page skips the beginning of every run of this pattern.
+//! A run opens either at the first query or when the first central copy is made.
 
 use super::scene::cue::{LEGEND, PRICE, ROWS, SUB_QUERIES};
 use crate::draw::Color;

@@ -1,6 +1,6 @@
 //! Defines the experiments, the parameter sweeps and the study. An experiment is a prepared run
-//! that demonstrates one behavior. The study holds the defaults for **Compare settings** and **Many
-//! runs**. The titles and hints are in `text/experiments.rs`.
+//! that demonstrates one behavior. The study is the set of defaults for the **Compare settings**
+//! and **Many runs** panels. The titles and hints are in `text/experiments.rs`.
 
 use super::text::{self, EXPERIMENTS};
 use crate::lesson::phrase::phrase_by_id;

@@ -17,8 +17,9 @@
 //!
 //! No part of a result is faked: a sub-query is a real query plan, which the source evaluates on
 //! the current version of its tables. For every sub-query, the result records which replica
-//! answered, which version it read, and when that version was current. Every result is checked
-//! against a single database that holds the same versions.
+//! answered, which version it read, and when that version was current. Every result is checked by
+//! running the query again on one central database. That database holds the data of all sources, in
+//! the versions that the sub-queries read.
 //!
 //! The result of a federated query equals the result from a single database, no matter how the data
 //! is distributed. This example plans a query across six sources, executes it, and compares the two

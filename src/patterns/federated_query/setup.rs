@@ -1,5 +1,5 @@
-//! Builds a `Federation`, this pattern's main type, from its settings. It generates the tables and
-//! the catalog, and has the query planned (see `planner_options.rs`).
+//! Builds a `Federation`, this pattern's main type, from the settings. This includes generating the
+//! tables and the catalog, and calling the query planner (see `planner_options.rs`).
 
 use super::data::{Data, Generator, SECTORS, Setup};
 use super::plan::Catalog;

@@ -1,5 +1,5 @@
-//! Implements the payment service, which charges once for each idempotency key. It keeps each paid
-//! order in an outbox, and resends it until the warehouse acknowledges it.
+//! Implements the payment service, which charges once for each idempotency key. The service keeps
+//! each paid order in an outbox, and resends the order until the warehouse acknowledges it.
 //!
 //! The simulator can crash a node in the middle of a step, just as the node sends a message. The
 //! step's writes are then kept, but any output after the crash is dropped. That output includes

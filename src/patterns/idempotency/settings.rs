@@ -1,5 +1,6 @@
-//! Declares the pattern's settings, with their options, ranges, defaults and help texts. It also
-//! computes values that depend on the settings. The length of each backoff is in `phone.rs`.
+//! Declares the pattern's settings, with their options, ranges, defaults and help texts. Also
+//! computes values that depend on the settings. The backoff, which is the wait before a retry, is
+//! computed in `phone.rs`.
 
 use super::algorithm;
 use super::algorithm::Line;

@@ -17,10 +17,13 @@
 //! }
 //! ```
 //!
-//! The calls after the type, such as `range` and `default`, are methods of [`Param`]. A setting's
-//! name in links is the field's name, unless `as` gives another. For example, in
-//! `delivery as causal: Delivery;` the field is `delivery` and links use `causal`. The table named
-//! after `with` holds each setting's label and description, keyed by its name in links.
+//! The calls after the type, such as `range` and `default`, are methods of [`Param`]. By default,
+//! links refer to a setting by the name of its field. The keyword `as` sets a different name for
+//! links. For example, in `delivery as causal: Delivery;` the field is `delivery` and links use
+//! `causal`.
+//!
+//! The name after `with` (here, `SETTINGS`) refers to a table of each setting's label and
+//! description. The table's keys are the names that links use.
 
 use crate::lesson::{Choice, Param, Phrase, Values};
 use crate::sim::Span;

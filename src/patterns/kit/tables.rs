@@ -1,6 +1,6 @@
 //! Constructors for the constant lists that every pattern declares: trade-offs, citations, rules
-//! and alternate answers. An alternate answer names a run in which a story's question has a
-//! particular correct answer.
+//! and alternate answers. The correct answer to a story's question can depend on the run. An
+//! alternate answer pairs one of the question's options with a run in which that option is correct.
 //!
 //! This file also re-exports the constructors in `experiments.rs` and `model_checks.rs`.
 

@@ -1,8 +1,9 @@
 //! Lists the fields of node state that go into a run's digest (the hash of its events and node
 //! states).
 //!
-//! Shared links contain a digest, which would no longer match if these lists changed. So when you
-//! add a field to a node's state, do not list it here. When you add an enum variant, list it last.
+//! Shared links contain a digest, which would no longer match if the lists in this file changed. So
+//! when you add a field to a node's state, do not list it here. When you add an enum variant, list
+//! it last.
 
 use super::address::Address;
 use super::manager::{Manager, Phase};

@@ -1,13 +1,13 @@
 //! A replica: a node that stores a copy of the log, as either the leader or a follower.
 //!
-//! Replacing the leader is called a failover. Suppose that the leader confirms a change only after
-//! at least one follower has acknowledged it. Then a change survives a failover if the leader has
-//! confirmed it, or if a user has read it. Here is why.
+//! Replacing the leader is called a failover. Assume that the leader confirms a change only after
+//! at least one follower has acknowledged it. Under that assumption, two kinds of change survive a
+//! failover: changes that the leader has confirmed, and changes that a user has read.
 //!
-//! Such a change is on at least two nodes. The failover manager asks all nodes how far their logs
-//! reach, and waits for reports from all but one. So at least one report includes the change. After
-//! a node has reported, it rejects the old leader's writes (fencing), so its report cannot become
-//! outdated.
+//! The reason is that such a change is on at least two nodes. The failover manager asks all nodes
+//! how far their logs reach, and waits until all but one have reported. So at least one report
+//! includes the change. After a node has reported, it rejects the old leader's writes (fencing), so
+//! its report cannot become outdated.
 
 use super::LeaderFollower;
 use super::address::Address;

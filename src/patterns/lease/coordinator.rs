@@ -7,9 +7,10 @@
 //! A crash can erase the coordinator's record of the lease while the holder is still using it.
 //! After such a crash, the coordinator waits one full lease duration before it grants a new lease.
 //!
-//! The coordinator reserves the lease for longer than the holder uses it. The coordinator also
-//! starts counting later: it counts from the grant, while the holder counts from the request. So
-//! the reservation ends after the holder has stopped using the lease.
+//! The coordinator and the holder each time the lease. The coordinator reserves the lease for a
+//! longer duration than the holder uses. The coordinator's time also starts later: it starts at the
+//! grant, while the holder's time starts at the request. So the reservation ends after the holder
+//! has stopped using the lease.
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Why};

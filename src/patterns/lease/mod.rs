@@ -12,9 +12,10 @@
 //! Each new lease comes with a higher number, called a fencing token. The price is kept in a store.
 //! Once the store has seen a token, it rejects writes with lower ones.
 //!
-//! The holder and the coordinator each measure durations on their own clocks, so clock offsets do
-//! not matter but clock rates do. The lease is safe if and only if `lease` / `deadline` ≥ fastest
-//! coordinator clock rate / slowest holder clock rate.
+//! The holder and the coordinator each measure durations on their own clocks. Clock offsets
+//! therefore do not matter, but clock rates do. Let `c` be the fastest rate of the coordinator's
+//! clock, and `h` the slowest rate of a holder's clock. The lease is safe if and only if `lease /
+//! deadline ≥ c / h`.
 //!
 //! A holder checks that its lease is valid and then writes. No clock can protect against a pause
 //! between the check and the write. To be safe from such a pause, the store must compare fencing

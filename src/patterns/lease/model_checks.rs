@@ -2,10 +2,12 @@
 //! events within those bounds.
 //!
 //! The model checks use discrete time, in ticks of 100 ms. The coordinator reserves a lease for six
-//! ticks, and the holder uses it for four (its deadline). The lease therefore tolerates clock rates
-//! that differ by a factor of up to 1.5. Clocks at 82% and 122% of true speed differ by a factor of
-//! 1.49, just within that limit. The tests in `tests/runs/checker` explore larger bounds than the
-//! page has time for.
+//! ticks. The holder stops using the lease at its deadline, after four ticks. The lease therefore
+//! tolerates clock rates that differ by a factor of up to 1.5. Clocks at 82% and 122% of true speed
+//! differ by a factor of 1.49, just within that limit.
+//!
+//! The tests in `tests/runs/checker` use larger bounds, which would take too long to check in the
+//! browser.
 
 use super::guarantees::{FRESH, ONE, ORDER};
 use super::text::check;

@@ -1,8 +1,9 @@
 //! The store, which keeps the stock price and rejects writes from former lease holders.
 //!
-//! Each lease has a number, its fencing token, which is higher than that of every earlier lease. A
-//! new holder sends its token in `Load` before it uses the price, and the store then rejects lower
-//! tokens. Once the store has seen token 34, for example, it rejects a late `Write` with token 33.
+//! Each lease has a number, called its fencing token. A newer lease always has a higher token.
+//! Before a new holder uses the price, it sends its token to the store in a `Load` message. The
+//! store then rejects lower tokens. Once the store has seen token 34, for example, it rejects a
+//! late `Write` with token 33.
 
 use super::Lease;
 use super::algorithm::Line;

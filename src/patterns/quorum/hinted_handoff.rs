@@ -1,6 +1,7 @@
 //! Hinted handoff: if a replica has not acknowledged a write, another node keeps the write and
 //! delivers it later. The kept write is called a hint. Normally, the write's coordinator keeps the
-//! hint. With a sloppy quorum, a fallback node keeps it.
+//! hint. With the "sloppy quorum" setting, the hint goes to a fallback node instead, which is an
+//! extra node outside the set of replicas.
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer};

@@ -1,9 +1,9 @@
 //! Defines the story that narrates a run, as short captions called story parts. This file decides
 //! which event triggers each part.
 //!
-//! A part depends only on what happens in the run, not on the script (`script.rs`), so it can
-//! narrate any run. The wording is in `text/story.rs`, and the answers to the questions are in
-//! `story_questions.rs`.
+//! A part can narrate any run, because it depends only on the events of the run. It does not depend
+//! on the story's scheduled commands and faults (`script.rs`). The wording is in `text/story.rs`.
+//! Some parts ask the learner a question, and the answers are in `story_questions.rs`.
 
 use super::history::Entry;
 use super::message::{Message, Note, OpKind};

@@ -1,5 +1,5 @@
-//! Prepares the state of each node for display: as a detailed card in the inspector panel, and as a
-//! short badge and status bars in the diagram.
+//! Prepares the state of each node for display. Each node gets a detailed card in the inspector
+//! panel. In the diagram, it gets a badge (a short label) and bars that show its status over time.
 
 use super::Sharding;
 use super::message::{Carts, Items, contents, describe_carts, keys};

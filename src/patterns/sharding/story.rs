@@ -1,8 +1,8 @@
 //! Defines the default script and the story parts.
 //!
-//! The script lists the commands and faults that a run schedules by itself. A story part is a
-//! caption that appears when a certain event occurs. These parts narrate only runs that are not
-//! chapters, because each chapter has its own text.
+//! The script lists the commands and faults that occur in a run without user input. A story part is
+//! a caption that appears when a certain event occurs. The guided chapters have their own text, so
+//! the story parts in this file appear only outside the chapters.
 
 use super::Sharding;
 use super::message::{Change, Command, Message, Note, Origin, describe_carts};

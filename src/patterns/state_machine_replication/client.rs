@@ -1,9 +1,9 @@
 //! Clients (sensors and operators), which send one numbered request at a time and retry until it is
 //! answered.
 //!
-//! A client sends to the node that it believes is the leader and follows redirects. After a timeout
-//! it tries the next node. A retry keeps the request's sequence number, so the servers can detect
-//! duplicates.
+//! A client sends each request to the node that it believes is the leader. If that node replies
+//! with a redirect, the client follows the redirect. After a timeout, the client tries the next
+//! node. A retry keeps the request's sequence number, so the servers can detect duplicates.
 
 use super::machine::{Action, Quantity, View};
 use super::message::{Command, Message, Note, Timer};

@@ -1,6 +1,6 @@
-//! Records the events that the event stream published, and how far each subscriber has consumed
-//! them. It also detects events that are published or consumed out of order. Most events report a
-//! change in the status of the factory machine.
+//! Records the events that the event stream has published. Most of them report a change in the
+//! status of the factory machine. This file also tracks each subscriber's progress, and detects
+//! events that are published or consumed out of order.
 
 use super::message::Item;
 use super::text::broken;

@@ -1,4 +1,4 @@
-//! Defines the experiments, which are prepared runs (presets) and sweeps over many seeds. Their
+//! Defines two kinds of experiments: prepared runs (presets), and sweeps over many seeds. Their
 //! titles and descriptions are in `text/experiments.rs`.
 //!
 //! This file also sets the defaults for "Compare settings" and "Many runs" (the `Study`).

@@ -9,8 +9,9 @@
 //! A deterministic state machine reaches the same state on every node, provided that all nodes
 //! start in the same state and apply the same requests in the same order (Schneider 1990). The
 //! nodes use Raft to agree on that order, which they record in a log (Ongaro and Ousterhout 2014;
-//! Ongaro's thesis 2014). A leader is elected for a term and appends client requests. Once an entry
-//! of its term is on a majority of disks, that entry and all earlier ones are committed.
+//! Ongaro's thesis 2014). A leader is elected for a numbered period, called a term. The leader
+//! appends each client request to the log as an entry. Once a majority of nodes have an entry of
+//! the leader's term on disk, that entry and all earlier ones are committed.
 //!
 //! The engine implements elections with PreVote and CheckQuorum, a no-op entry at the start of each
 //! term, and log backtracking by term. It also has snapshots, ReadIndex and lease reads, and
@@ -24,9 +25,9 @@
 //! concurrent requests from one client, and a limit on how many status changes are kept for the
 //! event stream.
 //!
-//! The model also simplifies three things. A queued membership change is dropped, with a notice,
-//! when its leader steps down or crashes. A snapshot is sent as one message. Disk writes take no
-//! time at the event stream, the database and the operators.
+//! The model also simplifies three things. If a leader steps down or crashes, any membership change
+//! that it has queued is dropped, with a notice. A snapshot is sent as one message. The event
+//! stream, the database and the operators write to disk instantly.
 //!
 //! This file connects the other files to the lab:
 //!

@@ -6,10 +6,16 @@
 //! never by setting a node's state directly. Servers S1 to S5 of Figure 8 are Nodes A to E. Logs
 //! (a) to (f) of Figure 7 belong to Nodes A to F, and Node G is the leader.
 //!
-//! The runs use a few techniques. The node that should campaign next gets a fast clock. The first
-//! entry of each term in the figures is the new leader's no-op. To keep an entry on only a few
-//! nodes, the leader's connections are cut after it has requested votes. To stop a sensor from
-//! retrying an unanswered request, the sensor is crashed.
+//! The runs use a few techniques:
+//!
+//! - To choose which node campaigns next, a run gives that node a fast clock.
+//!
+//! - A new leader's no-op entry serves as the first entry of its term in the figures.
+//!
+//! - To keep an entry on only a few nodes, a run cuts the leader's connections after that node has
+//!   requested votes.
+//!
+//! - To stop a sensor (a client) from retrying an unanswered request, a run crashes the sensor.
 //!
 //! The story parts that narrate the figures are in `story/figures.rs`.
 

@@ -6,8 +6,9 @@
 //! follower with an empty log.
 //!
 //! Such a node must not vote as if its log had always been empty, or it could help elect a
-//! candidate that lacks committed entries. So until it has caught up, it compares each candidate's
-//! log with the last position of the lost log. It also does not campaign until then.
+//! candidate that lacks committed entries. The node therefore remembers the position of the last
+//! entry that it lost. It votes only for a candidate whose log is at least as up-to-date as that
+//! position, and it does not campaign. Both restrictions end once the node has caught up.
 
 use super::machine::Machine;
 use super::message::{Message, Note, Snapshot, Timer};

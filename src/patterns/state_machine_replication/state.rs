@@ -1,5 +1,5 @@
-//! The state of each kind of node: servers with their disks and roles, clients, the event stream
-//! and subscribers.
+//! Defines the state of each kind of node: servers, clients, the event stream and subscribers. A
+//! server's state includes its disk and its role.
 
 use super::lease::Lease;
 use super::log::{Log, Position};

@@ -1,6 +1,6 @@
-//! Plain-language sentences about the outcome of a run. Each says either whether a guarantee was
-//! violated, or what value a metric had. They are shown in the run's verdict and in feedback on
-//! exercises.
+//! Plain-language sentences about the outcome of a run. A sentence says whether a guarantee was
+//! violated, or gives the value of a metric. The sentences appear in the run's verdict and in
+//! feedback on exercises.
 
 use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

@@ -11,8 +11,8 @@
 //! - with several coordinators: the decision of a backup that took over
 //! - in a saga: a step that was rejected or not answered
 //!
-//! A participant that has voted yes may not abort because the decision is late or lost. It must
-//! wait.
+//! A late or lost decision is not a valid reason. A participant that has voted yes must wait for
+//! the decision.
 
 use super::history::TxHistory;
 use super::message::{Note, Vote, Why};

@@ -1,5 +1,6 @@
 //! Adds up the money in the bank: the accounts' balances, and the changes that a transfer has yet
-//! to apply. Money that only a message in flight carries is counted in `transit.rs`.
+//! to apply. Some money exists only in a message that is still in flight. `transit.rs` counts that
+//! money.
 
 use super::nodes::COORDINATOR;
 use super::participant::Bank;

@@ -1,5 +1,5 @@
-//! Keeps bug fixes from making old links look broken. This file detects the simulation steps that
-//! behave differently than in an earlier release (commit 158ba08) because of a fix.
+//! Detects the simulation steps whose behavior was changed by a bug fix after an earlier release
+//! (commit 158ba08). This keeps the fixes from making old links look broken.
 //!
 //! A shared link contains a digest (a hash) of its run. The page computes the run again and
 //! compares it with that digest. If the first difference is at a step that a fix changed, the page

@@ -1,5 +1,5 @@
-//! Lists the model checks, which test the guarantees in every order of events. The tests in
-//! `tests/runs/checker` run larger ones, which would take too long in the browser.
+//! Lists the model checks, which test the guarantees in every order of events. Larger model checks
+//! would take too long in the browser, so they run as tests in `tests/runs/checker`.
 
 use super::guarantees::{AGREEMENT, ATOMIC, ISOLATED, LOCKED, MONEY, TERMINATION};
 use super::text::check;

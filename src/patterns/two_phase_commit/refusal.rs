@@ -1,6 +1,6 @@
 //! Determines why a participant refused a transaction, so that the story can explain the refusal.
-//! The participant's current balance cannot tell, because it may have changed since. The reason is
-//! therefore reconstructed from the participant's log.
+//! The participant's balance may have changed since the refusal, so the current balance does not
+//! show the reason. The reason is instead reconstructed from the participant's log.
 
 use super::TwoPhaseCommit;
 use super::message::Message;

@@ -9,8 +9,8 @@
 //! - A G-Counter has one slot per replica. A merge keeps the larger count of each slot, so with
 //!   replicas S1 and S2, `{S1:7, S2:6} ⊔ {S1:4, S2:10} = {S1:7, S2:10}`.
 //! - A PN-Counter is two G-Counters, one for likes and one for unlikes.
-//! - An OR-Set holds users, each with the dots of their likes. An unlike removes the dots that it
-//!   has seen.
+//! - An OR-Set holds the users who like a post, each with the dots of that user's likes. An unlike
+//!   removes only the dots that its replica has already seen.
 //!
 //! Replicas that have seen the same updates have the same value, regardless of the order and number
 //! of merges.

@@ -1,5 +1,5 @@
-//! A server's copy of the social media post that all servers replicate. The copy holds the post's
-//! likes, their version vector, and the comments under the post.
+//! One server's copy of a social media post. All servers replicate the same post. A copy holds the
+//! post's likes, the version vector of those likes, and the comments under the post.
 
 use super::Merge;
 use super::algorithm::Line;

@@ -1,6 +1,7 @@
-//! Records the facts that the guarantees are checked against. These include every like that a
-//! server has acknowledged to a user. They also include each server's latest version vector, which
-//! counts likes and unlikes, and its latest vector clock, which counts all events.
+//! Records the facts that the guarantees are checked against. The facts include every like that a
+//! server has acknowledged to a user. They also include each server's latest version vector and
+//! latest vector clock. The version vector counts likes and unlikes, while the vector clock counts
+//! all events.
 
 use super::Disk;
 use super::crdt::Dot;

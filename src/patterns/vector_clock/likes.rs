@@ -1,8 +1,9 @@
 //! Defines how a server stores and merges the likes of the post. The `merge` setting chooses one of
 //! four merge rules, and each rule stores the likes differently.
 //!
-//! For example, servers S1 and S2 have each counted one like, from users B and C, so the correct
-//! count is 2. S2 merges the state of S1 and sends the result back, and S1 merges that.
+//! For example, user B likes the post at server S1, and user C likes it at server S2. Each server
+//! has counted one like, and the correct count is 2. S2 merges the state of S1 and sends the result
+//! back. S1 then merges that result. The four rules give these counts:
 //!
 //! - `per-slot-max` stores one count per slot (a server's share of the count), and keeps the larger
 //!   one in a merge. Both servers end with two slots of 1, and count 2.

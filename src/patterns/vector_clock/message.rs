@@ -2,9 +2,9 @@
 //! something that a server reports during a step. The text that learners see for these types is in
 //! `text/events.rs`.
 //!
-//! The comments below use three terms. A server's *copy* is its replica of the post. The copy's
-//! *version* is its version vector, which counts likes and unlikes. The server's *vector clock* is
-//! a separate vector, which counts all events.
+//! This file's documentation uses three terms. A server's *copy* is its replica of a post in the
+//! social feed. The copy's *version* is its version vector, which counts likes and unlikes. The
+//! server's *vector clock* is a separate vector, which counts all events.
 
 use super::crdt::Dot;
 use super::feed::{Comment, Feed, VersionOrder};

@@ -1,6 +1,7 @@
-//! Defines the default story, in which users like a post at different servers. The script schedules
-//! the likes and syncs. The rest of the file triggers each part of the narration and answers its
-//! prediction questions.
+//! Defines the default story, in which users like a post at different servers. The `script`
+//! function schedules the likes and the syncs between servers. The rest of the file decides when
+//! each part of the narration is shown. Some parts ask the learner to predict what happens next,
+//! and this file also determines the right answers.
 //!
 //! Each part is a function that returns its text if it applies to the current step. A part depends
 //! only on the events of the run, so it can narrate any run. The wording is in `text/story.rs`.

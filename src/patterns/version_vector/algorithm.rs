@@ -1,9 +1,9 @@
 //! Declares the named lines of the pseudocode listing. Some of them are rules: lines that the user
 //! can switch off.
 //!
-//! Each versioning scheme and each conflict resolution rule has its own lines. A line that does not
-//! apply under the current settings is left out of the listing and cannot be switched off. The text
-//! of the lines is in `pseudocode.rs`.
+//! The settings choose a versioning scheme and a way to resolve conflicts. Each of these choices
+//! has its own lines. A line that does not apply under the current settings is left out of the
+//! listing and cannot be switched off. The text of the lines is in `pseudocode.rs`.
 
 use super::guarantees::{CONVERGED, COUNTED, KEEPS, NOT_OVERSOLD, SAME, TRUE_CONFLICTS, prunes};
 use super::text;

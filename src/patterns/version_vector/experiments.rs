@@ -1,6 +1,6 @@
-//! Defines the experiments, the sweeps and the study. An experiment is a prepared run. A sweep is a
-//! series of runs over the values of one setting. The study suggests which setting to compare and
-//! which workload to measure.
+//! Defines the pattern's experiments, sweeps and `Study`. An experiment is a prepared run. A sweep
+//! is a series of runs over the values of one setting. The `Study` holds two suggestions for the
+//! learner: a setting whose values are worth comparing, and a workload to measure over many runs.
 //!
 //! The wording of the experiments and sweeps is in `text/experiments.rs`.
 

@@ -1,6 +1,7 @@
-//! Narrates the default story, in which two warehouses write concurrently. This file triggers each
-//! part of the narration and answers its prediction questions. The writes and syncs are scheduled
-//! in `script.rs`.
+//! Narrates the default story, in which two warehouses write concurrently. The narration consists
+//! of parts, and some parts ask the learner to predict what happens next. This file decides when
+//! each part appears, and which answers are correct. The story's writes and syncs are scheduled in
+//! `script.rs`.
 //!
 //! Each part is a function that returns its text if it applies to the current step. A part depends
 //! only on the events of the run, so it can narrate any run. The wording is in `text/story.rs`.

@@ -6,8 +6,8 @@
 //! prevents sharing.
 //!
 //! The author works in an ordinary run, in which no setting or intervention is locked. The draft
-//! says which of that run's interventions are given to the students as part of the exercise. The
-//! other interventions are the author's solution.
+//! divides that run's interventions into two groups. Students receive one group as part of the
+//! exercise. The other group is the author's solution.
 //!
 //! The draft's fields hold text exactly as the author entered it, so invalid input is reported and
 //! never discarded.

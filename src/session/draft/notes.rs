@@ -1,7 +1,8 @@
 //! Keeps a draft's notes attached to their events.
 //!
-//! A note is an author's annotation on an event. Event numbers shift when the author changes the
-//! run, so each note finds its event again by the event's time and caption.
+//! A draft is a run that an author is preparing to share. A note is the author's annotation on an
+//! event. Event numbers shift when the author changes the run, so each note finds its event again
+//! by the event's time and caption.
 
 use super::Draft;
 use crate::run::Trace;

@@ -1,8 +1,8 @@
-//! Tests the actions by which a user works directly on a run: releasing and delaying messages,
-//! editing past interventions, comparing events and navigating by keyboard.
+//! Tests the actions by which a user works directly on a run. The user can release and delay
+//! messages, edit past interventions, compare events and navigate by keyboard.
 //!
-//! Also tests cuts, which divide the events into past and future, and free play, in which the user
-//! has left the story.
+//! Also tests cuts and free play. A cut divides the events into past and future. In free play, the
+//! user has left the story.
 
 use super::*;
 

@@ -1,4 +1,5 @@
-//! Defines `Property`, with which a protocol declares a guarantee and when it is checked.
+//! Defines `Property`, which declares one guarantee of a protocol and says when to check that
+//! guarantee.
 
 use super::Protocol;
 use crate::sim::world::World;

@@ -1,8 +1,8 @@
 //! Hash tables for interning: each distinct value is stored once and gets an integer id.
 //!
 //! The model checkers use interning to save space and time. They visit hundreds of thousands of
-//! states, but those are made of only a few thousand distinct parts. A state is stored as the ids
-//! of its parts, so it takes only a few bytes to store, hash and compare.
+//! states, but these states are made of only a few thousand distinct parts. Each state is
+//! represented by the ids of its parts, so there are only a few bytes to store, hash and compare.
 //!
 //! For example, a state with two nodes is stored as five ids, such as `[17, 4, 230, 51, 9]`. The
 //! first two are for the nodes. The third is for the history that properties read, and the fourth

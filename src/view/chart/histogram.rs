@@ -1,6 +1,6 @@
 //! Draws a histogram of observed samples, with a fitted probability density curve. If
-//! `Distribution::tail` marks a value, the area under the curve to the right of that value is
-//! shaded.
+//! `Distribution::tail` is set, the tail is shaded: this is the area under the curve to the right
+//! of that value.
 
 use crate::lesson::chart::Distribution;
 use crate::lesson::format_number;

@@ -1,5 +1,6 @@
-//! Chooses the diagram's level of detail from a budget of SVG elements, and draws the events,
-//! messages and labels that the level allows. `dense.rs` draws the lowest level.
+//! Chooses the diagram's level of detail, so that the number of SVG elements stays within a budget.
+//! Also draws the events, messages and labels for that level. The lowest level is drawn by
+//! `dense.rs`.
 
 use super::arrows::{self, ArrowDetail};
 use super::events::{self, FaultTransitions};

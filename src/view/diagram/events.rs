@@ -1,5 +1,5 @@
-//! Draws the events of the space-time diagram: a marker on the lane for each event, and a red line
-//! at the event that first violates a property.
+//! Draws the events of the space-time diagram. Each event gets a marker on its lane (a node's
+//! timeline). A red line marks the event that first violates a property.
 
 use super::layout::{Plot, RAIL};
 use crate::run::trace::{MessageRole, PropertyStatus, Record, RecordKind, Relation, StretchKind};

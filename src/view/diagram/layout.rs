@@ -1,11 +1,11 @@
 //! Computes the positions of events, messages and lanes in the space-time diagram. A lane is a
-//! node's horizontal line. This file also determines how an item relates to the current event and
-//! to the selected event.
+//! node's horizontal line. This file also determines whether an event or message comes after the
+//! current event, and how it is causally related to the selected event.
 //!
-//! The axis line at the top is called the rail. Events that belong to no node are drawn on it. The
-//! lanes follow below it, `gap` apart, and their names are in a gutter to the left of the plot.
-//! Above each lane are up to two rows of chips, the small labels that show a node's new state. All
-//! lengths are in drawing units.
+//! The axis line at the top is called the rail. Events that belong to no node are drawn on the
+//! rail. The lanes are below the rail, `gap` apart. The lanes' names are in a gutter to the left of
+//! the plot. Above each lane are up to two rows of chips, the small labels that show a node's new
+//! state. All lengths are in drawing units.
 
 use super::SpacetimeOptions;
 use super::focus::Focus;

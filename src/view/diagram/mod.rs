@@ -2,13 +2,13 @@
 //! for each message (Lamport 1978).
 //!
 //! A run can have ten thousand events, but the diagram must stay below [`ELEMENTS_MAX`] SVG
-//! elements. So the level of detail falls as more of a run becomes visible. The first step omits
-//! the descriptions and the chips (labels that show a node's new state). The second step omits
-//! individual arrows and events.
+//! elements. So the level of detail falls as more of a run becomes visible. First, the diagram
+//! omits the descriptions and the chips (labels that show a node's new state). At the lowest level,
+//! it also omits individual arrows and events.
 //!
-//! Every level still draws the current event and the playhead, the line that marks it. Every level
-//! also draws crashes, partitions, violated properties and flags (labels for what a node
-//! announces).
+//! Every level still draws the current event and the playhead (the line that marks that event).
+//! Every level also draws crashes, partitions, violated properties and flags (labels for what a
+//! node announces).
 
 mod arrow_labels;
 mod arrows;

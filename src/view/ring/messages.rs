@@ -1,8 +1,8 @@
 //! Draws messages in the ring view: those in flight at the current event, and those that have just
 //! arrived or been lost.
 //!
-//! The drawing does not reveal the future: a message that will be lost looks like any other until
-//! it is lost. The only difference is that its animation ends at the point of loss.
+//! The drawing does not reveal the future. A message that will be lost looks like any other message
+//! until the moment of the loss. Its animation simply ends at that point.
 
 use super::Stage;
 use super::layout::{Form, LOOP_MARGIN, Ring};

@@ -1,5 +1,5 @@
-//! Replaces the CSS variables of `static/drawing.css` with the colors and fonts of its light
-//! palette, for exported pictures.
+//! Prepares `static/drawing.css` for use in exported pictures. Each CSS variable is replaced with
+//! its color or font from the light palette.
 
 /// Replaces each `var(--name)` in `css` with its value from the first rule, which defines the
 /// palette, and drops that rule. Many viewers do not support variables.

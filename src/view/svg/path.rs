@@ -1,7 +1,8 @@
 //! Formats lengths to a tenth of a unit, and builds SVG path data from them.
 //!
-//! The number formatting is hand-written for two reasons. The standard library's floating-point
-//! formatting is slower, and using it would add code to the page that nothing else needs.
+//! The number formatting is hand-written for two reasons. First, the standard library's
+//! floating-point formatting is slower. Second, nothing else in the page needs that library code,
+//! so using it here would make the page larger.
 
 use crate::view::shapes::Point;
 

@@ -10,11 +10,11 @@
 //! <name>_checks.wasm  code that only a pattern's model checks need; loaded after <name>.wasm
 //! ```
 //!
-//! A split point marks a function whose code can be loaded later. src/split.rs declares each one as
-//! an import and an export, under names that `wasm_split_cli_support` recognizes. The linker keeps
-//! relocations (`--emit-relocs`), and the splitter follows them to find the functions and data that
-//! each split point needs. All modules share the memory and the function table, and call each other
-//! through that table.
+//! A split point marks a function whose code can be loaded later. src/split.rs declares each split
+//! point as an import and an export, under names that `wasm_split_cli_support` recognizes. The
+//! linker keeps relocations (`--emit-relocs`). The splitter follows these relocations to find the
+//! functions and data that each split point needs. All modules share the memory and the function
+//! table, and call each other through that table.
 
 mod merge;
 

@@ -1,10 +1,10 @@
 //! Shrinks the page's download by renaming the wasm module's imports. The hash in each name is
 //! replaced with a sequence number.
 //!
-//! wasm-bindgen appends a 64-bit hash to each import name, both in the module and in its script.
-//! There are hundreds of such names. Hashes do not compress, so they would add 7 KB to a first
-//! visit. A new name has the same length as the old one, so the module stays valid without being
-//! encoded again.
+//! wasm-bindgen appends a 64-bit hash to each import name. The names appear both in the module and
+//! in the script that provides the imports. There are hundreds of such names. Hashes do not
+//! compress, so they would add 7 KB to a first visit. A new name has the same length as the old
+//! one, so the module stays valid without being encoded again.
 
 use std::collections::BTreeMap;
 use std::ops::Range;

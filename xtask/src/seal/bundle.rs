@@ -1,9 +1,9 @@
-//! Speeds up the page's first load. Joins its scripts into one file and its style sheets into
-//! another, and makes the browser request the two at the same time.
+//! Speeds up the page's first load. This step joins the page's scripts into one file and its style
+//! sheets into another. It also makes the browser request both files at the same time.
 //!
-//! The page has a Content Security Policy in a `<meta>` tag, and Chrome does not scan ahead for
-//! files in such a page. Without this step, each script would cost a round trip before the browser
-//! finds the style sheets.
+//! Chrome does not scan ahead for files to load if a page has a Content Security Policy in a
+//! `<meta>` tag, as this page does. Without this step, each script would therefore cost a round
+//! trip before the browser finds the style sheets.
 
 use std::fs;
 use std::hash::{DefaultHasher, Hasher};

@@ -1,8 +1,9 @@
-//! Keeps the grading form's inputs and the lecturer's points until the browser tab is closed.
+//! Keeps the grading form's inputs, and the points that the lecturer entered by hand, until the
+//! browser tab is closed.
 //!
-//! Both stay in memory while the user visits other pages. To survive a reload, they are also
-//! written to `sessionStorage` if they fit. They are never written to `localStorage`, because they
-//! are student data.
+//! The inputs and points stay in memory while the user visits other pages. To survive a reload,
+//! they are also written to `sessionStorage` if they fit. They are never written to `localStorage`,
+//! because they are student data.
 
 use super::manual_points::ManualPoints;
 use crate::browser::window;

@@ -1,4 +1,4 @@
-//! Searches the text of a pane's events, and shows the search field.
+//! The search field of a pane in the log viewer. It finds the events whose text matches a query.
 
 use super::Pane;
 use crate::logs::{LogViewer, Msg};

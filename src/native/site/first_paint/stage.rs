@@ -1,5 +1,6 @@
-//! Renders the scene of the static page that is shown while the engine loads, with the settings
-//! above it and the caption below it. The markup mirrors that of `page/src/stage`.
+//! Renders the stage of the static page that is shown while the engine loads. The stage consists of
+//! the scene, the settings above the scene, and the caption below the scene. The markup mirrors
+//! that of `page/src/stage`.
 
 use super::story::prose;
 use super::{icon, live_selector};

@@ -1,4 +1,6 @@
-//! Draws the services, the gateway, the standby, the orchestrator and the on-call engineer.
+//! Draws the services and the other actors around them. The gateway routes client traffic, and the
+//! standby can take over for a service. The orchestrator replaces suspected services. This file
+//! also draws the on-call engineer.
 
 use super::Outage;
 use super::fleet::Fleet;

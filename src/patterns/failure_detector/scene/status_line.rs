@@ -1,5 +1,6 @@
-//! Writes two texts for the scene of the services and their monitor: the status line above the
-//! scene, and a summary for screen readers. The status line gives the verdict at the current event.
+//! Writes two texts for the scene that shows the services and their monitor. One is the status line
+//! above the scene, which says how long a service may be silent before the monitor acts. The other
+//! is a summary for screen readers.
 //!
 //! The status line for SWIM is in `group/status_line.rs`.
 

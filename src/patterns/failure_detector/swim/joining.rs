@@ -16,8 +16,8 @@
 //! 3. The seed answers with WELCOME, which holds its membership list. The update about the new
 //!    instance then spreads by gossip.
 //!
-//! The joining member needs the seed's list, because its own does not survive a crash. The seed
-//! addresses do survive, as part of the configuration.
+//! The joining member needs the seed's list, because a member loses its membership list in a crash.
+//! The seed addresses survive a crash, because they are part of the configuration.
 
 use super::Order;
 use super::gossip::Update;

@@ -1,5 +1,5 @@
-//! Declares the SWIM settings with their ranges and defaults, and the ping timeout that follows
-//! from them. Their labels and help texts are in `text/settings.rs`.
+//! Declares the SWIM settings with their ranges and defaults. Also derives the ping timeout from
+//! the settings. The labels and help texts are in `text/settings.rs`.
 
 use super::text::{PROBE, SETTINGS};
 use crate::lesson::algorithm::off;

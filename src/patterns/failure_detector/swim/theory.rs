@@ -1,9 +1,10 @@
 //! Closed-form results for SWIM (Das, Gupta and Motivala 2002, section 3.1). They give the time
 //! from a member's crash until it is first probed, and the false positive rate.
 //!
-//! In a group of n, each of the n − 1 surviving members picks one probe target per period, either
-//! at random or in round-robin order. E is the expected time until the crashed member is picked, in
-//! whole periods. It is 1 if that always happens in the first period after the crash.
+//! In a group of n members, n − 1 survive the crash. Each survivor picks one probe target per
+//! period, either at random or in round-robin order. E is the expected number of whole periods
+//! until a survivor picks the crashed member. For example, E = 1 if the crashed member is always
+//! picked in the first period after the crash.
 //!
 //! With random targets, let q be the probability that no member probes the crashed one in a period:
 //!
@@ -12,9 +13,10 @@
 //! E = 1 / (1 − q)                 tends to e/(e − 1) ≈ 1.582
 //! ```
 //!
-//! With round-robin targets, each member follows its own random order. Let miss(j) be the
-//! probability that one member does not probe the crashed one for j periods. It depends on how far
-//! the members are into their round at the crash. E is a sum over j = 0, 1, 2, …:
+//! With round-robin targets, each member probes the others in its own random order. One pass
+//! through that order is a round. Let miss(j) be the probability that one member does not probe the
+//! crashed one for j periods. This probability depends on how far the members are into their round
+//! when the crash occurs. E is a sum over j = 0, 1, 2, …:
 //!
 //! ```text
 //! E = Σ miss(j)^(n − 1)

@@ -1,7 +1,7 @@
 //! Compares the detectors' false alarm rates and detection times over many seeds. This tests two of
-//! the pattern's numbered claims. Claim 4 is that a lower threshold detects a crash sooner but
-//! raises more false alarms. Claim 5 is that a detector that learns beats a fixed timeout if the
-//! services' connections differ.
+//! the pattern's numbered claims. Claim 4: a lower threshold detects a crash sooner, but raises
+//! more false alarms. Claim 5: if the services' connections differ, an adaptive detector beats a
+//! fixed timeout.
 //!
 //! With `action=alert` no service is restarted, so for a given seed every detector sees the same
 //! heartbeats. The `detectors` bench prints the full comparison, and these tests check a few of its

@@ -1,4 +1,5 @@
-//! The labels of the metrics, and the formulas that are shown beside their theoretical values.
+//! Text for the metrics: their labels, and the formulas that predict them. A formula is shown
+//! beside the value that it predicts.
 
 /// The metrics of a run, each as its name in exports and its label on the page.
 pub const METRICS: &[(&str, &str)] = &[

@@ -1,4 +1,5 @@
-//! Keeps released paths and names working after they have changed. The project does not use them.
+//! Aliases that keep the old paths and names of moved or renamed items working. They exist because
+//! those paths and names were released. The project itself does not use the aliases.
 
 mod methods;
 

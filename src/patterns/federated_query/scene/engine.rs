@@ -1,7 +1,7 @@
 //! Draws the query engine, with a simplified query plan inside it. The plan has one box for each
-//! data source. Each of these boxes shows either a scan of the source or the central copy of the
-//! source's tables. Another box combines the rows with a join or a union, and a last box computes
-//! the result.
+//! data source. The box normally shows a scan of that source. If the engine keeps a central copy of
+//! the source's tables, the box shows that copy instead. Another box combines the rows with a join
+//! or a union, and a last box computes the result.
 
 use super::shapes::{self, CylinderStyle, Line};
 use super::{SceneContext, format, sources};

@@ -1,5 +1,5 @@
-//! Draws the pattern's picture on the home page. It shows a stock price on the portfolio manager's
-//! screen, beside the price at which her shares were actually sold.
+//! Draws the pattern's picture on the home page. The picture compares two prices of a stock: the
+//! price on the portfolio manager's screen, and the price at which the shares were actually sold.
 
 use super::format::{price, seconds};
 use super::shapes;

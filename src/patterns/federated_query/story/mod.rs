@@ -2,8 +2,8 @@
 //! parts. This file lists the parts in order. Their triggers are in `planning`, `fallbacks`,
 //! `results` and `market`.
 //!
-//! A story part is triggered by what happens in the run, not by the script, so the story can
-//! narrate any run. The wording is in `text/story.rs`.
+//! Each story part is triggered by what actually happens in the run, not by the script (the default
+//! interventions). The story can therefore narrate any run. The wording is in `text/story.rs`.
 
 mod fallbacks;
 mod market;

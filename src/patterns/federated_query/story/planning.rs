@@ -1,5 +1,5 @@
-//! Decides when to show the story parts that describe a query, its plan, the query queue and the
-//! central copy of the sources' tables.
+//! Decides when to show the story parts about these topics: a query, its plan, the queue of waiting
+//! queries, and the engine's central copy of the data sources' tables.
 
 use super::{Now, note};
 use crate::lesson::Switch;

@@ -1,4 +1,5 @@
-//! The labels of the metrics, and the formulas that are shown beside their theoretical values.
+//! The labels of the metrics. Also the formulas that predict some metrics, which are shown beside
+//! the predicted values.
 
 /// The metrics of a run: export name and label.
 pub const METRICS: &[(&str, &str)] = &[

@@ -2,8 +2,8 @@
 //! payment service with its database, and the warehouse. A panel shows the tally: the numbers of
 //! requests, charges and parcels for her purchase.
 //!
-//! Messages move along paths called tracks. Ana's first request and her latest request each have a
-//! pair of tracks, for the request and its reply.
+//! Messages move along paths called tracks. Ana's first request has two tracks: one for the request
+//! and one for its reply. Her latest request has another two.
 
 mod status_line;
 mod tables;

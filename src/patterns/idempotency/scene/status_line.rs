@@ -1,5 +1,6 @@
-//! Builds the status line above the scene (the verdict). The line says what the settings mean for
-//! the payment of the customer, Ana.
+//! Builds the status line above the scene. The code calls this line the verdict. It says how the
+//! settings affect the payment that the customer, Ana, makes. For example, it warns that she can be
+//! charged twice.
 
 use super::View;
 use crate::draw::Color;

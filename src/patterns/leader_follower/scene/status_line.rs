@@ -1,5 +1,5 @@
-//! Builds the status line above the scene (the verdict). The line says how many nodes a save needs,
-//! and whether reads may have to wait.
+//! Builds the status line above the scene. The code calls this line the verdict. It says how many
+//! nodes must store a write before it counts as saved, and whether reads may have to wait.
 
 use crate::draw::Color;
 use crate::patterns::kit::words::pluralize;

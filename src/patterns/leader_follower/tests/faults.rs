@@ -1,5 +1,5 @@
-//! Tests the guarantees in random runs. In these runs, saves, reloads and failovers overlap with
-//! every kind of fault.
+//! Tests the guarantees in random runs. Each run mixes saves, reloads and failovers with faults.
+//! The faults can be of any kind.
 
 use super::replies;
 use crate::link::Link;

@@ -1,11 +1,11 @@
 //! The lease client: acquires, renews and releases the lease. A client is a node that serves the
 //! stock price to traders. Only the client that holds the lease may set the price.
 //!
-//! The client sends `Acquire` to the coordinator, the server that grants the lease. It receives a
-//! `Grant` with a fencing token, a number that grows with each new lease. It may then use the lease
-//! for the duration in the `deadline` setting, counted from just before it sent the request. When a
-//! `Renew` is granted, that period starts again, counted from just before the client sent the
-//! `Renew`.
+//! The client sends `Acquire` to the coordinator, the server that grants the lease. The coordinator
+//! replies with a `Grant` that carries a fencing token, a number that grows with each new lease.
+//! The client may then use the lease for the duration in the `deadline` setting. That period counts
+//! from just before the client sent `Acquire`. When a `Renew` is granted, the period starts again,
+//! counted from just before the client sent the `Renew`.
 //!
 //! With three coordinators (the replicated setup), acquiring a lease takes two rounds. In the first
 //! round, a majority of the coordinators promise the lease to the client, and each reports the

@@ -1,6 +1,6 @@
-//! Writes the status line, the live verdict above the scene. The line names a current problem, such
-//! as a trade at an outdated price. If there is no problem, the line gives the safety margin: the
-//! time from when the holder stops using the lease until the lease expires.
+//! Writes the status line above the scene. The line names a current problem, such as a trade at an
+//! outdated price. If there is no problem, the line shows the safety margin. The margin says how
+//! long before the lease expires its holder stops using it.
 
 use super::SceneContext;
 use super::labels::{amount, seconds};

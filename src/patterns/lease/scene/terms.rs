@@ -1,10 +1,11 @@
-//! Collects the recent lease terms for the scene's timeline panel. A term is the period for which a
-//! holder uses a lease, or for which a coordinator reserves it. Each side counts on its own clock,
-//! and this module converts the result to true (simulated) time.
+//! Collects the recent lease terms for the scene's timeline panel. For a lease holder, a term is
+//! the period in which it uses the lease. For a coordinator, a term is the period in which it
+//! reserves the lease. Each node measures its terms on its own clock, and this module converts them
+//! to true (simulated) time.
 //!
-//! The terms are rebuilt from what the nodes have reported (their notes) up to the current event.
-//! The trace also has lease intervals, called bars, but those cannot be used here. They cover the
-//! whole run, so they include renewals that are still in the future.
+//! The terms are rebuilt from the notes that the nodes have reported up to the current event. The
+//! trace also has lease intervals, called bars. The bars cannot be used here, because they cover
+//! the whole run and so include renewals that are still in the future.
 
 use crate::lesson::Shot;
 use crate::patterns::lease::Lease;

@@ -1,6 +1,7 @@
 //! Draws the scene's timeline panel, which has two rows of bars on one time axis. The upper row
-//! shows when each holder uses the lease. The lower row shows when the coordinators reserve it.
-//! Each such period is called a term. A vertical line, the needle, marks the current moment.
+//! shows when each holder uses the lease. The lower row shows when the coordinators reserve the
+//! lease. The period that a bar covers, in either row, is called a term. A vertical line, the
+//! needle, marks the current moment.
 
 use super::labels::{bold, fitting, seconds};
 use super::terms::{self, Term};

@@ -1,5 +1,5 @@
-//! Tests the setup with three coordinators. This includes the pattern's claim 9: the lease keeps
-//! working as long as only one of them is down.
+//! Tests the lease with three coordinators. One test checks the pattern's claim 9: the lease keeps
+//! working as long as at most one coordinator is down.
 
 use super::{observe, observe_experiment};
 use crate::patterns::lease::message::Note;

@@ -1,6 +1,6 @@
-//! Regression tests for the story's captions. A caption must correctly say whether a writer had
-//! read the other writer's value. It must also name the real cause of a stale read, and use the
-//! right plural.
+//! Regression tests for the story's captions. When one write overwrites another, the caption must
+//! correctly say whether the writer had read the overwritten value. Captions must also name the
+//! real cause of a stale read, and use the right plural.
 
 use super::{part_text, run};
 use crate::lesson::{AnyLesson, Entry, Lesson};

@@ -1,5 +1,6 @@
-//! Draws a table of the node that owns each cart, when carts are placed by hash mod N (the number
-//! of nodes). It compares the owners before and after the latest join or leave.
+//! Draws a table that shows which node owns each shopping cart. The table is for placement by hash
+//! mod N, where N is the number of nodes. It compares the owners before and after a node last
+//! joined or left.
 
 use super::{View, color};
 use crate::draw::text::MIN_SIZE;

@@ -1,7 +1,7 @@
-//! Declares the pattern's entry in the catalog and in the learner's guide. The entry holds the name
-//! and aliases that select the pattern in a URL. It also holds the pattern's position in the
-//! suggested learning order, and its texts for the guide. The guide consists of the home page and
-//! other explanatory pages.
+//! Declares the pattern's entry in the catalog and in the learner's guide (the home page and other
+//! explanatory pages). The entry holds the name and aliases that select the pattern in a URL. It
+//! also holds the pattern's position in the suggested learning order, and the pattern's texts for
+//! the guide.
 
 use crate::patterns::registry::Profile;
 

@@ -1,6 +1,6 @@
-//! Computes the status lines that appear below the table of all nodes' logs. They report how many
-//! votes a candidate has, how many nodes store an entry, how many have confirmed the leader for a
-//! read, and how long a leader's lease still lasts.
+//! Computes the status lines that appear below the table of all nodes' logs. The lines report a
+//! candidate's votes, the number of nodes that store an entry, and the time left on a leader's
+//! lease. For a read, they report how many nodes have confirmed that the leader is still in charge.
 
 use super::SceneContext;
 use super::cue::OVERWRITTEN;

@@ -1,6 +1,6 @@
 //! Draws the three participants that observe the cluster: the event stream, the database and the
-//! operator. The stream carries the factory machine's status changes, and the other two subscribe
-//! to it.
+//! operator. The stream carries the factory machine's status changes. The database and the operator
+//! subscribe to the stream.
 
 use super::plant::{Condition, OperatorUpdate};
 use super::{GUIDED, SceneContext, factory};

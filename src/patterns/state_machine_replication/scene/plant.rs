@@ -2,8 +2,9 @@
 //! overheating. The engine does not model the machine itself, only the nodes' copies of its state.
 //! This module also derives what the sensors and the operator last sent and received.
 //!
-//! A request takes effect on the machine as soon as any node applies it. The machine overheats from
-//! the moment a sensor sends an alert until that alert takes effect.
+//! A request, such as a sensor's alert, takes effect on the machine as soon as any node applies the
+//! request. The machine overheats from the moment a sensor sends an alert until that alert takes
+//! effect.
 
 use crate::draw::Color;
 use crate::lesson::Shot;

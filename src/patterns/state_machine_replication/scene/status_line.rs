@@ -1,6 +1,6 @@
-//! Writes the status line above the scene. The line says whether a majority can still commit, and
-//! how many failures the cluster tolerates. The lines below the table of logs are in
-//! `footer_lines.rs`.
+//! Builds the status line above the scene. The line says whether a majority can still commit, and
+//! how many failures the cluster tolerates. The scene has more status lines below its table of the
+//! nodes' logs. `footer_lines.rs` builds those.
 
 use super::SceneContext;
 use crate::draw::Color;

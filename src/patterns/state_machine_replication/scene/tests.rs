@@ -1,5 +1,5 @@
-//! Tests that the scenes show what the chapters' texts claim, and that each variant of the protocol
-//! shows its own state, such as a snapshot or a lease.
+//! Tests that each scene shows what the text of its chapter says. Also tests that the scenes show
+//! the state that is specific to a variant of the protocol, such as a snapshot or a lease.
 
 use crate::draw::{Color, Item, Room, Scene};
 use crate::lesson::{Direction, Lesson};

@@ -1,6 +1,6 @@
-//! Story parts for the panels of Figures 7 and 8 of the Raft paper. A part is triggered by the logs
-//! on the nodes' disks, so it appears in any run whose logs match the panel. The runs that
-//! reproduce the figures are in `paper.rs`.
+//! The story parts that narrate Figures 7 and 8 of the Raft paper. Each panel of these figures
+//! shows the nodes' logs. A panel's story part appears in any run in which the logs on disk match
+//! that panel. The runs that reproduce the figures are in `paper.rs`.
 
 use super::Now;
 use crate::lesson::Beat;

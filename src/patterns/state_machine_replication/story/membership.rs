@@ -1,10 +1,10 @@
 //! Story parts about membership changes. A story part is a short text that narrates one kind of
 //! event.
 //!
-//! This file has three parts. The first appears when a new node starts to copy the log. The node
-//! must copy the log before it may vote. The second appears when a leader adds a voter, and the
-//! third when a leader removes one. In both cases, the leader appends the new set of voters to its
-//! log, and that set takes effect before it is committed.
+//! This file defines three story parts. The first appears when a new node starts to copy the log,
+//! which the node must do before it may vote. The second appears when a leader adds a voter, and
+//! the third when a leader removes one. To add or remove a voter, the leader appends the new set of
+//! voters to its log. That set takes effect before it is committed.
 
 use super::Now;
 use crate::lesson::Beat;

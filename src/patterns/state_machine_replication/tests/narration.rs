@@ -1,6 +1,8 @@
 //! Checks that the story's narration is true. Every sentence that relies on a rule or a fact is
-//! compared with the actual state of the cluster. The lab shows a story part only at the first
-//! event that matches it, but these tests check it at every such event.
+//! compared with the actual state of the cluster.
+//!
+//! Each part of the story is triggered by a certain kind of event. The lab shows the part only at
+//! the first such event, but these tests check the part at every such event.
 //!
 //! The test runs include crashes, partitions, lost logs and repairs. Each run switches off one rule
 //! of the algorithm, or none. The runs are repeated with and without fsync, PreVote, CheckQuorum

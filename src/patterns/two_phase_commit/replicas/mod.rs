@@ -20,10 +20,9 @@
 //!
 //! Each transfer is one instance of Paxos (Lamport 1998). A backup proposes COMMIT only if it finds
 //! an earlier proposal of COMMIT. The first such proposal always comes from the coordinator, after
-//! every participant has voted yes. Before the coordinator has proposed COMMIT, it may abort
-//! without asking the backups, because there is no COMMIT for them to find. After a restart, the
-//! coordinator does not know whether it had proposed COMMIT, so it leaves its open transactions to
-//! the backups.
+//! every participant has voted yes. Until then, the backups have no COMMIT to find, so the
+//! coordinator may abort without asking them. A restarted coordinator does not know whether it had
+//! proposed COMMIT. It therefore lets the backups decide its open transactions.
 //!
 //! Paxos Commit (Gray and Lamport 2006), which is not modeled here, is faster: the participants
 //! send their votes directly to all acceptors.

@@ -1,5 +1,6 @@
-//! Tests the check that every abort has a valid reason. Each test replays a scripted sequence of
-//! notes (events that nodes report), with valid or invalid reasons.
+//! Tests one guarantee check: every abort must have a valid reason. Each test replays a scripted
+//! sequence of notes, which are events that nodes report. Some sequences abort for a valid reason,
+//! and others for an invalid one.
 
 use super::{N1, N2, T1};
 use crate::patterns::two_phase_commit::abort_reasons::{ReasonFlaw, UnjustifiedAbort};

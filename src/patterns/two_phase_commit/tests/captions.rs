@@ -1,6 +1,6 @@
-//! Regression tests for the story's narration. They check, for example, that it reports the commit
-//! point of a replicated coordinator at the right event, and that it gives the right reason for a
-//! refusal. `tests/runs/story_oracles` looks for the same errors in random runs.
+//! Regression tests for the story's narration. For example, the narration must report the commit
+//! point of a replicated coordinator at the right event, and must give the right reason for a
+//! refusal. `tests/runs/story_oracles` checks the narration of random runs in the same way.
 
 use super::{N1, N2, SECOND, TRANSFER, part_text, run};
 use crate::patterns::testing::{metric, property_status};

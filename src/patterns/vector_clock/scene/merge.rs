@@ -1,6 +1,6 @@
-//! Draws the result of merging a received copy of the post with the server's own copy. This is the
-//! lower half of the inset panel. `compare.rs` draws the upper half, which compares the two version
-//! vectors.
+//! Draws the result of merging a received copy of the post with the server's own copy. The result
+//! fills the lower half of the inset (the scene's explanatory panel). `compare.rs` draws the upper
+//! half, which compares the two version vectors.
 
 use super::cells::{caption, fit_likes, fit_number};
 use super::clicks::{Click, HEART_MIN, heart_row, hidden};

@@ -1,5 +1,5 @@
-//! Draws the inset panel that shows what each server has seen. Each server's version vector is a
-//! row of cells, one per entry. A cell shows a heart for each like that its entry counts.
+//! Draws the inset panel that shows what each server has seen. A server's version vector is drawn
+//! as a row of cells, one per entry. An entry counts likes, and its cell shows one heart per like.
 
 use super::cells::{Columns, caption};
 use super::clicks::{Click, heart_row};

@@ -1,5 +1,5 @@
-//! Wording for the guarantees, their preconditions and their violations, and for the rules and
-//! model checks that support them.
+//! Wording for the guarantees, including their preconditions and violations. Also has the wording
+//! for the algorithm's rules and for the model checks.
 
 use super::formatting::{named, with_comments};
 use crate::lesson::phrase::phrase_by_id;

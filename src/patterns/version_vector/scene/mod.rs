@@ -1,5 +1,6 @@
-//! Draws the scene of the version vector pattern: the warehouses with their records, the people and
-//! trucks around them, and the inset, an explanatory panel with the record's version history.
+//! Draws the scene of the version vector pattern. The scene shows the warehouses with their stock
+//! records, and the people and trucks around the warehouses. An explanatory panel, called the
+//! inset, shows the record's version history.
 
 mod messages;
 mod crate_piles;

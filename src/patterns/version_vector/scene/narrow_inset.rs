@@ -1,6 +1,6 @@
 //! Draws the inset (the scene's explanatory panel) for narrow screens, as a compact strip. The
-//! strip has two lines of text about the latest write or sync. Between them, it shows the stock
-//! record's version history from left to right.
+//! strip has two lines of text that describe the latest write or sync. The stock record's version
+//! history runs from left to right between the two lines.
 
 use super::finding::{self, Finding, VectorComparison};
 use super::history_graph::{Graph, PlacedCard, with_stock};

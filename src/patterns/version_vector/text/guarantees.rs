@@ -1,5 +1,5 @@
-//! Wording for the guarantees, their preconditions and their violations, and for the rules and
-//! model checks that support them.
+//! Wording for the guarantees, their preconditions and their violations. Also holds the wording for
+//! the rules of the algorithm and for the model checks.
 
 use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};

@@ -1,5 +1,6 @@
-//! Writes two texts for the scene of a SWIM group: the status line above the scene, and a summary
-//! for screen readers. The status line gives the verdict at the current event.
+//! Builds two texts for the scene of a SWIM group: the status line above the scene, and a summary
+//! for screen readers. The status line says how many messages the group sends per period. If any
+//! live members have been declared dead, the line shows their number instead.
 
 use super::{Group, beliefs};
 use crate::draw::Color;

@@ -1,6 +1,7 @@
 //! Tests how a SWIM member detects its own pauses. A member concludes that it was paused when one
-//! of its timers fires late. It must not conclude this when its clock is changed, or when a
-//! confirmation from another member moves a suspicion's deadline into the past.
+//! of its timers fires late. A timer can also seem late for two other reasons, which must not count
+//! as pauses. One is a change of the member's clock. The other is that a second member confirms a
+//! suspicion, and so moves the suspicion's deadline into the past.
 
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::message::Note::Swim;

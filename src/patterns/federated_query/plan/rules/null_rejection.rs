@@ -1,5 +1,6 @@
-//! Decides whether a predicate rejects NULLs. It does if it is never TRUE when certain columns are
-//! all NULL. The planner uses this to replace a left join by an inner join.
+//! Decides whether a predicate rejects NULLs in a given set of columns. A predicate rejects NULLs
+//! if it is never TRUE when all those columns are NULL. The planner uses this test to replace a
+//! left join by an inner join.
 //!
 //! A left join pads its unmatched rows with NULLs. If a filter above the join is never TRUE for
 //! such a row, the join is equivalent to an inner join (Galindo-Legaria and Rosenthal 1997). For

@@ -169,9 +169,8 @@ impl Address {
         let now = js_sys::Date::now();
         state.is_pressed = is_pressed;
         if is_pressed {
-            // Forget the last gesture, unless its last change was recent. Otherwise this drag would
-            // be merged with an old change of the same parameter, because a pressed pointer
-            // continues the current gesture.
+            // A pressed pointer continues the current gesture. Forget a gesture that ended long
+            // ago, so that this drag is not merged with an old change of the same parameter.
             state.gesture = state.gesture.filter(|(_, at)| now - at < SAME_GESTURE_MS);
         }
         if is_pressed || now - state.released_at < f64::from(THROTTLE_MS) {

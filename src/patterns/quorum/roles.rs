@@ -67,9 +67,10 @@ impl Protocol for Quorum {
         history.record(now, node, note);
     }
 
-    /// Whether timestamps order versions. This is false with siblings, which are ordered by causal
-    /// history. It is also false with write-back: a writer first learns every confirmed version
-    /// from a read quorum, so counters are enough and clock skew has no effect.
+    /// Whether versions are ordered by their timestamps. Two settings make this false. If conflicts
+    /// are kept as siblings, versions are ordered by causal history. If write-back is on, a writer
+    /// first learns every confirmed version from a read quorum, so counters are enough and clock
+    /// skew has no effect.
     fn goes_by_clocks(&self) -> bool {
         self.uses_timestamps()
     }

@@ -85,8 +85,9 @@ const RESOLUTIONS: Lines = {
 const CLERK_LINES: Lines = line_set([Line::OnLook, Line::OnBook, Line::BookOnce]);
 
 /// Returns the line that resolves conflicting versions, given that the lines in `off` are disabled.
-/// If `MovementsOnce` is off, its replacement code sums the versions' stocks regardless of the
-/// `resolve` setting. The result is then always `MovementsOnce`.
+///
+/// Disabling `MovementsOnce` replaces that line with code that sums the versions' stocks, whatever
+/// the `resolve` setting is. The replacement has the same id, so this function returns that id.
 fn resolution(lesson: &VersionVectors, off: Lines) -> Line {
     match lesson.resolve {
         _ if off.meets(Line::MovementsOnce.into()) => Line::MovementsOnce,

@@ -61,8 +61,8 @@ impl Drafts {
     /// Resumes editing when the form is reopened, or starts a new draft if the author has moved on
     /// to an unrelated run.
     ///
-    /// The session's run is unrelated if it differs from the draft's and has no notes, although the
-    /// draft's has some. An edit would have kept the notes.
+    /// Editing a run keeps its notes. So if the draft's run has notes, a different run without
+    /// notes counts as unrelated.
     pub fn resume(&mut self, session: &Session) {
         let run = &self.current.run;
         let has_lost_notes = !run.notes.is_empty() && session.link.notes.is_empty();

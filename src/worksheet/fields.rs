@@ -5,7 +5,7 @@
 //! |---|---|
 //! | `chapter`, `run`, `exercise` | Starts an item with this link |
 //! | `choice`, `question` | Starts a multiple-choice or free-text item with this question |
-//! | `title`, `text` | Heading and instructions of the current item (of the worksheet if none yet) |
+//! | `title`, `text` | Heading and instructions of the current item, or else of the worksheet |
 //! | `id-label` | The label of the field for the student ID. It precedes the items |
 //! | `option`, `right` | An answer to choose; `right` also marks the answer as correct |
 //! | `answer` | The model answer to a free-text question |

@@ -42,7 +42,7 @@
 //! | Pseudocode | `algorithm`, `pseudocode` |
 //! | Other protocols | `no_protocol`, `saga`, `replicas` |
 //! | Recording a run | `history`, `balances`, `transit` |
-//! | Judging a run | `guarantees`, `abort_reasons`, `model_checks`, `symmetry`, `measures`, `verdicts` |
+//! | Judging | `guarantees`, `abort_reasons`, `model_checks`, `symmetry`, `measures`, `verdicts` |
 //! | Story | `chapters`, `story`, `refusal` |
 //! | Teaching | `about`, `experiments`, `cards`, `scene`, `text`, `guide` |
 //! | Old links | `fingerprint`, `corrections` |

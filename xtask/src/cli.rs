@@ -49,6 +49,11 @@ pub enum Command {
         #[arg(value_parser = absolute)]
         folder: Option<PathBuf>,
     },
+    /// Print what each source file is for; without a path, what each folder is for
+    Map {
+        /// Folders or files, relative to the repository's root, such as src/view
+        paths: Vec<PathBuf>,
+    },
     /// Make a built page work offline; trunk calls this, see Trunk.toml
     Seal,
 }

@@ -7,6 +7,7 @@ mod build;
 mod cargo_install;
 mod chunks;
 mod cli;
+mod map;
 mod package;
 mod screenshots;
 mod seal;
@@ -49,6 +50,7 @@ fn run(command: Command) -> Result {
         }
         Command::Bench => bench::bench(&mut Toolbox::open()?),
         Command::Screenshots { folder } => screenshots::screenshots(&mut Toolbox::open()?, folder),
+        Command::Map { paths } => map::map(Toolbox::open()?.shell.root(), &paths),
         Command::Seal => seal::seal(),
     }
 }

@@ -1,0 +1,161 @@
+//! `cargo xtask map` prints what each source file is for. The text is the first sentence of the
+//! file's header, so the map cannot go out of date.
+
+use std::fs;
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf};
+
+use walkdir::{DirEntry, WalkDir};
+
+use crate::shell::Result;
+
+/// The folders that the overview covers.
+const PRODUCT: [&str; 3] = ["src", "page/src", "xtask/src"];
+
+/// Folders that are listed only when the user names them.
+const SKIPPED: [&str; 3] = ["tests", "compat", "target"];
+
+/// Prints the Rust files below `paths`, or an overview of all folders if `paths` is empty. Paths
+/// are relative to `root`.
+pub fn map(root: &Path, paths: &[PathBuf]) -> Result {
+    let text = if paths.is_empty() { overview(root)? } else { files(root, paths)? };
+    match io::stdout().write_all(text.as_bytes()) {
+        // A reader such as `head` may close the pipe early.
+        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.to_string()),
+        _ => Ok(()),
+    }
+}
+
+/// Lists each folder of the product with the summary of its module.
+fn overview(root: &Path) -> Result<String> {
+    let mut text = String::new();
+    for path in PRODUCT {
+        for folder in walk(root, Path::new(path))?.iter().filter(|path| path.is_dir()) {
+            let own = ["mod.rs", "lib.rs", "main.rs"].map(|name| folder.join(name));
+            let mut modules = own.into_iter().chain([folder.with_extension("rs")]);
+            if let Some(module) = modules.find(|file| file.is_file()) {
+                text += &format!("{}/: {}\n", display(root, folder), read_summary(&module)?);
+            }
+        }
+    }
+    Ok(text)
+}
+
+/// Lists each Rust file below `paths` with its summary.
+fn files(root: &Path, paths: &[PathBuf]) -> Result<String> {
+    let mut text = String::new();
+    for path in paths {
+        let mut sources = walk(root, path)?;
+        sources.retain(|file| file.extension().is_some_and(|extension| extension == "rs"));
+        if sources.is_empty() {
+            return Err(format!("{} has no Rust files.", path.display()));
+        }
+        for file in sources {
+            text += &format!("{}: {}\n", display(root, &file), read_summary(&file)?);
+        }
+    }
+    Ok(text)
+}
+
+/// Returns `path` and everything below it in alphabetical order, except the skipped folders.
+fn walk(root: &Path, path: &Path) -> Result<Vec<PathBuf>> {
+    if !root.join(path).exists() {
+        return Err(format!(
+            "{} does not exist. `cargo xtask map` lists the folders.",
+            path.display()
+        ));
+    }
+    let is_listed = |entry: &DirEntry| {
+        entry.depth() == 0 || !SKIPPED.iter().any(|name| entry.file_name() == *name)
+    };
+    let entries = WalkDir::new(root.join(path)).sort_by_file_name().into_iter();
+    let entries = entries.filter_entry(is_listed);
+    entries.map(|entry| entry.map(DirEntry::into_path).map_err(|error| error.to_string())).collect()
+}
+
+/// Formats `path` relative to `root`, with forward slashes on every system.
+fn display(root: &Path, path: &Path) -> String {
+    path.strip_prefix(root).unwrap_or(path).to_string_lossy().replace('\\', "/")
+}
+
+fn read_summary(file: &Path) -> Result<String> {
+    let source = fs::read_to_string(file);
+    Ok(summary(&source.map_err(|error| format!("cannot read {}: {error}", file.display()))?))
+}
+
+/// Returns the first sentence of the `//!` header in `source`, on one line. A period inside
+/// backticks or quotation marks does not end the sentence.
+fn summary(source: &str) -> String {
+    let paragraph = source.lines().map_while(|line| line.strip_prefix("//! "));
+    let mut words = Vec::new();
+    let mut is_quoted = false;
+    for word in paragraph.flat_map(str::split_whitespace) {
+        words.push(word);
+        is_quoted ^= word.matches(['`', '"']).count() % 2 == 1;
+        if !is_quoted && word.trim_end_matches(['"', ')']).ends_with('.') {
+            break;
+        }
+    }
+    words.join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{files, overview, summary};
+    use std::fs;
+    use std::path::PathBuf;
+
+    /// Creates a small project in which each file's header is its own path.
+    fn project(name: &str) -> PathBuf {
+        let root = std::env::temp_dir().join(format!("map-{name}-{}", std::process::id()));
+        let paths = "src/lib.rs src/b/mod.rs src/a.rs src/a/z.rs src/b/tests/mod.rs src/c/x.txt \
+                     page/src/lib.rs xtask/src/main.rs";
+        for path in paths.split_whitespace() {
+            let file = root.join(path);
+            fs::create_dir_all(file.parent().unwrap()).unwrap();
+            fs::write(file, format!("//! In {path}. More.\n")).unwrap();
+        }
+        root
+    }
+
+    #[test]
+    fn the_summary_is_the_first_sentence_of_the_header() {
+        for (source, expected) in [
+            ("//! One. Two.\n", "One."),
+            ("//! One\r\n//! line. Two.\r\n", "One line."),
+            ("//! No period\n//!\n//! Two.\n", "No period"),
+            ("//! Reads `a. b` in 1.5 s. Two.\n", "Reads `a. b` in 1.5 s."),
+            ("//! Says \"No. Stop.\" Two.\n", "Says \"No. Stop.\""),
+            ("fn main() {}\n//! Late.\n", ""),
+        ] {
+            assert_eq!(summary(source), expected);
+        }
+    }
+
+    #[test]
+    fn the_overview_describes_each_folder_by_its_module() {
+        let root = project("overview");
+        let expected = "src/: In src/lib.rs.\nsrc/a/: In src/a.rs.\nsrc/b/: In src/b/mod.rs.\n\
+                        page/src/: In page/src/lib.rs.\nxtask/src/: In xtask/src/main.rs.\n";
+        assert_eq!(overview(&root).unwrap(), expected);
+        fs::remove_dir_all(root).unwrap();
+    }
+
+    #[test]
+    fn tests_are_listed_only_when_named() {
+        let root = project("tests");
+        let list = |path: &str| files(&root, &[path.into()]).unwrap();
+        assert_eq!(list("src/b/"), "src/b/mod.rs: In src/b/mod.rs.\n");
+        assert_eq!(list("src/b/tests"), "src/b/tests/mod.rs: In src/b/tests/mod.rs.\n");
+        fs::remove_dir_all(root).unwrap();
+    }
+
+    #[test]
+    fn a_path_without_rust_files_is_an_error_that_names_it() {
+        let root = project("errors");
+        for path in ["src/absent", "src/c"] {
+            assert!(files(&root, &["src".into(), path.into()]).unwrap_err().starts_with(path));
+        }
+        fs::remove_dir_all(root).unwrap();
+    }
+}

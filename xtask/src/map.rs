@@ -1,4 +1,4 @@
-//! `cargo xtask map` prints what each source file is for. The text is the first sentence of the
+//! `cargo xtask map` prints what each source file is for. The text is the first paragraph of the
 //! file's header, so the map cannot go out of date.
 
 use std::fs;
@@ -12,10 +12,13 @@ use crate::shell::Result;
 /// The folders that the overview covers.
 const PRODUCT: [&str; 3] = ["src", "page/src", "xtask/src"];
 
+/// The extensions of the files that are listed.
+const SOURCES: [&str; 3] = ["rs", "css", "js"];
+
 /// Folders that are listed only when the user names them.
 const SKIPPED: [&str; 3] = ["tests", "compat", "target"];
 
-/// Prints the Rust files below `paths`, or an overview of all folders if `paths` is empty. Paths
+/// Prints the source files below `paths`, or an overview of all folders if `paths` is empty. Paths
 /// are relative to `root`.
 pub fn map(root: &Path, paths: &[PathBuf]) -> Result {
     let text = if paths.is_empty() { overview(root)? } else { files(root, paths)? };
@@ -26,7 +29,7 @@ pub fn map(root: &Path, paths: &[PathBuf]) -> Result {
     }
 }
 
-/// Lists each folder of the product with the summary of its module.
+/// Lists each folder of the product with the first sentence of its module's header.
 fn overview(root: &Path) -> Result<String> {
     let mut text = String::new();
     for path in PRODUCT {
@@ -34,21 +37,22 @@ fn overview(root: &Path) -> Result<String> {
             let own = ["mod.rs", "lib.rs", "main.rs"].map(|name| folder.join(name));
             let mut modules = own.into_iter().chain([folder.with_extension("rs")]);
             if let Some(module) = modules.find(|file| file.is_file()) {
-                text += &format!("{}/: {}\n", display(root, folder), read_summary(&module)?);
+                let summary = read_summary(&module)?;
+                text += &format!("{}/: {}\n", display(root, folder), first_sentence(&summary));
             }
         }
     }
     Ok(text)
 }
 
-/// Lists each Rust file below `paths` with its summary.
+/// Lists each source file below `paths` with its summary.
 fn files(root: &Path, paths: &[PathBuf]) -> Result<String> {
     let mut text = String::new();
     for path in paths {
         let mut sources = walk(root, path)?;
-        sources.retain(|file| file.extension().is_some_and(|extension| extension == "rs"));
+        sources.retain(|file| SOURCES.iter().any(|it| file.extension() == Some(it.as_ref())));
         if sources.is_empty() {
-            return Err(format!("{} has no Rust files.", path.display()));
+            return Err(format!("{} has no Rust, CSS or JavaScript files.", path.display()));
         }
         for file in sources {
             text += &format!("{}: {}\n", display(root, &file), read_summary(&file)?);
@@ -83,20 +87,22 @@ fn read_summary(file: &Path) -> Result<String> {
     Ok(summary(&source.map_err(|error| format!("cannot read {}: {error}", file.display()))?))
 }
 
-/// Returns the first sentence of the `//!` header in `source`, on one line. A period inside
-/// backticks or quotation marks does not end the sentence.
+/// Returns the first paragraph of the comment with which `source` starts, on one line.
 fn summary(source: &str) -> String {
-    let paragraph = source.lines().map_while(|line| line.strip_prefix("//! "));
-    let mut words = Vec::new();
-    let mut is_quoted = false;
-    for word in paragraph.flat_map(str::split_whitespace) {
-        words.push(word);
-        is_quoted ^= word.matches(['`', '"']).count() % 2 == 1;
-        if !is_quoted && word.trim_end_matches(['"', ')']).ends_with('.') {
-            break;
+    let lines: Vec<&str> = match source.strip_prefix("/*") {
+        Some(rest) => rest.split("*/").next().unwrap_or_default().lines().collect(),
+        None => {
+            let comments = source.lines().map_while(|line| line.strip_prefix("//"));
+            comments.map(|line| line.trim_start_matches('!')).collect()
         }
-    }
-    words.join(" ")
+    };
+    let paragraph = lines.into_iter().take_while(|line| !line.trim().is_empty());
+    paragraph.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ")
+}
+
+/// Returns `text` up to the first period that a space follows.
+fn first_sentence(text: &str) -> &str {
+    text.split_inclusive(". ").next().unwrap_or_default().trim_end()
 }
 
 #[cfg(test)]
@@ -119,13 +125,13 @@ mod tests {
     }
 
     #[test]
-    fn the_summary_is_the_first_sentence_of_the_header() {
+    fn the_summary_is_the_first_paragraph_of_the_header() {
         for (source, expected) in [
-            ("//! One. Two.\n", "One."),
-            ("//! One\r\n//! line. Two.\r\n", "One line."),
-            ("//! No period\n//!\n//! Two.\n", "No period"),
-            ("//! Reads `a. b` in 1.5 s. Two.\n", "Reads `a. b` in 1.5 s."),
-            ("//! Says \"No. Stop.\" Two.\n", "Says \"No. Stop.\""),
+            ("//! One. Two.\n\n// Three.\n", "One. Two."),
+            ("//! One\r\n//! line.\r\n//!\r\n//! Two.\r\n", "One line."),
+            ("// A\n// script.\nlet a; // Two.\n", "A script."),
+            ("/* A style\n   sheet. */\n/* Two. */", "A style sheet."),
+            ("/* One.\n\n   Two. */", "One."),
             ("fn main() {}\n//! Late.\n", ""),
         ] {
             assert_eq!(summary(source), expected);
@@ -145,13 +151,13 @@ mod tests {
     fn tests_are_listed_only_when_named() {
         let root = project("tests");
         let list = |path: &str| files(&root, &[path.into()]).unwrap();
-        assert_eq!(list("src/b/"), "src/b/mod.rs: In src/b/mod.rs.\n");
-        assert_eq!(list("src/b/tests"), "src/b/tests/mod.rs: In src/b/tests/mod.rs.\n");
+        assert_eq!(list("src/b/"), "src/b/mod.rs: In src/b/mod.rs. More.\n");
+        assert_eq!(list("src/b/tests"), "src/b/tests/mod.rs: In src/b/tests/mod.rs. More.\n");
         fs::remove_dir_all(root).unwrap();
     }
 
     #[test]
-    fn a_path_without_rust_files_is_an_error_that_names_it() {
+    fn a_path_without_source_files_is_an_error_that_names_it() {
         let root = project("errors");
         for path in ["src/absent", "src/c"] {
             assert!(files(&root, &["src".into(), path.into()]).unwrap_err().starts_with(path));

@@ -33,7 +33,7 @@ pub(crate) fn escape(text: &str) -> String {
 }
 
 /// Formats one record. A possible formula gets a leading apostrophe.
-fn line(fields: &[String]) -> String {
+pub(crate) fn line(fields: &[String]) -> String {
     // Quote fields that contain a semicolon or a tab, because spreadsheets may split there.
     // Declaring `;` as the comment character makes the writer quote any field that contains `;`.
     // There is no such setting for a tab, so a tab turns on quoting for the whole record.

@@ -2,6 +2,7 @@
 //! [`view`](crate::view).
 
 pub(crate) mod csv;
+pub(crate) mod host_clocks;
 pub mod json;
 pub mod mermaid;
 mod seed_line;

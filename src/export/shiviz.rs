@@ -19,74 +19,32 @@
 //! logged at the sender. A lost message has no event of its own: the sending event mentions the
 //! loss.
 
+use super::host_clocks::{HostClocks, event_hosts, host_names, single_line};
 use super::json::loss_word;
 use crate::run::trace::{Ending, Record, RecordKind, Trace};
 use crate::sim::time::NodeId;
 use std::fmt::Write;
-use std::ops::Range;
 
 /// The regular expression that parses the log. It is ShiViz's default.
 pub const PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
-/// A vector clock: the number of known events of each host.
-type Clock = Vec<u32>;
-
 /// Returns the log of `trace`, as a file that ShiViz can open.
 pub fn shiviz(trace: &Trace) -> String {
-    let hosts = hosts(trace);
+    let hosts = host_names(trace, |c| c.is_ascii_alphanumeric() || c > '\u{2fff}');
     let mut out = format!("{PARSER}\n\n");
-    let mut clocks: Vec<Clock> = vec![vec![0; hosts.len()]; hosts.len()];
-    // The sender's clock for each message. A duplicate carries the clock of its original.
-    let mut sender_clocks: Vec<Clock> = vec![Clock::new(); trace.letters.len()];
+    let mut clocks = HostClocks::new(trace);
     for (index, record) in (0..).zip(&trace.records) {
         let arrived = record.message.filter(|_| record.kind == RecordKind::Deliver);
-        let event_hosts =
-            if record.kind == RecordKind::Lost { 0..0 } else { event_hosts(trace, record) };
-        for host in event_hosts {
-            if let Some(id) = arrived {
-                for (own, theirs) in clocks[host].iter_mut().zip(&sender_clocks[id as usize]) {
-                    *own = (*own).max(*theirs);
-                }
-            }
-            clocks[host][host] += 1;
+        for host in event_hosts(trace, record) {
+            let clock = clocks.tick(host, arrived.as_slice());
             let text = single_line(&describe(trace, record, host));
             // Writing to a String cannot fail.
             let _ = writeln!(out, "event {index} at {}: {text}", record.time.exact());
-            let _ = writeln!(out, "{} {}", hosts[host], json(&hosts, &clocks[host]));
+            let _ = writeln!(out, "{} {}", hosts[host], json(&hosts, clock));
         }
-        for id in &record.sent {
-            let message = &trace.letters[*id as usize];
-            let original = message.copy_of.map(|original| &sender_clocks[original as usize]);
-            let known = original.filter(|clock| !clock.is_empty());
-            sender_clocks[*id as usize] =
-                known.unwrap_or(&clocks[message.name.from.index()]).clone();
-        }
+        clocks.stamp_sent(trace, record);
     }
     out
-}
-
-/// Returns the indices of the hosts at which an event is logged: the event's node, or else the
-/// sender of its message, or else all hosts.
-fn event_hosts(trace: &Trace, record: &Record) -> Range<usize> {
-    let sender = record.message.map(|id| trace.letters[id as usize].name.from);
-    match record.node.or(sender) {
-        Some(node) => node.index()..node.index() + 1,
-        None => 0..trace.cast.len(),
-    }
-}
-
-/// Returns a unique host name without spaces for each node.
-fn hosts(trace: &Trace) -> Vec<String> {
-    let mut hosts: Vec<String> = Vec::with_capacity(trace.cast.len());
-    for actor in &trace.cast {
-        let safe = |c: char| if c.is_ascii_alphanumeric() || c > '\u{2fff}' { c } else { '_' };
-        let mut host: String = actor.name.chars().map(safe).collect();
-        while host.is_empty() || hosts.contains(&host) {
-            host.push('_');
-        }
-        hosts.push(host);
-    }
-    hosts
 }
 
 /// Returns the log text of an event: its caption, its announcements, and a sentence for each of its
@@ -110,17 +68,10 @@ fn describe(trace: &Trace, record: &Record, host: usize) -> String {
     text
 }
 
-/// Joins `text` into one line, because `.` in ShiViz's regex stops at any JavaScript line
-/// terminator.
-fn single_line(text: &str) -> String {
-    let ends = |c: char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}');
-    text.replace(ends, " ")
-}
-
 /// Formats a clock as `{"Clinic_A":2,"Clinic_B":1}`, without the counters that are 0. Host names
-/// need no JSON escaping, because `hosts` replaces quotes, backslashes and control characters with
-/// `_`.
-fn json(hosts: &[String], clock: &Clock) -> String {
+/// need no JSON escaping, because `shiviz` replaces quotes, backslashes and control characters
+/// with `_`.
+fn json(hosts: &[String], clock: &[u32]) -> String {
     let known = hosts.iter().zip(clock).filter(|(_, count)| **count > 0);
     let entries: Vec<String> = known.map(|(host, count)| format!("\"{host}\":{count}")).collect();
     format!("{{{}}}", entries.join(","))

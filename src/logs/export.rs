@@ -3,15 +3,14 @@
 //! recomputed, because other tools require clocks that count from 1.
 
 use super::{EventDetails, Execution, FIELDS_MAX};
-use crate::export::csv::{BOM, escape};
+use crate::export::csv::{self, BOM};
+use crate::export::host_clocks::{HostClocks, event_hosts, host_names, single_line};
 use crate::export::json::Document;
 use crate::link::Link;
-use crate::run::Trace;
-use crate::run::trace::{Ending, Record, RecordKind};
+use crate::run::trace::Ending;
 use serde::Serialize;
 use serde_json::Value;
 use std::fmt::Write;
-use std::ops::Range;
 
 /// Maximum number of hosts in an export with vector clocks. With more, the clocks would be far
 /// larger than the rest of the log.
@@ -59,8 +58,8 @@ pub fn shiviz(execution: &Execution) -> Result<String, String> {
 /// spreadsheet would evaluate as a formula gets a leading apostrophe.
 pub fn table(execution: &Execution) -> Result<String, String> {
     let row = |cells: [&str; 4], more: &[&str]| {
-        let cells: Vec<String> = cells.iter().chain(more).copied().map(escape).collect();
-        cells.join(",") + "\n"
+        let cells: Vec<String> = cells.iter().chain(more).map(|cell| cell.to_string()).collect();
+        csv::line(&cells)
     };
     let mut names: Vec<&str> = Vec::new();
     for (name, _) in execution.told.iter().flat_map(|details| &details.fields) {
@@ -86,19 +85,7 @@ fn text(execution: &Execution, at: u32) -> String {
     // the export is read.
     let notes = record.notes.iter().filter(|note| note.fact.is_empty()).map(|it| it.text.as_str());
     let texts: Vec<&str> = std::iter::once(record.text.as_str()).chain(notes).collect();
-    let ends = |c: char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}');
-    texts.join(" ").trim().replace(ends, " ")
-}
-
-/// Returns the range of host indexes under which an event is exported. A global event is written
-/// once for every host, and the loss of a message is not written at all.
-fn event_hosts(trace: &Trace, record: &Record) -> Range<usize> {
-    let sender = record.message.map(|id| trace.letters[id as usize].name.from);
-    match record.node.or(sender) {
-        _ if record.kind == RecordKind::Lost => 0..0,
-        Some(node) => node.index()..node.index() + 1,
-        None => 0..trace.cast.len(),
-    }
+    single_line(texts.join(" ").trim())
 }
 
 /// Computes the vector clocks, and calls `emit` with each event's number, host name and clock (as
@@ -116,13 +103,11 @@ fn for_each_event(
              it as JSON."
         ));
     }
-    let hosts = hosts(trace);
+    let hosts = host_names(trace, |c| !c.is_control());
     let names: Vec<String> =
         hosts.iter().map(|host| Value::from(host.as_str()).to_string()).collect();
-    let mut clocks: Vec<Vec<u32>> = vec![vec![0; hosts.len()]; hosts.len()];
-    // `sender_clocks` has the sender's clock for each message, and `arrived` has the messages that
-    // arrive at each event.
-    let mut sender_clocks: Vec<Vec<u32>> = vec![Vec::new(); trace.letters.len()];
+    let mut clocks = HostClocks::new(trace);
+    // The messages that arrive at each event.
     let mut arrived: Vec<Vec<u32>> = vec![Vec::new(); trace.records.len()];
     for (id, message) in (0..).zip(&trace.letters) {
         if let Ending::Arrived(event) = message.ending {
@@ -134,14 +119,8 @@ fn for_each_event(
         // synthetic.
         let is_written = at > 0 || !record.sent.is_empty();
         for host in event_hosts(trace, record).filter(|_| is_written) {
-            for message in &arrived[at as usize] {
-                for (own, theirs) in clocks[host].iter_mut().zip(&sender_clocks[*message as usize])
-                {
-                    *own = (*own).max(*theirs);
-                }
-            }
-            clocks[host][host] += 1;
-            let known = names.iter().zip(&clocks[host]).filter(|(_, count)| **count > 0);
+            let clock = clocks.tick(host, &arrived[at as usize]);
+            let known = names.iter().zip(clock).filter(|(_, count)| **count > 0);
             let entries: Vec<String> =
                 known.map(|(host, count)| format!("{host}:{count}")).collect();
             if emit(at, &hosts[host], &format!("{{{}}}", entries.join(","))) > LENGTH_MAX {
@@ -150,26 +129,7 @@ fn for_each_event(
                 );
             }
         }
-        for id in &record.sent {
-            let message = &trace.letters[*id as usize];
-            let original = message.copy_of.map(|original| sender_clocks[original as usize].clone());
-            let known = original.filter(|clock| !clock.is_empty());
-            sender_clocks[*id as usize] =
-                known.unwrap_or_else(|| clocks[message.name.from.index()].clone());
-        }
+        clocks.stamp_sent(trace, record);
     }
     Ok(())
-}
-
-/// Returns a unique host name without whitespace for each node.
-fn hosts(trace: &Trace) -> Vec<String> {
-    let mut hosts: Vec<String> = Vec::with_capacity(trace.cast.len());
-    for actor in &trace.cast {
-        let mut host = actor.name.replace(|c: char| c.is_whitespace() || c.is_control(), "_");
-        while host.is_empty() || hosts.contains(&host) {
-            host.push('_');
-        }
-        hosts.push(host);
-    }
-    hosts
 }

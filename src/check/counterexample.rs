@@ -94,7 +94,9 @@ impl LinkMove {
                     LinkMove::Clock(format!("{}.{sign}{offset},{}%", code(*node), rate / 10_000.0))
                 }
                 Event::Command { .. } => LinkMove::Command,
-                Event::Start | Event::Fault(_) => unreachable!("the checker does not do that"),
+                Event::Start | Event::Fault(_) => {
+                    unreachable!("a start or a fault is never a move")
+                }
             },
         }
     }

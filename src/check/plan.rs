@@ -46,7 +46,7 @@ pub(super) fn plan<L: Lesson>(check: &Check) -> Plan<L> {
     let cast = crate::run::recorder::cast(&lesson);
     let command = |text: &&str| match intervention::parse(&lesson, &cast, &format!("0.{text}")) {
         Ok((_, Intervention::Command(node, command))) => (node, command),
-        other => panic!("{}: {text} is no command: {other:?}", check.title),
+        other => panic!("{}: {text} is not a command: {other:?}", check.title),
     };
     let commands = check.commands.iter().map(command).collect();
     Plan { lesson, cast, check: *check, base, commands }

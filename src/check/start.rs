@@ -20,7 +20,7 @@ pub fn begin<L: Lesson>(check: &Check) -> Box<dyn Checking> {
     let plan = plan::<L>(check);
     let Bounds { opening, crashes, restarts, drops, duplicates, mail, timers } = check.bounds;
     let is_timed = matches!(timers, Timers::Counted(_));
-    assert!(!is_timed, "{}: this lesson does not begin checks that count time", check.title);
+    assert!(!is_timed, "{}: a timed check needs `begin_timed`", check.title);
     let checker = Checker {
         opening,
         crashes,
@@ -47,8 +47,8 @@ pub fn begin_timed<L: Lesson>(check: &Check) -> Box<dyn Checking> {
     let plan = plan::<L>(check);
     let node = |code: &str| {
         let at = plan.cast.iter().position(|actor| actor.code == code);
-        let at = at.unwrap_or_else(|| panic!("{}: {code} is no node", check.title));
-        NodeId(u16::try_from(at).expect("a cast of at most 65,535"))
+        let at = at.unwrap_or_else(|| panic!("{}: {code} is not a node", check.title));
+        NodeId(u16::try_from(at).expect("at most 65,535 nodes"))
     };
     let rates = pace.rates.iter().map(|(code, rates)| (node(code), rates.to_vec())).collect();
     let Bounds { crashes, restarts, drops, .. } = check.bounds;

@@ -230,6 +230,18 @@ mod run_incremental {
     }
 }
 
+mod run_legend {
+    use crate::run::Trace;
+
+    impl Trace {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `legend`")]
+        pub fn signs(&self) -> Vec<(&'static str, String)> {
+            self.legend()
+        }
+    }
+}
+
 mod run_statistics {
     use crate::run::statistics::Summary;
 
@@ -468,6 +480,25 @@ mod sim_time {
         #[deprecated(note = "now called `reaches_monotonic`")]
         pub fn passes(&self, monotonic: LocalTime, now: Time) -> Time {
             self.reaches_monotonic(monotonic, now)
+        }
+    }
+}
+
+mod sim_world {
+    use crate::sim::{NodeId, NodeSlot, Protocol, World};
+    use std::rc::Rc;
+
+    impl<P: Protocol> World<P> {
+        #[doc(hidden)]
+        #[deprecated(note = "now called `slots`")]
+        pub fn seats(&self) -> &[Rc<NodeSlot<P>>] {
+            self.slots()
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "now called `slot`")]
+        pub fn seat(&self, id: NodeId) -> &NodeSlot<P> {
+            self.slot(id)
         }
     }
 }

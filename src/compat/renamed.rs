@@ -72,6 +72,9 @@ pub mod lesson_inspect {
     pub use crate::lesson::inspect::{
         CellDiff as Beside, diff_cells as beside, has_groups as grouped,
     };
+
+    #[deprecated(note = "now called `Durability`")]
+    pub type Keep = crate::lesson::inspect::Durability;
 }
 
 pub mod lesson_metric {
@@ -130,6 +133,15 @@ pub mod run_trace {
     pub use crate::run::trace::{
         MessageRole as Look, PlannedIntervention as Planned, PropertyStatus as Standing,
     };
+
+    #[deprecated(note = "now called `Message`")]
+    pub type Letter = crate::run::trace::Message;
+
+    #[deprecated(note = "now called `NarratedPart`")]
+    pub type Told = crate::run::trace::NarratedPart;
+
+    #[deprecated(note = "now called `Question`")]
+    pub type Puzzle = crate::run::trace::Question;
 }
 
 pub mod session {
@@ -162,14 +174,37 @@ pub mod session_verdict {
 }
 
 pub mod sim {
+    #[allow(deprecated, reason = "re-exports deprecated aliases")]
+    pub use super::{
+        sim_fault::{Act, Fate},
+        sim_protocol::Io,
+        sim_simulation::Flight,
+        sim_world::Seat,
+    };
     pub use crate::sim::{
         DeliveryMode as Mail, DeliveryStatus as Journey, OrderedClock as Listed,
         PendingActivity as Routine,
     };
+
+    #[deprecated(note = "now called `TimedChecker`")]
+    pub type Counted<P> = crate::sim::TimedChecker<P>;
+
+    #[deprecated(note = "now called `timed_checker`")]
+    pub mod counted {
+        pub use crate::sim::timed_checker::{TimedChecker as Counted, TimedState as Due};
+    }
 }
 
 pub mod sim_checker {
     pub use crate::sim::checker::{BudgetUsage as Spent, DeliveryMode as Mail};
+}
+
+pub mod sim_fault {
+    #[deprecated(note = "now called `Intervention`")]
+    pub type Act<P> = crate::sim::Intervention<P>;
+
+    #[deprecated(note = "now called `MessageFault`")]
+    pub type Fate = crate::sim::MessageFault;
 }
 
 pub mod sim_linearizable {
@@ -178,6 +213,9 @@ pub mod sim_linearizable {
 
 pub mod sim_protocol {
     pub use crate::sim::protocol::PendingActivity as Routine;
+
+    #[deprecated(note = "now called `Context`")]
+    pub type Io<'a, P> = crate::sim::Context<'a, P>;
 }
 
 pub mod sim_search {
@@ -188,6 +226,12 @@ pub mod sim_search {
 
 pub mod sim_simulation {
     pub use crate::sim::simulation::DeliveryStatus as Journey;
+
+    #[deprecated(note = "now called `Envelope`")]
+    pub type Flight<P> = crate::sim::Envelope<P>;
+
+    #[deprecated(note = "now called `Priority`")]
+    pub type Turn = crate::sim::simulation::Priority;
 }
 
 pub mod sim_timed_checker {
@@ -196,6 +240,11 @@ pub mod sim_timed_checker {
 
 pub mod sim_vector {
     pub use crate::sim::vector::OrderedClock as Listed;
+}
+
+pub mod sim_world {
+    #[deprecated(note = "now called `NodeSlot`")]
+    pub type Seat<P> = crate::sim::NodeSlot<P>;
 }
 
 pub mod view_diagram_dial {

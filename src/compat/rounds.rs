@@ -1,6 +1,6 @@
 //! A deprecated round-robin scheduler that runs several model checks side by side. Its replacement
 //! is `jobs::Scheduler`.
-#![allow(deprecated, reason = "what is deprecated is here")]
+#![allow(deprecated, reason = "this file implements the deprecated type")]
 
 use crate::lesson::{Checked, Checking};
 use std::collections::VecDeque;

@@ -160,7 +160,7 @@ impl Algorithm {
                 let (role, who) = text.split_once(": ").unwrap_or((text, ""));
                 return Row::Role(role.to_string(), who.to_string());
             };
-            let (line, id) = *lines.next().expect("a name for every line");
+            let (line, id) = *lines.next().expect("every line must have an id");
             let rest = text[3..].trim_start_matches([' ', '●', '○']);
             let code_column = text.chars().count() - rest.chars().count();
             let rule = rules.iter().find(|rule| rule.line == id);
@@ -175,7 +175,7 @@ impl Algorithm {
             })
         };
         let rows = text.lines().map(&mut row).collect();
-        assert!(lines.next().is_none(), "a line for every name");
+        assert!(lines.next().is_none(), "every id must have a line");
         Algorithm { rows, off, asides }
     }
 
@@ -356,7 +356,7 @@ fn find_line(rows: &mut [Row], line: Lines) -> &mut Line {
         Row::Line(it) if it.is_named() && it.line == line => Some(it),
         _ => None,
     });
-    found.expect("a variant of a line that is listed")
+    found.expect("a variant must name a line that is listed")
 }
 
 /// Returns the indentation of `text`, in steps of two spaces.
@@ -367,7 +367,7 @@ fn depth(text: &str) -> u8 {
 fn parts(mut text: &str) -> Vec<Part> {
     let mut parts = Vec::new();
     while let Some((before, rest)) = text.split_once('{') {
-        let (name, after) = rest.split_once('}').expect("a brace that closes");
+        let (name, after) = rest.split_once('}').expect("every { must have a closing }");
         parts.extend([Part::Text(before.to_string()), Part::Param(name.to_string())]);
         text = after;
     }

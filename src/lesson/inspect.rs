@@ -36,10 +36,6 @@ pub enum Durability {
     Volatile,
 }
 
-/// The old name of [`Durability`].
-#[deprecated(note = "now called `Durability`")]
-pub type Keep = Durability;
-
 /// An ongoing state of a node, such as "in doubt: t1" or "holds the lease".
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Lasting {
@@ -172,6 +168,7 @@ impl Mark {
 }
 
 /// Returns the distinct names of `marks`, in order of first appearance.
+#[doc(hidden)]
 pub fn mark_names<'m>(marks: impl IntoIterator<Item = &'m Mark>) -> Vec<&'m str> {
     let mut names: Vec<&str> = Vec::new();
     for mark in marks {
@@ -357,6 +354,7 @@ impl<'c> CellDiff<'c> {
 
 /// Diffs two rows: pairs each cell of `after` with the cell in `before` that has its label, then
 /// lists the removed cells.
+#[doc(hidden)]
 pub fn diff_cells<'c>(before: &'c [Cell], after: &'c [Cell]) -> Vec<CellDiff<'c>> {
     // Try the same index first. Cells rarely move, so this avoids a search for each cell.
     let find = |cells: &'c [Cell], at: usize, label: &str| {

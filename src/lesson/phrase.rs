@@ -85,7 +85,7 @@ pub const fn description_by_id(
         }
         at += 1;
     }
-    panic!("nothing is said of this id")
+    panic!("no description has this id")
 }
 
 /// Pairs each keyword in `words`, the options of a parameter, with its description. `all` holds
@@ -94,11 +94,11 @@ pub const fn described<const N: usize>(
     words: [&'static str; N],
     all: &'static [(&'static str, &'static str)],
 ) -> [(&'static str, &'static str); N] {
-    assert!(all.len() == N, "a sentence for every word");
+    assert!(all.len() == N, "every id must have a description");
     let mut described = [("", ""); N];
     let mut at = 0;
     while at < N {
-        assert!(const_eq(words[at], all[at].0), "words and sentences in the same order");
+        assert!(const_eq(words[at], all[at].0), "descriptions must be in the order of the ids");
         described[at] = all[at];
         at += 1;
     }

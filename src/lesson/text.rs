@@ -80,6 +80,7 @@ pub fn pluralize(count: impl Into<u64>, noun: &str) -> String {
 /// Splits `text` into pieces. The flag is true for a piece that is a vector such as `[1, 0]`, which
 /// must not be wrapped across lines. A vector that is too long for a narrow column counts as
 /// ordinary text.
+#[doc(hidden)]
 pub fn split_vectors(text: &str) -> Vec<(&str, bool)> {
     const LENGTH_MAX: usize = 36;
     let (mut pieces, mut start) = (Vec::new(), 0);

@@ -158,5 +158,10 @@ fn seeds(text: &str) -> Result<Range<u64>, String> {
     let range = text.split_once("..").and_then(|(a, b)| Some(a.parse().ok()?..b.parse().ok()?));
     range
         .filter(|range| range.start < range.end)
-        .ok_or_else(|| format!("--seeds needs a range such as 1..1000, not “{text}”"))
+        .ok_or_else(|| format!("--seeds needs a range such as 1..1000{}", rejected(text)))
+}
+
+/// Returns the part of an error message that quotes a flag's value. Empty if no value was given.
+pub(super) fn rejected(value: &str) -> String {
+    if value.is_empty() { String::new() } else { format!(", not “{value}”") }
 }

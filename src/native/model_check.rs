@@ -1,6 +1,7 @@
 //! Implements `--check`, which runs a pattern's bounded model checks from the command line. It can
 //! explore more states than a check in the browser.
 
+use super::cli::rejected;
 use super::threads::in_given_order;
 use crate::check::parallel::{run_on_threads, run_with_spare};
 use crate::lesson::{
@@ -136,8 +137,9 @@ fn unknown_check(lesson: &dyn AnyLesson, name: &str) -> String {
     let declared: Vec<String> =
         declared.map(|(number, check)| format!("  {number}  {}", check.title)).collect();
     let rules: Vec<&str> = rules(lesson).into_iter().map(|(line, _)| line).collect();
+    let rejected = rejected(name);
     format!(
-        "--check needs a number or the name of a rule, not “{name}”; {ALL} stands for every \
+        "--check needs a number or the name of a rule{rejected}; {ALL} stands for every \
          check. This pattern declares:\n{}\n\
          Rules whose shortest broken run can be found: {}",
         declared.join("\n"),

@@ -1,7 +1,7 @@
 //! Simulates the run that a link describes, and prints it in the output format that the
 //! command-line flags select.
 
-use super::cli::Cli;
+use super::cli::{Cli, rejected};
 use super::{model_check, threads};
 use crate::draw::Room;
 use crate::export::json::{Document, SeedLine, transcript};
@@ -162,16 +162,16 @@ fn canonical_link(lesson: &dyn AnyLesson, link: &Link, trace: &Trace) -> Link {
 fn unknown_parameter(lesson: &dyn AnyLesson, link: &Link, name: &str) -> String {
     let params = lesson.params();
     let known = Variants::choices(&params, &params.resolve(&link.params).0).join(", ");
+    let rejected = rejected(name);
     format!(
-        "--variants needs a parameter with more than one value, not “{name}”; choose one of: \
-         {known}"
+        "--variants needs a parameter with more than one value{rejected}; choose one of: {known}"
     )
 }
 
 fn unknown_sweep(lesson: &dyn AnyLesson, name: &str) -> String {
     let known: Vec<&str> = lesson.sweeps().iter().map(|sweep| sweep.name).collect();
     let known = if known.is_empty() { "none".to_string() } else { known.join(", ") };
-    format!("--sweep needs the name of a sweep, not “{name}”; this pattern declares: {known}")
+    format!("--sweep needs the name of a sweep{}; this pattern declares: {known}", rejected(name))
 }
 
 /// Renders the space-time diagram of the whole run, with the playhead at the link's event or at the

@@ -70,7 +70,7 @@ pub fn measure(lesson: &dyn AnyLesson, survey: &mut Survey) {
         survey.merge(row, tally);
         Ok(())
     };
-    in_order(batches.into_iter(), work, merge).expect("a survey takes everything");
+    in_order(batches.into_iter(), work, merge).expect("merging a batch cannot fail");
 }
 
 /// Returns the number of cores that this process may use.

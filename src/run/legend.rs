@@ -12,6 +12,10 @@ const MEANINGS: [(Symbol, &str, &str); 3] = [
 ];
 
 impl Trace {
+    /// The legend's symbol for a node's log in compact form.
+    #[doc(hidden)]
+    pub const LOG_STRIP_SYMBOL: &str = "1 1 2";
+
     /// Returns each symbol that this run uses, with its meaning.
     pub fn legend(&self) -> Vec<(&'static str, String)> {
         let used = MEANINGS.iter().filter(|(symbol, ..)| self.symbols.contains(symbol));
@@ -25,15 +29,10 @@ impl Trace {
                 [] => String::new(),
                 lines => format!("; lines below: {}", lines.join(", ")),
             };
-            all.push(("1 1 2", format!("a node's log, the term of every entry{lines}")));
+            let meaning = format!("a node's log, the term of every entry{lines}");
+            all.push((Self::LOG_STRIP_SYMBOL, meaning));
         }
         all
-    }
-
-    /// The old name of [`legend`](Trace::legend).
-    #[deprecated(note = "now called `legend`")]
-    pub fn signs(&self) -> Vec<(&'static str, String)> {
-        self.legend()
     }
 }
 

@@ -403,15 +403,3 @@ impl Trace {
         self.stage.operator(at.min(self.last()), operator)
     }
 }
-
-/// The old name of [`Message`].
-#[deprecated(note = "now called `Message`")]
-pub type Letter = Message;
-
-/// The old name of [`NarratedPart`].
-#[deprecated(note = "now called `NarratedPart`")]
-pub type Told = NarratedPart;
-
-/// The old name of [`Question`].
-#[deprecated(note = "now called `Question`")]
-pub type Puzzle = Question;

@@ -49,7 +49,7 @@ impl Session {
         let (params, commands) = (&self.declared.params, &self.declared.commands);
         let vocabulary = Vocabulary { params, commands, cast: &self.trace.cast };
         let refusals = |link: &Link| exercise.spent(link, &vocabulary).refused.len();
-        refusals(&self.with_appended_act(self.intervention(act).1)) <= refusals(&self.link)
+        refusals(&self.with_appended_intervention(self.intervention(act).1)) <= refusals(&self.link)
     }
 
     /// Whether this is an exercise that allows no further intervention, except repairs.

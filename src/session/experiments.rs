@@ -27,8 +27,10 @@ impl Preset {
 pub(super) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Preset> {
     let is_match = |preset: &&Preset| preset.opening(&link.pattern).same_experiment(link);
     // Parsing every experiment's interventions would slow down each step of a slider.
-    let has_acts = |preset: &Preset| preset.link.split('&').any(|part| part.starts_with("do="));
-    let may_match = |it: &&Preset| !(it.link.is_empty() || link.acts.is_empty() && has_acts(it));
+    let has_interventions =
+        |preset: &Preset| preset.link.split('&').any(|part| part.starts_with("do="));
+    let may_match =
+        |it: &&Preset| !(it.link.is_empty() || link.acts.is_empty() && has_interventions(it));
     lesson.presets().iter().filter(may_match).find(is_match)
 }
 

@@ -9,7 +9,7 @@ use crate::run::trace::{RecordKind, Source};
 use crate::sim::time::{NodeId, Span, Time};
 
 impl Session {
-    pub(super) fn with_act(&self, index: u32, text: Option<String>) -> Link {
+    pub(super) fn with_edited_intervention(&self, index: u32, text: Option<String>) -> Link {
         let mut link = self.link.clone();
         let index = index as usize;
         match text {
@@ -100,7 +100,7 @@ impl Session {
     }
 
     /// Returns the link with `act` appended. The text already includes its time.
-    pub(super) fn with_appended_act(&self, act: String) -> Link {
+    pub(super) fn with_appended_intervention(&self, act: String) -> Link {
         let mut link = self.link.clone();
         link.acts.push(act);
         link

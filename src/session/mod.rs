@@ -41,7 +41,6 @@ pub mod predictions;
 pub mod progress;
 mod imported;
 mod rerun;
-pub mod rounds;
 mod scene;
 pub mod survey;
 #[cfg(test)]
@@ -84,7 +83,7 @@ pub use rerun::first_difference;
 pub use selection::Emphasis;
 
 #[doc(hidden)]
-pub use crate::compat::renamed::session::*;
+pub use crate::compat::{renamed::session::*, rounds};
 
 /// The value of `at` that stands for the end of the story: `at=end`.
 const END: &str = "end";

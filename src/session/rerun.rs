@@ -22,10 +22,12 @@ impl Session {
             Action::SetClock(node, offset_us, rate_ppm) => {
                 self.with_intervention(self.clock_intervention(*node, *offset_us, *rate_ppm))
             }
-            Action::Insert(text) => self.with_appended_act(text.clone()),
+            Action::Insert(text) => self.with_appended_intervention(text.clone()),
             Action::Arrive(message, time) => self.with_arrival(*message, *time),
-            Action::EditAct(index, text) => self.with_act(*index, Some(text.clone())),
-            Action::RemoveAct(index) => self.with_act(*index, None),
+            Action::EditAct(index, text) => {
+                self.with_edited_intervention(*index, Some(text.clone()))
+            }
+            Action::RemoveAct(index) => self.with_edited_intervention(*index, None),
             Action::Skip(line) => self.with_skip(*line, true),
             Action::SkipScript => Link { skips: vec!["all".to_string()], ..self.link.clone() },
             Action::Unskip(line) => self.with_skip(*line, false),

@@ -130,7 +130,7 @@ impl<P: Protocol> Checker<P> {
                     let protocol = &self.protocol;
                     mv.code(protocol) == *code || mv.describe(protocol) == *code
                 });
-                let mv = mv.unwrap_or_else(|| panic!("now there is no move {code}"));
+                let mv = mv.unwrap_or_else(|| panic!("the move {code} is not enabled"));
                 let states = unbounded.successors(&state, &mv);
                 prefix.push(mv);
                 next.extend(states.into_iter().map(|state| (prefix.clone(), state)));
@@ -315,7 +315,7 @@ impl<P: Protocol> Local for Checker<P> {
                 state.rest_mut().duplicates += 1;
             }
             Move::Event(event) => self.spend(&mut state.rest, event),
-            Move::Tick(_) => unreachable!("here no time passes"),
+            Move::Tick(_) => unreachable!("the untimed checker has no ticks"),
         }
         if let (Move::Event(Event::Deliver { from, to, message }), DeliveryMode::Taken) =
             (mv, self.mail)

@@ -6,6 +6,9 @@
 use super::protocol::Protocol;
 use super::time::{NodeId, Span};
 
+#[doc(hidden)]
+pub use crate::compat::renamed::sim_fault::*;
+
 /// A fault of nodes, network links, clocks or disks, or the repair of one.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Fault {
@@ -87,11 +90,3 @@ impl Fault {
         }
     }
 }
-
-/// The old name of [`Intervention`].
-#[deprecated(note = "now called `Intervention`")]
-pub type Act<P> = Intervention<P>;
-
-/// The old name of [`MessageFault`].
-#[deprecated(note = "now called `MessageFault`")]
-pub type Fate = MessageFault;

@@ -46,22 +46,3 @@ pub use world::{Applied, Event, NodeSlot, Outcome, Status, World};
 
 #[doc(hidden)]
 pub use crate::compat::renamed::sim::*;
-
-/// Deprecated aliases of the items above.
-#[allow(deprecated, reason = "programs that say them keep working")]
-pub use {
-    fault::{Act, Fate},
-    protocol::Io,
-    simulation::Flight,
-    world::Seat,
-};
-
-/// The old name of [`TimedChecker`].
-#[deprecated(note = "now called `TimedChecker`")]
-pub type Counted<P> = TimedChecker<P>;
-
-/// The old name of [`timed_checker`].
-#[deprecated(note = "now called `timed_checker`")]
-pub mod counted {
-    pub use super::timed_checker::{TimedChecker as Counted, TimedState as Due};
-}

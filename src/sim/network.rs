@@ -86,7 +86,7 @@ pub struct Network {
     pub loss_ppm: u32,
     /// Probability that a message arrives twice, in parts per million.
     pub duplication_ppm: u32,
-    /// Latency of a forced write (fsync).
+    /// Latency of an fsync.
     pub force: Delay,
 }
 

@@ -205,7 +205,3 @@ pub enum Effect<P: Protocol> {
     /// Announces an observation, which is shown to the user and recorded in the history.
     Note(P::Note),
 }
-
-/// The old name of [`Context`].
-#[deprecated(note = "now called `Context`")]
-pub type Io<'a, P> = Context<'a, P>;

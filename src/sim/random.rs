@@ -83,7 +83,7 @@ pub enum Tag {
     Node = 2,
     /// The duration of a randomized timer.
     Timer = 3,
-    /// The latency of a forced write.
+    /// The latency of an fsync.
     Force = 4,
     /// Draws made by tests and generators.
     Test = 5,

@@ -9,10 +9,6 @@ pub use delivery::{DeliveryStatus, Envelope, Loss};
 #[doc(hidden)]
 pub use crate::compat::renamed::sim_simulation::*;
 
-/// The old name of [`Envelope`].
-#[allow(deprecated, reason = "programs that say it keep working")]
-pub use delivery::Flight;
-
 use super::fault::{Fault, Intervention, MessageFault, MessageName};
 use super::network::Network;
 use super::protocol::{Effect, PendingActivity, Protocol};
@@ -108,7 +104,7 @@ enum Item<P: Protocol> {
     Intervention { act: Intervention<P>, number: u32, cause: Option<u32> },
 }
 
-/// A pending forced write (fsync).
+/// A pending fsync.
 #[derive(Copy, Clone, Debug)]
 struct PendingFsync {
     node: NodeId,
@@ -296,7 +292,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
                 return Err(End::Settled);
             }
         }
-        Ok(self.queue.pop().expect("looked at above"))
+        Ok(self.queue.pop().expect("checked above"))
     }
 
     /// Returns the time at which the run ends if only background activity remains.
@@ -323,7 +319,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         Some(match item {
             Item::Message(id) => self.arrive(id),
             Item::Timer { node, timer } => {
-                let armed = self.timers.remove(&(node, timer)).expect("armed");
+                let armed = self.timers.remove(&(node, timer)).expect("the timer is armed");
                 let event = Event::Timer { node, timer };
                 let applied = self.apply(&event, node);
                 self.finish(Some(event), None, Some(armed.cause), None, applied)
@@ -443,7 +439,3 @@ fn is_background<P: Protocol>(protocol: &P, flights: &[Envelope<P>], item: &Item
         Item::Fsync(_) | Item::Intervention { .. } => false,
     }
 }
-
-/// The old name of [`Priority`].
-#[deprecated(note = "now called `Priority`")]
-pub type Turn = Priority;

@@ -6,7 +6,7 @@
 //! up to the maximum delay, or is lost.
 //!
 //! Time advances to the next tick only when no deadline would be missed. A timer fires at the first
-//! tick at which its node's clock has reached the deadline. Messages and forced writes (fsyncs)
+//! tick at which its node's clock has reached the deadline. Messages and fsyncs
 //! complete within the maximum delay. The events of one tick are tried in every order. A paused
 //! node defers its timers and messages.
 //!
@@ -39,7 +39,7 @@ pub struct TimedChecker<P: Protocol> {
     pub tick: Span,
     /// The last tick.
     pub ticks: u32,
-    /// Maximum delay of a message or a forced write, in ticks.
+    /// Maximum delay of a message or an fsync, in ticks.
     pub longest: u32,
     /// The clock rates to try for each listed node, in parts per million. Other nodes keep the
     /// clock that the protocol gives them.
@@ -69,7 +69,7 @@ pub struct TimedState<T> {
     tick: u32,
     /// Armed timers, with the first and last tick at which each may fire.
     timers: SortedMap<(NodeId, T), (u32, u32)>,
-    /// Maps each pending forced write, as (node, token), to the tick by which it must be durable.
+    /// Maps each pending fsync, as (node, token), to the tick by which it must be durable.
     pending_fsyncs: SortedMap<(NodeId, u64), u32>,
     commands: u8,
     crashes: u8,
@@ -194,7 +194,7 @@ impl<P: Protocol> TimedChecker<P> {
                 state.rest_mut().drops += 1;
                 return;
             }
-            Move::Duplicate(..) => unreachable!("here nothing is doubled"),
+            Move::Duplicate(..) => unreachable!("the timed checker duplicates no messages"),
             Move::Event(event) => event,
         };
         match event {

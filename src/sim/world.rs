@@ -13,6 +13,9 @@ use super::time::{Clock, NodeId, Span, Time};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+#[doc(hidden)]
+pub use crate::compat::renamed::sim_world::*;
+
 /// Whether a node is running, paused or crashed.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Status {
@@ -33,11 +36,11 @@ pub struct NodeSlot<P: Protocol> {
     pub status: Status,
     /// The node's clock.
     pub clock: Clock,
-    /// The latency of a forced write, if a fault overrides the network's default.
+    /// The latency of an fsync, if a fault overrides the network's default.
     pub disk: Option<Span>,
     /// The timers that are armed.
     pub timers: SortedSet<P::Timer>,
-    /// Forced writes not yet durable, oldest first.
+    /// Pending fsyncs, oldest first.
     pub forcing: VecDeque<u64>,
     /// Countdown to a mid-step crash (`Fault::CrashAfter`): the number of messages that the node
     /// may still send.
@@ -61,7 +64,7 @@ pub enum Event<P: Protocol> {
     Deliver { from: NodeId, to: NodeId, message: P::Message },
     /// A timer fires.
     Timer { node: NodeId, timer: P::Timer },
-    /// A forced write (fsync) becomes durable.
+    /// An fsync completes.
     Forced { node: NodeId, token: u64 },
     /// A user sends a command to a node.
     Command { node: NodeId, command: P::Command },
@@ -148,7 +151,7 @@ impl<P: Protocol> Applied<P> {
 impl<P: Protocol> World<P> {
     /// Creates a cluster whose nodes have not booted yet. Apply [`Event::Start`] next.
     pub fn new(protocol: &P) -> Self {
-        let count = u16::try_from(protocol.cast().len()).expect("a cast of at most 65,535");
+        let count = u16::try_from(protocol.cast().len()).expect("at most 65,535 nodes");
         let slot = |id| NodeSlot {
             node: protocol.boot(NodeId(id), None),
             status: Status::Up,
@@ -170,18 +173,6 @@ impl<P: Protocol> World<P> {
     /// Returns the slot of `id`.
     pub fn slot(&self, id: NodeId) -> &NodeSlot<P> {
         &self.slots[id.index()]
-    }
-
-    /// The old name of [`slots`](World::slots).
-    #[deprecated(note = "now called `slots`")]
-    pub fn seats(&self) -> &[Rc<NodeSlot<P>>] {
-        self.slots()
-    }
-
-    /// The old name of [`slot`](World::slot).
-    #[deprecated(note = "now called `slot`")]
-    pub fn seat(&self, id: NodeId) -> &NodeSlot<P> {
-        self.slot(id)
     }
 
     /// Returns the state of `id`. For a node that is down, this is its state at the time of the
@@ -284,7 +275,7 @@ impl<P: Protocol> World<P> {
         random: &mut Random,
     ) -> Applied<P> {
         match event {
-            Event::Start => unreachable!("it concerns every node"),
+            Event::Start => unreachable!("the start is applied to all nodes, not to one"),
             Event::Deliver { from, to, message } => {
                 if !self.reaches(*from, *to) {
                     return Applied::without_effects(Outcome::Lost("the connection is cut"));
@@ -376,7 +367,3 @@ impl<P: Protocol> NodeSlot<P> {
         }
     }
 }
-
-/// The old name of [`NodeSlot`].
-#[deprecated(note = "now called `NodeSlot`")]
-pub type Seat<P> = NodeSlot<P>;

@@ -58,9 +58,11 @@ pub fn origins(old: &[Shape], new: &[Shape]) -> Vec<Origin> {
     origins
 }
 
-/// Turns a longest increasing subsequence of the moved shapes into kept ones.
+/// Marks as many moved shapes as possible as kept. Shapes can stay in place if their old indexes
+/// are still in order, so this finds a longest increasing subsequence of those indexes.
 fn keep_longest_increasing(origins: &mut [Origin]) {
-    // For each length, the smallest old index that ends such a subsequence, and its position.
+    // `ends[n]` is the last element of the best subsequence of length n + 1, as (old index, new
+    // position). The best subsequence is the one that ends with the smallest old index.
     let mut ends: Vec<(usize, usize)> = Vec::new();
     let mut previous = vec![None; origins.len()];
     for (position, origin) in origins.iter().enumerate() {

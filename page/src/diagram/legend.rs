@@ -2,16 +2,16 @@
 //! meanings.
 
 use crate::panel::Panel;
+use patternscope::run::Trace;
 use yew::prelude::*;
-
-const LOG_STRIP: &str = "1 1 2";
 
 /// The legend of this run's symbols, if it has any.
 pub fn legend(panel: &Panel) -> Html {
     let mut all = panel.session.trace.legend();
-    // `LOG_STRIP` is the symbol for a node's log in compact form. A pattern that draws its own
-    // scene shows the logs in full, so its legend does not need that entry.
-    all.retain(|(sign, _)| *sign != LOG_STRIP || panel.session.storyboard().is_none());
+    // A pattern that draws its own scene shows the logs in full, so it needs no compact form.
+    all.retain(|(sign, _)| {
+        *sign != Trace::LOG_STRIP_SYMBOL || panel.session.storyboard().is_none()
+    });
     html! {
         if !all.is_empty() {
             <p class="signs-key" data-test="signs">

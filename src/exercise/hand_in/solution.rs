@@ -67,7 +67,7 @@ impl Solution {
         let own = event_times(trace);
         let is_offered = |us: u64| [offered, &own].iter().any(|all| all.binary_search(&us).is_ok());
         let mut earlier = SortedSet::new();
-        for (us, act) in effective_acts(link, trace) {
+        for (us, act) in effective_interventions(link, trace) {
             let verb = act.split('.').next().unwrap_or_default();
             let (subject, duration) = split_duration(&act);
             let mut choose = |suffix: &str, value: u64, origin: Origin| {
@@ -110,7 +110,7 @@ pub(super) fn event_times(trace: &Trace) -> Vec<u64> {
 
 /// Returns the student's interventions that had an effect, each as its time in microseconds and its
 /// text, sorted by time.
-fn effective_acts(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
+fn effective_interventions(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
     let was_sent = |name: &str| {
         let Some((ends, ordinal)) = name.split_once('.') else { return false };
         let Some((from, to)) = ends.split_once('-') else { return false };

@@ -117,7 +117,7 @@ impl<L: Named> Pseudocode<L> {
     fn position(&self, line: L) -> usize {
         let is_target =
             |row: &Row| matches!(row, Row::Line(it) if it.is_named() && it.line == line.into());
-        self.rows.iter().position(is_target).expect("a variant of a line that is listed")
+        self.rows.iter().position(is_target).expect("a variant must name a line that is listed")
     }
 
     fn handler(&self, line: L) -> Range<usize> {

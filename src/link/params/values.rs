@@ -36,7 +36,7 @@ impl Values {
 
     /// Returns a number that fits in a `u32`.
     pub fn count(&self, name: &str) -> u32 {
-        u32::try_from(self.number(name)).unwrap_or_else(|_| panic!("{name} is no count"))
+        u32::try_from(self.number(name)).unwrap_or_else(|_| panic!("{name} is not a count"))
     }
 
     /// Returns a duration.
@@ -49,7 +49,7 @@ impl Values {
         match self.get(name) {
             Value::Span(span) => Some(span),
             Value::Off => None,
-            other => panic!("{name} is {other:?}, not a length of time"),
+            other => panic!("{name} is {other:?}, not a duration"),
         }
     }
 
@@ -65,7 +65,7 @@ impl Values {
     pub fn several(&self, name: &str) -> u64 {
         match self.get(name) {
             Value::Several(bits) => bits,
-            other => panic!("{name} is {other:?}, not several words"),
+            other => panic!("{name} is {other:?}, not a list of choices"),
         }
     }
 
@@ -76,7 +76,7 @@ impl Values {
             Value::Choice(word) => C::read(word),
             _ => None,
         };
-        variant.unwrap_or_else(|| panic!("{name} is {value:?}, which is no such choice"))
+        variant.unwrap_or_else(|| panic!("{name} is {value:?}, which is not one of its choices"))
     }
 
     /// Whether a switch is on.

@@ -54,8 +54,8 @@ impl<'n> Origin<'n> {
 /// In the second case, the table is one of several files and has no host-like column. The file's
 /// name is used.
 ///
-/// No choice is made if the host column is already set, or if the text does not come from a file.
-/// Even then, a host column called `FILE_HOST` gets its cells filled in here.
+/// A host column that is already set is kept. Text that does not come from a file gets no fallback.
+/// Finally, if the host column is `FILE_HOST`, each row gets the file's name as its host.
 pub(in crate::logs) fn choose(table: &mut Table, origin: Origin<'_>, notes: &mut Notes) {
     if table.host.is_none() && !matches!(origin, Origin::Text) {
         table.host = fallback_column(table, origin, notes);

@@ -9,9 +9,9 @@ use crate::logs::times::TimeFormat;
 use crate::logs::words::{is_in, words};
 
 impl Columns {
-    /// Chooses the column or columns that hold the time. The best is a column that is named like a
-    /// time and holds full timestamps. If there is none, the contents of the unassigned columns are
-    /// searched. If the named column has only the time of day, that search looks for the date.
+    /// Chooses the column or columns that hold the time. Prefers a column with a name such as
+    /// `time` that holds full timestamps. If that column holds only the time of day, looks for the
+    /// date in the unassigned columns. If there is no such column, looks for the whole time there.
     pub(super) async fn find_time(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
         let named = self.indexes_of(Meaning::Time);
         let formats: Vec<TimeFormat> = named.iter().map(|at| sample.time_format(*at)).collect();

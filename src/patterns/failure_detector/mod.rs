@@ -46,35 +46,44 @@
 //! disk takes no time.
 
 mod about;
+#[doc(hidden)]
 pub mod algorithm;
 mod cards;
 mod chapters;
 mod chart;
 mod commands;
 mod compat;
+#[doc(hidden)]
 pub mod dispatcher;
 mod experiments;
 mod fingerprint;
+#[doc(hidden)]
 pub mod gaps;
 mod gateway;
+#[doc(hidden)]
 pub mod guarantees;
 pub(super) mod guide;
+#[doc(hidden)]
 pub mod history;
 mod measures;
 pub mod message;
+#[doc(hidden)]
 pub mod monitor;
 mod monitor_pause;
 mod network;
 mod orchestrator;
 pub mod phi;
+#[doc(hidden)]
 pub mod protocol;
 mod pseudocode;
 mod scene;
+#[doc(hidden)]
 pub mod service;
 mod settings;
 #[doc(hidden)]
 pub mod story;
 pub mod suspicion;
+#[doc(hidden)]
 pub mod swim;
 #[cfg(test)]
 mod tests;

@@ -69,6 +69,7 @@
 //! delay. The engine's own work takes no time.
 
 mod about;
+#[doc(hidden)]
 pub mod algorithm;
 mod answer;
 mod cache;
@@ -84,6 +85,7 @@ mod evaluation_cache;
 mod experiments;
 mod failover;
 mod fingerprint;
+#[doc(hidden)]
 pub mod guarantees;
 pub(super) mod guide;
 mod hedging;
@@ -95,6 +97,7 @@ mod oracle;
 pub mod plan;
 mod planner_options;
 mod prices;
+#[doc(hidden)]
 pub mod queries;
 pub mod relation;
 mod relevance;

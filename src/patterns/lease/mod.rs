@@ -49,28 +49,36 @@
 //! | Display | `scene`, `cards`, `pseudocode`, `text`, `message_names`, `guide` |
 
 mod about;
+#[doc(hidden)]
 pub mod algorithm;
 mod cards;
 mod chapters;
+#[doc(hidden)]
 pub mod client;
 mod compat;
+#[doc(hidden)]
 pub mod coordinator;
 mod experiments;
 mod fingerprint;
+#[doc(hidden)]
 pub mod guarantees;
 pub(super) mod guide;
+#[doc(hidden)]
 pub mod history;
 mod measures;
+#[doc(hidden)]
 pub mod message;
 mod message_names;
 mod model_checks;
 mod note;
 mod price;
 mod pseudocode;
+#[doc(hidden)]
 pub mod roles;
 mod scene;
 mod script;
 mod settings;
+#[doc(hidden)]
 pub mod store;
 #[doc(hidden)]
 pub mod story;
@@ -78,7 +86,9 @@ mod story_questions;
 #[cfg(test)]
 mod tests;
 mod text;
+#[doc(hidden)]
 pub mod timing;
+#[doc(hidden)]
 pub mod trader;
 mod verdicts;
 

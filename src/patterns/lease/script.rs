@@ -11,7 +11,7 @@ use crate::sim::{Fault, Intervention, Span, Time};
 /// the price and renews its lease, and traders read the price at Nodes A and B. Node B is asked to
 /// set the price. Then Node A crashes, and the next holder sets the price.
 ///
-/// With `workload=crash`, the script only crashes Node A when it reports a fatal error.
+/// With `workload=crash`, the script has one step: when Node A reports a fatal error, it crashes.
 pub(super) fn script(lease: &Lease) -> Vec<Cue<Lease>> {
     if lease.workload == Workload::Crash && lease.is_leased() {
         let fails = |now: &Now| now.notes().any(|note| *note.1 == Note::Fails);

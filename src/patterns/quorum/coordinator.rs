@@ -348,7 +348,7 @@ impl Quorum {
                 io.note(Note::Saved { op: id, version, last, needs: self.acks_needed() });
             }
             OpKind::Read => {
-                let newest = op.newest.clone().expect("a write-back follows a question");
+                let newest = op.newest.clone().expect("a write-back follows the query phase");
                 let (needs, heard) = (self.w, op.reply_list());
                 io.note(Note::Answered { op: id, copy, newest, last, needs, heard });
             }

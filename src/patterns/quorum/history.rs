@@ -68,7 +68,8 @@ impl History {
             Note::Asking { op, value, .. } => self.begin(*op, now, OpKind::Write, value),
             Note::Writing { op, version, value, .. } => {
                 self.begin(*op, now, OpKind::Write, value);
-                let entry = Rc::make_mut(self.entries.get_mut(op).expect("just begun"));
+                let entry =
+                    Rc::make_mut(self.entries.get_mut(op).expect("the operation was just added"));
                 entry.version = Some(*version);
                 if version.time.is_some_and(|time| i128::from(time.0) != i128::from(now.0)) {
                     self.skewed.get_or_insert(node);
@@ -110,7 +111,7 @@ impl History {
     fn end(&mut self, op: OpId, now: Time, outcome: Outcome) {
         self.clock += 1;
         self.just_ended = Some(op);
-        let entry = self.entries.get_mut(&op).expect("what ends has begun");
+        let entry = self.entries.get_mut(&op).expect("an operation starts before it ends");
         let saved = entry.version.filter(|_| outcome == Outcome::Saved);
         Rc::make_mut(entry).ended.get_or_insert((self.clock, now, outcome));
         if let Some(version) = saved {

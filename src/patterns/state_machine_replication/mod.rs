@@ -44,7 +44,9 @@
 //! | Old links | `fingerprint`, `corrections` |
 
 mod about;
+#[doc(hidden)]
 pub mod algorithm;
+#[doc(hidden)]
 pub mod calls;
 mod cards;
 mod cast;
@@ -54,34 +56,46 @@ mod client;
 mod commands;
 mod compat;
 mod corrections;
+#[doc(hidden)]
 pub mod deliveries;
 mod disk;
 mod election;
 mod experiments;
 mod fingerprint;
 mod follower;
+#[doc(hidden)]
 pub mod guarantees;
 pub(super) mod guide;
+#[doc(hidden)]
 pub mod history;
 mod leader;
+#[doc(hidden)]
 pub mod lease;
 mod lease_runs;
+#[doc(hidden)]
 pub mod log;
+#[doc(hidden)]
 pub mod machine;
+#[doc(hidden)]
 pub mod measures;
 mod membership;
+#[doc(hidden)]
 pub mod message;
+#[doc(hidden)]
 pub mod paper;
+#[doc(hidden)]
 pub mod protocol;
 mod pseudocode;
 mod read_index;
 mod recovery;
+#[doc(hidden)]
 pub mod rules;
 mod run_end;
 mod scene;
 mod server;
 mod service;
 mod settings;
+#[doc(hidden)]
 pub mod state;
 #[doc(hidden)]
 pub mod story;
@@ -89,8 +103,10 @@ mod stream;
 #[cfg(test)]
 mod tests;
 mod text;
+#[doc(hidden)]
 pub mod timings;
 mod verdicts;
+#[doc(hidden)]
 pub mod voters;
 
 #[doc(hidden)]

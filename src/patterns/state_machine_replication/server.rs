@@ -126,8 +126,8 @@ impl Raft {
             Role::PreCandidate(_) | Role::Candidate(_) => {}
             Role::Follower(_) | Role::Halted => return,
         }
-        // Emit no note for a pre-candidate, which is neither candidate nor leader. If the node had
-        // one of those roles earlier in this term, that role has already ended.
+        // Only a candidate or a leader reports that it steps down. A pre-candidate has not started
+        // an election yet, so it has nothing to give up.
         if !matches!(s.role, Role::PreCandidate(_)) {
             io.note(Note::StepsDown { term: s.term, why });
         }

@@ -169,15 +169,6 @@ choice! {
     }
 }
 
-impl Mistake {
-    /// Whether the remaining rules still ensure that every later leader has all committed entries.
-    #[deprecated(note = "rules can be switched off in other ways, too")]
-    pub fn keeps_what_is_committed(self) -> bool {
-        use Mistake::{EarlyAnswer, ForgetVote, NoCheck, OldTerms, Truncate};
-        !matches!(self, ForgetVote | OldTerms | NoCheck | EarlyAnswer | Truncate)
-    }
-}
-
 /// Builds the pattern from the values of its settings. Without replication there are no voters, so
 /// standby nodes and leases are disabled.
 pub(super) fn read(values: &Values) -> Raft {

@@ -47,8 +47,10 @@
 //! | Teaching | `about`, `experiments`, `cards`, `scene`, `text`, `guide` |
 //! | Old links | `fingerprint`, `corrections` |
 
+#[doc(hidden)]
 pub mod abort_reasons;
 mod about;
+#[doc(hidden)]
 pub mod algorithm;
 mod balances;
 mod cards;
@@ -56,22 +58,30 @@ mod chapters;
 mod model_checks;
 mod commands;
 mod compat;
+#[doc(hidden)]
 pub mod coordinator;
 mod corrections;
 mod experiments;
 mod fingerprint;
+#[doc(hidden)]
 pub mod guarantees;
 pub(super) mod guide;
+#[doc(hidden)]
 pub mod history;
 mod measures;
+#[doc(hidden)]
 pub mod message;
 mod no_protocol;
+#[doc(hidden)]
 pub mod nodes;
+#[doc(hidden)]
 pub mod participant;
 mod pseudocode;
+#[doc(hidden)]
 pub mod record;
 mod recovery;
 mod refusal;
+#[doc(hidden)]
 pub mod replicas;
 mod saga;
 mod scene;
@@ -79,6 +89,7 @@ mod settings;
 #[doc(hidden)]
 pub mod story;
 mod symmetry;
+#[doc(hidden)]
 pub mod termination;
 #[cfg(test)]
 mod tests;

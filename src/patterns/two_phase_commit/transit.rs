@@ -11,7 +11,7 @@ use crate::sim::simulation::Envelope;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{NodeId, Status, World};
 
-type Flights<'f> = &'f [Envelope<TwoPhaseCommit>];
+type Envelopes<'f> = &'f [Envelope<TwoPhaseCommit>];
 
 /// Returns the transaction of `message` and the balance change that its delivery would cause at
 /// `to`.
@@ -78,14 +78,14 @@ pub(super) fn is_only_record(
 pub(super) fn carried(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,
-    flights: Flights<'_>,
+    envelopes: Envelopes<'_>,
 ) -> SortedMap<(Tx, NodeId), i64> {
-    carried_by(lesson, world, &in_flight(flights))
+    carried_by(lesson, world, &in_flight(envelopes))
 }
 
 /// Returns the receiver and the content of every message in flight.
-fn in_flight(flights: Flights<'_>) -> Vec<(NodeId, &Message)> {
-    let flying = flights.iter().filter(|flight| flight.journey.is_in_flight());
+fn in_flight(envelopes: Envelopes<'_>) -> Vec<(NodeId, &Message)> {
+    let flying = envelopes.iter().filter(|flight| flight.journey.is_in_flight());
     flying.map(|flight| (flight.name.to, &flight.message)).collect()
 }
 
@@ -113,9 +113,9 @@ fn carried_by(
 pub(super) fn total(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,
-    flights: Flights<'_>,
+    envelopes: Envelopes<'_>,
 ) -> i64 {
-    total_with(lesson, world, &in_flight(flights))
+    total_with(lesson, world, &in_flight(envelopes))
 }
 
 /// Like [`total`], but takes the messages in flight as pairs of receiver and message.

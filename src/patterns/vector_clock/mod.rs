@@ -20,6 +20,7 @@
 //! entries that are no longer in use.
 
 mod about;
+#[doc(hidden)]
 pub mod algorithm;
 mod cards;
 mod chapters;
@@ -27,19 +28,26 @@ mod commands;
 pub mod crdt;
 mod compat;
 mod experiments;
+#[doc(hidden)]
 pub mod feed;
 mod fingerprint;
 mod gossip;
+#[doc(hidden)]
 pub mod guarantees;
 pub(super) mod guide;
+#[doc(hidden)]
 pub mod history;
 mod laws;
+#[doc(hidden)]
 pub mod likes;
 mod measures;
+#[doc(hidden)]
 pub mod message;
 mod scene;
+#[doc(hidden)]
 pub mod server;
 mod settings;
+#[doc(hidden)]
 pub mod slot;
 #[doc(hidden)]
 pub mod story;

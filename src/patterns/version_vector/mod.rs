@@ -27,9 +27,11 @@
 //! Not modeled: multiple items, membership changes, and the compaction of old movements.
 
 mod about;
+#[doc(hidden)]
 pub mod algorithm;
 mod cards;
 mod chapters;
+#[doc(hidden)]
 pub mod clerk;
 mod commands;
 mod compat;
@@ -37,16 +39,22 @@ mod experiments;
 mod script;
 mod settings;
 mod stock_counts;
+#[doc(hidden)]
 pub mod dvvset;
 mod fingerprint;
+#[doc(hidden)]
 pub mod guarantees;
 pub(super) mod guide;
+#[doc(hidden)]
 pub mod history;
 mod laws;
 mod pseudocode;
 mod measures;
+#[doc(hidden)]
 pub mod message;
+#[doc(hidden)]
 pub mod record;
+#[doc(hidden)]
 pub mod resolve;
 mod scene;
 #[doc(hidden)]
@@ -55,9 +63,12 @@ mod sync;
 #[cfg(test)]
 mod tests;
 mod text;
+#[doc(hidden)]
 pub mod vectors;
 mod verdicts;
+#[doc(hidden)]
 pub mod version;
+#[doc(hidden)]
 pub mod warehouse;
 mod writes;
 

@@ -113,7 +113,7 @@ pub(super) fn stored_write<'m>(now: &Now<'m>) -> Option<(NodeId, &'m StoredWrite
 }
 
 fn warehouse_at<'m>(now: &Now<'m>, id: NodeId) -> &'m Warehouse {
-    now.world.node(id).as_warehouse().expect("the first in the cast are warehouses")
+    now.world.node(id).as_warehouse().expect("the first nodes are warehouses")
 }
 
 fn shown_stock(now: &Now, id: NodeId) -> ShownStock {

@@ -199,7 +199,7 @@ impl TraceBuilder {
                 stretch.to = Some(step.index);
             }
         }
-        if let Some(kind) = step.begun_stretch() {
+        if let Some(kind) = step.started_fault() {
             self.stretches.push(Stretch { from: step.index, to: None, kind });
         }
     }

@@ -49,7 +49,7 @@ impl<'m> StepSummary<'m> {
             (Some(Event::Command { node, command }), _) => StepKind::Command(*node, command),
             (Some(Event::Fault(fault)), _) => StepKind::Fault(fault),
             (None, Some((message, fate))) => StepKind::MessageFault(message, fate),
-            (None, None) => unreachable!("a step is an event or decides about a message"),
+            (None, None) => unreachable!("a step is an event or a message fault"),
         };
         StepSummary {
             index: step.index,
@@ -160,7 +160,7 @@ impl<'m> StepSummary<'m> {
     }
 
     /// Returns the fault interval that this step begins, if any.
-    pub(super) fn begun_stretch(&self) -> Option<StretchKind> {
+    pub(super) fn started_fault(&self) -> Option<StretchKind> {
         let (StepKind::Fault(fault), Outcome::Done) = (&self.kind, self.outcome) else {
             return self.crashed.map(StretchKind::Down);
         };

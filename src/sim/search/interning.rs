@@ -144,7 +144,7 @@ impl<K: Key> IdTable<K> {
 
     /// Inserts an id, and grows the table if needed.
     fn add(&mut self, key: K, id: u32) {
-        assert!(id < NONE, "there are no more numbers");
+        assert!(id < NONE, "ran out of state ids");
         if self.len as usize > self.buckets.len() / 3 * 2 {
             let larger = vec![(K::default(), NONE); 2 * self.buckets.len()];
             let all = std::mem::replace(&mut self.buckets, larger).into_iter();

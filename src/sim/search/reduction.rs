@@ -81,7 +81,8 @@ impl<S: Space> SymmetryReduction<S> {
     /// Computes the signature of each interchangeable node in the state `key`.
     fn compute_signatures(&mut self, parts: &Parts<S>, key: &[u32]) {
         let (symmetry, signatures) = (&self.symmetry, &mut self.signatures);
-        let (slots, &[history, mail, rest]) = key.split_last_chunk().expect("three more parts");
+        let (slots, &[history, mail, rest]) =
+            key.split_last_chunk().expect("a key ends with three shared parts");
         signatures.fill(0);
         for (slot_index, slot) in slots.iter().enumerate() {
             let profile = self.slots.profile(symmetry, &parts.slots, *slot);
@@ -110,7 +111,8 @@ impl<S: Space> Reduction<S> for SymmetryReduction<S> {
             self.order.insert(self.order.partition_point(is_before), node);
         }
         let (symmetry, order) = (&self.symmetry, &self.order[..]);
-        let (slots, &[history, mail, rest]) = key.split_last_chunk().expect("three more parts");
+        let (slots, &[history, mail, rest]) =
+            key.split_last_chunk().expect("a key ends with three shared parts");
         self.key.clear();
         self.key.extend(slots);
         let nodes = &symmetry.nodes;

@@ -170,7 +170,8 @@ impl<S: Space> Worker<S> {
             None => key,
         };
         let [slots, histories, mails, rests] = &mut self.part_hashes;
-        let (nodes, &[history, mail, rest]) = key.split_last_chunk().expect("three more parts");
+        let (nodes, &[history, mail, rest]) =
+            key.split_last_chunk().expect("a key ends with three shared parts");
         let hash = nodes.iter().map(|id| part_hash(slots, &parts.slots, *id)).fold(0, append);
         let hash = append(hash, part_hash(histories, &parts.histories, history));
         let hash = append(hash, part_hash(mails, &parts.mails, mail));

@@ -246,7 +246,3 @@ fn lost<P: Protocol>(loss: Loss) -> Applied<P> {
     };
     Applied::without_effects(Outcome::Lost(why))
 }
-
-/// The old name of [`Envelope`].
-#[deprecated(note = "now called `Envelope`")]
-pub type Flight<P> = Envelope<P>;

@@ -1,4 +1,4 @@
-//! Schedules a node's timers and forced writes (fsyncs) in the simulation.
+//! Schedules a node's timers and fsyncs in the simulation.
 //!
 //! This file also manages a node's backlog, which holds the events that are deferred while the node
 //! is paused.
@@ -38,7 +38,7 @@ impl<P: Protocol> Simulation<'_, P> {
                 flight.key = None;
             }
             Item::Timer { node, timer } => {
-                self.timers.get_mut(&(*node, *timer)).expect("armed").key = None;
+                self.timers.get_mut(&(*node, *timer)).expect("the timer is armed").key = None;
             }
             Item::Fsync(_) | Item::Intervention { .. } => {}
         }
@@ -73,7 +73,8 @@ impl<P: Protocol> Simulation<'_, P> {
                     flight.key = Some(key);
                 }
                 Item::Timer { timer, .. } => {
-                    self.timers.get_mut(&(node, timer)).expect("armed").key = Some(key);
+                    self.timers.get_mut(&(node, timer)).expect("the timer is armed").key =
+                        Some(key);
                 }
                 Item::Fsync(_) | Item::Intervention { .. } => {}
             }
@@ -104,7 +105,9 @@ impl<P: Protocol> Simulation<'_, P> {
     /// Reschedules a node's pending writes after its disk latency has changed.
     pub(super) fn reschedule_writes(&mut self, node: NodeId) {
         for item in self.take_writes(node) {
-            let Item::Fsync(write) = item else { unreachable!("only writes are taken back") };
+            let Item::Fsync(write) = item else {
+                unreachable!("`take_writes` returns only fsyncs")
+            };
             self.schedule_write(write);
         }
     }
@@ -120,7 +123,7 @@ impl<P: Protocol> Simulation<'_, P> {
             .collect();
         for timer in timers {
             let armed = self.timers[&(node, timer)].clone();
-            self.queue.remove(&armed.key.expect("filtered"));
+            self.queue.remove(&armed.key.expect("the timer is queued"));
             let at = self.world.slot(node).clock.reaches_monotonic(armed.deadline, self.now);
             let key = self.schedule(at, Priority::Protocol, Item::Timer { node, timer });
             self.timers.insert((node, timer), ArmedTimer { key: Some(key), ..armed });

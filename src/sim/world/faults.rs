@@ -61,7 +61,7 @@ impl<P: Protocol> World<P> {
 
     /// Crashes a node, and returns the random values that were drawn.
     ///
-    /// A random number of the node's oldest pending forced writes still reach the disk. The node
+    /// A random number of the node's oldest pending fsyncs still reach the disk. The node
     /// handles `Input::Forced` for each of them, so that its state records the write as durable.
     /// The effects of those steps are discarded.
     pub(super) fn crash(

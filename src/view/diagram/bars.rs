@@ -235,7 +235,7 @@ impl Label<'_> {
                 let right = at.x + text_width(text, TEXT_SIZE, FACE);
                 BoundingBox { left: at.x, top: at.y - 9.0, right, bottom: at.y + 2.0 }
             }
-            _ => unreachable!("words are a text"),
+            _ => unreachable!("a label is a text shape"),
         };
         let mut candidates = (0..=STEPS).map_while(|step| self.at(step));
         candidates.find(|shape| placer.place([bounds(shape)]).is_some())

@@ -59,6 +59,7 @@ pub fn spacetime(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Scen
 }
 
 /// Like [`spacetime`], but also labels the messages sent in an inclusive range of events.
+#[doc(hidden)]
 pub fn with_labels(
     trace: &Trace,
     cursor: u32,
@@ -123,16 +124,19 @@ pub fn with_labels(
 }
 
 /// Returns the x-coordinates of the window's two ends, `options.from` and `options.to`.
+#[doc(hidden)]
 pub fn sides(trace: &Trace, options: &SpacetimeOptions) -> (f64, f64) {
     scale_of(trace, options).window()
 }
 
 /// Returns the position of event `at` as a fraction (0 to 1) of the whole axis.
+#[doc(hidden)]
 pub fn share_of(trace: &Trace, axis: Axis, at: u32) -> f64 {
     x_axis::share_of(trace, axis, at)
 }
 
 /// Returns the x-axis for these options.
+#[doc(hidden)]
 pub fn scale_of(trace: &Trace, options: &SpacetimeOptions) -> Scale {
     let (left, right) = layout::sides(trace, options);
     Scale::new(trace, options.axis, (options.from, options.to), left, right)

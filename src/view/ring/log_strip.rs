@@ -174,7 +174,7 @@ fn fold(at: Point, width: f64, cells: &[CellDiff<'_>]) -> Group {
 }
 
 fn cell(at: Point, width: f64, diff: &CellDiff<'_>) -> Group {
-    let shown = diff.is.or(diff.was).expect("one of the two");
+    let shown = diff.is.or(diff.was).expect("the cell exists before or after the event");
     let keep = match shown.keep {
         Durability::Durable => "durable",
         Durability::Volatile => "volatile",

@@ -198,6 +198,7 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
 /// Splits the nodes into those left and right of the infinite line from `a` to `b`, as seen from
 /// `a` facing `b`. A node on the line counts as left. For a line drawn downward, "left" is
 /// therefore the right side of the screen.
+#[doc(hidden)]
 pub fn sides_of_line(
     trace: &Trace,
     options: &TopologyOptions,

@@ -10,6 +10,7 @@ mod placement;
 pub use markup::{Element, element, to_svg};
 pub use motion::frame;
 pub use partition_text::describe_cuts;
+#[doc(hidden)]
 pub use placement::{menu_position, sides_of_line};
 
 use crate::draw::{Item, Room, Scene};

@@ -5,6 +5,7 @@ use crate::sim::NodeId;
 
 /// Returns one phrase for each group of cut connections after `event`: "A, B | C, D" where nothing
 /// passes in either direction, and "A → C" where only that direction is cut.
+#[doc(hidden)]
 pub fn describe_cuts(trace: &Trace, event: u32) -> Vec<String> {
     let cuts = trace.stage().cuts(event);
     let codes = |nodes: &[NodeId]| {

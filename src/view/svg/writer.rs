@@ -121,6 +121,7 @@ impl fmt::Display for Style<'_> {
 }
 
 /// Returns the SVG `text-anchor` value for `anchor`.
+#[doc(hidden)]
 pub fn anchor_word(anchor: Anchor) -> &'static str {
     match anchor {
         Anchor::Start => "start",

@@ -55,7 +55,7 @@ impl fmt::Display for Error {
                 write!(f, "a row has {values} values for {columns} columns")
             }
             Error::Branches(one, other) => {
-                write!(f, "a union of {one} columns with {other} columns")
+                write!(f, "the numbers of columns differ: {one} and {other}")
             }
             Error::Empty => f.write_str("there is nothing to take rows or columns from"),
             Error::Overflow => f.write_str("a number became too large"),

@@ -1,4 +1,4 @@
-//! Keeps the released names of renamed methods. Each forwards to the method that replaced it.
+//! Keeps released methods that were renamed or are no longer used.
 
 mod deliveries {
     use crate::patterns::state_machine_replication::deliveries::Deliveries;
@@ -21,6 +21,20 @@ mod machine {
         #[deprecated(note = "now called `describe_difference`")]
         pub fn unlike(&self, other: &View) -> String {
             self.describe_difference(other)
+        }
+    }
+}
+
+mod settings {
+    use crate::patterns::state_machine_replication::Mistake;
+
+    impl Mistake {
+        /// Whether the remaining rules ensure that every later leader has all committed entries.
+        #[doc(hidden)]
+        #[deprecated(note = "rules can be switched off in other ways, too")]
+        pub fn keeps_what_is_committed(self) -> bool {
+            use Mistake::{EarlyAnswer, ForgetVote, NoCheck, OldTerms, Truncate};
+            !matches!(self, ForgetVote | OldTerms | NoCheck | EarlyAnswer | Truncate)
         }
     }
 }

@@ -55,9 +55,9 @@ pub fn append_entries(
     AppendCheck::Matches { replace_from, matched, commit: commit.max(leader_commit.min(matched)) }
 }
 
-/// Returns the last position at which `log` may agree with another log that contains the position
-/// `at`. The result has an index of at most `at.index` and a term of at most `at.term`. All entries
-/// after the result, up to `at.index`, are certain to conflict.
+/// Returns the last position at which `log` may still match another node's log. `at` is the
+/// position of an entry in that other log. Starting at `at.index`, the search goes back past all
+/// entries with a term above `at.term`, because those cannot match.
 ///
 /// A follower calls this to compute its hint, and a leader calls it to backtrack from that hint.
 /// Each message thus skips at least a term instead of one entry. If the term at an index is
@@ -76,8 +76,7 @@ pub fn conflict_hint(log: &Log, at: Position) -> Position {
 /// Returns the new nextIndex for a follower that has no matching entry at index `rejected` and sent
 /// `hint`. `matched` is the follower's matchIndex.
 ///
-/// The result is never below `matched` + 1. Subject to that limit, it is at most `rejected`, and so
-/// lower than the nextIndex that failed.
+/// The result goes back to `rejected` or further, but never to an entry that is known to match.
 pub fn next_index(log: &Log, rejected: u32, hint: Position, matched: u32) -> u32 {
     let agree = match hint.term {
         0 => hint.index,

@@ -1,4 +1,5 @@
-//! Decodes text files in the encodings that editors and spreadsheets write.
+//! Detects the encoding of a class list, worksheet or log file, and decodes it: UTF-8, UTF-16 or
+//! Windows-1252.
 
 /// The Windows-1252 characters for the bytes 0x80 to 0x9f, where Latin-1 has control codes. Five of
 /// these bytes are unassigned.

@@ -1,4 +1,5 @@
-//! Converts a model checker's counterexample into a link that reproduces it in the simulator.
+//! Converts a model checker's counterexample into a link that reproduces it in the simulator. It
+//! chooses the timing of the link's interventions, and the seeds to try.
 //!
 //! A counterexample is a path: a sequence of moves, such as issuing a command or delivering a
 //! message. A path says only in which order things happen. A link must say when they happen, with a

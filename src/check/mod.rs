@@ -1,4 +1,6 @@
-//! Bounded model checks of a pattern's guarantees.
+//! Bounded model checks of a pattern's guarantees (**All orderings**), and the default limit on
+//! states, which applies in the browser. The command line's limit is in
+//! `src/native/model_check.rs`.
 //!
 //! A check specifies the settings, the client commands and how many faults may occur. The model
 //! checker then explores every interleaving of message deliveries, timers and faults. A violation

@@ -1,5 +1,6 @@
-//! Defines the progress and result of a check, and builds the result from a finished search.
-//! `counterexample.rs` makes the link that reproduces a violation.
+//! The progress and result of a model check: the guarantee holds, it is broken, or there are too
+//! many states. It builds the result from a finished search, with the explanation of a violation.
+//! `counterexample.rs` makes the link that reproduces the violation.
 
 use super::counterexample::{LinkMove, LinkRunner, build_link};
 use super::plan::Plan;

@@ -1,4 +1,6 @@
-//! The declaration of a model check: its settings, commands, bounds and expected result.
+//! The types with which a pattern declares a model check: its settings, commands, bounds and
+//! expected result. The bounds say which kinds of fault may occur and how often, and when timers
+//! may fire.
 
 use crate::sim::checker::DeliveryMode;
 use crate::sim::time::Span;

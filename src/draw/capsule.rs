@@ -1,5 +1,6 @@
-//! Draws the messages of a scene. Each message is a capsule: a rounded shape with a label. This
-//! file also places each capsule on its track, which is the path from the sender to the receiver.
+//! Draws a message in a scene as a capsule (a rounded label with an arrowhead) or as a dot. It
+//! decides how requests, replies, and held or lost messages look, and where each sits on its track.
+//! The limits on the number of drawn and labeled messages are in `scene.rs`.
 
 use super::color::Color;
 use super::geometry::{Anchor, Point, Rect};

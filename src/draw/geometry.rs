@@ -1,5 +1,5 @@
-//! Points and rectangles. Their coordinates are in a scene's own units, which the page scales to
-//! pixels.
+//! Points and rectangles, and the tolerance within which two rectangles do not count as
+//! overlapping. Their coordinates are in a scene's own units, which the page scales to pixels.
 
 /// A position in a drawing.
 #[derive(Copy, Clone, Debug, Default, PartialEq)]

@@ -1,7 +1,7 @@
-//! Checks the layout of a scene, for use in tests. A scene is a pattern's picture of one moment.
+//! The layout rules that tests apply to a scene. They report overlaps, clipping and text that is
+//! too small, and set the minimum length of a message's track.
 //!
-//! The check reports overlaps, clipping, text that is too small, and message tracks that are too
-//! short.
+//! A scene is a pattern's picture of one moment.
 
 use super::capsule::{Capsule, Form};
 use super::geometry::Rect;

@@ -1,4 +1,7 @@
-//! Defines a scene, the picture of one moment of a run.
+//! Defines a scene (the picture of one moment), and the sizes of a poster and of the wide,
+//! presenting and narrow rooms. It decides which rooms are legible in a window. It limits how many
+//! messages are drawn and labeled, and shortens labels if space runs out. It also draws the halo of
+//! a highlighted item and the cross on a cut connection.
 //!
 //! A scene holds items (groups of shapes), messages, and the tracks along which the messages
 //! travel.

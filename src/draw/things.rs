@@ -1,5 +1,5 @@
-//! Draws ready-made objects that the scenes of several patterns use: people, speech bubbles,
-//! servers, chips (small status labels), log records and insets (titled panels).
+//! Draws the padlock and the inset (a titled panel) that several patterns' scenes use. The other
+//! shared objects, such as people and servers, each have a file in `things/`.
 
 mod bubble;
 mod chip_and_record;

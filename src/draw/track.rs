@@ -1,5 +1,5 @@
-//! Defines `Track`, the path along which a message travels from its sender to its receiver in a
-//! scene. A track consists of straight lines and curves.
+//! Defines `Track`, the straight or curved path along which a message travels in a scene. It draws
+//! an idle track as a dotted line, and a used track or a message's trail as a solid one.
 
 use super::color::Color;
 use super::geometry::{Point, Rect};

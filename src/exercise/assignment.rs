@@ -1,5 +1,8 @@
-//! Implements assignments. An assignment gives each student their own variant of a built-in
-//! exercise. In a link, a suffix on the exercise's name marks an assignment:
+//! Picks each student's variant of a built-in exercise from a hash of the student ID. It words the
+//! task that an assignment shows until an ID is entered, and looks up whether an exercise is for
+//! practice only.
+//!
+//! In a link, a suffix on the exercise's name marks an assignment:
 //!
 //! ```text
 //! exercise=stale-read.assigned       the assignment link, which asks for a student ID

@@ -1,4 +1,6 @@
-//! Decides whether an attempt solves an exercise, and if not, why.
+//! Decides whether an attempt solves an exercise, and which reason is reported first if it does
+//! not. It refuses to judge a run that hit a limit or whose link has errors. The reasons for a
+//! missed goal are in `goal.rs`, and those for an exceeded budget are in `budget.rs`.
 
 use super::{Exercise, Spent, Vocabulary, budget};
 use crate::lesson::metric::Metric;

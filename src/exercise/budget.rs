@@ -1,5 +1,8 @@
-//! Defines an exercise's budget, which lists the interventions that the learner may use. This file
-//! also counts how much of the budget an attempt uses. Budget entries look like this:
+//! Parses an exercise's budget (`may=`), and counts the interventions and changed settings of an
+//! attempt. It decides which repairs are free, and forbids undoing the exercise's own faults. It
+//! words the violations ("is locked", "is not allowed here") and counts such as "2 lost messages".
+//!
+//! The budget lists the interventions that the learner may use. Its entries look like this:
 //!
 //! ```text
 //! crash.2          up to 2 crashes

@@ -1,4 +1,5 @@
-//! Checks an exercise's extra conditions, which restrict how its goal may be reached. The `need`
+//! Checks an exercise's extra conditions, such as using the fewest interventions or cutting
+//! connections in one direction only. They restrict how the goal may be reached, and the `need`
 //! lines in a pattern's `exercises.txt` declare them.
 //!
 //! A [`Goal`](super::Goal) sees only a run's metrics and the outcomes of its guarantees, but a

@@ -1,5 +1,6 @@
-//! Parses a pattern's `exercises.txt`, which declares its built-in exercises and their practice
-//! variants.
+//! Parses a pattern's `exercises.txt`, which declares its built-in exercises. Also builds the
+//! numbered practice variants ("Another one like this") from its `like` lines, and chooses their
+//! seeds.
 
 use super::condition::Condition;
 use super::{Exercise, Par, assignment};

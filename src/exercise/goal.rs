@@ -1,4 +1,5 @@
-//! The goals that an attempt must reach to solve an exercise.
+//! Parses and checks an exercise's goals: break or keep a guarantee, or keep a metric within a
+//! bound. It words the feedback on a missed goal, such as "but the task needs at least 2".
 //!
 //! A goal has one of four forms. Its second part names a guarantee or a metric of the pattern:
 //!

@@ -1,4 +1,5 @@
-//! An exercise's goals in plain words, for the student.
+//! States an exercise's goals in plain words, to complete "Make a run in which …". The feedback on
+//! a missed goal is in `goal.rs`.
 
 use super::Goal;
 use crate::lesson::metric::format_number;

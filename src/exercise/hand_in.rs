@@ -1,5 +1,8 @@
-//! Grades a list of student submissions (hand-ins) for one exercise. The list is a CSV export or
-//! pasted lines.
+//! Sets the limit on the rows of a list of student submissions (hand-ins). Also has
+//! `ExerciseGrader`, which grades such a list for one exercise. The page and the command line use
+//! `gradebook` instead.
+//!
+//! The list is a CSV export or pasted lines.
 //!
 //! For example, this is a line of input:
 //!

@@ -1,4 +1,5 @@
-//! Proves that an exercise's par is minimal: no solution has fewer interventions.
+//! Proves that an exercise has no solution with fewer interventions ("Can it be done with N?"). It
+//! chooses the method of proof, and limits the total number of states.
 //!
 //! A proof must cover every answer (hand-in) that the grader would accept. That is possible for two
 //! kinds of exercise. If only settings may change, the `settings` module grades every combination

@@ -1,6 +1,6 @@
-//! Searches for a solution to an exercise. It first tries the solution that the exercise declares,
-//! if any. Then it tries each allowed intervention at various moments of the run, and finally pairs
-//! of interventions.
+//! Searches for a solution to an exercise, up to a limit on runs. It tries the declared solution,
+//! then each allowed intervention, and finally pairs of interventions. It chooses the moments,
+//! message delays and values of settings to try.
 //!
 //! The search is sound but incomplete: finding no solution does not prove that there is none. It
 //! rarely matters where exactly an intervention falls between two consecutive events, so the search

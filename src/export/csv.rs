@@ -1,4 +1,5 @@
-//! CSV for spreadsheets: a writer for saved tables, and a lenient reader for pasted lists.
+//! The CSV syntax for saved tables and pasted lists. The writer quotes fields, adds the byte order
+//! mark, and puts an apostrophe before a possible formula. The reader tolerates stray quotes.
 //!
 //! The writer uses the `csv` crate. The reader is hand-written, because pasted lists mix
 //! delimiters, and with the crate one stray quote would swallow all following lines.

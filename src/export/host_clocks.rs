@@ -1,5 +1,5 @@
-//! Host names and vector clocks for ShiViz logs. The export of a run and the export of an imported
-//! log both use them.
+//! Makes the host names and vector clocks of ShiViz logs, and decides at which hosts an event is
+//! logged. The export of a run and the export of an imported log both use them.
 
 use crate::run::trace::{Record, RecordKind, Trace};
 use std::ops::Range;

@@ -1,4 +1,5 @@
-//! Exports a run as JSON, for the command line and for other programs.
+//! Exports a run as JSON (`--json`), and names its fields. It also has the words that the other
+//! text exports share: for verdicts, for why a run ended, and for why a message was lost.
 //!
 //! docs/command-line.md describes the JSON schema, and tests pin it. Fields may be added, but are
 //! never changed or removed.

@@ -1,4 +1,5 @@
-//! Exports a run as a Mermaid sequence diagram, for wikis and pull requests.
+//! Exports a run as a Mermaid sequence diagram, for wikis and pull requests. It chooses the arrows
+//! and notes, escapes text, and warns if the result exceeds Mermaid's size limit.
 //!
 //! Each message becomes an arrow, which is drawn when the message arrives. Other events become
 //! notes. So does anything that a node announces during an event. This sample shows a delivered

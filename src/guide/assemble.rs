@@ -1,5 +1,7 @@
-//! Assembles the texts of the guide, such as the home page, at compile time. Each pattern
-//! contributes text files, which it registers in its `Profile`.
+//! Joins the patterns' guide texts at compile time. It sorts the learning path and the rows of
+//! "Which pattern when?" by their ranks. It also words the tagline below the home page's headline.
+//!
+//! Each pattern contributes text files, which it registers in its `Profile`.
 //!
 //! The WebAssembly build is split into chunks that load on demand. Each assembled text is a
 //! separate constant, so that a chunk contains only the texts that it uses.

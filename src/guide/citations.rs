@@ -1,5 +1,6 @@
 //! Handles citations such as `[riak]` in the guide's texts: looks up their sources, removes them
-//! from sentences, and renders a page's list of sources.
+//! from sentences, and renders the list "Where this is documented". The sources are in
+//! `texts/documents.txt`.
 
 use super::read::Section;
 use maud::{Markup, html};

@@ -1,5 +1,6 @@
-//! The closing page, which follows a pattern's story: interview questions, when to use the pattern,
-//! and common misconceptions.
+//! Renders the sections of the page that closes a story, with their headings: "An interviewer may
+//! ask", "Use it when", "What people get wrong" and "Figures worth knowing". It also renders the
+//! "Next pattern" card. The content is in each pattern's `guide/closing.txt`.
 //!
 //! This module renders only the text. The pictures of the run are added by the `page` crate, or by
 //! the command line for a static page.

@@ -1,4 +1,5 @@
-//! Provides the interview questions about whole systems.
+//! Loads the interview questions of the topic "Whole systems" from `texts/designs.txt`, and names
+//! that topic.
 //!
 //! These questions do not name a pattern. Each answer combines several patterns.
 

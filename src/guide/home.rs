@@ -1,4 +1,5 @@
-//! Renders the home page.
+//! Lays out the home page, and has its headline. It also renders the main button ("Start with" or
+//! "Continue with"), and chooses the story that the button opens. The tagline is in `assemble.rs`.
 //!
 //! It has an animated scene in which the reader can crash a node, a card for each pattern, and
 //! links to the guide.

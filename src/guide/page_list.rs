@@ -1,5 +1,6 @@
-//! Lists the guide's pages. Each page has a title, a description, and a name that links use to
-//! refer to it.
+//! Lists the guide's pages and comparisons in order, each with its name in links, its title and its
+//! description for search engines. This includes "Mark hand-ins", "Build a worksheet" and "Open
+//! your own log".
 
 use super::COMPARISONS;
 use super::read::sections;

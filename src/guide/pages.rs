@@ -1,5 +1,5 @@
-//! Renders the guide's pages as HTML, such as the pattern chooser, the interview questions, the
-//! comparisons and the glossary.
+//! Lays out "Which pattern when?", the glossary, and the comparisons with their side-by-side runs.
+//! It also renders the static lists of interview questions and exercises.
 //!
 //! The pages' names, titles and descriptions are in `page_list.rs`.
 

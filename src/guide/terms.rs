@@ -1,4 +1,5 @@
-//! Finds glossary terms in running text.
+//! Decides which words in a story's text are underlined as glossary terms: whole words, at their
+//! first occurrence. It also keeps punctuation on the same line as its term.
 
 use super::GLOSSARY;
 use super::read::sections;

@@ -1,5 +1,7 @@
-//! Renders the pieces of HTML that the guide's pages share: links to runs, lists of sentences and
-//! interview questions. Also exports the helpers from `urls.rs` and `citations.rs`.
+//! Renders the pieces of HTML that the guide's pages share: the ▷ link ("See it happen"), lists of
+//! sentences, and an interview question with its collapsed answer.
+//!
+//! It also exports the helpers from `urls.rs` and `citations.rs`.
 
 use super::read::{Item, Section};
 use maud::{Markup, html};

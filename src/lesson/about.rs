@@ -1,4 +1,5 @@
-//! A pattern's metadata: its name, summary, trade-offs and sources.
+//! The types for a pattern's name, summary, trade-offs and sources. The texts are in each pattern's
+//! own `about.rs`.
 
 /// A pattern's metadata.
 #[derive(Copy, Clone, Debug)]

@@ -1,5 +1,9 @@
-//! Defines the pseudocode listing that is shown beside a run. Its lines are grouped by role, such
-//! as coordinator. Some lines are rules, which the learner can switch off.
+//! Defines the pseudocode listing that is shown beside a run. It decides which lines of a step are
+//! highlighted, which one is the current line, and which lines count as switched off. It also
+//! formats the listing as plain text.
+//!
+//! The lines are grouped by role, such as coordinator. Some lines are rules, which the learner can
+//! switch off.
 //!
 //! A pattern writes the listing as text, in the form in which the learner reads it:
 //!

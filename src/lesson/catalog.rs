@@ -1,4 +1,5 @@
-//! The catalog of patterns, with lookup by name or alias.
+//! The catalog of patterns. It finds the pattern that a link names, by name or alias, and ignores
+//! case, punctuation and a plural s. It words the error for an unknown pattern ("did you mean …?").
 
 use super::{About, AnyLesson, Entry, Lesson, Preset};
 use crate::exercise::{self, Exercise};

@@ -1,4 +1,5 @@
-//! Time-series charts of a run, which a pattern declares as data.
+//! The types with which a pattern declares time-series charts and histograms. Also converts a
+//! dragged threshold to the nearest valid value of its setting.
 //!
 //! A chart has three kinds of elements:
 //!

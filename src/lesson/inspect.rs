@@ -1,4 +1,6 @@
-//! Defines the data with which a pattern describes a node's state for display.
+//! The types with which a pattern describes a node's state for its card and the inspector: rows,
+//! cells, pictures and tones. It also decides which rows and cells count as changed between two
+//! cards.
 //!
 //! The state is shown as a card. This file has the types for a card and for its rows, cells and
 //! picture. It also computes the differences between two cards. None of the types contains markup.

@@ -1,4 +1,4 @@
-//! The [`Lesson`] trait that each pattern implements.
+//! The [`Lesson`] trait that each pattern implements, with the defaults of its optional methods.
 
 use super::about::About;
 use super::algorithm::Algorithm;

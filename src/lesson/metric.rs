@@ -1,4 +1,5 @@
-//! Metrics and costs of a run. `number_format.rs` formats their values.
+//! The types for a run's metrics and costs. It labels the costs, such as "messages sent", and
+//! computes the costs per operation. `number_format.rs` formats their values.
 
 pub use super::number_format::{format_number, format_rounded};
 use crate::run::verdict::Verdict;

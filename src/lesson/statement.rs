@@ -1,4 +1,6 @@
-//! Defines statements: the sentences with which a pattern says what happened in a run.
+//! Defines statements: the sentences with which a pattern says what happened in a run. It picks the
+//! most important broken guarantee, and has the fallback "a guarantee was broken". It also formats
+//! the counts, times and dollars in an exercise's feedback.
 //!
 //! For example, if a guarantee is broken, the learner does not see the guarantee's title, but a
 //! statement that says what went wrong. Likewise, a metric's value is shown in a statement instead

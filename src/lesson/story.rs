@@ -1,4 +1,5 @@
-//! Defines the types from which a pattern builds its story.
+//! Defines the types for a pattern's script, and for the story parts and prediction questions that
+//! are triggered by a condition. The types for chapters are in `storyboard.rs`.
 //!
 //! A story has a script and a narration. The script lists the interventions that happen by default.
 //! The narration is divided into parts, each of which is shown once its condition holds in the run.

@@ -1,5 +1,8 @@
-//! Defines the types with which a pattern divides its story into chapters, and each chapter into
-//! parts (steps of the narration). Only patterns that draw their own scene use them.
+//! Defines the types for a story's chapters, their parts and their questions. It decides whether a
+//! link is one of the chapters, and how long a part's highlights and cues last in the scene. It
+//! also parses the colored `[[words]]` in a part's text.
+//!
+//! A part is one step of the narration. Only patterns that draw their own scene use these types.
 //!
 //! A chapter is one fixed link, so its run is always the same. Each part can therefore be tied to
 //! an event number.

@@ -1,4 +1,4 @@
-//! Defines a pattern's defaults for the **Compare settings** and **Many runs** panels.
+//! The type with which a pattern declares its defaults for **Compare settings** and **Many runs**.
 //!
 //! The defaults say which parameter to compare, and which workload to measure over many runs.
 

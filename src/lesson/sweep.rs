@@ -1,5 +1,6 @@
-//! Defines parameter sweeps. A sweep runs many seeds for each value of one parameter, and plots
-//! metrics against those values.
+//! The types with which a pattern declares a sweep, and the limits on a sweep's values, series,
+//! charts and runs. A sweep runs many seeds for each value of one setting, and plots metrics
+//! against those values.
 //!
 //! A plot has the parameter's values on the x-axis and a metric on the y-axis. It shows one or more
 //! series. The sweep has a base link with the shared settings, and each series adds its own

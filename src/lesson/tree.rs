@@ -1,5 +1,7 @@
-//! Defines the data with which a pattern describes an operator tree, such as a query plan. The page
-//! shows the tree beside the picture of the nodes.
+//! The types with which a pattern describes an operator tree, such as the query plan in **Plan**.
+//! It names an operator's states ("waiting", "left out"), and limits how many operators are drawn.
+//!
+//! The page shows the tree beside the picture of the nodes.
 //!
 //! Each row shows an operator and the statistics of its output, in columns that the pattern names.
 //! In this example, the operator marked ○ has not started yet, and those marked ● have:

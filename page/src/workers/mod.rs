@@ -1,4 +1,5 @@
-//! Runs long jobs, such as model checks, in a pool of web workers.
+//! The functions with which panels start and cancel long jobs, such as model checks, in web
+//! workers. It loads the workers' code on demand. The number of workers is in `pool.rs`.
 //!
 //! Each worker runs this same program, but without a page (static/worker.js). If the browser
 //! refuses to start workers, jobs run on the main thread in time slices.

@@ -1,5 +1,6 @@
-//! The pool of web workers. It assigns each background job to a worker, and runs jobs on the main
-//! thread if workers are unavailable.
+//! The pool of web workers. It decides how many cores are used, and gives each job to the least
+//! busy worker. If workers are refused or one fails, it runs the jobs on the main thread, and sets
+//! the length of their time slices.
 
 use super::{OnProgress, hire};
 use crate::browser::window;

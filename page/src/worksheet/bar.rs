@@ -1,5 +1,6 @@
-//! The bar at the top of a pattern's page while a student works on a worksheet. It saves the
-//! student's progress on the current item, and links back to the worksheet and to the next item.
+//! The bar above the lab while a student works on a worksheet, with "Next item" and the button that
+//! leaves the worksheet. It saves a solved or seen item, and says "Solution saved" or "Seen".
+//! `src/session/worksheet.rs` decides when an item counts as solved or seen.
 
 use super::storage::{self, Slot};
 use super::student::lab_link;

@@ -1,4 +1,5 @@
-//! Form controls and wording that the worksheet views share.
+//! The text fields and helpers that the worksheet views share. It words the warning that the
+//! browser is not saving the work, and cleans up and shortens the names of saved files.
 
 use super::storage;
 use crate::browser::window;

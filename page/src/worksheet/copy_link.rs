@@ -1,4 +1,5 @@
-//! Shows the button that copies a worksheet's or a hand-in's link.
+//! The button that copies a worksheet's or a hand-in's link, and the field that then shows the
+//! link. It warns if the browser refuses to copy, or if the link has changed since it was copied.
 
 use crate::clipboard::copy;
 use web_sys::HtmlInputElement;

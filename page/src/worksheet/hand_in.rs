@@ -1,6 +1,8 @@
-//! The last section of a worksheet as a student sees it. It lists the unanswered items, and offers
-//! the hand-in, which is a link that holds all answers. The student can copy that link or save it
-//! as a file.
+//! The "Hand in" section at the end of a student's worksheet. It lists the unanswered items, and
+//! says why the student cannot hand in yet. Its buttons are "Copy hand-in", "Save as a file" and,
+//! for a shared computer, "Delete my answers".
+//!
+//! A hand-in is a link that holds all answers.
 
 use super::controls::{file_name, focus, sentence, url, with_id_label};
 use super::copy_link::CopyLink;

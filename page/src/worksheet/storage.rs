@@ -1,5 +1,5 @@
-//! Saves a lecturer's draft worksheet, or a student's answers, in the browser's storage after every
-//! edit.
+//! Stores a lecturer's draft worksheet and a student's answers in the browser. It names the storage
+//! keys, decides which values last only as long as the tab, and notices changes from other tabs.
 //!
 //! If storage is blocked or full, the values are kept in memory, where a reload loses them.
 //! [`is_failing`] then returns `true`, and the views show a warning.

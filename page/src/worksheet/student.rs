@@ -1,5 +1,6 @@
-//! Shows a worksheet to a student. The view has a field for the student ID, the worksheet's items,
-//! the student's progress, and a section for handing in the answers.
+//! Shows a worksheet to a student: the fields for ID and name, the progress, and a card for each
+//! item. A card has the options, a text box with a character count, or "Solve in the lab" or "I
+//! have seen it". The section for handing in is in `hand_in.rs`.
 
 use super::controls::{
     focus, on_text_area, pluralize, sentence, storage_warning, text_field, user_text, with_id_label,

@@ -1,4 +1,4 @@
-//! Draws a speech bubble in a scene.
+//! Draws a speech bubble in a scene, with its tail and its wrapped text.
 
 use crate::draw::color::Color;
 use crate::draw::geometry::Rect;

@@ -1,4 +1,5 @@
-//! Draws chips (small status labels) and log records in a scene. Both have the same height.
+//! Draws chips (small status labels) and log records in a scene. A record is solid on disk, and
+//! dashed in memory. Both have the same height.
 
 use crate::draw::color::Color;
 use crate::draw::geometry::{Point, Rect};

@@ -1,4 +1,4 @@
-//! Draws a person in a scene.
+//! Draws a person in a scene: a face that shows a mood, a shirt or a doctor's coat, and a name.
 
 use crate::draw::color::Color;
 use crate::draw::geometry::{Anchor, Point, Rect};

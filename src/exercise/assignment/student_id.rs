@@ -1,4 +1,5 @@
-//! Validates a student ID, and converts it to its canonical form.
+//! Validates a student ID: its maximum length, the allowed characters, and the error messages. Also
+//! removes its spaces and converts it to lowercase.
 
 /// Maximum number of characters in a student ID.
 pub const ID_LENGTH_MAX: usize = 100;

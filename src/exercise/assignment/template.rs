@@ -1,4 +1,5 @@
-//! Expands the templates that generate each student's variant of an exercise (see `variants.rs`).
+//! Expands the placeholders in the templates of a student's variant, with their arithmetic and
+//! formats such as `:time` and `:letter`. `variants.rs` chooses the values.
 //!
 //! The templates are in the `let` and `assign` lines of a pattern's `exercises.txt`. Their
 //! placeholders have these forms:

@@ -1,4 +1,6 @@
-//! Finds hand-ins (students' solutions to an exercise) that are too similar to be a coincidence.
+//! Detects copied solutions to an exercise, and words the flags for shared details and for a tiny
+//! change of time. It sets how much evidence a flag needs, and when a common solution counts as the
+//! obvious one.
 //!
 //! Equal solutions alone prove little. Most exercises have one obvious solution, and the page
 //! offers every student the same moments at which to intervene. Two kinds of evidence count:

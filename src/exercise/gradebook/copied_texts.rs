@@ -1,4 +1,5 @@
-//! Finds written answers that repeat another student's answer word for word.
+//! Flags written answers that repeat another student's answer word for word. It sets the minimum
+//! number of words for that flag.
 
 use super::entry::Entry;
 use super::{Grader, Status};

@@ -1,5 +1,6 @@
-//! Writes the grades as CSV, with one row per student. When only one exercise is being graded, this
-//! file also provides a table with one row per submission (hand-in).
+//! Writes the gradebook as CSV, with one row per student: its columns, its shortened headings and
+//! the text of `reasons`. For a single exercise, it also adds the ID and flag columns to the table
+//! with one row per hand-in.
 
 use super::{Gradebook, Grader, Status, Student, points_text};
 use crate::exercise::hand_in::{HEAD, Row};

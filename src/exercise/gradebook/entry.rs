@@ -1,8 +1,10 @@
-//! Grades one entry (row) of the lecturer's list of what students handed in.
+//! Grades one row of the class list, by matching each link in it to an exercise or to the
+//! worksheet. It decides which points a worksheet hand-in loses if it was made for another ID. It
+//! also writes the remarks on links to the wrong exercise or worksheet. `points.rs` awards the
+//! points.
 //!
-//! An entry can contain two kinds of link. One kind solves a single exercise, and the other holds
-//! the answers to a whole worksheet. This file matches each answer to the exercise or question that
-//! it belongs to. `points.rs` awards the points.
+//! A row is called an entry, and can contain two kinds of link. One kind solves a single exercise,
+//! and the other holds the answers to a whole worksheet.
 
 use super::id_owners::Ownership;
 use super::{Grade, Grader, Ids, Status};

@@ -1,8 +1,9 @@
-//! Flags the hand-ins (students' submissions) that the lecturer should look at.
+//! Raises and words the flags for a hand-in that altered its exercise or was made for another
+//! student's ID. It also attaches the flags for copying, whose rules are in `copied_solutions.rs`
+//! and `copied_texts.rs`.
 //!
-//! A hand-in is flagged if it alters its exercise, uses another student's ID, or is likely a copy.
-//! Flagging does not change any points. Those are awarded earlier, in `points.rs`. Copies are
-//! found in `copied_solutions.rs` and `copied_texts.rs`.
+//! A flag marks a hand-in that the lecturer should look at. Flagging does not change any points.
+//! Those are awarded earlier, in `points.rs`.
 
 use super::Grader;
 use super::id_owners::Ownership;

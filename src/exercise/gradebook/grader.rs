@@ -1,5 +1,8 @@
-//! Defines `Grader`, which grades a list of student submissions (hand-ins). It works in small
-//! steps, so that the page stays responsive.
+//! Loads the lecturer's files, and drives the grading of a class in small steps. It rejects PDFs
+//! and archives, and names a student after a file that holds only links. It warns about a missing
+//! answer key, a practice-only exercise, and a list whose IDs match no hand-in.
+//!
+//! The small steps keep the page responsive.
 
 use super::entry::{Entry, Task, claimed_student_id};
 use super::id_owners::Owners;

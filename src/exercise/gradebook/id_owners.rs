@@ -1,5 +1,5 @@
-//! Checks whether the student ID in a worksheet submission (hand-in) belongs to the student who
-//! handed it in.
+//! Decides whose student ID a worksheet hand-in states, also if several students gave the same ID.
+//! `entry.rs` decides which points another student's ID costs.
 //!
 //! The lecturer has a list with one row for each hand-in. The list may identify a student by email
 //! address, while the ID in the hand-in is a student number. So if the ID appears in any cell of

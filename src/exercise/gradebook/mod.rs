@@ -1,6 +1,8 @@
-//! Grades a whole class in one pass. The input is a list of hand-ins, which are the links that
-//! students submit. They can be any mix of solutions to exercises, solutions to per-student
-//! variants, and answers to a worksheet.
+//! Grades a whole class in one pass. This file defines `Gradebook`, and the limit on the size of a
+//! class list in bytes. The limit on its rows is in `hand_in.rs`.
+//!
+//! The input is a list of hand-ins, which are the links that students submit. They can be any mix
+//! of solutions to exercises, solutions to per-student variants, and answers to a worksheet.
 //!
 //! A `Plan` says what to grade, and is made from exercises or a worksheet. A `Grader` takes the
 //! plan and the list of hand-ins, and produces a `Gradebook`. The gradebook can be written as CSV,

@@ -1,5 +1,5 @@
-//! The definition of what to grade: either a worksheet, or a list of exercises worth one point
-//! each.
+//! Parses what the lecturer asks to grade: either a worksheet, or a list of exercises worth one
+//! point each. It rejects a mix of both, a student's hand-in, and too many exercises.
 
 use crate::exercise::hand_in::links::{LINKS_MAX, find_all};
 use crate::lesson::Catalog;

@@ -1,5 +1,6 @@
-//! Awards the points for one student's answer to one exercise or question, and writes a sentence
-//! that explains the score. The lecturer can override the score.
+//! Awards all points or none for one answer, or leaves a written answer to the lecturer. It words
+//! the reason, such as "Solved with 2 interventions" or "Nothing was handed in". It also applies
+//! points that were changed by hand, and rounds points for display.
 
 use super::entry::Task;
 use crate::exercise::hand_in::{HandIn, Judgment};

@@ -1,4 +1,5 @@
-//! Decides which submission (hand-in) counts if a student has several.
+//! The rules for which of a student's repeated hand-ins counts: the best, the first or the last. It
+//! sets the default rule and breaks ties. `students.rs` applies the rule.
 
 use std::str::FromStr;
 

@@ -1,5 +1,6 @@
-//! Recognizes the header row in a CSV list of student submissions (hand-ins). Also finds the list's
-//! delimiter, and the headings that suggest student names and IDs.
+//! Recognizes the header row and the delimiter of a class list in CSV. It has the known column
+//! headings in several languages, and ranks those for IDs: student number, email address, user
+//! name.
 //!
 //! A hand-in is a link, and a header has no link. But the row of a student who submitted nothing
 //! has no link either. If that row were taken for a header, the student would be missing from the

@@ -1,5 +1,8 @@
-//! Decides which student an entry belongs to. An entry is one row in the lecturer's list of
-//! submitted links (hand-ins).
+//! Decides which student a row of the class list belongs to, and ignores leading zeros when
+//! comparing IDs. Without a column of IDs, it looks for the ID in the text beside the link, and
+//! skips timestamps.
+//!
+//! A row is also called an entry, and holds the links that a student submitted (hand-ins).
 //!
 //! The list is authoritative. A link can contain a student ID too, but that ID is only a claim,
 //! because a student can enter any ID.

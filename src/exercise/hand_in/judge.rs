@@ -1,5 +1,8 @@
-//! Decides whether one submitted link solves an exercise. If the student has their own variant of
-//! the exercise, the link is judged against that variant.
+//! Replays a submitted link against the lecturer's exercise, and decides which variants count. It
+//! picks the solution among a row's links, and finds identical solutions (`same_as`). It words
+//! rejections such as "no link found", "another exercise" and "made for the practice exercise".
+//!
+//! If the student has their own variant of the exercise, the link is judged against that variant.
 
 use super::identity::is_same_id;
 use super::solution::{Solution, event_times};

@@ -1,5 +1,7 @@
-//! Reads a list of student submissions (hand-ins): a CSV export, lines that were pasted by hand, or
-//! a mix of both.
+//! Reads a class list (a CSV export, pasted lines or both) into rows, and merges exports that
+//! follow each other. It takes each student's name from the name columns or from the text around
+//! the link. It limits the length of a name, the number of columns, and the lines before the
+//! header.
 
 use super::header::{DELIMITERS, Header, id_rank, is_name_heading};
 use super::links::{self, LINKS_MAX};

@@ -1,5 +1,5 @@
-//! Defines the result for one submission (hand-in), and writes the results as CSV, one row per
-//! hand-in.
+//! Defines the result for one submission (hand-in), and the basic columns of the CSV with one row
+//! per hand-in, such as `solved`. The CSV with one row per student is in `gradebook/csv.rs`.
 
 use crate::export::csv::{escape, table};
 

@@ -1,5 +1,6 @@
-//! Reduces a student's submission (hand-in) to the choices that the student made, so that hand-ins
-//! can be compared to detect copying.
+//! Reduces a hand-in to the choices that are compared to detect copying, up to a limit on
+//! interventions. It decides which times count as offered by the page, as round numbers, or as
+//! arbitrary. The scoring is in `gradebook/copied_solutions.rs`.
 //!
 //! The result ignores how interventions are spelled and ordered, and omits those that have no
 //! effect. Each number is stored with its likely [`Origin`]: for example, it may be the time of an

@@ -1,5 +1,5 @@
-//! Proves that an exercise cannot be solved within a given number of changes. This works for
-//! exercises in which the student may only change settings.
+//! Proves that an exercise cannot be solved within a given number of changes, if the student may
+//! only change settings. It limits the number of runs in such a proof.
 //!
 //! The proof grades every combination of the allowed changes.
 

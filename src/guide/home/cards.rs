@@ -1,5 +1,6 @@
-//! Renders each pattern's card on the home page, with the reader's progress. The card's text comes
-//! from the pattern's `guide/home.txt`.
+//! Renders each pattern's card on the home page, with its minutes and the reader's progress: "Not
+//! started", "Continue chapter" or "Done". The card's teaser and the number of minutes come from
+//! the pattern's `guide/home.txt`.
 
 use super::{CHAPTERS, StoryProgress};
 use crate::guide::HOME;

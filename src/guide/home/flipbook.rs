@@ -1,5 +1,5 @@
-//! An SVG animation that needs no JavaScript. Its frames are computed in advance, and
-//! `static/home.css` shows them in turn.
+//! Computes the frames of the home page's animation, and sets its frame rate. The result is an SVG
+//! that needs no JavaScript, because `static/home.css` shows the frames in turn.
 //!
 //! A shape that stays unchanged across frames is written only once, with its start time and
 //! duration. If the browser has animations disabled, the last frame is shown.

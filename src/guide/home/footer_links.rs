@@ -1,4 +1,5 @@
-//! Renders the links at the bottom of the home page.
+//! Renders the links at the bottom of the home page, with their icons and descriptions: "Which
+//! pattern when?", "Interview", "Exercises" and "For teachers".
 //!
 //! They lead to three featured pages, to the pages for teachers, and to the rest of the guide.
 

@@ -1,5 +1,5 @@
-//! Parses the pseudocode listing that is shown beside a run. A pattern can then edit the listing to
-//! match the run's settings.
+//! Parses the syntax in which patterns write pseudocode, with tags such as `# +id`, and numbers the
+//! lines. A pattern can then edit the listing to match the run's settings.
 //!
 //! As the protocol runs, it reports the id of each line that it reaches, and the page highlights
 //! that line. Some lines are rules, which the learner can switch off.

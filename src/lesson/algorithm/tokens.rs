@@ -1,4 +1,5 @@
-//! Syntax highlighting for a line of a listing.
+//! Syntax highlighting for pseudocode: decides which words are keywords, and where a comment
+//! begins.
 
 use super::{Line, Part};
 

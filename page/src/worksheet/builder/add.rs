@@ -1,5 +1,6 @@
-//! The panel of the worksheet builder that adds an item. The item can be a pattern's chapter, a
-//! built-in exercise, a pasted link or a new question.
+//! The "Add an item" panel of the worksheet builder, for a chapter, a built-in exercise, a pasted
+//! link or a new question. It sets the defaults of an added exercise: a variant per student, and no
+//! points if it is for practice only.
 
 use crate::browser::href;
 use crate::chunks::when_loaded;

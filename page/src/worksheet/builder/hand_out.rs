@@ -1,5 +1,6 @@
-//! The panel of the worksheet builder that hands the worksheet out. It offers the link for
-//! students, a preview, and the lecturer's file with the answer keys.
+//! The "Hand it out" panel of the worksheet builder: "Copy students’ link", "Preview" and "Save
+//! your file". It lists the first few problems that block the link. It warns about a long link,
+//! unmarked right options, and changes since the link was copied.
 
 use crate::save::save_text;
 use crate::worksheet::controls::{file_name, sentence, url};

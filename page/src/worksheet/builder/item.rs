@@ -1,5 +1,6 @@
-//! Shows one item of a worksheet in the lecturer's worksheet builder. The item is a row with
-//! buttons, and expands into a form for editing.
+//! One item in the worksheet builder: its row, with the buttons that move and remove it, and its
+//! form. The form edits the texts, the points, the options, the model answer, and whether each
+//! student gets a variant. This file also decides when the item shows its errors.
 
 use super::{Builder, Msg};
 use crate::browser::href;

@@ -1,5 +1,6 @@
-//! The worksheet builder, in which a lecturer composes a worksheet. The worksheet is saved in the
-//! browser as a draft after every edit.
+//! The worksheet builder's page, with the fields for the title, the introduction and "Ask students
+//! for". It applies each edit to the draft, and reports it in a status line. It also implements
+//! undo ("Restore the previous draft").
 
 mod add;
 mod hand_out;

@@ -1,6 +1,5 @@
-//! The worksheet builder's panel for opening another worksheet, which replaces the current draft.
-//! The lecturer can open a built-in ("ready") worksheet, load one from a file or a link, or start
-//! an empty one.
+//! The "Start from" panel of the worksheet builder, which replaces the current draft. The lecturer
+//! can open a built-in ("ready") worksheet, load one from a file or a link, or start an empty one.
 
 use crate::browser::read_file;
 use crate::worksheet::controls::{sentence, text_field};

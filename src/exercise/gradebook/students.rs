@@ -1,6 +1,6 @@
 //! Merges each student's hand-ins into one row of the gradebook, and counts a repeated worksheet as
-//! a whole. It adds missing name and ID columns, and names each student's Gradescope file or
-//! folder. It warns if the list is empty, or if the IDs in links had to be trusted.
+//! a whole. It adds missing name and ID columns, and names each student's folder for Gradescope.
+//! It warns if the list is empty, or if the IDs in links had to be trusted.
 
 use super::entry::Attempt;
 use super::{Grade, Gradebook, Grader, Repeats, Status};

@@ -1,4 +1,8 @@
-//! Discrete-event simulation: processes events in time order. The seed determines the run.
+//! The simulator's main loop, which processes events in time order. Decides the order of
+//! simultaneous events, and when a run ends: it is quiet, has settled or has reached a limit. The
+//! values of the limits are in `src/run/limits.rs`.
+//!
+//! This is a discrete-event simulation. The seed determines the run.
 
 mod delivery;
 mod event_queue;

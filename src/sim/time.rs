@@ -1,6 +1,5 @@
-//! Simulated time in whole microseconds, and node clocks with offset and drift.
-//!
-//! This file also defines [`NodeId`].
+//! Defines the types for simulated time and durations, in whole microseconds, and [`NodeId`]. A
+//! node's clock, with its offset and drift, is in `time/clock.rs`.
 
 mod clock;
 mod format;

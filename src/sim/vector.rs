@@ -1,4 +1,8 @@
-//! Vector clocks, which track causality between events (Fidge 1988, Mattern 1989).
+//! The vector clock type that patterns share, with its increment, merge and comparison (Fidge 1988,
+//! Mattern 1989). Also formats a clock's counters, in full as `[2, 0, 1]` or compactly as
+//! `2·0·0·1`.
+//!
+//! Vector clocks track causality between events.
 //!
 //! A clock has one count per node. These examples compare the clocks of two events, in a cluster of
 //! the nodes S1 and S2:

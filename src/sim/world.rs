@@ -1,5 +1,7 @@
-//! The state of a cluster, and the effect of one event on it. The caller supplies the event order
-//! and the randomness.
+//! The state of a cluster, and the effect of one event on it (`World::apply`), which the simulator
+//! and the model checkers share. The effects of faults are in `world/faults.rs`.
+//!
+//! The caller supplies the event order and the randomness.
 
 mod faults;
 

@@ -1,4 +1,5 @@
-//! Matches the shapes of two successive scenes, so that the page can reuse their SVG elements.
+//! Matches the shapes of two successive drawings of the diagram, a chart or the ring, so that the
+//! page can reuse their SVG elements.
 //!
 //! A shape is identified by its kind, its target (the item that it represents) and its first CSS
 //! class. Shapes that agree in all three are matched in order.

@@ -1,4 +1,6 @@
-//! Button icons, drawn as paths in the text color so that they need no font.
+//! Defines the shape of each button icon, such as play, undo, share and the theme's sun and moon.
+//!
+//! The icons are drawn as paths in the text color, so that they need no font.
 
 /// Returns the CSS class and the path data of the icon with this name, on a 16 × 16 grid.
 pub fn icon(name: &str) -> (&'static str, &'static str) {

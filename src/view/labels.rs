@@ -1,4 +1,5 @@
-//! Builds the label texts of events, messages and nodes, for tooltips and screen readers.
+//! Words the tooltips and screen reader labels of events, messages and nodes. A message's label
+//! says when it was sent, and whether it arrived, is held, or was lost and why.
 
 use super::ring::log_strip;
 use crate::lesson::inspect::has_groups;

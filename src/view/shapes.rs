@@ -1,5 +1,7 @@
-//! The shapes that a view produces, such as lines, circles and text. They do not depend on how they
-//! are rendered.
+//! Defines the shapes of the diagram, the charts and the ring view, such as lines, circles and
+//! text. Also defines what can be selected or dragged in them, and documents their CSS classes.
+//!
+//! The shapes do not depend on how they are rendered.
 //!
 //! # CSS classes
 //!

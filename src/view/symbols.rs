@@ -1,5 +1,8 @@
-//! Draws the small symbols that have the same meaning in every view. For example, a disc marks a
-//! request, a cross marks something broken or lost, and two bars mark a pause.
+//! Draws the small symbols that the diagram and the ring view share. A disc, diamond or triangle
+//! marks a kind of message, and a cross marks a crash or loss. Others stand for a pause, recovery,
+//! clock, disk or fsync. Also draws a user's intervention and a timer's countdown.
+//!
+//! A symbol has the same meaning in every view.
 
 use super::shapes::{Dial, Group, Point, Shape, Track};
 use super::svg::path::PathData;

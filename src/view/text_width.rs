@@ -1,5 +1,5 @@
-//! Estimates the width of text in a drawing, and truncates text to fit. Also defines the smallest
-//! font size.
+//! Estimates the width of text in the diagram, the charts and the ring view, and truncates text
+//! with an ellipsis. Also sets their smallest font size. Scenes use `src/draw/text.rs` instead.
 
 /// The smallest font size in a drawing.
 pub const SMALL: f64 = 12.0;

@@ -1,5 +1,8 @@
-//! Draws a tree of operators, such as a query plan, as an indented outline with one operator per
-//! row. The page shows it beside the picture of the cluster.
+//! Draws the tree lines of the "Plan" panel, which shows a query plan with one operator per row.
+//! Chooses each operator's progress marker, its text for screen readers, and the thickness of its
+//! edge.
+//!
+//! The tree is an indented outline. The page shows it beside the picture of the cluster.
 //!
 //! Each operator has a marker that shows its progress, drawn as `●` or `○` in this example. The
 //! width of an edge shows how much data it carried. Here, the first child's edge carried the most:

@@ -1,5 +1,10 @@
-//! Converts a worksheet to and from a flat list of named fields. A worksheet can be stored as a
-//! file or as a link, and both formats encode this list.
+//! Names the fields of a worksheet, such as `choice`, `right` and `points`, and reads and writes
+//! them for both files and links. Words the errors for an unknown, misplaced or repeated field, a
+//! second right option, and a wrong format version. Also trims texts and removes control
+//! characters.
+//!
+//! A worksheet is converted to and from a flat list of these fields. The file and the link both
+//! encode that list.
 //!
 //! | Field | Meaning |
 //! |---|---|

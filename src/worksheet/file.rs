@@ -1,5 +1,7 @@
-//! The file format of a worksheet, with one field per line. The lecturer keeps this file, because
-//! it includes the answer keys.
+//! Reads and writes the lines of a worksheet's file: the first line, `#` comments and `|`
+//! continuations. Adds line numbers to errors. The names of the fields are in `fields.rs`.
+//!
+//! The file has one field per line. The lecturer keeps it, because it includes the answer keys.
 //!
 //! The first line gives the format version. Each field is a name followed by its value. This
 //! worksheet has a title and one question, which is worth 2 points:

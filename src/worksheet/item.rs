@@ -1,4 +1,8 @@
-//! One item of a worksheet: something to open in the lab, or a question to answer.
+//! Defines the kinds of worksheet items, with their names and default points. Turns a pasted link
+//! into an item with a title, and gives each student the link of their variant. Removes answer keys
+//! and solutions for students, and decides which edits to an item make a new worksheet.
+//!
+//! An item is something to open in the lab, or a question to answer.
 
 use super::NAME;
 use super::fields::{clean, excerpt};

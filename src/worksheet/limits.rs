@@ -1,5 +1,6 @@
-//! Defines the size limits of a worksheet, and the errors for exceeding them. `validation.rs`
-//! checks a worksheet against them.
+//! Sets the limits on a worksheet's items, options, points and text lengths, and on the size of its
+//! link, file and hand-in. Words the errors for excess length or size. `validation.rs` checks a
+//! worksheet against the limits.
 
 pub use super::validation::Problem;
 

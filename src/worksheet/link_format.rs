@@ -1,6 +1,9 @@
-//! Defines the link format of worksheets and of hand-ins (a student's answers). A link holds a list
-//! of fields as a URL query. It is encoded so that it survives being pasted into mail, chat or a
-//! CSV file.
+//! Encodes worksheets and hand-ins (a student's answers) as links, and restores a link that mail or
+//! chat software has wrapped or quoted. Refuses a link that was cut off, and a worksheet's link
+//! whose checksum shows an edit.
+//!
+//! A link holds a list of fields as a URL query. It is encoded so that it survives being pasted
+//! into mail, chat or a CSV file.
 //!
 //! The first link below is a worksheet with one multiple-choice question. The second is a hand-in.
 //! Its `sheet` identifies the worksheet, `id` and `name` identify the student, and `chose=2` means

@@ -1,5 +1,5 @@
-//! A student's answers to a worksheet, and the "hand-in": the link in which the student submits
-//! them.
+//! Defines the fields of a hand-in, the link with a student's ID, name and answers to a worksheet.
+//! Decides what counts as answered, and which problems prevent handing in.
 //!
 //! A hand-in does not say whether its answers are correct. The grader replays each solution against
 //! the lecturer's copy of the worksheet, so a student gains nothing by editing the link.

@@ -1,5 +1,5 @@
-//! Checks a worksheet before students get it, and describes each problem: a missing text, an
-//! exceeded limit, a repeated option or an unknown exercise.
+//! Checks a worksheet before students get it, and words each problem: a missing text, an exceeded
+//! limit, too few or repeated options, or an unknown exercise. The maximums are in `limits.rs`.
 
 use super::fields::{clean, excerpt, link_text};
 use super::limits::{

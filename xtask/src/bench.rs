@@ -1,4 +1,5 @@
-//! Implements `cargo xtask bench`, which builds and runs the benchmarks.
+//! Implements `cargo xtask bench`, which builds and starts the benchmarks. The table of results
+//! comes from `tests/e2e/src/bin/bench/`.
 //!
 //! It builds the engine benchmarks (native and wasm) and the page. It also builds `peers`, a
 //! program that compares the engine with other tools. The end-to-end test harness then runs them

@@ -1,4 +1,5 @@
-//! Finds the browsers for the wasm and end-to-end tests, or installs them from Debian packages.
+//! Finds Chromium, chromedriver and Firefox for the tests, by environment variable or on the PATH.
+//! Installs missing ones with apt-get, and writes their paths into a copy of `webdriver.json`.
 
 use std::env;
 use std::fs;

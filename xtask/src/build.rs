@@ -1,5 +1,9 @@
-//! `cargo xtask build`: builds the release page with the bundler trunk. At the end, trunk calls
-//! `cargo xtask seal`, which makes the page self-contained and usable offline.
+//! `cargo xtask build`: runs the bundler trunk with the cargo profile and features of the release
+//! page. Can also start compiling the page in the background. The steps after compiling are in
+//! `seal.rs`, and the options of wasm-opt are in `chunks.rs`.
+//!
+//! At the end, trunk calls `cargo xtask seal`, which makes the page self-contained and usable
+//! offline.
 
 use std::process::{Child, Command, Stdio};
 

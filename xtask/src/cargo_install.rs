@@ -1,5 +1,6 @@
-//! Describes the tools that the build installs from crates.io: which versions are accepted, and how
-//! to compile each tool quickly.
+//! Installs a tool such as trunk with `cargo install`, using settings that compile it quickly.
+//! Compares versions, and words the estimate of the wait ("about 3 minutes"). The accepted versions
+//! of each tool are in `tools.rs`.
 
 use std::path::{Path, PathBuf};
 use std::thread;

@@ -1,4 +1,6 @@
-//! Splits the release page's wasm binary, so that each pattern is loaded on demand.
+//! Turns the release page's wasm binary into chunks that load on demand, and names their files.
+//! Runs the splitter, wasm-bindgen and wasm-opt, and sets the options of wasm-opt. `xtask/split`
+//! decides which code goes into which chunk.
 //!
 //! `xtask/split` divides the binary into modules. They are published under these names, where
 //! `NAME` is the name that the page's binary already has:

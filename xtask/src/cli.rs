@@ -1,4 +1,5 @@
-//! The commands and flags of `cargo xtask`.
+//! The commands and flags of `cargo xtask`, with their defaults, such as the port of `serve`. Also
+//! has the `--help` text, which lists the environment variables.
 
 use std::path::PathBuf;
 

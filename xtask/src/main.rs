@@ -1,5 +1,5 @@
-//! The project's build commands. `cargo xtask <command>` installs the required tools and runs the
-//! command.
+//! The project's build commands. This file only dispatches `cargo xtask <command>` to that
+//! command's module, which installs the required tools and runs it.
 
 mod bench;
 mod browser;

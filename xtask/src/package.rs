@@ -1,5 +1,5 @@
-//! `cargo xtask package`: builds one archive that contains the whole lab. It is for classrooms
-//! without a network or a Rust toolchain.
+//! `cargo xtask package`: builds the archive of the whole lab for classrooms without a network or a
+//! Rust toolchain. Sets the archive's name and contents, and the text of its `README.txt`.
 //!
 //! On Linux, for example, the archive has this name and contents:
 //!

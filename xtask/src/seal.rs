@@ -1,5 +1,8 @@
-//! `cargo xtask seal`: makes a release page self-contained and usable offline. Trunk calls it at
-//! the end of a build (see Trunk.toml).
+//! `cargo xtask seal`: runs the last steps of a release build, which make the page self-contained
+//! and usable offline. Sets their order, and which are skipped under `trunk serve`. Also generates
+//! the static pages by running the native command with the site's URL.
+//!
+//! Trunk calls this command at the end of a build (see Trunk.toml).
 //!
 //! The main steps are:
 //!

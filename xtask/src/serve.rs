@@ -1,4 +1,6 @@
 //! `cargo xtask serve`: serves a development build of the page, and rebuilds it after each edit.
+//! Lists the folders that are not watched, reports a busy port, and announces how long the first
+//! start takes. The default port is in `cli.rs`.
 
 use std::net::{Ipv4Addr, TcpListener};
 

@@ -1,4 +1,5 @@
-//! Runs subprocesses with the right working directory and PATH, and reports their failures.
+//! Runs subprocesses with the right working directory and PATH, prints their command lines, and
+//! reports their failures. Also finds programs on the PATH, including `.cmd` files on Windows.
 
 use std::env;
 use std::ffi::{OsStr, OsString};

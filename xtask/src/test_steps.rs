@@ -1,5 +1,8 @@
-//! `cargo xtask test`: runs the project's checks as a sequence of steps. Installs the tools that
-//! each step needs, and reports how long each step took.
+//! `cargo xtask test`: lists the test steps in order, with their commands, lint flags and tools.
+//! Sets the timeouts of the wasm tests, and chooses the end-to-end tests that also run in Firefox.
+//! Reports how long each step took.
+//!
+//! The tools that a step needs are installed before it runs.
 
 use std::env;
 use std::fmt::Write;

@@ -1,4 +1,6 @@
-//! Finds the tools that a command needs, and installs those that are missing.
+//! Sets the required versions of the tools, such as trunk, wasm-opt, esbuild, ESLint and
+//! geckodriver. Finds or installs each tool, and chooses the cache folder. Warns when an optional
+//! tool from npm is skipped.
 
 use std::env;
 use std::fs;

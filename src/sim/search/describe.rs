@@ -1,5 +1,8 @@
-//! Describes a model checker's moves and violations as text, and finds the node that a move
-//! affects. A move is one step of the search, such as delivering a message or firing a timer.
+//! Words the moves of a counterexample under "All orderings", such as a message that arrives or is
+//! lost. Also writes the short code of each move, such as `timer.A`.
+//!
+//! A move is one step of the model checker's search, such as delivering a message or firing a
+//! timer. This file also finds the node that a move affects, and formats a `Violation` as text.
 
 use super::{Move, Violation};
 use crate::sim::fault::Fault;

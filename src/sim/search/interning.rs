@@ -1,4 +1,5 @@
-//! Hash tables for interning: each distinct value is stored once and gets an integer id.
+//! Hash tables for interning, in which the model checker stores each distinct value once under an
+//! integer id. Also defines the fast hash function (`FastHasher`) on which link digests depend.
 //!
 //! The model checkers use interning to save space and time. They visit hundreds of thousands of
 //! states, but these states are made of only a few thousand distinct parts. Each state is

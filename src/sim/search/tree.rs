@@ -1,5 +1,5 @@
-//! Defines the tree of visited states in a parallel search. All threads share this tree, and a
-//! merge step adds their results to it.
+//! Defines the tree of visited states that the threads of a parallel search share. Merges their
+//! results in a fixed order, and stops at a violation, at the state limit or when no state is left.
 //!
 //! The result of the search must not depend on which thread expanded which state. To ensure this,
 //! the search proceeds in rounds. In a round, each [`Worker`](super::worker::Worker) expands some

@@ -1,4 +1,6 @@
-//! Message delivery: sending, loss, holding, duplication and arrival.
+//! Decides what happens to each simulated message: its random delay, loss or duplication, and its
+//! loss to a partition or a crashed receiver. Also applies the user's interventions on a message:
+//! drop, hold, deliver, delay and duplicate.
 
 use super::{Item, Key, Priority, Simulation, Step};
 use crate::sim::fault::{MessageFault, MessageName};

@@ -1,7 +1,7 @@
-//! Schedules a node's timers and fsyncs in the simulation.
+//! Schedules a node's timers and fsyncs, and reschedules them when its clock or disk speed changes.
+//! Defers the events of a paused node until it resumes, and cancels timers and fsyncs at a crash.
 //!
-//! This file also manages a node's backlog, which holds the events that are deferred while the node
-//! is paused.
+//! The deferred events of a node are called its backlog.
 
 use super::{ArmedTimer, DeliveryStatus, Item, PendingFsync, Priority, Simulation};
 use crate::sim::protocol::Protocol;

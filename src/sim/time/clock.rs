@@ -1,4 +1,5 @@
-//! A node's clock, which can have an offset and can drift.
+//! A node's clock, which can have an offset and can drift. Converts between true time and the
+//! node's wall-clock and monotonic readings.
 
 use super::{LocalTime, Span, Time};
 

@@ -1,5 +1,6 @@
-//! Formats times and durations in two forms: an exact form for links, and a rounded form for
-//! display. Also parses the exact form.
+//! Formats times and durations, and chooses their units and digits: rounded for display
+//! ("20.6 ms"), and exact for links. Also parses the times in links, and so decides which units are
+//! accepted.
 
 use super::{LocalTime, Span, Time};
 use std::fmt;

@@ -1,5 +1,6 @@
 //! Applies faults to the cluster: crashes, restarts, pauses, cut connections, and changes to clocks
-//! and disks. A crash can lose pending writes, or interrupt a step.
+//! and disks. Decides which pending writes survive a crash, and where a crash interrupts a step.
+//! Also says why a fault had no effect, such as "it is down already".
 
 use super::{Applied, NodeSlot, Outcome, Status, World};
 use crate::sim::fault::Fault;

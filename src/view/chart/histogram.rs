@@ -1,6 +1,7 @@
-//! Draws a histogram of observed samples, with a fitted probability density curve. If
-//! `Distribution::tail` is set, the tail is shaded: this is the area under the curve to the right
-//! of that value.
+//! Draws the histogram beside a chart, such as that of the gaps between heartbeats. Sets the number
+//! of bins, and draws the fitted probability density curve with its shaded tail.
+//!
+//! The tail is the area under the curve to the right of `Distribution::tail`, if that is set.
 
 use crate::lesson::chart::Distribution;
 use crate::lesson::format_number;

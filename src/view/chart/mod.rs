@@ -1,5 +1,5 @@
 //! Draws charts: time series below the space-time diagram, histograms and parameter sweeps. This
-//! file defines the line styles that they share.
+//! file sets how many colors and dash patterns their lines cycle through.
 
 pub mod histogram;
 pub mod sweep;

@@ -1,6 +1,9 @@
-//! Draws a time-series chart that shares its x-axis with the space-time diagram above it. The chart
-//! has a curve for each data series (`Line`), horizontal lines for thresholds (`Level`), and shaded
-//! intervals.
+//! Draws the chart below the space-time diagram, such as a failure detector's suspicion over time.
+//! Draws its axes, labeled curves, threshold lines and shaded intervals, and covers the future. The
+//! range of the y-axis is in `y_axis.rs`.
+//!
+//! The chart shares its x-axis with the diagram. A data series is a `Line`, and a threshold is a
+//! `Level`.
 //!
 //! Below the plot area are rows of small marks that show events. Normally, each curve has its own
 //! row. If the chart has many curves, they all share one row.

@@ -1,5 +1,6 @@
-//! Converts between values and y-coordinates on the y-axis of a time-series chart. Also formats
-//! values.
+//! Chooses the range of a time-series chart's y-axis, and the decimals of its values. Decides how
+//! far a drag or a key press moves a threshold. Also sets the chart's top and bottom margins, and
+//! the limit on rows of event marks.
 //!
 //! This file draws nothing. `Frame::axes` in `time_series.rs` draws the grid lines and labels of
 //! both axes. It spaces those of the y-axis with this file's `step` function.

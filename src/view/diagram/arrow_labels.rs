@@ -1,5 +1,6 @@
-//! Labels message arrows in the space-time diagram. Only the messages that are sent during the
-//! current part of the story get a label.
+//! Places the names of messages on their arrows in the space-time diagram, for the current part of
+//! the story only. A broadcast shares one label, and a low, crowded diagram labels only the latest
+//! few messages.
 
 use super::layout::Plot;
 use super::routes::{self, clip, route};

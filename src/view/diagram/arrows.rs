@@ -1,5 +1,8 @@
-//! Draws the message arrows of the space-time diagram. An arrow is solid up to the playhead (the
-//! current playback position), and faint after it.
+//! Draws the message arrows of the space-time diagram, with their draggable arrowheads and the
+//! preview during a drag. Adds the notes "held" and "×2", and marks the messages that make a cut
+//! inconsistent. An arrow's path is in `routes.rs`.
+//!
+//! An arrow is solid up to the playhead (the current playback position), and faint after it.
 
 use super::layout::Plot;
 use super::routes::{self, clip, route};

@@ -1,6 +1,8 @@
-//! Draws the bars of the space-time diagram. A bar shows an interval in which a node is in some
-//! state, such as being in doubt about a transaction, or holding a lock or lease. It lies under the
-//! node's lane, which is the node's horizontal line.
+//! Draws the labeled bars under a node's lane in the space-time diagram, and limits their number. A
+//! bar shows how long the node is in some state, such as in doubt or holding a lock or lease. Also
+//! draws the fork in a lane while a node holds concurrent versions.
+//!
+//! A lane is a node's horizontal line.
 //!
 //! An interval in which the node holds concurrent versions of a value is drawn as a fork instead:
 //! the lane branches into one line (strand) per version.

@@ -1,6 +1,8 @@
-//! Draws a cut in the space-time diagram. A cut divides each node's events into a past (inside the
-//! cut) and a future. It is drawn as a line across the nodes' lanes. On each lane, the line passes
-//! just right of the last event inside the cut.
+//! Draws the line of "Check a snapshot" (a cut) across the space-time diagram, with its drag
+//! handles and the label "consistent" or "not consistent". The check itself is in `src/run/cut.rs`.
+//!
+//! A cut divides each node's events into a past (inside the cut) and a future. On each lane, the
+//! line passes just right of the last event inside the cut.
 
 use super::divergence_flag::DIVERGENCE_FLAG_WIDTH;
 use super::layout::{Plot, RAIL};

@@ -1,6 +1,6 @@
-//! Draws the space-time diagram when there are too many events to draw individually. This is the
-//! lowest level of detail. Events become tick marks, and message arrivals become a histogram on
-//! each node's lane.
+//! Draws the space-time diagram at its lowest level of detail, when too many events are visible.
+//! Events become tick marks, and message arrivals become a histogram on each lane. Chooses the few
+//! that are still drawn individually. `detail.rs` decides when this level is used.
 
 use super::arrows::{self, ArrowDetail};
 use super::detail::{SINGLES_MAX, Visible, draw_labels, has_flag};

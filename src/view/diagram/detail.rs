@@ -1,6 +1,6 @@
-//! Chooses the diagram's level of detail, so that the number of SVG elements stays within a budget.
-//! Also draws the events, messages and labels for that level. The lowest level is drawn by
-//! `dense.rs`.
+//! Decides when the space-time diagram switches to less detail, by a limit on its SVG elements.
+//! Also chooses which events get labels at each level, and limits the messages, faults and flags
+//! that are still drawn individually. The lowest level is drawn by `dense.rs`.
 
 use super::arrows::{self, ArrowDetail};
 use super::events::{self, FaultTransitions};

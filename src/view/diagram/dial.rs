@@ -1,4 +1,6 @@
-//! The geometry of the dial that sets a node's clock: converts between angles, offsets and rates.
+//! Converts the angles of the dial that sets a node's clock to offsets and rates. Sets the dial's
+//! range of rates, its snap to 100%, the hand's step and the time of one revolution.
+//! `page/src/stage/clock_dial.rs` draws the dial.
 //!
 //! The dial's outer ring sets the clock's rate, from 10% to 1000% with 100% at the top. The dial
 //! has two hands. The main hand shows the clock's reading, and turning it changes the offset. A

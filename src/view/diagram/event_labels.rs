@@ -1,6 +1,6 @@
-//! Draws the small labels at the events of the space-time diagram. There are three kinds. A chip
-//! shows the node's new badge (its state in brief). A flag shows something that the node announced.
-//! A clock shows the event's logical time.
+//! Draws and places the small labels at the events of the space-time diagram, and limits their
+//! width. A chip shows the node's new state in brief (its badge), and a flag shows something that
+//! the node announced. A third kind of label shows the event's logical clock.
 //!
 //! Labels are placed greedily, so that none overlap.
 

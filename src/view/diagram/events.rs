@@ -1,5 +1,8 @@
-//! Draws the events of the space-time diagram. Each event gets a marker on its lane (a node's
-//! timeline). A red line marks the event that first violates a property.
+//! Chooses the marker for each kind of event in the space-time diagram, such as a timer or a crash.
+//! Draws the rings around the current and the selected event, and the red line where a guarantee
+//! first breaks. The markers' shapes are in `src/view/symbols.rs`.
+//!
+//! A marker lies on its node's lane, which is that node's timeline.
 
 use super::layout::{Plot, RAIL};
 use crate::run::trace::{MessageRole, PropertyStatus, Record, RecordKind, Relation, StretchKind};

@@ -1,5 +1,5 @@
-//! Draws a run for export as a picture: the space-time diagram with all charts below it, on a
-//! shared x-axis.
+//! Lays out the diagram that is saved as SVG or PNG: stacks the run's charts below it on a shared
+//! x-axis, and sets their height.
 
 use super::{SpacetimeOptions, spacetime};
 use crate::run::trace::Trace;

@@ -1,5 +1,6 @@
-//! Decides what is highlighted in the space-time diagram: the selected and hovered items, and
-//! everything related to them.
+//! Decides what is highlighted in the space-time diagram: the selected and hovered items, related
+//! items, and the messages that cross a cut. Also draws the causal chain between two compared
+//! events.
 //!
 //! A message is related to its send and receive events. An event is related to its node's lane and
 //! to its message.

@@ -1,6 +1,9 @@
-//! Folds the lanes of the space-time diagram for large clusters. Normally each node has a lane,
-//! which is a horizontal line. With folding, only the most relevant nodes keep their lanes. All
-//! others share one narrow band below them.
+//! Folds lanes of the space-time diagram into one band labeled "N more", and draws that band. Sets
+//! the limit on lanes, and ranks the nodes that keep theirs. Lanes are folded in a large cluster,
+//! in a low diagram, and for nodes that are idle in a part of the story.
+//!
+//! Normally each node has a lane, which is a horizontal line. The band lies below the remaining
+//! lanes.
 //!
 //! In this example with 200 nodes, two keep their lanes, on which each dot is an event. The band
 //! has one tick mark for each event at the other nodes. The arrow of a message to one of those

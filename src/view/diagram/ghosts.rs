@@ -1,6 +1,6 @@
-//! Draws a second run, called the ghost, behind the current run in the space-time diagram. The
-//! ghost is thin and gray. It shows only the events and messages that the current run does not
-//! have.
+//! Draws the previous run (the ghost) in thin gray behind the current run in the space-time
+//! diagram. Shows only the events and messages that the current run does not have, and limits their
+//! number.
 
 use super::fold;
 use super::layout::Plot;

@@ -1,6 +1,6 @@
-//! Draws the lanes of the space-time diagram. A lane is a node's horizontal line. It shows the
-//! node's name, and the intervals in which the node is down or paused, or has a skewed clock or a
-//! slow disk.
+//! Draws each node's horizontal line (its lane) in the space-time diagram. Marks the intervals in
+//! which the node is down or paused, or has a skewed clock or a slow disk. `layout.rs` spaces the
+//! lanes and shortens their names.
 
 use super::layout::Plot;
 use crate::run::trace::{Stretch, StretchKind};

@@ -1,6 +1,10 @@
-//! Computes the positions of events, messages and lanes in the space-time diagram. A lane is a
-//! node's horizontal line. This file also determines whether an event or message comes after the
-//! current event, and how it is causally related to the selected event.
+//! Lays out the space-time diagram: the spacing of lanes, the margins, and the rows for labels.
+//! Decides when lane names are shortened, and where the arrow of a lost or held message stops. Also
+//! gives events and messages their CSS classes for past, future and concurrent.
+//!
+//! A lane is a node's horizontal line. This file computes the positions of events, messages and
+//! lanes. It also determines whether an event or message comes after the current event, and how it
+//! is causally related to the selected event.
 //!
 //! The axis line at the top is called the rail. Events that belong to no node are drawn on the
 //! rail. The lanes are below the rail, `gap` apart. The lanes' names are in a gutter to the left of

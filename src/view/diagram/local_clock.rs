@@ -1,5 +1,7 @@
-//! Draws tick marks for a node's local clock on its lane in the space-time diagram. The ticks are
-//! equally far apart in local time, so their spacing shows when the clock drifts or jumps.
+//! Draws the ticks of a node's physical clock on its lane in the space-time diagram, so that drift
+//! shows in their spacing. Labels a skewed clock's readings and jumps, such as "+2s".
+//!
+//! The ticks are equally far apart in local time.
 //!
 //! Below are the lanes of four nodes. Each `┼` is a tick:
 //!

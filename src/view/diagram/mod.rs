@@ -1,5 +1,6 @@
 //! Draws the space-time diagram, which has a lane (a horizontal line) for each node and an arrow
-//! for each message (Lamport 1978).
+//! for each message (Lamport 1978). This file sets the order of the layers, and words the diagram's
+//! summary for screen readers.
 //!
 //! A run can have ten thousand events, but the diagram must stay below [`ELEMENTS_MAX`] SVG
 //! elements. So the level of detail falls as more of a run becomes visible. First, the diagram

@@ -1,4 +1,7 @@
-//! Draws violations of mutual exclusion in the space-time diagram.
+//! Draws the hatched band labeled "2 holders" in the space-time diagram, where two nodes hold a
+//! lease or another exclusive resource at once. Limits the number of these bands.
+//!
+//! Such an overlap violates mutual exclusion.
 //!
 //! A bar shows the interval in which a node holds an exclusive resource, such as a lease. Where the
 //! bars of two nodes overlap in time, a hatched band joins them. Below, nodes A and B hold a lease

@@ -1,4 +1,5 @@
 //! Draws the playhead, the vertical line that marks the current event in the space-time diagram.
+//! Also draws its drag handle, and computes how it moves between events.
 
 use super::Axis;
 use super::layout::{HANDLE_HEIGHT, Plot, RAIL};

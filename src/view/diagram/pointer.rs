@@ -1,5 +1,5 @@
-//! Maps a position in the space-time diagram, such as that of the pointer, back to a time or an
-//! event.
+//! Finds the time or the nearest event at a position in the space-time diagram. This decides where
+//! a click, a dragged playhead or a dragged cut lands.
 
 use super::x_axis::{Scale, axis_length};
 use super::{Axis, SpacetimeOptions, scale_of};

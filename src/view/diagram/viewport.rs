@@ -1,6 +1,9 @@
-//! Zooms and pans the window of the space-time diagram, which is the visible part of its x-axis.
+//! Computes the visible range of the space-time diagram after a zoom or pan, and limits how far the
+//! user can zoom in. The default zoom and the following of the playhead are in
+//! `page/src/diagram/viewport.rs`.
 //!
-//! A window is a pair `(from, to)` of fractions (0 to 1) of the whole axis.
+//! The visible part of the x-axis is called the window. A window is a pair `(from, to)` of
+//! fractions (0 to 1) of the whole axis.
 
 use super::Axis;
 use super::x_axis::{NARROWEST, axis_length};

@@ -1,6 +1,7 @@
-//! Draws the content of a node's card in the ring view. A card has a name, a badge, a summary line
-//! and a row of cells. The badge is the node's state in brief. A cell is a small box with one
-//! labeled value.
+//! Draws the content of a node's card in the ring view: its name, badge and summary line, or
+//! "crashed at" with a time. Chooses whether the cards show cells, a log or an illustration.
+//!
+//! The badge is the node's state in brief. A cell is a small box with one labeled value.
 //!
 //! This card has the badge `v2` and two cells, labeled `S1` and `S2`:
 //!

@@ -1,5 +1,8 @@
-//! Measures and draws the row of cells on a node's card in the ring view. A cell is a small box
-//! with one labeled value.
+//! Draws the row of labeled values (cells) on a node's card in the ring view, and words their
+//! tooltips. Marks changed cells, shows "+N" for those that do not fit, and hides a crashed node's
+//! volatile cells.
+//!
+//! A cell is a small box with one labeled value.
 
 use super::cards::PAD;
 use crate::lesson::inspect::{CellDiff, diff_cells};

@@ -1,4 +1,5 @@
-//! Draws the name labels and the central card that the ring view adds for a large cluster.
+//! Decides how many nodes make a large cluster in the ring view, and which of them get a name
+//! label. Also draws the card in the center of such a ring.
 //!
 //! The nodes of a large cluster are drawn as discs that are too small for text, so only a few get a
 //! name label. These include the node of the current event, and the selected and hovered nodes.

@@ -1,5 +1,6 @@
-//! The layout of the ring view: places the nodes on an ellipse, grouped by kind. Also chooses the
-//! largest form in which they all fit: a full card, a small box (tag) or a disc.
+//! Places the nodes of the ring view on an ellipse, grouped by kind, and staggers very many on two
+//! rings. Sets the sizes of cards and the gaps between them. Chooses the largest form in which all
+//! nodes fit: a full card, a small box (tag) or a disc.
 //!
 //! The layout does not depend on the current event, so no node moves during playback.
 

@@ -1,4 +1,5 @@
-//! Draws the network links between the nodes in the ring view, and marks those that are cut.
+//! Draws the network links between the nodes in the ring view, and crosses out those that a
+//! partition cuts. Limits how many links are drawn.
 
 use super::Stage;
 use super::layout::Form;

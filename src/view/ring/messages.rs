@@ -1,5 +1,5 @@
-//! Draws messages in the ring view: those in flight at the current event, and those that have just
-//! arrived or been lost.
+//! Draws messages in the ring view: those in flight, and those that have just arrived or been lost.
+//! Places their labels, and limits how many messages are drawn and how many are labeled.
 //!
 //! The drawing does not reveal the future. A message that will be lost looks like any other message
 //! until the moment of the loss. Its animation simply ends at that point.

@@ -1,5 +1,6 @@
-//! Draws the ring view of a cluster. It shows the nodes in a ring, their state, and the messages in
-//! flight between them.
+//! Draws the ring of cards (the ring view), which shows the nodes and messages of a run that has no
+//! scene or is too large for it. This file stacks the layers and words the summary for screen
+//! readers. It also finds the nodes on each side of a line drawn to split the ring.
 //!
 //! In this module, "stage" means the area in which the ring is drawn.
 

@@ -1,6 +1,6 @@
-//! Draws a node's frame in the ring view. The frame has a border, an accessible label, and CSS
-//! classes for the node's state. The content inside the frame comes from `cards.rs` or
-//! `tags_and_discs.rs`.
+//! Draws a node's border in the ring view, and the halo around the node of the current event. Sets
+//! the CSS classes for the node's state, and decides which nodes screen readers announce. The
+//! content inside the border comes from `cards.rs` or `tags_and_discs.rs`.
 
 use super::layout::{Form, Ring};
 use super::{Stage, cards, tags_and_discs};

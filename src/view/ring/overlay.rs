@@ -1,5 +1,5 @@
-//! Chooses where to place a panel over the ring view. It picks the corner or edge at which the
-//! panel covers the nodes least.
+//! Places the menu of a selected node or message over the ring view. It picks the spot beside the
+//! node, or the corner or edge, at which the menu covers the nodes least.
 
 use super::layout::Ring;
 use super::{TopologyOptions, ring, with_valid_size};

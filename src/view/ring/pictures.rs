@@ -1,6 +1,5 @@
-//! Draws a node in the ring view, with an illustration of the node's state. The node appears as
-//! either a full card or a small card (a tag). The module `illustrations` draws the illustrations
-//! themselves.
+//! Lays out a card that has an illustration in the ring view, and sets its sizes, from a full card
+//! to a small one (a tag). The illustrations themselves are in `pictures/illustrations.rs`.
 //!
 //! A crashed or paused node shows its status instead of the illustration.
 

@@ -1,5 +1,5 @@
-//! Draws thumbnails, which are small pictures of a run that show a few of its nodes in a row. They
-//! are used in a table of contents and at the end of a story.
+//! Draws the thumbnail of a run that has no scene: a row of node cards, with a limit on their
+//! number. It stands in for the scene on the guide's pages and at the end of a story.
 //!
 //! An outline encloses adjacent members of a group. This thumbnail shows five nodes, of which A, B
 //! and C form a group with a caption:

@@ -1,4 +1,7 @@
-//! Converts the shapes of a pattern's scene to SVG elements, for the page and for standalone files.
+//! Converts the shapes of a pattern's scene to SVG elements, and sets their dash patterns. Also
+//! writes the file when a scene is saved as SVG, with its fonts and background.
+//!
+//! The page and standalone files use the same conversion.
 
 use crate::draw::{Color, Dash, Geometry, Item, Point, Scene, Shape};
 use crate::view::number;

@@ -1,5 +1,8 @@
-//! Displays a pattern's scene, which is the pattern's own picture of a run at one event. Each
-//! pattern draws its scenes. This module adds what all patterns share: highlighting, message
+//! Displays a pattern's scene, which is the pattern's own picture of a run at one event. This file
+//! chooses what is highlighted: the items that the story names, or else the event's node. It also
+//! picks the moment that a pattern's poster on the home page shows.
+//!
+//! Each pattern draws its scenes. This module adds what all patterns share: highlighting, message
 //! placement, animation and SVG output.
 
 mod markup;

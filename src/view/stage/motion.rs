@@ -1,5 +1,9 @@
-//! Animates the transition between two scenes. Each item of a scene has a key that identifies it.
-//! If a key occurs in both scenes, its item is interpolated.
+//! Computes the frames of the animation between two scenes, and sets its easing and the timing of
+//! its phases. Messages travel, items move or fade in and out, and numbers count up or down. The
+//! caller sets the total duration.
+//!
+//! Each item of a scene has a key that identifies it. If a key occurs in both scenes, its item is
+//! interpolated.
 //!
 //! A transition has three phases: a message arrives, the state changes, and new messages leave. Its
 //! progress runs from 0 to 1. To step backward, play the same transition from 1 to 0.

@@ -1,4 +1,5 @@
-//! Describes a network partition as short text, such as "A, B | C, D".
+//! Describes a network partition for the stage's caption: "A, B | C, D", or "A → C" if only one
+//! direction is cut.
 
 use crate::run::Trace;
 use crate::sim::NodeId;

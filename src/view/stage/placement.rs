@@ -1,5 +1,5 @@
-//! Computes geometry for interacting with a scene. It positions context menus, and finds which
-//! nodes lie on each side of a line that the user draws.
+//! Places the menu of a clicked node or message in a scene, where it covers the least. Also finds
+//! the nodes on each side of the line that the user draws across a scene to split the network.
 
 use crate::draw::{Point, Rect, Scene, Subject};
 use crate::sim::NodeId;

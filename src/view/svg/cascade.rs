@@ -1,6 +1,9 @@
-//! A minimal CSS cascade for exported pictures, which must look the same in viewers that support no
-//! style sheets, variables or selectors. It turns the rules of `static/drawing.css` into SVG
-//! presentation attributes. For example:
+//! Turns the rules of `static/drawing.css` into SVG attributes for exported pictures. Decides which
+//! CSS properties and selectors an export supports, which weights count as bold, and which texts
+//! get a halo.
+//!
+//! This minimal CSS cascade is needed because a picture must look the same in viewers that support
+//! no style sheets, variables or selectors. For example:
 //!
 //! ```text
 //! rule     .letter.lost > .arrow { opacity: .55 }

@@ -1,5 +1,7 @@
-//! Exports a scene as a standalone SVG file: static, in the light theme, and the same in any
-//! viewer.
+//! Exports the diagram or the ring view as a standalone SVG file, with its title and background. A
+//! pattern's own scene is exported by `src/view/stage/markup.rs`.
+//!
+//! The file is static, uses the light theme, and looks the same in any viewer.
 //!
 //! In outline, the file for a space-time diagram looks like this:
 //!

@@ -1,5 +1,5 @@
-//! Prepares `static/drawing.css` for use in exported pictures. Each CSS variable is replaced with
-//! its color or font from the light palette.
+//! Gives an exported diagram or ring the light theme. Replaces each CSS variable in
+//! `static/drawing.css` with its color or font from the light palette.
 
 /// Replaces each `var(--name)` in `css` with its value from the first rule, which defines the
 /// palette, and drops that rule. Many viewers do not support variables.

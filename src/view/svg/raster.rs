@@ -1,5 +1,5 @@
-//! Computes the size in pixels at which a drawing is saved as a bitmap. The size stays within the
-//! canvas limits of browsers.
+//! Sets the resolution of a diagram or stage that is saved as PNG. Reduces it if the picture would
+//! exceed the canvas limits of browsers.
 
 /// Preferred number of pixels per drawing unit, in each dimension.
 const SCALE: f64 = 2.0;

@@ -1,4 +1,5 @@
-//! Writes shapes as SVG elements with their computed styles, and escapes text for XML.
+//! Writes each shape of an exported diagram or ring as an SVG element with its computed style, and
+//! leaves out hidden shapes. Also escapes text for XML.
 
 use super::cascade::Cascade;
 use super::path::number;

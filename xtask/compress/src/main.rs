@@ -1,5 +1,7 @@
-//! `compress FOLDER`: writes `x.br` and `x.gz` beside each file `x` of a built page, for hosts that
-//! send precompressed files.
+//! `compress FOLDER`: writes a Brotli (`.br`) and a gzip (`.gz`) copy of each file of a built page.
+//! Sets the compression levels, and the file types that are skipped.
+//!
+//! The copies are for hosts that send precompressed files.
 
 use std::cmp::Reverse;
 use std::io::{self, Write};

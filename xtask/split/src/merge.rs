@@ -1,4 +1,5 @@
-//! Merges wasm modules that were split off the same binary.
+//! Merges wasm modules that were split off the same binary, section by section. `main.rs` chooses
+//! which modules are merged.
 
 use std::convert::Infallible;
 

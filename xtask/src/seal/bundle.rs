@@ -1,5 +1,7 @@
-//! Speeds up the page's first load. This step joins the page's scripts into one file and its style
-//! sheets into another. It also makes the browser request both files at the same time.
+//! Joins the page's scripts into one file and its style sheets into another, except `drawing.css`.
+//! Names both files by their hash, and preloads the styles, which speeds up the first load.
+//!
+//! The preload makes the browser request both files at the same time.
 //!
 //! Chrome does not scan ahead for files to load if a page has a Content Security Policy in a
 //! `<meta>` tag, as this page does. Without this step, each script would therefore cost a round

@@ -1,4 +1,5 @@
-//! Lists, reads and writes the files of a build.
+//! Lists, reads and writes the files of a build. Rejects a file name that would need escaping in a
+//! URL.
 
 use std::fs;
 use std::path::Path;

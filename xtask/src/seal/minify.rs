@@ -1,5 +1,5 @@
-//! Uses esbuild to minify the scripts and the style sheet that a browser downloads on its first
-//! visit.
+//! Minifies the scripts and the style sheet that a browser downloads on its first visit. Sets the
+//! options of esbuild, including the JavaScript version that it targets.
 
 use std::path::Path;
 

@@ -1,5 +1,5 @@
-//! Computes the version of a build, and writes it into the service worker with the list of files to
-//! cache for offline use.
+//! Computes the version of a build, and lists the files to cache for offline use, which exclude
+//! link previews. Writes both into the service worker, whose code is `static/service-worker.js`.
 
 use std::hash::{DefaultHasher, Hasher};
 

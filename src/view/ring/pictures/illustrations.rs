@@ -1,5 +1,8 @@
-//! Draws the illustrations of a node's state in the ring view, such as a patient's medical chart,
-//! money or crates. Each is scaled to the space available on the node's card.
+//! Draws the illustrations on the cards of the ring view. Those for a scenario are a patient's
+//! chart, a heart with likes, money with a padlock, crates and a price. The others are a heartbeat
+//! line with a suspicion bar, a gauge and a database.
+//!
+//! Each illustration shows a node's state, and is scaled to the space available on the node's card.
 
 use crate::lesson::Picture;
 use crate::sim::time::NodeId;

@@ -1,4 +1,7 @@
-//! The catalog of patterns. docs/adding-a-pattern.md shows how to add one.
+//! Lists the patterns, with one line for each, in the order of the catalog. Also collects their
+//! built-in worksheets. A pattern's place on the learning path is in its `guide/mod.rs`.
+//!
+//! docs/adding-a-pattern.md shows how to add a pattern.
 
 // Each line in this group registers a pattern. build.rs reads these lines, and the catalog lists
 // the patterns in the same order.

@@ -1,6 +1,9 @@
-//! Registers the patterns in the catalog. Each pattern declares a `Profile`, which holds its names
-//! and its texts for the guide (the home page and other explanatory pages). The `register!` macro
-//! builds the catalog and the list of profiles. `build.rs` generates the call to that macro.
+//! Defines the `Profile` that each pattern declares, with its names and its texts for the guide,
+//! and checks its name and home card at compile time. Builds the catalog, and splits each pattern
+//! and its model checks into wasm chunks that load on demand.
+//!
+//! The guide is the home page and the other explanatory pages. The `register!` macro builds the
+//! catalog and the list of profiles. `build.rs` generates the call to that macro.
 
 /// A pattern's entries in the catalog and the guide. Each pattern's `guide` module declares one as
 /// `PROFILE`. That module also declares `Pattern`, an alias of the pattern's `Lesson` type.

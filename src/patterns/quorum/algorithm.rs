@@ -1,6 +1,8 @@
-//! Defines the ids of the pseudocode's lines, and the algorithm's rules. A rule is a line that the
-//! learner can switch off to see which guarantee breaks. The pseudocode itself is in
-//! `pseudocode.rs`.
+//! Defines the rules, which are the lines of pseudocode that the learner can switch off. Each rule
+//! names the guarantee that it protects, and an example run that breaks it. Also decides which
+//! lines a setting such as "Broken rule" turns off. The pseudocode itself is in `pseudocode.rs`.
+//!
+//! The ids of all lines are defined here too.
 
 use super::guarantees::{ANSWERED, CONVERGED, DURABLE, FRESH, LINEARIZABLE};
 use super::{Handoff, Mistake, Quorum, text};

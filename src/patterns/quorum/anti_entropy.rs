@@ -1,6 +1,6 @@
-//! Anti-entropy: each replica periodically sends its copy of the data to another replica, chosen at
-//! random. The copies therefore converge without any reads. The copy travels in a `Sync` message,
-//! which is handled in `replica.rs`.
+//! Anti-entropy: each replica periodically sends its copy to another, so that the copies converge
+//! without any reads. Decides the random choice of that partner and the jitter of the interval. The
+//! `Sync` message that carries the copy is handled in `replica.rs`.
 
 use super::Quorum;
 use super::algorithm::Line;

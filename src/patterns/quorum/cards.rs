@@ -1,7 +1,6 @@
-//! Prepares the state of each clinic (node) for display, as a short badge and a detailed card.
-//! Cards appear in the inspector and in the ring view.
-//!
-//! Also defines the outlines that are drawn around the clinics of a quorum.
+//! Decides what a clinic's badge and card show in the inspector and the ring view, and when a stale
+//! copy gets the warning color. Also picks the clinics that are outlined as having the write or
+//! having answered the read. The wording is in `text/cards.rs`.
 
 use super::coordinator::{Op, Phase};
 use super::guarantees::required_versions;

@@ -1,6 +1,6 @@
-//! Defines the three chapters of the quorum story. The first shows a stale read. The second shows
-//! how overlapping quorums prevent it. In the third, a read returns older data than the read before
-//! it.
+//! Defines the three chapters of the quorum story, with their runs, texts and quiz questions. They
+//! show a stale read, overlapping quorums, and a read that returns older data than the one before.
+//! Also picks the settings above the scene and the suggested experiments.
 
 use super::scene::cue::{
     CHOICES, NO_OVERLAP, NO_QUORUMS, NO_REPAIR, REPAIR, SETUP, TWO_WRITERS, WRITE_BACK,

@@ -1,6 +1,9 @@
-//! The coordinator role, played by the clinic (node) that receives a client's request. The
-//! coordinator sends the request to the replicas, counts distinct replies, and answers the client.
-//! It also starts read repair (`read_repair.rs`) and hinted handoff (`hinted_handoff.rs`).
+//! The coordinator, which picks the clinics to contact, counts their replies, and answers the
+//! doctor or times out. It gives each write its version number and timestamp, and performs
+//! write-back. Also limits how many finished requests it remembers for late replies.
+//!
+//! The coordinator is the clinic (node) that receives a client's request. It also starts read
+//! repair (`read_repair.rs`) and hinted handoff (`hinted_handoff.rs`).
 
 use super::algorithm::Line;
 use super::message::{Message, Note, OpKind, Timer};

@@ -1,7 +1,9 @@
-//! Defines the experiments, the sweeps and the study. An experiment is a prepared run that
-//! demonstrates one behavior. A sweep varies one setting over many seeds. The study holds the
-//! defaults for **Compare settings** and **Many runs**. The titles and hints are in
-//! `text/experiments.rs`.
+//! Defines the link of each experiment, and the values, plots and number of seeds of each sweep.
+//! Also holds the defaults for **Compare settings** and **Many runs** (the study). The titles and
+//! hints are in `text/experiments.rs`.
+//!
+//! An experiment is a prepared run that demonstrates one behavior. A sweep varies one setting over
+//! many seeds.
 
 use super::text::{self, EXPERIMENTS};
 use crate::lesson::phrase::phrase_by_id;

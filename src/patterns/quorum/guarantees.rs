@@ -1,5 +1,6 @@
-//! The guarantees of a quorum store, and the settings under which they hold. The model checks that
-//! test them are in `model_checks.rs`.
+//! Checks the guarantees of a quorum store, such as durable writes and converging copies. Decides
+//! when one is not promised, as with a sloppy quorum or a skewed clock. What counts as a stale read
+//! is in `history.rs`, and the model checks are in `model_checks.rs`.
 
 use super::record::{Copy, Version};
 use super::text::{broken, unless};

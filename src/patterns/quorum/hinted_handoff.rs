@@ -1,7 +1,9 @@
-//! Hinted handoff: if a replica has not acknowledged a write, another node keeps the write and
-//! delivers it later. The kept write is called a hint. Normally, the write's coordinator keeps the
-//! hint. With the "sloppy quorum" setting, the hint goes to a fallback node instead, which is an
-//! extra node outside the set of replicas.
+//! Hinted handoff: if a replica has not acknowledged a write, another node keeps it as a hint and
+//! delivers it later. Derives from the timeout how soon a hint is created and how often its
+//! delivery is retried. In a sloppy quorum, also picks the fallback node (stand-in) for each hint.
+//!
+//! Normally, the write's coordinator keeps the hint. With the "sloppy quorum" setting, the hint
+//! goes to a fallback node instead, which is an extra node outside the set of replicas.
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer};

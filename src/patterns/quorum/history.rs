@@ -1,5 +1,6 @@
-//! The ordered history of client requests and results, against which the guarantees are checked.
-//! The linearizability check is in `linearizability.rs`.
+//! Records the doctors' requests and their results, against which the guarantees are checked.
+//! Decides which confirmed writes a read has missed, which makes it stale, and when two writes
+//! count as concurrent. The linearizability check is in `linearizability.rs`.
 
 use super::Conflict;
 use super::message::{Note, OpKind};

@@ -1,5 +1,6 @@
-//! Defines the probability distributions of message delays. Some are synthetic and vary around a
-//! given mean. The others are fitted to published measurements.
+//! Defines the options of the Latency setting, and the distribution of message delays for each.
+//! Some vary around a given mean. The others (LinkedIn, Yammer and WAN) are fitted to published
+//! measurements.
 
 use super::text::LATENCY;
 use crate::lesson::choice;

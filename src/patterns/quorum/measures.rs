@@ -1,5 +1,7 @@
-//! Computes the metrics of a run. Also re-exports the models that predict them, from
-//! `predictions.rs`.
+//! Computes the metrics of a run, such as the latency of reads and writes and the number of stale
+//! reads. Their theoretical values are in `predictions.rs`.
+//!
+//! This module re-exports the models from that file.
 
 use super::history::Outcome;
 use super::message::OpKind;

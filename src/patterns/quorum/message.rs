@@ -1,6 +1,8 @@
-//! Defines the messages, timers and commands of the quorum protocol, and the size of each message.
-//! Also re-exports the notes from `note.rs`. The text that learners see for these types is in
-//! `text/events.rs`.
+//! Defines the messages and timers of the quorum protocol, and the size of each message in bytes.
+//! Also lists and parses the commands that a user can give to a clinic. The text that learners see
+//! for all of these is in `text/events.rs`.
+//!
+//! This module re-exports the notes from `note.rs`.
 
 use super::record::{Copy, Version};
 use super::text;

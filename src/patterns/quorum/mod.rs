@@ -1,4 +1,5 @@
-//! Quorum reads and writes, illustrated by a patient record replicated at five clinics.
+//! Quorum reads and writes, illustrated by a patient record replicated at five clinics. Connects
+//! the pattern to the lab, and decides how long a run waits at its end for anti-entropy and hints.
 //!
 //! The record has N replicas, one at each clinic. The clinic that receives a doctor's request
 //! coordinates it and sends it to all N replicas. A write then waits for only W replies (a write

@@ -1,5 +1,7 @@
-//! Defines the model checks and their bounds. A model check tests a guarantee in every order of
-//! events within those bounds.
+//! Defines the model checks of **All orderings**, with their settings, bounds and expected numbers
+//! of states. Their titles are in `text/guarantees.rs`.
+//!
+//! A model check tests a guarantee in every order of events within its bounds.
 
 use super::guarantees::{DURABLE, FRESH, LINEARIZABLE};
 use super::text::check;

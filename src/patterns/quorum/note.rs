@@ -1,5 +1,5 @@
-//! Defines the notes, which are facts that a node reports during a step. The text that learners see
-//! for them is in `text/events.rs`.
+//! Defines the notes, which are facts that a node reports during a step, and their stable ids.
+//! Decides which notes begin and complete a request. Their wording is in `text/events.rs`.
 
 use super::message::OpKind;
 use super::record::{Copy, Version};

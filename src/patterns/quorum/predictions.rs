@@ -1,4 +1,5 @@
-//! Predicts the metrics of a run from theory.
+//! Computes the theoretical values that **Many runs** shows: the chance of a fresh read, and the
+//! latencies. Decides under which settings they apply, and how many samples the WARS model draws.
 //!
 //! The predictions apply only to `workload=probe` with a single write. Such a run waits for a fixed
 //! delay after the write is confirmed, and then makes one read. The read is fresh if it sees the

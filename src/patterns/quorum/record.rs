@@ -1,5 +1,5 @@
-//! Defines the replicated patient record: its values, their versions, and the copy that each clinic
-//! keeps.
+//! Defines the patient record, its initial value, its size in bytes, and the order of its versions.
+//! Resolves conflicts when two copies merge: the last writer wins, or both stay as siblings.
 
 use super::Conflict;
 pub use crate::patterns::kit::names::letter;

@@ -1,5 +1,8 @@
-//! The replica role: the state and the message handlers of a clinic (a node that stores a copy of
-//! the patient record).
+//! The replica role: a clinic's state, and how it stores an incoming copy and replies to each
+//! message. Also sets the number of fallback nodes (stand-ins) in a sloppy quorum. The merge of two
+//! copies is in `record.rs`.
+//!
+//! A clinic is a node that stores a copy of the patient record.
 //!
 //! Every clinic can also coordinate requests (`coordinator.rs`), and its own copy is one of the N
 //! replicas. It accesses that copy by sending itself a message, because the model counts disk time

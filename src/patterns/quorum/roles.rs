@@ -1,6 +1,9 @@
-//! Implements `Protocol`, which connects the pattern to the simulator. The implementation creates
-//! the clinics (nodes). A clinic acts both as a replica and as a coordinator, so each input is
-//! dispatched to the handler for one of these roles.
+//! Creates the clinics and stand-ins, and decides what a clinic keeps after a crash. Also decides
+//! which kind of delay each message gets, and which traffic does not keep a run going.
+//!
+//! This file implements `Protocol`, which connects the pattern to the simulator. A clinic (node)
+//! acts both as a replica and as a coordinator, so each input is dispatched to the handler for one
+//! of these roles.
 
 use super::algorithm::{Line, switched_off};
 use super::history::History;

@@ -1,4 +1,6 @@
-//! Defines the script of each workload: the requests and faults that happen without user input.
+//! Defines the requests and faults that happen without user input in each workload: the story, the
+//! probe and the busy doctors. Decides their timing, the allergies that are written, and which
+//! clinic is slow or crashes.
 
 use super::message::{Command, Message, Note, OpKind};
 use super::story::{A, Now};

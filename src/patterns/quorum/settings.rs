@@ -1,5 +1,6 @@
-//! Declares the pattern's settings, with their ranges, defaults and options. Also computes values
-//! that depend only on the settings. The labels and help texts are in `text/settings.rs`.
+//! Declares the settings, with their ranges, defaults and options, including the default timeout.
+//! Also decides whether quorums overlap and whether versions carry timestamps. The labels and help
+//! texts are in `text/settings.rs`, and the interval for hints is in `hinted_handoff.rs`.
 
 use super::Latency;
 use super::algorithm::{self, Line};

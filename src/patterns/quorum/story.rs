@@ -1,9 +1,11 @@
-//! Defines the story that narrates a run, as short captions called story parts. This file decides
-//! which event triggers each part.
+//! Decides which event triggers each part of the story outside the chapters, such as a lost update.
+//! Also works out why a read was stale. The wording is in `text/story.rs`.
+//!
+//! The story narrates a run in short captions called story parts.
 //!
 //! A part can narrate any run, because it depends only on the events of the run. It does not depend
-//! on the story's scheduled commands and faults (`script.rs`). The wording is in `text/story.rs`.
-//! Some parts ask the learner a question, and the answers are in `story_questions.rs`.
+//! on the story's scheduled commands and faults (`script.rs`). Some parts ask the learner a
+//! question, and the answers are in `story_questions.rs`.
 
 use super::history::Entry;
 use super::message::{Message, Note, OpKind};

@@ -1,4 +1,5 @@
-//! Decides when the story asks each of its questions, and which answer is correct.
+//! Decides when the story asks each question outside the chapters, and which answer is correct.
+//! Also lists the runs in which another answer is right.
 //!
 //! Each question has a precondition for asking it, and a function that returns the correct answer
 //! once the run shows it. An answer is an index into the question's options in `text/story.rs`.

@@ -1,5 +1,7 @@
-//! Defines plain-language sentences that report the outcome of a run's guarantees and the values of
-//! its metrics. Run summaries (verdicts) and exercises show these sentences to the learner.
+//! The short sentences that report a run's outcome in its verdict and in exercises, such as "a
+//! doctor saw an outdated chart". Also decides which broken guarantee comes first.
+//!
+//! There are sentences for the guarantees and for the values of metrics.
 
 use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

@@ -1,5 +1,5 @@
-//! The pseudocode that is shown beside a run, and its rules. A rule is a line that the learner can
-//! switch off to see which guarantee breaks.
+//! The pseudocode that is shown beside a run, and the rules that the learner can switch off. Each
+//! rule has an explanation, the guarantee that it protects, and an example run that breaks it.
 
 use super::guarantees::{
     ADD, DUPLICATING, FRESH, JOIN, JOINING, KEPT, LEAVE_VIEW, ONE_OWNER, SETTLED, VIEW, small,

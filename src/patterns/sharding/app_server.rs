@@ -1,6 +1,9 @@
-//! Implements the app server, which routes each request for a shopping cart to the storage node
-//! that owns the cart. It finds the owner in its own copy of the map from carts to nodes. That copy
-//! may be stale.
+//! The app server, which routes each request by its own copy of the map, asks again after `Moved`,
+//! and gives up after a timeout. Also generates the requests of the Traffic setting, and decides
+//! how long they last and which go to the hot cart.
+//!
+//! The map assigns each shopping cart to the storage node that owns it. The app server's copy may
+//! be stale.
 
 use super::algorithm::Line;
 use super::message::{Command, Message, Note, Origin, Request, Timer};

@@ -1,5 +1,5 @@
-//! Prepares the state of each node for display. Each node gets a detailed card in the inspector
-//! panel. In the diagram, it gets a badge (a short label) and bars that show its status over time.
+//! Decides and words what the inspector shows for each node, and limits how many carts it lists.
+//! Also defines the node's badge in the diagram, and status bars such as "waits for a handoff".
 
 use super::Sharding;
 use super::message::{Carts, Items, contents, describe_carts, keys};

@@ -1,5 +1,7 @@
-//! Defines the three chapters of the sharding story, in which shopping carts are spread over N
-//! nodes.
+//! Defines the three chapters of the sharding story, with their runs, texts and quiz questions.
+//! Also picks the settings above the scene and the suggested experiments.
+//!
+//! In the story, shopping carts are spread over N nodes.
 //!
 //! The first chapter picks a cart's node by its hash mod N. Most carts then cannot be found after a
 //! node joins. The second uses a hash ring, so a join moves only a few carts. The third shows a hot

@@ -1,4 +1,5 @@
-//! Defines the commands that a learner can give, with their arguments, and parses them.
+//! Defines and parses the commands to view a cart, add an item, and add or remove a node. Holds
+//! their labels, the default cart number and the suggested items.
 
 use super::Sharding;
 use super::message::{Change, Command};

@@ -1,6 +1,8 @@
-//! Implements the coordinator, which adds and removes storage nodes. Each such change produces a
-//! new, numbered version of the map from carts to nodes. The coordinator finishes one change before
-//! it starts the next.
+//! The coordinator, which adds and removes storage nodes, one change at a time, and publishes each
+//! new version of the map. It rejects invalid changes, such as removing the last node, and says
+//! why. The resend interval is in `protocol.rs`.
+//!
+//! The map assigns carts to nodes, and its versions are numbered.
 
 use super::algorithm::Line;
 use super::message::{Change, Command, Message, Note, Timer};

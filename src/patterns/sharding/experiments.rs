@@ -1,6 +1,8 @@
-//! Defines the experiments (prepared runs), the sweeps and the study. A sweep is a series of runs
-//! over the values of one setting. The study says which setting to compare and which run to measure
-//! by default.
+//! Defines the experiments and sweeps, with their links, titles, hints and topics. Also holds the
+//! defaults for **Compare settings** and **Many runs** (the study).
+//!
+//! An experiment is a prepared run. A sweep is a series of runs over the values of one setting. The
+//! study says which setting to compare and which run to measure by default.
 
 use crate::lesson::{Phrase, Plot, Preset, Setting, Spacing, Study, Sweep, phrase};
 use crate::patterns::kit::tables::Experiments;

@@ -1,4 +1,6 @@
-//! The guarantees of the store, and the model checks that prove or refute them.
+//! Checks the guarantees, words their violations, and decides when a move counts as blocked. Also
+//! defines the model checks of **All orderings**, with their titles and bounds. The titles of the
+//! guarantees are in `verdicts.rs`.
 
 use super::Sharding;
 use super::algorithm::Line;

@@ -1,5 +1,7 @@
-//! Records the history of a run, as an outside observer sees it. The guarantees and metrics read
-//! this history. The nodes cannot read it.
+//! Records what the guarantees and metrics need: confirmed items, what a view should show, moved
+//! carts, and slow or unanswered requests. Decides which moves count as needless.
+//!
+//! The history shows a run as an outside observer sees it. The nodes cannot read it.
 
 use super::message::{Items, Note};
 use super::placement::{Key, Map};

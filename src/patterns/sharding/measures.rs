@@ -1,4 +1,5 @@
-//! Computes the metrics of a run, and the values that formulas predict for them.
+//! Computes and labels the metrics of a run, such as the carts moved and the variance of the nodes'
+//! shares. Also holds the formulas for their theoretical values.
 //!
 //! The formulas give averages over random hashes, and use three symbols. N is the number of nodes
 //! before a new node joins. V is the number of points that each node has on the hash ring. K is the

@@ -1,5 +1,7 @@
-//! Defines the protocol's messages, commands, timers and notes, and the text that learners see for
-//! them. A note is something that a node reports during a step.
+//! Defines the messages with their sizes in bytes, the commands, timers and notes, and the
+//! sentences that describe them as events. Also names the item that every cart holds at first.
+//!
+//! A note is something that a node reports during a step.
 
 use super::placement::{APP, Key, Map, name};
 use crate::lesson::{MessageRole, Milestone};

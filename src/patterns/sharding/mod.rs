@@ -1,4 +1,6 @@
-//! Sharding and consistent hashing, illustrated by shopping carts on several nodes.
+//! Sharding and consistent hashing, illustrated by shopping carts on several nodes. Connects the
+//! pattern to the lab. Sets the mean delays of ordinary messages and of handoffs, and the longest
+//! time that a run waits for a move.
 //!
 //! A versioned map says which storage node owns each cart. A coordinator publishes a new map when a
 //! node joins or leaves, and the old owners then hand the affected carts off to the new ones. An

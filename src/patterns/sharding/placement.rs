@@ -1,6 +1,8 @@
-//! Defines the map that assigns each cart to a node. There are two placements: the cart's hash
-//! modulo the number of nodes, and consistent hashing. With consistent hashing, each node has
-//! several points on a hash ring, called virtual nodes.
+//! Decides which node owns a cart: by hash mod N, or on a hash ring with virtual nodes. Holds the
+//! hash function, the limit on the number of carts, and the story's fixed carts and ring points.
+//! Also picks Ana's cart and the hot cart, and names the storage nodes.
+//!
+//! The ring is consistent hashing: each node has several points on it, called virtual nodes.
 
 use super::settings::{Hashes, Placement, Settings};
 use crate::patterns::kit::names;

@@ -1,5 +1,8 @@
-//! Implements `Protocol` for the sharded store. It defines the roles (app server, coordinator and
-//! storage node), and dispatches each input to the handler for its role.
+//! Creates the app server, the coordinator and the storage nodes, including the spare one. Sets the
+//! interval for resending maps and handoffs. Decides when a run with a blocked move ends, and
+//! excuses the unfinished move.
+//!
+//! This file implements `Protocol`, and dispatches each input to the handler for its role.
 
 use super::algorithm::Line;
 use super::app_server::AppServer;

@@ -1,4 +1,5 @@
-//! The settings, with their ranges and help texts.
+//! The settings, with their ranges, defaults, labels and help texts. Also decides when a store is
+//! too large for the story's fixed hashes and gets random ones.
 
 use super::algorithm::{self, Line};
 use super::placement::KEY_MAX;

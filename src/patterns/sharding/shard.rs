@@ -1,5 +1,8 @@
-//! Implements a storage node, which serves the carts that it owns. When the map from carts to nodes
-//! changes, the node sends the affected carts to their new owners.
+//! A storage node, which serves the carts that it owns, redirects other requests, and holds those
+//! whose cart has not arrived. It sends, receives and acknowledges handoffs when the map changes.
+//! Sets how many requests a node serves per second. The resend interval is in `protocol.rs`.
+//!
+//! The map assigns carts to nodes. A handoff sends the affected carts to their new owner.
 
 use super::algorithm::Line;
 use super::message::{BOOK, Carts, Items, Message, Note, Request, Timer, keys};

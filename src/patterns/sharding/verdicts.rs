@@ -1,5 +1,5 @@
-//! Defines the wording of the guarantees, and plain sentences that describe a run's outcome. A
-//! run's summary (its verdict) and the exercises show these sentences to the learner.
+//! The titles and explanations of the guarantees. Also holds the short sentences that report a
+//! run's outcome in its verdict and in exercises.
 
 use super::guarantees::{FRESH, KEPT, MINIMAL, ONE_OWNER, SETTLED};
 use crate::lesson::statement::Unit::{Count, Millis};

@@ -1,6 +1,8 @@
-//! Names the lines of the pseudocode, so that the engine can report which lines a step ran. Also
-//! defines the rules, which are the lines that the user can switch off. The pseudocode's text is in
-//! `pseudocode.rs`.
+//! Defines the rules, which are the lines of pseudocode that the user can switch off. Each rule
+//! names the guarantee that it protects, and an example run that breaks it. Also decides which
+//! lines a setting such as PreVote turns off. The pseudocode's text is in `pseudocode.rs`.
+//!
+//! All lines are named here, so that the engine can report which lines a step ran.
 
 use super::guarantees::{
     ALONE, CAN_COMMIT, COMPLETE, COPIED, DURABLE, ELECTED, HEARD, IN_ORDER, LINEARIZABLE,

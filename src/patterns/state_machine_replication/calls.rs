@@ -1,4 +1,6 @@
-//! The history of client requests and replies, which the linearizability check examines.
+//! Records the clients' requests and replies, and checks that they are linearizable, as if one
+//! machine had answered. Decides how unanswered requests and contradicting replies count, and skips
+//! a history that is too long.
 
 use super::machine::{Action, View};
 use super::message::Note;

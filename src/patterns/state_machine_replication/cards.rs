@@ -1,5 +1,8 @@
-//! Prepares the state of servers, clients, the event stream and subscribers for display. Each node
-//! gets a badge (a short label) and a detailed card.
+//! Decides what each node's badge and card show, including the inspector's log with its markers.
+//! Also picks the bars in the diagram, such as a leader's term or lease, and the timer that a node
+//! counts down. The wording is in `text/cards.rs`.
+//!
+//! A badge is a short label. The nodes are the servers, clients, the event stream and subscribers.
 
 use super::log::{Log, Payload, Position};
 use super::machine::{Machine, QUANTITIES, Quantity, Session, Status};

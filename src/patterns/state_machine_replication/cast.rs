@@ -1,5 +1,5 @@
-//! Lists the nodes of a run with their names and ids: servers, sensors, the event stream, the
-//! database and the operators.
+//! Lists the nodes of a run with their names and codes: servers, sensors, the event stream, the
+//! database and the operators. Decides which sensor each server listens to without replication.
 
 use super::Raft;
 use super::text::letter;

@@ -1,6 +1,9 @@
-//! The three chapters of the Raft story. In the first, two nodes disagree because they do not
-//! replicate their inputs. In the second, Raft keeps five nodes consistent. In the third, a
-//! partition cuts the leader off from the majority.
+//! The three chapters of the Raft story, with their runs, texts and quiz questions. Also picks the
+//! settings above the scene and the suggested experiments.
+//!
+//! In the first chapter, two nodes disagree because they do not replicate their inputs. In the
+//! second, Raft keeps five nodes consistent. In the third, a partition cuts the leader off from the
+//! majority.
 
 use super::scene::{GUIDED, TIMER, cue};
 use crate::draw::Color;

@@ -1,5 +1,6 @@
-//! Clients (sensors and operators), which send one numbered request at a time and retry until it is
-//! answered.
+//! Clients (sensors and operators), which send one request at a time, follow redirects, and retry
+//! at the next node. Limits how many retries keep a run going. Also generates the readings of the
+//! steady workload, and sets their number.
 //!
 //! A client sends each request to the node that it believes is the leader. If that node replies
 //! with a redirect, the client follows the redirect. After a timeout, the client tries the next

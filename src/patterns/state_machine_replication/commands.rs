@@ -1,5 +1,5 @@
-//! Lists the commands that a user can give to a node, and parses their arguments. Their labels are
-//! in `text/commands.rs`.
+//! Lists the commands in a node's menu, in order, and parses their arguments. Sets the range and
+//! default of a sensor reading. The labels are in `text/commands.rs`.
 
 use super::machine::{Action, QUANTITIES};
 use super::message::Command;

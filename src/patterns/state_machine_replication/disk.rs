@@ -1,5 +1,6 @@
-//! Writes a server's state to disk. An outgoing message that depends on this state is held back
-//! until the state is durable.
+//! Writes a server's state to disk (fsync), batches changes, and holds back messages until the
+//! state that they depend on is durable. Also implements the command that damages the log's disk.
+//! The restart from disk is in `recovery.rs`.
 //!
 //! A change to the term, vote or log starts a write, and responses are held until its fsync
 //! completes. Only one write runs at a time, so later changes are batched into the next one.

@@ -1,11 +1,13 @@
-//! Implements leader election: timeouts, PreVote, RequestVote and CheckQuorum (Ongaro 2014, 3.4,
-//! 4.2.3, 9.6).
+//! Runs leader election: the random election timer, PreVote, RequestVote and CheckQuorum. Decides
+//! for how long a node that has heard from a leader, or has restarted, ignores candidates. The
+//! conditions for granting a vote and for winning are in `rules/voting.rs`.
+//!
+//! See Ongaro 2014, 3.4, 4.2.3 and 9.6.
 //!
 //! PreVote is a trial round that changes no node's term. With CheckQuorum, a leader steps down if
 //! it no longer hears from a majority.
 //!
-//! A candidate that wins calls `become_leader`, which is in `leader.rs`. The conditions for
-//! granting a vote and for winning are in `rules/voting.rs`.
+//! A candidate that wins calls `become_leader`, which is in `leader.rs`.
 
 use super::Raft;
 use super::algorithm::Line;

@@ -1,5 +1,8 @@
-//! Defines two kinds of experiments: prepared runs (presets), and sweeps over many seeds. Their
-//! titles and descriptions are in `text/experiments.rs`.
+//! Defines the link of each experiment, and the values, plots and number of seeds of each sweep.
+//! Also sets the defaults for **Compare settings** and **Many runs**. The titles are in
+//! `text/experiments.rs`, and some links are in `paper.rs` and `lease_runs.rs`.
+//!
+//! An experiment (preset) is a prepared run. The defaults are the `Study`.
 //!
 //! This file also sets the defaults for "Compare settings" and "Many runs" (the `Study`).
 

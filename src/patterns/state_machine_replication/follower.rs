@@ -1,4 +1,8 @@
-//! Follower logic: AppendEntries, InstallSnapshot and log compaction (Ongaro 2014, 3.5, 5).
+//! Handles AppendEntries and InstallSnapshot on a follower, and rejects those of an earlier term.
+//! Also decides when any node takes a snapshot and compacts its log. The check whether entries fit
+//! the log is in `rules/log_matching.rs`.
+//!
+//! See Ongaro 2014, 3.5 and 5.
 
 use super::Raft;
 use super::algorithm::Line;

@@ -1,6 +1,9 @@
-//! Defines Raft's guarantees, and the settings under which each one holds. Five come from Figure 3
-//! of the Raft paper. The others cover elections, clients and the event stream, which publishes
-//! changes of the factory machine's status to subscribers.
+//! Checks Raft's guarantees, and decides under which settings each one is promised. Also decides
+//! when a damaged disk or a drifting clock excuses a violation. Some violations, such as two
+//! leaders in one term, are detected in `history.rs`.
+//!
+//! Five guarantees come from Figure 3 of the Raft paper. The others cover elections, clients and
+//! the event stream, which publishes changes of the factory machine's status to subscribers.
 
 use super::history::Violation;
 use super::log::{Log, Payload};

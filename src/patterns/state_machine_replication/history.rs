@@ -1,6 +1,9 @@
-//! The history of a run, recorded by an observer that sees all nodes. It holds the leaders, votes,
-//! committed and applied entries, client replies and event deliveries. The guarantees are checked
-//! against it. Its timestamps are in simulation time, not readings of a node's clock.
+//! Records the leaders, votes, and committed and applied entries of a run, for the guarantees.
+//! Detects violations as they happen, such as two leaders in one term, a double vote, a request
+//! applied twice, or a lease read by a replaced leader.
+//!
+//! The history is recorded by an observer that sees all nodes. It also holds the client replies and
+//! event deliveries. Its timestamps are in simulation time, not readings of a node's clock.
 
 use super::calls::Calls;
 use super::deliveries::Deliveries;

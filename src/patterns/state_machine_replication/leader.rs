@@ -1,5 +1,8 @@
-//! Leader logic: becoming leader, heartbeats, log replication and advancing commitIndex (Ongaro
-//! 2014, 3.5, 3.6).
+//! The leader, which appends a no-op when elected, sends heartbeats, and tracks each follower's
+//! progress. Decides whether a follower gets a probe, a batch of entries or a snapshot. Also times
+//! the leader's crash in the election workload. The commit rule is in `rules/commitment.rs`.
+//!
+//! See Ongaro 2014, 3.5 and 3.6.
 //!
 //! Elections are in `election.rs`. So is CheckQuorum, which makes a leader step down when it no
 //! longer hears from a majority.

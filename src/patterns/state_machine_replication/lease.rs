@@ -1,5 +1,8 @@
-//! Lease reads, which let a leader serve reads without contacting a quorum (Ongaro 2014, 6.4.1). A
-//! lease is a period in which the leader knows that no other leader can be elected.
+//! Lease reads, which let a leader answer without asking a majority. Decides when a lease starts,
+//! how long it lasts after the margin for clock drift, and when a read may use it.
+//!
+//! A lease is a period in which the leader knows that no other leader can be elected (Ongaro 2014,
+//! 6.4.1).
 //!
 //! In the diagram, time runs to the right. The lease counts from the moment the leader sends a
 //! heartbeat, and is valid once a majority has acknowledged that heartbeat. It ends before any

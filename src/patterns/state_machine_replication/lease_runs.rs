@@ -1,4 +1,6 @@
-//! Defines runs that test the limits of lease reads: a slow clock, a restart and a late response.
+//! The links of the experiments that test the limits of lease reads: a slow clock, a restart and a
+//! late response.
+//!
 //! Each run is written as the query string of a link.
 
 /// Builds a link query with a slow leader: Node C, whose clock runs at 40%. A partition separates

@@ -1,5 +1,6 @@
-//! The replicated state machine. It holds the state of the factory machine that the cluster
-//! controls, and the clients' session table.
+//! The replicated state machine: how readings, alerts and resets change the factory machine. Sets
+//! the measured quantities, with their units, initial values and the thresholds above which the
+//! machine slows down. Also holds the session table, which recognizes repeated requests.
 //!
 //! Every node applies the same requests in the same order, so all reach the same state. Clients
 //! number their requests. The session table keeps each client's last sequence number and reply, so

@@ -1,5 +1,7 @@
-//! Computes the metrics of a run and predicts them from theory. `experiments.rs` has the sweeps,
-//! which compare measured and predicted values over many seeds.
+//! Computes the metrics of a run, and the theoretical values for split votes, election time and
+//! commit latency. Decides under which settings the theory applies.
+//!
+//! `experiments.rs` has the sweeps, which compare measured and predicted values over many seeds.
 //!
 //! For example, this predicts the probability of a split vote:
 //!

@@ -1,6 +1,9 @@
-//! Membership changes that add or remove one server at a time (Ongaro 2014, 4.1 to 4.3). The set of
-//! voting nodes is called the configuration. The leader changes it by appending a new configuration
-//! to the log.
+//! Adds or removes one voter at a time. Decides when the leader queues, refuses or appends a
+//! change, and whether a removed node may still campaign. Limits the rounds and the time that a new
+//! node gets to catch up on the log.
+//!
+//! The set of voting nodes is called the configuration. The leader changes it by appending a new
+//! configuration to the log (Ongaro 2014, 4.1 to 4.3).
 //!
 //! Before a node is added, it catches up on the log as a non-voting member (a Raft learner). The
 //! leader appends a configuration only after the previous change is committed. The leader must also

@@ -1,5 +1,8 @@
-//! Defines the messages, timers, commands and notes of the Raft pattern. A note is a fact that a
-//! node reports during a step. The text that learners see for these types is in the `text` module.
+//! Defines Raft's messages, timers, commands and notes. Sets the size of each message in bytes,
+//! whether it is drawn as a request or an answer, and the stable id of each note. The text that
+//! learners see is in `text/events.rs` and `text/names.rs`.
+//!
+//! A note is a fact that a node reports during a step.
 
 use super::log::{Entry, Position};
 use super::machine::{Action, Machine, Occurrence, Request, Status, Transition, View};

@@ -1,5 +1,9 @@
-//! State machine replication with Raft. The replicas control a factory machine, and they must agree
-//! on its state: either all of them consider it shut down or none does.
+//! State machine replication with Raft, illustrated by replicas that control a factory machine.
+//! Connects the pattern to the lab. Decides which participants are linked, which are shown from the
+//! start, and that heartbeats count as routine traffic.
+//!
+//! The replicas must agree on the machine's state: either all of them consider it shut down or none
+//! does.
 //!
 //! For example, a sensor sends an alert to the leader, which appends it to its log and replicates
 //! it. Once the alert is committed, every node applies it and shuts the machine down. The leader

@@ -1,5 +1,8 @@
-//! Bounded model checks. Some show that a guarantee holds, and the others find the shortest
-//! counterexample when a rule is disabled.
+//! Defines the model checks of **All orderings**, with their bounds, starting positions and
+//! expected numbers of states. Their titles are in `text/checks.rs`.
+//!
+//! Some checks show that a guarantee holds, and the others find the shortest counterexample when a
+//! rule is disabled.
 //!
 //! The checks do not model time, so a timer may fire at any moment. The number of timers that fire
 //! is bounded, because elections could otherwise repeat forever. Clocks stand still, so a node that

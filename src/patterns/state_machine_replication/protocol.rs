@@ -1,5 +1,8 @@
-//! Implements `Protocol` for the Raft pattern. It creates the nodes of a run, which `cast.rs`
-//! lists, and dispatches each input to its handler.
+//! Implements `Protocol`, which boots each node and passes it its inputs. Decides which node a
+//! client asks first, who subscribes to the event stream at the start, and which messages and
+//! timers do not keep a run going.
+//!
+//! `cast.rs` lists the nodes of a run.
 //!
 //! A node can be driven without a cluster: it takes one input at a time and returns its effects.
 //!

@@ -1,4 +1,5 @@
-//! Startup and crash recovery, including recovery from a lost log.
+//! Restarts a server from its disk after a crash. A node whose log is damaged halts, reports it
+//! until acknowledged, and rejoins when it gets a new disk. Decides when it has recovered.
 //!
 //! A node has two disks. One holds its term, its vote and the position of its last log entry. The
 //! other holds the snapshot and the log, and can be damaged. A node that restarts with a damaged

@@ -1,5 +1,8 @@
-//! Decides when a simulated run ends. Raft's heartbeats never stop, so the simulator cannot simply
-//! wait until it has nothing left to process.
+//! Decides when a run ends, although Raft's heartbeats never stop. Sets the usual and the longest
+//! wait after the last intervention, and decides which unfinished work keeps a run going.
+//!
+//! Because of the heartbeats, the simulator cannot simply wait until it has nothing left to
+//! process.
 //!
 //! The simulator therefore treats some messages as background activity, which does not keep a run
 //! going. Examples are the messages that replicate log entries or publish to the event stream. But

@@ -1,6 +1,9 @@
-//! A server's event loop. It passes each input to its handler, and adopts a newer term from
-//! incoming messages. After every step, it does the work that has become possible, such as
-//! committing and applying entries.
+//! A server's event loop, which passes each input to its handler. Decides when a server adopts a
+//! newer term, and what happens when it steps down. Applies committed entries to the machine, and
+//! skips requests that were applied before.
+//!
+//! After every step, the loop does the work that has become possible, such as committing and
+//! applying entries.
 
 use super::Raft;
 use super::algorithm::Line;

@@ -1,5 +1,6 @@
-//! A server's client-facing work. It handles writes and reads, and publishes the factory machine's
-//! status changes (transitions) to the event stream.
+//! Handles a client's request on a server: redirects it to the leader, recognizes a retry, or
+//! appends it. Without replication, applies it at once. Also publishes the machine's status changes
+//! (transitions) from the leader to the event stream.
 //!
 //! The steps that keep a read from being stale are in `read_index.rs` and `lease.rs`.
 

@@ -1,10 +1,14 @@
-//! Defines the story that narrates a run of the Raft pattern, set in a factory. The script supplies
-//! the run's requests and faults. Each story part is a short text that appears when a certain event
-//! occurs. Some parts also ask the learner to predict what happens next.
+//! Decides which story parts can occur outside the chapters under given settings, and their order.
+//! Also lists the runs in which a question has another right answer. The triggers are in `story/`,
+//! and the wording is in `text/story/`.
+//!
+//! The story narrates a run of the Raft pattern, set in a factory. The script supplies the run's
+//! requests and faults. Each story part is a short text that appears when a certain event occurs.
+//! Some parts also ask the learner to predict what happens next.
 //!
 //! A story part is triggered by what happens in the run, not by the script, so it can narrate any
 //! run. The learner can switch off rules of the algorithm, so a part credits an outcome to a rule
-//! only if that rule was on. The wording is in `text`.
+//! only if that rule was on.
 
 mod captions;
 mod crashes;

@@ -1,5 +1,9 @@
-//! Implements the event stream and its two subscribers, the database and the operators. The stream
-//! is a node that forwards the factory machine's status changes (transitions) to its subscribers.
+//! Implements the event stream and its two subscribers, the database and the operators. Handles
+//! subscribing, drops duplicates, and resends each event until it is acknowledged. The leader's
+//! side of publishing is in `service.rs`.
+//!
+//! The stream is a node that forwards the factory machine's status changes (transitions) to its
+//! subscribers.
 //!
 //! Leaders publish the transitions with sequence numbers, so the stream stores each once and in
 //! order, even across leader changes. The stream sends a subscriber one event at a time and waits

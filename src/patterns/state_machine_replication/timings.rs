@@ -1,4 +1,5 @@
-//! Records how long elections and commits take. A run's metrics are computed from these timings.
+//! Records how long the cluster is without a leader and how long commits take, for the metrics.
+//! Decides which elections count as split votes.
 
 use super::message::Note;
 use super::rules::Round;

@@ -1,6 +1,7 @@
-//! Plain-language sentences about the outcome of a run. A sentence says whether a guarantee was
-//! violated, or gives the value of a metric. The sentences appear in the run's verdict and in
-//! feedback on exercises.
+//! The short sentences that report a run's outcome in its verdict and in exercises, such as "two
+//! nodes led the same term". Also decides which broken guarantee comes first.
+//!
+//! A sentence says whether a guarantee was violated, or gives the value of a metric.
 
 use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

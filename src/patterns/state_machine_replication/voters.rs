@@ -1,5 +1,6 @@
-//! Cluster membership. A configuration is the set of nodes that vote. This file defines that set,
-//! the changes to it, and a leader's queue of pending changes.
+//! Defines the data for cluster membership: the set of voters (a configuration), and a leader's
+//! queue of pending changes. The last voter cannot be removed. The steps of a change are in
+//! `membership.rs`.
 //!
 //! A new configuration is stored as a log entry. Each node uses the latest configuration in its
 //! log, whether or not that entry is committed. If the entry is truncated, the previous

@@ -1,4 +1,5 @@
-//! Draws a clinic as a building, with its copy of the patient's chart on a clipboard.
+//! Draws a clinic as a building, with its copy of the patient's chart on a clipboard. Decides the
+//! chart's color, its notes such as "repaired" or "hint", and how a crashed clinic looks.
 
 use super::cue::NO_QUORUMS;
 use super::labels::{self, first_fitting};

@@ -1,4 +1,5 @@
-//! Draws a request's coordinator, the server that counts the replies to a doctor's request.
+//! Draws the box of a request's coordinator, with a tally such as "Has 2 ACKs, needs 3" and a
+//! circle for each reply that it needs.
 
 use super::cue::NO_QUORUMS;
 use super::labels::version;

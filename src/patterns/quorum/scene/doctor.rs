@@ -1,4 +1,5 @@
-//! Draws one of the two doctors (the writer or the reader) and her speech bubble.
+//! Draws the two doctors (the writer and the reader). Decides their positions, their moods and what
+//! their speech bubbles say.
 
 use super::coordinator::coordinator;
 use super::labels::{allergies, capitalized, is_blank, version};

@@ -1,6 +1,10 @@
-//! Draws the inset, a panel below the clinics that shows the members of each quorum. It has one row
-//! for the write quorum and one for each read quorum, with a cell below each clinic. A frame marks
-//! each clinic that is in both the write quorum and a read quorum.
+//! Draws the panel below the clinics, with a row for each quorum and a frame around each clinic in
+//! the overlap. Also draws the R + W sum beside the rows, labels such as "missed it" below the
+//! clinics, and the legend of versions.
+//!
+//! This panel is called the inset. It has one row for the write quorum and one for each read
+//! quorum, with a cell below each clinic. A clinic is in the overlap if it is in both the write
+//! quorum and a read quorum.
 
 use super::clinic::is_current;
 use super::cue::{NO_OVERLAP, NO_QUORUMS};

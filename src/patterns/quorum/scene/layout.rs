@@ -1,4 +1,6 @@
-//! Computes the positions of the scene's items, and the paths (tracks) that messages follow.
+//! Computes the positions and sizes of the coordinators, the clinics and the cells below them, and
+//! the paths (tracks) of messages. Limits how many clinics fit on a phone or while presenting.
+//!
 //! Doctors and coordinators are on top. The clinics form one row. Below that row, one row marks the
 //! clinics in the write quorum, and another marks those in the read quorum. A clinic that is in
 //! both quorums therefore stands out, with two marks in its column.

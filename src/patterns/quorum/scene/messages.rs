@@ -1,5 +1,6 @@
-//! Draws the messages in flight and the paths (tracks) that they follow. Tracks are drawn only for
-//! the most recent request, from its coordinator to the clinics.
+//! Draws the messages in flight, with their colors and labels such as "ACK" or "late reply". Also
+//! draws the paths (tracks) from the coordinator to the clinics, but only for the most recent
+//! request.
 
 use super::clinic::is_current;
 use super::cue::{NO_QUORUMS, NO_REPAIR};

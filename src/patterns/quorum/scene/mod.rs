@@ -1,5 +1,8 @@
-//! Draws the quorum scene. Two doctors and the coordinators of their requests are on top. Below
-//! them is a row of clinics, and below that a panel that shows which clinics are in which quorum.
+//! Assembles the quorum scene from the doctors, coordinators, clinics and quorum rows. Sets the
+//! colors of reads and writes, and decides which illustration replaces the messages.
+//!
+//! Two doctors and the coordinators of their requests are on top. Below them is a row of clinics,
+//! and below that a panel that shows which clinics are in which quorum.
 //!
 //! The left coordinator shows the latest write, in purple. The right one shows the latest read, in
 //! teal.

@@ -1,4 +1,5 @@
-//! Row labels and values for the nodes' cards in the inspector.
+//! The words on the nodes' cards in the inspector and the ring view. Also labels the outlines
+//! around groups of clinics, such as "3 have the write".
 
 use crate::lesson::Picture;
 use crate::patterns::kit::names::letter;

@@ -1,5 +1,6 @@
-//! Describes the events of a run: messages, timers, commands and notes. Also holds the labels of
-//! the commands, and the flags, which are short labels beside events in the diagram.
+//! The names of messages, and the sentences that describe each event of a run. Also holds the
+//! labels of the commands, the allergies that they suggest, and flags such as "W = 3" in the
+//! diagram.
 
 use super::names::{contents, copy_label, read_result, version_label};
 use super::story::timeout_clause;

@@ -1,4 +1,5 @@
-//! The wording of the story that narrates a run: its parts and its questions.
+//! The wording of the story outside the chapters: titles, hints, narration and questions. This
+//! includes the explanations of why a read was fresh or stale.
 
 use super::experiments::EXPERIMENTS;
 use super::names::{contents, origin, read_result, version_label};

@@ -1,5 +1,8 @@
-//! Raft's decisions as pure functions. Table-driven tests cover them, and the nodes decide by
-//! calling them. The main functions, by topic:
+//! Collects Raft's decisions as pure functions. This file itself defines the size of a majority,
+//! and whether a leader has heard from enough voters to stay leader (CheckQuorum).
+//!
+//! Table-driven tests cover the functions, and the nodes decide by calling them. The main
+//! functions, by topic:
 //!
 //! - Elections: `vote` and `tally`.
 //! - Commitment: `acknowledged` and `commit_index`.

@@ -1,4 +1,5 @@
-//! Decides whether a node grants its vote, and whether a candidate has won.
+//! Decides whether a node grants its vote or PreVote, including whether the candidate's log is up
+//! to date. Also counts the votes to decide whether a candidate has won or lost.
 
 use super::majority;
 use crate::patterns::state_machine_replication::log::Position;

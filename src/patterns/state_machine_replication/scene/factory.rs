@@ -1,4 +1,5 @@
-//! Draws the factory machine that the Raft cluster controls, and the machine's sensors.
+//! Draws the factory machine with its gears and the icon for each state. Also draws the sensors,
+//! each with its last request, its number of tries and an hourglass while it waits.
 
 use super::SceneContext;
 use super::plant::{Condition, Plant};

@@ -1,6 +1,8 @@
-//! Computes the status lines that appear below the table of all nodes' logs. The lines report a
-//! candidate's votes, the number of nodes that store an entry, and the time left on a leader's
-//! lease. For a read, they report how many nodes have confirmed that the leader is still in charge.
+//! Chooses, orders and words the lines below the table of logs. They count a candidate's votes, the
+//! copies of an entry, the confirmations of a read, and the nodes that are up. Others report the
+//! time left on a lease, a removed entry or a missing leader.
+//!
+//! A confirmation says that the leader is still in charge. `table.rs` draws the lines.
 
 use super::SceneContext;
 use super::cue::OVERWRITTEN;

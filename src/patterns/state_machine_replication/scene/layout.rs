@@ -1,5 +1,6 @@
-//! Computes the positions of the scene's elements for each scene size, and the tracks (the paths
-//! that messages follow) between them.
+//! Computes the positions and sizes of the scene's elements, and bends the tracks (the paths of
+//! messages) around obstacles. Sets the number of columns in the table of logs, and how many nodes
+//! and sensors fit on a phone.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::state_machine_replication::{Raft, Replication};

@@ -1,5 +1,6 @@
-//! Draws messages: important ones as capsules (rounded boxes with a label), and routine traffic as
-//! dots.
+//! Draws important messages as labeled capsules, and routine traffic as dots. Decides their labels,
+//! which ones a chapter hides, and how long a lost message stays in view. Limits how many messages
+//! are drawn at once.
 
 use super::footer_lines::{self, ReplicaCount};
 use super::network::PartitionLine;

@@ -1,5 +1,6 @@
-//! Draws the scene of the Raft pattern: the factory machine with its sensors, the nodes arranged in
-//! a ring, and a table with the logs of all nodes.
+//! Assembles the Raft scene from the machine, the ring of nodes and the table of logs. Sets the
+//! colors of terms, writes the summary for screen readers, and draws the picture for the pattern's
+//! card on the home page.
 
 mod factory;
 mod footer_lines;

@@ -1,5 +1,6 @@
-//! Draws the connections between participants, both those in use and those that are cut. Also draws
-//! the jagged line that marks a partition.
+//! Draws the connections between participants, with a cross on a cut one and a check mark when a
+//! follower has stored an entry. Also draws the jagged line of a partition, and labels its sides as
+//! majority or minority.
 
 use super::footer_lines::ReplicaCount;
 use super::{BACKGROUND, SceneContext, cue, observers};

@@ -1,4 +1,6 @@
-//! Draws a node: its letter, term and role, its election timer, its votes and its lease.
+//! Draws a node in the ring: its letter, term, crown, and the word for its role, such as "timed
+//! out". Also draws the arc that counts down its election timer or lease, the dots for its votes,
+//! and its clock rate.
 
 use super::layout::SMALL;
 use super::plant::Condition;

@@ -1,6 +1,9 @@
-//! Draws the three participants that observe the cluster: the event stream, the database and the
-//! operator. The stream carries the factory machine's status changes. The database and the operator
-//! subscribe to the stream.
+//! Draws the event stream, the database and the operator, and decides when chapters hide them.
+//! Words the operator's card, such as "stale read", and the speech bubble after two different
+//! answers.
+//!
+//! These three participants observe the cluster. The stream carries the factory machine's status
+//! changes. The database and the operator subscribe to the stream.
 
 use super::plant::{Condition, OperatorUpdate};
 use super::{GUIDED, SceneContext, factory};

@@ -1,6 +1,10 @@
-//! Derives the state of the physical factory machine for the scene, such as whether it is
-//! overheating. The engine does not model the machine itself, only the nodes' copies of its state.
-//! This module also derives what the sensors and the operator last sent and received.
+//! Decides when the scene shows the machine as overheating, how fast its gears turn, and the word
+//! and color of each state. Also counts a sensor's tries, and decides when the operator's read is
+//! shown as stale.
+//!
+//! The engine does not model the physical machine, only the nodes' copies of its state. So this
+//! module derives the machine's state, and what the sensors and the operator last sent and
+//! received.
 //!
 //! A request, such as a sensor's alert, takes effect on the machine as soon as any node applies the
 //! request. The machine overheats from the moment a sensor sends an alert until that alert takes

@@ -1,5 +1,7 @@
-//! Draws the explanatory remark below the table of logs. Each part of a chapter selects its remark
-//! with a cue, which is a named instruction to the scene.
+//! Words and draws a chapter's remark below the table of logs, such as "Same log, same state". Also
+//! supplies the tags "restarted" and "steps down" under a node.
+//!
+//! Each part of a chapter selects its remark with a cue, which is a named instruction to the scene.
 
 use super::SceneContext;
 use crate::draw::text::{self, MIN_SIZE};

@@ -1,5 +1,6 @@
-//! Draws one row of the table of logs: a node's log entries, its snapshot, and its copy of the
-//! factory machine's state.
+//! Draws one row of the table of logs: a node's entries as tiles, its snapshot, and its copy of the
+//! machine's state. Uncommitted tiles are dashed. Decides which indexes are in view, and when tiles
+//! shrink to show only their term.
 
 use super::cue::OVERWRITTEN;
 use super::footer_lines::ReplicaCount;

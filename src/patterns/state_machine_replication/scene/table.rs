@@ -1,5 +1,6 @@
-//! Draws the table of all nodes' logs. A vertical line marks where the committed entries end. A
-//! footer shows counts, such as a candidate's votes or the copies of an entry.
+//! Draws the frame of the table of logs: its title, headings, highlighted column, and the line
+//! where the committed entries end. Limits how many lines appear below it. The entries are in
+//! `row.rs`, and the text of those lines is in `footer_lines.rs`.
 
 use super::cue::OVERWRITTEN;
 use super::footer_lines::{self, ReplicaCount, StatusLine};

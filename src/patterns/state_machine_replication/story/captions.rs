@@ -1,6 +1,8 @@
-//! Custom captions for the steps of a run. A caption is the sentence that describes a step. Most
-//! steps get a generic one. The captions here need the state of the cluster, for example to say
-//! which requests a crashed node has forgotten.
+//! Decides which steps get a custom caption: a command, the reply to an alert, or a crash that
+//! makes a node forget requests. The wording is in `text/events.rs` and `text/commands.rs`.
+//!
+//! A caption is the sentence that describes a step. Most steps get a generic one. The captions here
+//! need the state of the cluster.
 
 use super::requests::applied_by;
 use super::{Now, name};

@@ -1,4 +1,6 @@
-//! Story parts about crashes, restarts, lost logs, duplicate requests and disabled rules.
+//! Decides when the story tells of crashes and failovers, restarts, lost logs, duplicate requests
+//! and broken rules. Also picks the right answers to how a node catches up and which entries
+//! survive. The wording is in `text/story/`.
 //!
 //! A story part is a short text that narrates one kind of event. Each part has a function that
 //! examines the current step. It returns the text if the step matches, and `None` otherwise.

@@ -1,4 +1,5 @@
-//! Story parts about elections: candidates, winners, refused votes and leaders that step down.
+//! Decides when the story tells of candidates, winners, refused votes and leaders that step down.
+//! Also picks the right answer to how the election ends. The wording is in `text/story/`.
 //!
 //! A story part is a short text that narrates one kind of event. Each part has a function that
 //! examines the current step. It returns the text if the step matches, and `None` otherwise.

@@ -1,6 +1,8 @@
-//! The story parts that narrate Figures 7 and 8 of the Raft paper. Each panel of these figures
-//! shows the nodes' logs. A panel's story part appears in any run in which the logs on disk match
-//! that panel. The runs that reproduce the figures are in `paper.rs`.
+//! Decides when the story tells of each panel of Figures 7 and 8 of the Raft paper, by comparing
+//! the logs on disk with that panel. The runs that reproduce the figures are in `paper.rs`, and the
+//! wording is in `text/story/figures.rs`.
+//!
+//! A panel's story part appears in any run in which the logs match.
 
 use super::Now;
 use crate::lesson::Beat;

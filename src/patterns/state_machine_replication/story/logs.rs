@@ -1,4 +1,6 @@
-//! Story parts about logs: appending, committing, applying, repair and snapshots.
+//! Decides when the story tells of appending, committing, applying, log repair and snapshots. Also
+//! decides when to ask at what point the leader acts on an entry, and picks the right answer. The
+//! wording is in `text/story/`.
 //!
 //! A story part is a short text that narrates one kind of event. Each part has a function that
 //! examines the current step. It returns the text if the step matches, and `None` otherwise.

@@ -1,5 +1,7 @@
-//! Story parts about membership changes. A story part is a short text that narrates one kind of
-//! event.
+//! Decides when the story tells of a new node that copies the log, or of a voter that is added or
+//! removed. The wording is in `text/story/membership.rs`.
+//!
+//! A story part is a short text that narrates one kind of event.
 //!
 //! This file defines three story parts. The first appears when a new node starts to copy the log,
 //! which the node must do before it may vote. The second appears when a leader adds a voter, and

@@ -1,5 +1,6 @@
-//! Story parts about requests and the state of the factory machine. They cover sensor readings,
-//! alerts, shutdowns, read requests and published events.
+//! Decides when the story tells of sensor readings, alerts and shutdowns, reads, leases and
+//! published events. Also picks the right answer to how many nodes have applied the alert. The
+//! wording is in `text/story/`.
 
 use super::{Now, cluster, name, shutdown_counts};
 use crate::patterns::state_machine_replication::Replication;

@@ -1,4 +1,5 @@
-//! Defines the default script: the requests and faults that occur in a run without user input.
+//! Defines the default script: the readings, alert, crashes and restarts that occur without user
+//! input, and their timing. With a standby node, it also replaces the crashed leader.
 
 use super::Now;
 use crate::lesson::Cue;

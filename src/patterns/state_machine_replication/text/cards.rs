@@ -1,5 +1,5 @@
-//! Text for cards: row names, values, status lines and badges. A card shows one node's state, both
-//! in the main view and in the inspector.
+//! The words on the nodes' cards in the inspector and the ring view, and on their badges and bars
+//! in the diagram. Also sets the range of the temperature gauge.
 
 use super::{entries, letter, letters, node};
 use crate::lesson::{Cell, Durability, Picture};

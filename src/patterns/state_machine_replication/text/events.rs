@@ -1,5 +1,9 @@
-//! Text that describes a run's events to the learner: messages, timers, commands and notes. A
-//! `Note` is something that a node reports during a step.
+//! The sentences that describe each event of a run, including why a vote or a membership change is
+//! refused. Also holds the flags in the diagram, such as "steps down", and the labels of messages
+//! in exports. The names of messages on the page are in `names.rs`.
+//!
+//! The events are messages, timers, commands and notes. A `Note` is something that a node reports
+//! during a step.
 
 use super::names::{self, nodes};
 use super::{entries, letter, letters, node};

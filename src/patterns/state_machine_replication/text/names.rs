@@ -1,4 +1,5 @@
-//! Display names of nodes, messages and log entries, for the scene, the diagram and the captions.
+//! Display names of nodes, messages and log entries, such as "Heartbeat" or "ALERT", for the scene,
+//! the diagram and the captions.
 
 use crate::patterns::kit::names as cast;
 use crate::patterns::kit::words::{listed, pluralize};

@@ -1,4 +1,4 @@
-//! Narrates crashes, failovers, restarts, lost logs and violated guarantees.
+//! The story's wording for crashes, failovers, restarts, lost logs and violated guarantees.
 
 use super::clauses::{
     ALL_SAFE, DOES_NOT_KNOW, EVERYWHERE, IS, LOG_SAFE, MAJORITY_LEFT, NOTHING_LOST, RULE_IS_OFF,

@@ -1,4 +1,5 @@
-//! Narrates elections: candidates, winners, refused votes and leaders that step down.
+//! The story's wording for elections: candidates, winners, refused votes and leaders that step
+//! down.
 
 use super::clauses::{COUNTED, EMPTY_ENTRY, KEEPS_COMMITTED, VOTES_ON_DISK, WITH_PREVOTE};
 use crate::patterns::state_machine_replication::rules::Round;

@@ -1,4 +1,4 @@
-//! Narrates the panels of Figures 7 and 8 of the Raft paper.
+//! The story's wording for the panels of Figures 7 and 8 of the Raft paper.
 
 use crate::patterns::kit::words::listed;
 use crate::patterns::state_machine_replication::text::{entries, node};

@@ -1,4 +1,5 @@
-//! Narrates the repair of logs, entries of earlier terms, and snapshots.
+//! The story's wording for log mismatches, removed entries, entries of earlier terms, and
+//! snapshots. Appending and committing are in `requests.rs`.
 
 use super::clauses::{APPLIED_ALREADY, HAS, NEVER_COMMITTED, WITH_SESSIONS};
 use crate::patterns::kit::words::capitalize;

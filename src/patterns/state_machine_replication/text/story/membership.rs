@@ -1,4 +1,5 @@
-//! Narrates membership changes: a new node that catches up, and voters that are added or removed.
+//! The story's wording for membership changes: a new node that catches up, and voters that are
+//! added or removed.
 
 use crate::patterns::state_machine_replication::text::names::nodes;
 use crate::patterns::state_machine_replication::text::node;

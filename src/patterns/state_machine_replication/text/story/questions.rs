@@ -1,4 +1,4 @@
-//! The story's questions, which ask the learner to predict what happens next.
+//! The wording of the story's prediction questions and their options, outside the chapters.
 
 use crate::patterns::kit::story::Question;
 

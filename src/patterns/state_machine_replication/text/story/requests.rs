@@ -1,5 +1,5 @@
-//! Narrates the opening of the story. Also narrates how requests are sent, committed, applied and
-//! answered, and how the resulting changes are published.
+//! The story's opening, and its wording for how readings and alerts are sent, appended, committed
+//! and applied. Also words shutdowns, reads and leases, repeated requests, and published events.
 
 use super::clauses::{
     ALERT_IS_COMMITTED, ALONE, CHANGE_IS_COMMITTED, COMMIT_IS_KNOWN, CONFIRMED, HAS, IS,

@@ -1,4 +1,5 @@
-//! Defines `Complaint`, a report that tells the user about an invalid part of a link.
+//! Defines `Complaint`, a report that tells the user about an invalid part of a link, and limits
+//! how much of that part is quoted. Each complaint is worded where the problem is found.
 
 use serde::Serialize;
 use std::fmt;

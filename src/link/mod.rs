@@ -1,4 +1,6 @@
-//! Parses and formats links. A link is the fragment of a URL, and holds the whole input of a run.
+//! Defines `Link`, the fragment of a URL that holds the whole input of a run. Sets the maximum
+//! length of a link, and decides which of its parts determine the run.
+//!
 //! Parsing never fails, does not depend on any pattern, and preserves the text that the user
 //! entered.
 //!

@@ -1,4 +1,6 @@
-//! Parses text into a `Link`, and rejects a link that is too long.
+//! Parses text into a `Link`, by storing each part, such as `do` or `at`, in its field. Replaces a
+//! link that is too long with a stand-in. The limit is in `mod.rs`, and the complaint is in
+//! `params/resolve.rs`.
 
 use super::percent_encoding::{decode, decode_text};
 use super::{LENGTH_MAX, Link, TOO_LONG, length, pasted, split};

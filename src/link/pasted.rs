@@ -1,4 +1,6 @@
-//! Extracts a link from pasted text, and undoes damage from mail, chat and wiki software.
+//! Extracts a link from pasted text, such as a sentence, Markdown or a redirect. Undoes damage from
+//! mail and chats: wrapped lines, quoted-printable, trailing punctuation, and an encoded `?` or
+//! `#`. Lists the tracking parameters that are ignored, such as `utm_source`.
 //!
 //! In this example, the link was percent-encoded, HTML-escaped, put in angle brackets and followed
 //! by a period:
@@ -10,8 +12,6 @@
 //!
 //! The lab's own links pass through unchanged, because each repair is triggered only by text that
 //! the lab never writes.
-//!
-//! This file also lists the tracking parameters that sites append, such as `utm_source`.
 
 use super::html_entities::repair_entities;
 use super::spelling::{

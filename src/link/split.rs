@@ -1,7 +1,9 @@
-//! Splits a link into its parts at `&`, and a list of interventions at `~`.
+//! Splits a link into its parts at `&`, and a list of interventions at `~`. Accepts substitutes for
+//! these separators, such as `;` and `%7E`. Lists the reserved names that are not settings, such as
+//! `do` and `at`.
 //!
-//! Other software may have percent-encoded or replaced these separators, so substitutes such as
-//! `%7E` and `;` are accepted too.
+//! Substitutes are accepted because other software may have percent-encoded or replaced the
+//! separators.
 //!
 //! Some interventions end in a free-text argument, which may contain any character. Inside such an
 //! argument, a substitute is usually ordinary text. It counts as a separator only in certain

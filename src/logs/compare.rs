@@ -1,5 +1,5 @@
-//! Compares two executions (runs of a logged system), and finds the events that occur in only one
-//! of them.
+//! Compares two executions (runs of a logged system). Decides which events count as equal, and
+//! flags the others as "only here".
 
 use super::Execution;
 use crate::lesson::inspect::Tone;

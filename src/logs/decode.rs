@@ -1,4 +1,6 @@
-//! Turns the bytes of a file into clean text, or explains why they are not text.
+//! Turns the bytes of a log file into clean text, without ANSI color codes or NUL bytes. Refuses
+//! binary files with advice, such as for gzip, Excel or PDF. The character encoding is detected in
+//! `src/encoding.rs`.
 
 use super::notes::Notes;
 use super::time_slices::{checkpoint, yield_now};

@@ -1,5 +1,6 @@
-//! Decides whether a log event sends or receives a message, judging by the words in its text and
-//! fields.
+//! Decides whether a log event sends or receives a message. Lists the words that say so, such as
+//! "published" and "dequeued", and fields such as `direction`. Also recognizes retries, and phrases
+//! that do not count, such as "failed to send" and "about to send".
 
 use super::columns::leaf;
 use super::entry::Entry;

@@ -1,7 +1,8 @@
-//! Defines `Draft`, an intermediate result of importing a log. A draft holds events that are parsed
-//! but not yet ordered. They all belong to one execution, which is a run of the logged system.
+//! Defines `Draft`, the parsed but unordered events of one execution. Decides whether several files
+//! are merged into one execution or are different runs. Cuts a log that has too many events, and
+//! words the notes about both.
 //!
-//! This file also merges two drafts. `merge_files.rs` decides which drafts are merged.
+//! An execution is one run of the logged system. `merge_files.rs` collects the drafts of the files.
 
 use super::EVENTS_MAX;
 use super::edge::Edge;

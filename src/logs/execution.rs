@@ -1,8 +1,6 @@
-//! Builds an `Execution` from the parsed entries of a log. An execution is one run of the logged
-//! system.
-//!
-//! This module runs the steps that parse the entries' timestamps, find the causal arrows between
-//! the entries, and put the entries in order.
+//! Builds an `Execution`, one run of the logged system, by running the steps that read the times,
+//! find the arrows and order the events. Reverses a log that starts with its newest event. Words
+//! the notes for a log without times and for one with too many executions.
 
 use super::draft::Draft;
 use super::entry::{Entry, is_blank};

@@ -1,6 +1,8 @@
-//! Exports an imported log as JSON, as CSV or for the log viewer ShiViz. An export holds one
-//! `Execution`, which is one run of the logged system. For CSV and ShiViz, the vector clocks are
-//! recomputed, because other tools require clocks that count from 1.
+//! Saves an imported log as JSON, as a table (CSV) or for the log viewer ShiViz. Decides the
+//! table's columns, and limits the size and the hosts of an export with vector clocks.
+//!
+//! An export holds one `Execution`, which is one run of the logged system. For CSV and ShiViz, the
+//! vector clocks are recomputed, because other tools require clocks that count from 1.
 
 use super::{EventDetails, Execution, FIELDS_MAX};
 use crate::export::csv::{self, BOM};

@@ -1,4 +1,8 @@
-//! Reads a log with a regular expression that matches one event, as the log viewer ShiViz does.
+//! Reads a log with a regular expression from the user or from the file's first line. Suggests an
+//! expression for "How to read it", limits its preview, and words the errors for a missing group or
+//! no match. Holds the default separator between executions, `=== name ===`.
+//!
+//! An expression matches one event, as in the log viewer ShiViz.
 //!
 //! The expressions use JavaScript syntax, as in ShiViz. This module does not run them itself. It
 //! gives the caller a [`Search`] to run, and converts the matches that come back into events. The

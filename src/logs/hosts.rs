@@ -1,4 +1,5 @@
-//! Assigns a number to each host of a log, and looks up hosts by name.
+//! Numbers the hosts of a log in order of first appearance. Warns about host names that are spelled
+//! almost alike, and refuses a log with too many hosts. That limit is in `limits.rs`.
 
 use super::HOSTS_MAX;
 use super::entry::{Entry, excerpt};

@@ -1,4 +1,6 @@
-//! The limits on the size of a log, and the message for a file that is too large.
+//! The limits on a log's size and on its events, executions, hosts and field names. Also holds the
+//! host limit for showing clocks, and the message for a file that is too large. The limit on a
+//! text's length is in `entry.rs`.
 
 /// Maximum size of a log, in bytes.
 pub const BYTES_MAX: u64 = 20 * 1024 * 1024;

@@ -1,6 +1,8 @@
-//! Marks the events of a log that may point to a bug.
+//! Defines the marks "error" and "never received" on the events of a log. Decides which log levels,
+//! fields, HTTP statuses and words make an event an error.
 //!
-//! An event is marked if it reports an error, or if it sends a message that was never received.
+//! A mark points to a possible bug: the event reports an error, or sends a message that was never
+//! received.
 
 use super::Execution;
 use super::columns::leaf;

@@ -1,6 +1,9 @@
-//! Extracts mentions from a log's events. A mention is what one event says about a message: whether
-//! the message is sent or received, which host is at the other end, and what kind of message it is.
-//! `message_pairs.rs` pairs the mentions into the diagram's arrows.
+//! Extracts what one log event says about a message: the host at the other end, its content, and
+//! its kind, such as an ack or a reply. Decides whether a retry or a local enqueue counts as a
+//! send. The words for sending and receiving are in `direction.rs`.
+//!
+//! Such a statement is called a mention. `message_pairs.rs` pairs the mentions into the diagram's
+//! arrows.
 
 use super::columns::{RECEIVERS, SENDERS, leaf};
 use super::direction::{Role, is_retry, role, role_of_word};

@@ -1,4 +1,6 @@
-//! Combines the parsed contents of several files into one log.
+//! Collects the tables, spans and events of several files into one log, and joins tables whose main
+//! columns agree. Decides whether a row without a host goes to its file's lane. `draft.rs` decides
+//! whether the files are one execution or different runs.
 
 use super::columns::host::{self, HOST_IS_FILE, Origin};
 use super::columns::{Columns, Meaning, meanings};

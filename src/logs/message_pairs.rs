@@ -1,6 +1,6 @@
-//! Finds the messages in a log by pairing each send event with its receive event. Events are
-//! matched by message ID or by content. Some events have a request ID instead of a message ID, and
-//! `request_ids.rs` handles those.
+//! Pairs each send in a log with its receipts, by message ID or by content. Words the notes about
+//! guessed arrows, and about messages that are ambiguous, never received or without a sender.
+//! Request IDs are handled in `request_ids.rs`.
 //!
 //! Each pair becomes an arrow in the diagram. A wrong arrow is worse than none. So if a receive
 //! event matches several send events, it gets an arrow only when the order of the events rules out

@@ -1,6 +1,6 @@
-//! Handles logs in which one table row describes a whole message, with its sender and its
-//! receivers. Each such row becomes a send event, a receive event for each receiver, and the arrows
-//! between them.
+//! Turns a table row with `from` and `to` into a send, a receipt for each listed receiver, and the
+//! arrows between them. Draws no arrow to `*` or `all`, or if the row's status says that the
+//! message was dropped or lost.
 
 use super::EVENTS_MAX;
 use super::columns::{Meaning, leaf, rank};

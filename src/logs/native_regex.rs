@@ -1,5 +1,6 @@
-//! Runs a regular expression search ([`Search`]) outside the browser, with the `regex` crate. In
-//! the browser, a worker runs the same search in JavaScript.
+//! Runs a regular expression ([`Search`]) for `--log`, by translating its JavaScript syntax for the
+//! `regex` crate. Lookaround and backreferences are errors. In the browser, a worker runs the same
+//! search in JavaScript.
 
 use super::{Found, Match, Part, Search};
 use regex::{Regex, RegexBuilder};

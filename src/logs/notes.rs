@@ -1,5 +1,8 @@
-//! Collects the notes that the user sees after opening a log. A note reports a contradiction in the
-//! log, or something that the parser guessed, dropped or truncated.
+//! Collects the notes of "About this log", orders them, and limits how many contradictions and
+//! similar remarks are listed. Most notes are worded in the file that finds the problem.
+//!
+//! A note reports a contradiction in the log, or something that the parser guessed, dropped or
+//! truncated.
 
 use super::Execution;
 use crate::lesson::pluralize;

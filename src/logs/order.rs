@@ -1,5 +1,7 @@
-//! Sorts a log's events so that every cause comes before its effects. This is a topological sort
-//! with Kahn's algorithm.
+//! Sorts a log's events so that every cause comes before its effects, and breaks ties between
+//! concurrent events. If arrows form a cycle, drops one and reports it.
+//!
+//! This is a topological sort with Kahn's algorithm.
 //!
 //! Concurrent events are ordered by their timestamps. Without timestamps, they are ordered by
 //! depth, which is the length of the longest causal chain that leads to an event.

@@ -1,4 +1,5 @@
-//! Reads one or more files into a log, in steps short enough for a browser's main thread.
+//! Reads one or more files into a log, in steps short enough for a browser's main thread. If one of
+//! several files cannot be read, leaves it out with a note.
 //!
 //! The files are combined in `merge_files.rs`.
 

@@ -1,4 +1,5 @@
-//! Full-text search in the events of a log.
+//! Searches the events of a log, in their text, host, time and fields. Steps to the next or
+//! previous match.
 
 use super::Execution;
 

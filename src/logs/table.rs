@@ -1,5 +1,6 @@
-//! Defines `Table`, the intermediate form that most log formats are parsed into: rows of cells in
-//! named columns. This module also converts the rows to log entries.
+//! Defines `Table`, the rows and columns that most log formats are parsed into, and limits its rows
+//! and the length of its column names. Converts rows to events, and reports those without a host.
+//! Decides whether a row with a receiver is a whole message or only one end of it.
 
 use super::columns::{AMBIGUOUS_NAMES, Columns, Meaning, leaf};
 use super::direction::{Role, role};

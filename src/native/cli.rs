@@ -1,4 +1,5 @@
-//! The flags of the command line, each declared once. `docs/command-line.md` is their manual.
+//! Declares the flags of the command line, with their `--help` texts and conflicts. Parses the
+//! values of `--seeds` and `--room`. `docs/command-line.md` is the manual.
 
 use super::threads::{default_threads, parse_threads};
 use crate::draw::Room;

@@ -1,5 +1,5 @@
-//! Implements `--grade LINK FILE`, which grades students' submissions (hand-ins) and prints the
-//! results as CSV.
+//! Implements `--grade LINK FILE`: reads the files, prints the CSV per hand-in or per student, and
+//! saves Gradescope's `results.json`. The grading itself is in `src/exercise/`.
 
 use super::cli::Grading;
 use crate::encoding::text_of;

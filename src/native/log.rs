@@ -1,5 +1,6 @@
-//! The `--log` option: parses the user's own log in the same way as the web page, and prints it as
-//! a list of events or in an export format.
+//! Implements `--log`, which prints the user's own log as a list of events or in an export format.
+//! Sets the width of its SVG, and prints the columns and notes to standard error. The parsing is in
+//! `src/logs/`.
 
 use super::cli::Cli;
 use super::print::DRAWING_CSS;

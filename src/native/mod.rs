@@ -1,5 +1,5 @@
-//! The `patternscope` command. It simulates the run that a link describes, grades students'
-//! submissions, and serves the lab.
+//! Runs the `patternscope` command: passes each mode to its module, prints errors, and sets the
+//! exit status. Also implements `--completions`.
 
 mod cli;
 mod grade;

@@ -1,5 +1,6 @@
-//! Implements `--check`, which runs a pattern's bounded model checks from the command line. It can
-//! explore more states than a check in the browser.
+//! Implements `--check`, which runs a pattern's bounded model checks from the command line. Sets
+//! its limit on states, which is higher than the browser's, and words its report. Decides the order
+//! in which `--check all` starts the checks.
 
 use super::cli::rejected;
 use super::threads::in_given_order;

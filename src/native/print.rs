@@ -1,5 +1,6 @@
-//! Simulates the run that a link describes, and prints it in the output format that the
-//! command-line flags select.
+//! Simulates a link's run and prints it in the format that the flags select. Implements `--seeds`,
+//! `--sweep`, `--variants` and `--algorithm`, with their error messages. Sets the width of `--svg`
+//! and the default of `--room`.
 
 use super::cli::{Cli, rejected};
 use super::{model_check, threads};

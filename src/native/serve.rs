@@ -1,5 +1,6 @@
-//! Implements `--serve`, a web server that hosts the lab, for example in a classroom without
-//! internet access. It listens on loopback unless it is given another address.
+//! Starts `--serve`, the web server that hosts the lab, for example in an offline classroom. Parses
+//! its address, and sets the default port and the length of the listen queue. It listens on
+//! loopback unless it is given another address.
 
 mod build_page;
 mod connections;

@@ -1,6 +1,5 @@
-//! Applies a function to many items in parallel on all cores, and delivers the results in order.
-//!
-//! Also holds the default and the limit of `--threads`.
+//! Sets the default and the limit of `--threads`. Runs the command line's seeds, sweeps and checks
+//! in parallel, and delivers their results in order.
 
 use crate::lesson::{AnyLesson, SortedMap};
 use crate::session::survey::{Batch, Survey, Tally};

@@ -1,5 +1,6 @@
-//! Lenient parsing of hand-typed interventions: `12 ms.crash.Clinic E`, `0,5s.crash.e`,
-//! `12ms.kill.E`.
+//! Accepts other spellings of hand-typed interventions, such as `12 ms.crash.Clinic E` and
+//! `0,5s.crash.e`. Lists the synonyms of the verbs, such as `kill` for `crash`, and warns when it
+//! has to guess.
 //!
 //! An intervention is parsed leniently only after the strict parser has rejected it. This module
 //! then rewrites the text in canonical form, and the strict parser tries again. So the strict

@@ -1,5 +1,6 @@
-//! Parses an intervention in canonical syntax, and enforces the limits on its time and arguments.
-//! The error messages for invalid interventions are here.
+//! Parses an intervention in canonical syntax, and holds the built-in verbs and the error messages.
+//! Limits the time of an intervention, a clock's rate, a message's number and the length of a text
+//! argument.
 
 use super::{Arg, ArgKind, ArgSpec, CommandSpec, RawIntervention, Specs};
 use crate::link::actor::Actor;

@@ -1,5 +1,6 @@
-//! Parameters that most patterns share, with their ranges and defaults: message latency, loss and
-//! duplication, the seed, rules to switch off, and deliberately broken variants.
+//! Declares the settings that most patterns share, with their ranges and defaults: the seed, and
+//! the delay, loss and duplication of messages. Defines the latency distributions. Also declares
+//! the settings that switch off or break a rule. The labels are in `text.rs`.
 
 use super::{Group, Kind, Param, Params, Value, Values, text};
 use crate::lesson::phrase::phrase_by_id;

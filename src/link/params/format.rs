@@ -1,4 +1,5 @@
-//! Formats a parameter's value as text. `parse.rs` reads it back.
+//! Formats a setting's value as links and forms show it, such as `12.5%`, `off` or `none`.
+//! `parse.rs` reads it back.
 
 use super::{Kind, Param, Value};
 

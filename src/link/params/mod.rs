@@ -1,4 +1,5 @@
-//! Defines the types with which a pattern declares its parameters (settings).
+//! Defines the types with which a pattern declares its parameters (settings): their kinds, their
+//! section of the form, and when they apply.
 //!
 //! Forms, link parsing, defaults, validation and random tests are all derived from these
 //! declarations.

@@ -1,4 +1,6 @@
-//! Parses a hand-typed parameter value: strictly first, then leniently.
+//! Parses the value of one setting, strictly first and then leniently. Words the complaints about a
+//! value that is out of range, ambiguous or not one of the options, and limits how many options
+//! they list.
 
 use super::format::EMPTY_SET;
 use super::{Kind, Param, Value, Values};

@@ -1,4 +1,6 @@
-//! Resolves a link's parameters: matches each name to a declaration, and parses its value.
+//! Matches the names in a link to a pattern's settings, and lists their synonyms, such as `nodes`
+//! for `n`. Decides which of two repeated settings wins, and uses the default for an invalid value.
+//! Words the complaints about an unknown setting and about a link that is too long.
 
 use super::{Param, Params, Value, Values};
 use crate::link::complaint::Complaint;

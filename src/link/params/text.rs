@@ -1,4 +1,5 @@
-//! The labels and descriptions of the settings that most patterns have.
+//! The labels and help texts of the settings that most patterns have, such as "Loss", "Seed" and
+//! "Rules off".
 
 use crate::lesson::phrase::{Phrase, phrase};
 

@@ -1,5 +1,6 @@
-//! Uses the vector clocks in a log to find the causal arrows between events. Redundant arrows are
-//! left out. Also reports any clock that decreases, or that contradicts a sender's clock.
+//! Uses the vector clocks in a log to find the causal arrows between events. Leaves out redundant
+//! arrows, up to a limit on the work that this takes. Reports a clock that decreases, contradicts a
+//! sender's clock, or counts events past the end of a host's log.
 
 use super::EdgeFinder;
 use crate::lesson::pluralize;

@@ -1,5 +1,6 @@
-//! Derives the happened-before edges between a log's events from their vector clocks. The diagram
-//! draws these edges as arrows. Also reports clocks that contradict each other.
+//! Runs the steps that derive a log's arrows from its vector clocks. Orders each host's events by
+//! its own count, and reports a clock that lacks this count. The arrows themselves are found in
+//! `arrows.rs`.
 //!
 //! In this example, each line is an event, with its host and its vector clock:
 //!

@@ -1,4 +1,6 @@
-//! Brings vector clocks into one form: counts start at 1, and hosts are numbers instead of names.
+//! Brings a log's vector clocks into one form. Shifts the counts of a host that starts at 0, and
+//! replaces host names with numbers. Drops and reports hosts that occur in clocks but have no
+//! events.
 
 use crate::logs::entry::{Entry, excerpt};
 use crate::logs::hosts::Hosts;

@@ -1,4 +1,5 @@
-//! Repairs vector clocks in which a count is too high.
+//! Lowers a count in a log's vector clock that is too high, as the host's next clock shows, and
+//! reports it as a contradiction.
 
 use super::arrows::WORK_MAX;
 use super::{EdgeFinder, count_of};

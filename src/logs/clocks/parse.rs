@@ -1,4 +1,5 @@
-//! Parses the text of one vector clock, in any of the notations that logs use.
+//! Parses the text of one vector clock, in any of the notations that logs use, such as `{"a": 1}`,
+//! `a:1 b:2` or `[1, 2]`.
 
 use serde_json::Value;
 

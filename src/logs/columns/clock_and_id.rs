@@ -1,5 +1,6 @@
-//! Checks that a column of a log really holds vector clocks or message IDs. The check runs before
-//! the diagram's arrows are derived from that column.
+//! Checks that a column of a log really holds vector clocks or message IDs, before arrows are
+//! derived from it. Rejects Lamport clocks, free text in a `message` column, and the `MESSAGE_ID`
+//! of systemd's journal.
 
 use super::infer::Sample;
 use super::{Columns, Meaning};

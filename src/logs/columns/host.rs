@@ -1,5 +1,6 @@
-//! Chooses the host column of a log that has been parsed into a table. If no column is suitable,
-//! the file's name serves as the host. Each host becomes a lane in the diagram.
+//! Chooses a log's host column, whose values become the lanes of the diagram. Distrusts a field
+//! that most events lack, and a nested field that may name another machine. If no column is
+//! suitable, names the lane after the file.
 //!
 //! `names.rs` lists the column names that suggest a host. If no column has such a name,
 //! `unnamed.rs` guesses the host column from the table's contents.

@@ -1,7 +1,6 @@
-//! Infers the meaning of each column in a log's table, from a sample of the rows.
-//!
-//! The diagram's arrows can be derived from several kinds of column, such as clocks or request IDs.
-//! If a log has more than one kind, this file decides which to use.
+//! Runs the steps that infer the meanings of a log's columns, and sets how many rows they sample.
+//! Decides which column gives the arrows if a log has several kinds, such as clocks and request
+//! IDs.
 
 use super::names::{AMBIGUOUS_NAMES, SENDERS, meanings};
 use super::{Columns, Meaning};

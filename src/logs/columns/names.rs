@@ -1,5 +1,5 @@
-//! Recognizes what a column of a log means by looking up its name. This file also holds the lists
-//! of known names.
+//! Lists the column names that are recognized in a log, such as `pod`, `timestamp` and `trace_id`,
+//! and ranks those with the same meaning. Also reads the unit in a name such as `time_ms`.
 
 use super::Meaning;
 use crate::logs::words::{is_in, prefix};

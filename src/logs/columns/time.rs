@@ -1,4 +1,5 @@
-//! Chooses the column or columns that hold the time of each event.
+//! Chooses the column that holds the time of each event, or a date column and a time column
+//! together. Passes over columns whose names suggest a deadline or a duration.
 
 use super::infer::Sample;
 use super::{Columns, Meaning};

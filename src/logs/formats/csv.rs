@@ -1,5 +1,6 @@
-//! Reads logs that are tables with one event per row. The cells are separated by commas,
-//! semicolons, tabs or `|`.
+//! Reads logs that are tables with one event per row, separated by commas, semicolons, tabs or `|`.
+//! Finds the header, and skips a limited number of lines above it. Handles repeated headers, stray
+//! quotes and rows with too many cells.
 
 use super::sample;
 use crate::export::csv::{BOM, Reader as LenientReader, unescape_formula};

@@ -1,4 +1,5 @@
-//! Reads logs that have one JSON object per event.
+//! Reads logs that have one JSON object per event, and finds the array of events inside a larger
+//! object. Skips damaged lines, and words the errors for JSON that is invalid or cut off.
 //!
 //! The objects may follow one another, form an array, or form an array inside another object.
 

@@ -1,5 +1,6 @@
-//! Splits a JSON array or object into the source text of its elements or members, without parsing
-//! their values.
+//! Splits a JSON array or object into the source text of its elements or members. Flattens nested
+//! objects into fields such as `body.type`, up to a maximum depth. Keeps an object whole if it is a
+//! vector clock or a time in seconds and nanos.
 //!
 //! A large document can then be parsed one record at a time, so that the page stays responsive and
 //! each record has a line number. Fields keep their order, and numbers keep all their digits.

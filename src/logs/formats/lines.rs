@@ -1,7 +1,6 @@
-//! Reads text logs that have one event per line.
-//!
-//! The supported formats are `docker compose logs`, `kubectl logs --prefix`, syslog, web server
-//! access logs, logfmt (`key=value` pairs), and any lines that start with a timestamp.
+//! Reads text logs that have one event per line: `docker compose logs`, `kubectl logs --prefix`,
+//! syslog, web server access logs, and logfmt (`key=value` pairs). Also reads any lines that start
+//! with a timestamp.
 
 use super::json_syntax::{Object, text as unquote, validate, value_length};
 use super::most_lines_match;

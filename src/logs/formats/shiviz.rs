@@ -1,5 +1,8 @@
-//! Reads logs with vector clocks, in the standard layouts of the log viewer ShiViz and the logging
-//! library GoVector. These layouts need no regular expression from the user.
+//! Reads logs with vector clocks in the standard layouts of ShiViz, GoVector and TLC (the TLA+
+//! model checker). Guesses whether an event's text is above or below its clock.
+//!
+//! ShiViz is a log viewer, and GoVector is a logging library. These layouts need no regular
+//! expression from the user.
 //!
 //! Here is the same event in each of the three layouts. Its host is `a`, its clock is `{"a":1}`,
 //! and its text is "sends vote".

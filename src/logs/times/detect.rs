@@ -1,4 +1,5 @@
-//! Recognizes a timestamp in a cell or at the start of a line.
+//! Recognizes whether a cell holds a timestamp, and splits a leading timestamp off a line. The date
+//! formats are in `stamp.rs`.
 
 use super::Value;
 use super::numbers::epoch_unit;

@@ -1,5 +1,5 @@
-//! Reads times that are numbers, such as Unix times and `12ms`, and guesses their unit if none is
-//! written.
+//! Reads times in a log that are numbers: Unix times, a spreadsheet's day numbers, and durations
+//! such as `12ms`. Guesses the unit if none is written.
 
 use super::Value;
 use super::stamp::{DAY, HOUR, SECOND, fraction};

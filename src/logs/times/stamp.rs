@@ -1,4 +1,5 @@
-//! Splits one timestamp into its date, time of day and UTC offset, without knowing its format.
+//! Splits one timestamp into its date, time of day and UTC offset. Holds the accepted date and time
+//! formats, the month names in several languages, and the time zone abbreviations, such as CET.
 
 use Token::{Number, Punct, Word};
 

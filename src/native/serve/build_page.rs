@@ -1,5 +1,7 @@
-//! Finds the built web app (the page) for `--serve`. If there is none, builds it from the sources
-//! that `cargo install` left behind, and stores it in a cache with this layout:
+//! Finds the built web app (the page) for `--serve`: beside the program, in `dist` or in the cache.
+//! If there is none, builds it and says how long that will take.
+//!
+//! The build uses the sources that `cargo install` left behind. The cache has this layout:
 //!
 //! ```text
 //! <cache>/patternscope/

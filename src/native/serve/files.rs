@@ -1,4 +1,5 @@
-//! Answers requests with the files of a folder, adding compression and cache validation.
+//! Answers the requests of `--serve` with the files of a folder. Chooses Brotli or gzip, sets the
+//! `Cache-Control` and `ETag` headers, and limits the cache in memory.
 //!
 //! A slow client must never keep a file open. So each file is read completely into memory, and only
 //! one file is read at a time. Every request reads its file again, so the files of a new build are

@@ -1,5 +1,7 @@
-//! The URLs that `--serve` prints. They are derived from the list of network interfaces, without
-//! any network traffic.
+//! The URLs and sentences that `--serve` prints when it starts. Chooses the address that students
+//! most likely reach, and ranks Docker and VPN interfaces last.
+//!
+//! The URLs are derived from the list of network interfaces, without any network traffic.
 
 use std::fmt::Write;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};

@@ -1,5 +1,6 @@
-//! Renders the static HTML document for each pattern and each page of the guide, with its Content
-//! Security Policy.
+//! Renders the static HTML document for each pattern and each page of the guide, with its title,
+//! its sections and its Content Security Policy. Also renders the home page's list "Read as plain
+//! pages".
 
 use super::metadata::{PREVIEW, SiteUrl, open_graph};
 use crate::guide::closing::{

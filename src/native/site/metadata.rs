@@ -1,4 +1,5 @@
 //! Metadata for search engines and link previews: Open Graph tags, the sitemap and `robots.txt`.
+//! Also validates the site URL that is given to `--pages`.
 
 use super::attribute;
 use maud::{Markup, PreEscaped, Render, html};

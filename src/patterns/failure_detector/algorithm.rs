@@ -1,5 +1,6 @@
-//! The ids of the failure detector's pseudocode lines, and its rules: the lines that a learner can
-//! switch off. `pseudocode.rs` has the text of the pseudocode.
+//! Defines the ids of the pseudocode lines, and the rules that a learner can switch off. Each rule
+//! names the guarantee that it protects and a run that breaks it. Also decides which mistakes and
+//! settings, such as `k=0`, switch off a rule. The pseudocode itself is in `pseudocode.rs`.
 //!
 //! The pattern has two detectors, a heartbeat monitor and the SWIM protocol, each with its own
 //! pseudocode. They share one enum of lines, because links use the same parameter, `off`, to switch

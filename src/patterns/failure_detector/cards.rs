@@ -1,5 +1,8 @@
-//! Prepares the state of the monitor, gateway, orchestrator, standby and services for display. Each
-//! node has a detailed card and a badge, which is a summary in a few characters.
+//! Builds the cards, badges and diagram bars of the monitor, gateway, orchestrator, standby and
+//! services. Decides which rows the inspector shows, and how many recent gaps it lists. The wording
+//! is in `text/cards.rs`.
+//!
+//! A card is a node's state, prepared for display. A badge is a summary in a few characters.
 
 use super::dispatcher::{Gateway, Orchestrator};
 use super::message::{GATEWAY, Level, LinkQuality, MONITOR, SilenceStart, Site, name};

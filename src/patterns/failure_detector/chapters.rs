@@ -1,6 +1,9 @@
-//! The story's three chapters. In the first, a fixed timeout makes the monitor restart a healthy
-//! service. In the second, the monitor instead computes a suspicion level, φ, which adapts to the
-//! network. In the third, no threshold for φ can tell a pause from a crash.
+//! The story's three chapters, with their runs, texts and questions: a fixed timeout restarts a
+//! healthy service, φ adapts to the network, and a pause looks like a crash. Also chooses the
+//! settings above the scene, the colored words and the suggested experiments.
+//!
+//! φ is the suspicion level that the monitor computes instead of using a fixed timeout. No
+//! threshold for φ can tell a pause from a crash.
 
 use super::scene::cue::{
     LEARNING, LONG_TIMEOUT, OUTAGE, PREVIEW, REMEDIES, ROLES, SCALE, SERVICE_2, TERMS, THRESHOLDS,

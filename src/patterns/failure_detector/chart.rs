@@ -1,6 +1,6 @@
-//! Provides two plots. One shows how strongly the monitor suspects each service (the suspicion
-//! level φ) over time. The other shows the gaps between a service's heartbeats, from which that
-//! level is computed.
+//! Defines the chart of each service's suspicion level φ over time, with its axis limit and
+//! threshold lines. Also defines the chart's plot of the gaps between heartbeats, from which φ is
+//! computed. The curve inside the scene is in `scene/curve.rs`.
 
 use super::gaps::Gaps;
 use super::message::{FIRST, MONITOR, Message, name};

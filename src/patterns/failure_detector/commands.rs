@@ -1,5 +1,6 @@
-//! Lists the commands that a user can give to a node, such as slowing a service's connection, and
-//! parses them.
+//! Lists and parses the commands that a user can give to a service or the monitor, such as slowing
+//! a connection. Sets the range and default of a garbage collection pause. The labels are in
+//! `text/events.rs`.
 
 use super::message::{Command, LinkQuality};
 use super::{Detector, FailureDetector, swim, text};

@@ -1,6 +1,9 @@
-//! Implements the dispatcher, the part of the monitor that acts when a service is suspected of
-//! having failed. The dispatcher directs three other nodes. The gateway routes client traffic, the
-//! standby is a spare machine, and the orchestrator starts processes.
+//! Implements the dispatcher, the part of the monitor that orders a failover, a restart and later a
+//! failback for a suspected service. Sets the interval at which it and the orchestrator resend
+//! their orders.
+//!
+//! The dispatcher directs three other nodes. The gateway routes client traffic, the standby is a
+//! spare machine, and the orchestrator starts processes.
 //!
 //! The dispatcher opens an incident for the service and sends *orders* (commands). It orders the
 //! gateway to route the service's traffic to the standby, which is a failover. It orders the

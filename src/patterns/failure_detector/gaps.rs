@@ -1,5 +1,6 @@
-//! A sliding window of one service's most recent gaps. A gap is the time between the arrivals of
-//! two consecutive heartbeats.
+//! A sliding window of one service's most recent gaps, with their mean, variance and percentiles.
+//! Sets the two guessed gaps with which the window starts. A gap is the time between the arrivals
+//! of two consecutive heartbeats.
 
 use crate::sim::Span;
 use std::collections::VecDeque;

@@ -1,5 +1,6 @@
-//! Implements the gateway and the standby. The gateway routes each service's client traffic. In a
-//! failover, the gateway moves that traffic to the standby, which is a spare machine.
+//! Implements the gateway, which routes client traffic, and the standby, a spare machine. In a
+//! failover, the gateway waits until the standby is ready and then moves the traffic. It ignores
+//! outdated orders.
 
 use super::FailureDetector;
 use super::algorithm::Line;

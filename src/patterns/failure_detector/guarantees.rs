@@ -1,5 +1,6 @@
-//! Defines the guarantees of the heartbeat monitor and of its dispatcher, which orders failovers
-//! and restarts. Also defines the model checks for these guarantees.
+//! Decides when each guarantee of the heartbeat monitor and its failovers holds, breaks or is not
+//! judged, including completeness and accuracy. Also defines their model checks. The wording is in
+//! `text/guarantees.rs` and `verdicts.rs`.
 //!
 //! The model checker tries every interleaving of messages, timers and crashes. It does not model
 //! time, so a timer may fire after any silence. Guarantees that depend on durations, such as when

@@ -1,4 +1,5 @@
-//! The ground truth of a run, from which guarantees and metrics are evaluated.
+//! Records the ground truth of a run with a monitor, for the guarantees and metrics. Decides what
+//! counts as a false alarm, a needless restart, or downtime for clients.
 //!
 //! A monitor cannot know whether it is right to suspect a service. The history defined here can
 //! tell, because it sees all nodes. It records process states, machine faults, routes and the

@@ -1,9 +1,9 @@
-//! Defines the messages, timers, commands and notes of the heartbeat-based detector. Its nodes are
-//! the services, their monitor, and the nodes that carry out a failover or restart. A note is
-//! something that a node reports during a step. The text that learners see for these types is in
-//! `text/`.
+//! Defines the messages, timers, commands and notes of the heartbeat-based detector. Sets the size
+//! of each message in bytes, and the codes and names of the services. The text of the events is in
+//! `text/events.rs`.
 //!
-//! This file also has the ids and names of the nodes, and the size of each message.
+//! The nodes are the services, their monitor, and the nodes that carry out a failover or restart.
+//! This file has their ids. A note is something that a node reports during a step.
 
 use super::gaps::Gaps;
 use super::swim;

@@ -1,7 +1,10 @@
-//! The monitor, which decides when to suspect a service. A service's *silence* is the time since
-//! its last heartbeat. The monitor compares the silence with the gaps between earlier heartbeats,
-//! and computes a suspicion level. At the alert threshold it alerts the on-call team. At the
-//! failover threshold it suspects the service.
+//! The monitor, which alerts the on-call team or suspects a service when the suspicion level
+//! reaches a threshold. Decides when a service's first heartbeat is due, and how late a timer may
+//! fire before that counts as a pause. Queues messages during its own garbage collection.
+//!
+//! A service's *silence* is the time since its last heartbeat. The monitor compares the silence
+//! with the gaps between earlier heartbeats, and computes a suspicion level. At the alert threshold
+//! it alerts the on-call team. At the failover threshold it suspects the service.
 //!
 //! The monitor does not poll. On every heartbeat it computes when the level will reach each
 //! threshold, and sets a timer for each of those moments.

@@ -1,6 +1,8 @@
-//! Corrects the monitor's measurements after the monitor itself was paused or its clock was
-//! changed. Without this correction, the monitor could conclude that the services had stopped
-//! sending heartbeats.
+//! Detects that the monitor itself was paused or its clock was changed, and leaves that time out of
+//! every service's silence. The tolerance for a late timer is in `monitor.rs`.
+//!
+//! Without this correction, the monitor could conclude that the services had stopped sending
+//! heartbeats.
 
 use super::FailureDetector;
 use super::algorithm::Line;

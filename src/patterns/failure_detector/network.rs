@@ -1,5 +1,5 @@
-//! Describes the network: the delays of calm, slow and jittery connections, and which nodes are
-//! connected.
+//! Describes the network: the delay distributions of calm, slow and jittery connections, including
+//! the shape of the Pareto tail. Also decides which nodes are connected.
 
 use super::message;
 use super::{Detector, FailureDetector, Latency};

@@ -1,5 +1,8 @@
 //! The orchestrator, which starts a new process for a service when the monitor orders a
-//! replacement. The order comes from the part of the monitor called the dispatcher.
+//! replacement. It repeats the request until a new instance reports. The resend interval is in
+//! `dispatcher.rs`.
+//!
+//! The order comes from the part of the monitor called the dispatcher.
 
 use super::FailureDetector;
 use super::algorithm::Line;

@@ -1,4 +1,5 @@
-//! The suspicion level φ, which measures how unlikely a silence is for a live process.
+//! The formulas for the suspicion level φ and their inverses, in the normal, logistic (Akka) and
+//! exponential (Cassandra) models. φ measures how unlikely a silence is for a live process.
 //!
 //! A *gap* is the time between two heartbeats, and the *silence* is the time since the last one.
 //!

@@ -1,5 +1,6 @@
-//! The `Protocol` implementation for both failure detectors, φ accrual and SWIM. It creates the
-//! nodes and passes each input to the node's handler.
+//! The `Protocol` implementation for both failure detectors, which passes each input to the node's
+//! handler. Names the monitor, gateway, orchestrator and standby, and decides what they keep after
+//! a crash. Also decides which timers keep a run from ending.
 
 use super::algorithm::{Line, switched_off};
 use super::dispatcher::{self, Gateway, Orchestrator};

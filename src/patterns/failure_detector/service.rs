@@ -1,4 +1,6 @@
-//! A monitored service: a machine with a process that sends periodic heartbeats.
+//! A monitored service: a machine with a process that sends periodic heartbeats, and that can stop,
+//! restart or pause for garbage collection. Staggers the services' first heartbeats, and times the
+//! crash of the `probe` workload.
 //!
 //! Every start of the process creates a new *instance*, with a higher number. If only the process
 //! stops, the machine stays up, and the orchestrator can ask it to start a new instance. A crashed

@@ -1,5 +1,6 @@
-//! Converts a silence (the time since the last heartbeat) to a suspicion level, and a suspicion
-//! level back to a silence.
+//! Converts a silence (the time since the last heartbeat) to the monitor's suspicion level, and
+//! back. Computes the adaptive timeout and sets its percentile. Applies the minimum σ and the
+//! acceptable pause.
 //!
 //! The level depends on the kind of failure detector, called the model. The accrual models measure
 //! suspicion on a continuous scale. Their level is φ, which is computed from the recent gaps

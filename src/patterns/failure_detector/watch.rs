@@ -1,4 +1,5 @@
-//! A standalone φ accrual failure detector for one service.
+//! A standalone φ accrual failure detector for one service. Decides what a heartbeat changes: a
+//! duplicate is ignored, and a gap that contains an outage stays out of the statistics.
 //!
 //! On the timeline below, each ♥ is the arrival of a heartbeat. A *gap* is the time between two
 //! heartbeats, and the *silence* is the time since the last one. The detector keeps a window of

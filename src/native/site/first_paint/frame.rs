@@ -1,5 +1,5 @@
 //! Renders the outer layout of the static page that is shown while the engine loads: its header,
-//! menus and playback controls.
+//! menus, tabs and playback controls. The live controls are in `page/src`.
 
 use super::{icon, live_selector, stage, story};
 use crate::lesson::storyboard::Part;

@@ -1,6 +1,9 @@
-//! Draws the distribution that the monitor has fitted to one service's gaps (the times between its
-//! heartbeats). A vertical line marks the current silence, which is the time since the last
-//! heartbeat. The area under the curve to the right of that line is the tail: the probability of a
+//! Draws the bell curve in the scene's inset: the distribution of the gaps between one service's
+//! heartbeats. Adds a dot for each recent gap, lines at the current silence and the threshold, and
+//! a magnifying lens for a thin tail.
+//!
+//! The monitor has fitted this distribution to the gaps. The silence is the time since the last
+//! heartbeat. The area under the curve to the right of its line is the tail: the probability of a
 //! gap at least that long.
 
 use super::cue;

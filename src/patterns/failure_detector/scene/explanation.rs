@@ -1,6 +1,9 @@
-//! Draws a panel with a short explanation or comparison, below the gateway in the scene. A chapter
-//! of the story requests the panel with a cue, which is an instruction to the scene (see the `cue`
-//! module).
+//! Draws and words the explanation panels below the gateway, such as "The monitor’s helpers" and
+//! "Two ways to plan for false alarms". Sets the long timeout that the first chapter shows for
+//! comparison.
+//!
+//! A chapter of the story requests a panel with a cue, which is an instruction to the scene (see
+//! the `cue` module).
 
 use super::fleet::Fleet;
 use super::inset::{OTHER_THRESHOLDS, bar};

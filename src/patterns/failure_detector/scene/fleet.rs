@@ -1,5 +1,5 @@
 //! Assembles the scene of the φ accrual detector: the services (the fleet), their clients and their
-//! monitor.
+//! monitor. Chooses which service the inset shows, and which tracks are drawn.
 
 use super::layout::Layout;
 use super::row::Row;

@@ -1,7 +1,10 @@
-//! Draws the inset (detail panel) that shows how the monitor evaluates the time since one service's
-//! last heartbeat. For a φ accrual detector, the inset shows the distribution of the gaps between
-//! heartbeats. For a timeout detector, it shows bars that grow toward the timeout. A chapter of the
-//! story can instead request bars that compare three thresholds for φ.
+//! Draws the inset (detail panel) about one service's silence, and words its conclusion, such as
+//! "Timed out, declared dead". Draws the bars that grow toward a timeout. Also sets and draws the
+//! thresholds for φ that the last chapter compares. The bell curve is in `curve.rs`.
+//!
+//! The silence is the time since the last heartbeat. For a φ accrual detector, the inset shows the
+//! distribution of the gaps between heartbeats. For a timeout detector, it shows the bars. A
+//! chapter of the story can instead request the comparison of three thresholds.
 
 use super::fleet::Fleet;
 use super::labels::{caption, label, seconds};

@@ -1,5 +1,8 @@
 //! Computes the positions of the services and their monitor, and the paths (tracks) that messages
-//! follow between them. Both depend on the available space (`Room`) and the number of services.
+//! follow. Sets how many services get a scene in each layout (`Room`), and from how many the inset
+//! loses its plot.
+//!
+//! Positions and tracks depend on the available space and the number of services.
 //!
 //! Requests and heartbeats move from left to right, with one row for each service. In the narrow
 //! layout they move downward, with one column for each service.

@@ -1,6 +1,8 @@
-//! Draws the services and the other actors around them. The gateway routes client traffic, and the
-//! standby can take over for a service. The orchestrator replaces suspected services. This file
-//! also draws the on-call engineer.
+//! Draws the services, the gateway, the standby and the orchestrator. Also draws the on-call
+//! engineer with the alarm bell, and the wavy line of a slow or jittery connection.
+//!
+//! The gateway routes client traffic, and the standby can take over for a service. The orchestrator
+//! replaces suspected services.
 
 use super::Outage;
 use super::fleet::Fleet;

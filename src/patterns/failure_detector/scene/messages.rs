@@ -1,4 +1,5 @@
-//! Chooses the labels that messages carry in the scene of the services and their monitor.
+//! Chooses the labels that messages carry in the scene of the services and their monitor, and when
+//! a heartbeat has room for its ♥. The names of the messages are in `text/events.rs`.
 
 use super::layout::Layout;
 use crate::draw::CapsuleContent;

@@ -1,6 +1,5 @@
-//! Draws the pattern's two scenes, and holds the helpers that they share. The `fleet` module shows
-//! the φ accrual detector with its clients, services and monitor. The `group` module shows the
-//! members of a SWIM group.
+//! Chooses between the pattern's two scenes: `fleet` for the φ accrual detector, and `group` for
+//! SWIM. Lists the cues with which a chapter asks the scene to show something extra.
 
 mod curve;
 mod explanation;

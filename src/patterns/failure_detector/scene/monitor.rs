@@ -1,6 +1,8 @@
-//! Draws the monitor. For each service, the drawing has a gauge of the suspicion level and a
-//! timeline of recent heartbeats. Each heartbeat is a heart that slides along the timeline as it
-//! ages.
+//! Draws the monitor, with a gauge of the suspicion level and a timeline of sliding hearts for each
+//! service. Sets the gauge's scale, its threshold marks and the reading beside it. The limit on
+//! hearts is in `row.rs`.
+//!
+//! Each heartbeat is a heart that slides along the timeline as it ages.
 //!
 //! The drawing uses only information that the monitor has.
 

@@ -1,4 +1,6 @@
-//! The data that a scene shows for one service: its true state and the monitor's view of it.
+//! Collects the data that the scene shows for one service: its true state and the monitor's view of
+//! it. Limits how many heartbeats are shown as hearts, and chooses the colors of the service and
+//! its alarm.
 
 use super::{DetectorShot, Outage};
 use crate::draw::{Color, Sign, things};

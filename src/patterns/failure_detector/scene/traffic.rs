@@ -1,5 +1,8 @@
-//! Draws the clients and their requests. Each service has a pipe that leads from its clients
-//! through the gateway. The requests are dots in that pipe.
+//! Draws the clients, and their requests as dots in a pipe that leads through the gateway. Words
+//! the label that says how long clients had no answer, and sets the shortest past wait that is
+//! shown.
+//!
+//! Each service has a pipe of its own.
 //!
 //! The engine does not simulate individual requests. A pipe's path is derived from the gateway's
 //! route, and its color from whether the destination currently answers.

@@ -1,5 +1,5 @@
-//! All-to-all heartbeats, a baseline for comparison with SWIM. In every period, each member of the
-//! group sends a heartbeat to every other member.
+//! All-to-all heartbeats, a baseline for comparison with SWIM: in every period, each member sends a
+//! heartbeat to every other member. Sets how many silent periods make a member count as dead.
 //!
 //! In a group of n members, this costs n(n − 1) messages per period. There are no probes, gossip or
 //! refutation. Each member declares a peer dead after more than three periods of silence, and alive

@@ -1,5 +1,8 @@
-//! Builds a SWIM member's card, which is the member's state prepared for display. The card shows
-//! the membership list, the updates that are waiting to be gossiped, and the outstanding probe.
+//! Builds a SWIM member's badge, diagram bars and card. The card shows the membership list, the
+//! updates that wait to be gossiped, and the outstanding probe. Limits how many members a card
+//! lists. The wording is in `text/cards.rs`.
+//!
+//! A card is the member's state, prepared for display.
 
 use super::Order;
 use super::gossip::retransmit_limit;

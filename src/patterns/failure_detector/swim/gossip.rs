@@ -1,5 +1,7 @@
-//! The queue of membership updates that a SWIM member has yet to gossip. An update needs no message
-//! of its own: it is piggybacked on pings and acks.
+//! The queue of membership updates that a SWIM member has yet to gossip. Limits how many updates
+//! are piggybacked on one message, and decides how often each is sent and which go first.
+//!
+//! An update needs no message of its own: it is piggybacked on pings and acks.
 //!
 //! As in the SWIM paper (section 4.1), each update is sent λ·log n times, where λ is the retransmit
 //! multiplier and n is the group size. Updates that have been sent least often go first. The

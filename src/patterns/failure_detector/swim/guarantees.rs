@@ -1,4 +1,8 @@
-//! The guarantees of SWIM, and the model checks for them. In formulas, n is the group size.
+//! Decides when each guarantee of SWIM holds, breaks or is not judged, and defines the model
+//! checks. Computes the worst-case time until all members detect a crash. The wording is in
+//! `text/guarantees.rs`.
+//!
+//! In formulas, n is the group size.
 //!
 //! `tests/runs/checker` runs larger checks, which would be too slow in the browser.
 

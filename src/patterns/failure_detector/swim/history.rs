@@ -1,5 +1,5 @@
-//! The ground truth of a SWIM run: what really happened, across all members. The guarantees and
-//! metrics are evaluated from it.
+//! Records the ground truth of a SWIM run, across all members, for the guarantees and metrics.
+//! Decides what counts as a live member declared dead, and keeps the timeline of the first crash.
 
 use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Note, ProbeOutcome, Source};

@@ -1,4 +1,5 @@
-//! Leaving and rejoining a SWIM group.
+//! Leaving and rejoining a SWIM group. Sets how many members a leaving member notifies. Sets how
+//! many seed nodes a joining member asks, and how often, before it starts a group of its own.
 //!
 //! Updates about a member are ordered by its *incarnation number*, which the member increments to
 //! refute a suspicion. That number is not enough to rejoin, for two reasons. First, death is final:

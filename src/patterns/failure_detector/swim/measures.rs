@@ -1,4 +1,5 @@
-//! Metrics of a SWIM run: detection and dissemination times, message load and false positives.
+//! Computes the metrics of a SWIM run: detection and dissemination times, message load and false
+//! positives. Decides when a theoretical value is shown. The formulas are in `theory.rs`.
 
 use super::history::Crash;
 use super::story::CRASH_AFTER;

@@ -1,5 +1,6 @@
-//! Defines the messages, timers and notes of SWIM members. A note is something that a member
-//! reports during a step. The text that learners see for these types is in `text/`.
+//! Defines the messages, timers and notes of SWIM members, and the size of each message in bytes. A
+//! note is something that a member reports during a step. The text that learners see is in
+//! `text/events.rs`.
 
 use super::gossip::Update;
 use super::member_status::{Incarnation, MemberStatus};

@@ -1,5 +1,6 @@
 //! SWIM, a failure detector without a central monitor. The members of a group probe (ping) each
-//! other in random order, and piggyback membership updates on the probes.
+//! other, and piggyback membership updates on the probes. This file lists the commands to leave and
+//! join, and sets how long a run continues after the last intervention.
 //!
 //! Each update about a member carries a version number, called that member's *incarnation*. For
 //! example, this is what happens when member M8, in incarnation 0, stops answering:

@@ -1,7 +1,11 @@
-//! One SWIM protocol period. At the start of a period, a member evaluates its previous probe and
-//! pings the next target. If the target has not answered after a third of the period, the member
-//! sends a ping-req to k other members. A ping-req asks its receiver to ping the target. If no ack
-//! has arrived by the end of the period, the member suspects the target.
+//! One SWIM protocol period: a member pings a target, and asks others to ping it if no ack comes.
+//! Decides how often a dead member is pinged again, so that a healed partition reconnects. The ping
+//! timeout and the tolerance for a late timer are in `settings.rs`.
+//!
+//! At the start of a period, a member evaluates its previous probe and pings the next target. If
+//! the target has not answered after a third of the period, the member sends a ping-req to k other
+//! members. A ping-req asks its receiver to ping the target. If no ack has arrived by the end of
+//! the period, the member suspects the target.
 //!
 //! The probe succeeds if an ack arrives at any moment in the period, either directly or through
 //! another member. The probe is evaluated only when the period ends. A member therefore always

@@ -1,5 +1,6 @@
-//! Declares the SWIM settings with their ranges and defaults. Also derives the ping timeout from
-//! the settings. The labels and help texts are in `text/settings.rs`.
+//! Declares the SWIM settings, such as the number of members, with their ranges and defaults.
+//! Derives the ping timeout, and how late a timer may fire before a member concludes that it was
+//! paused. The labels and help texts are in `text/settings.rs`.
 
 use super::text::{PROBE, SETTINGS};
 use crate::lesson::algorithm::off;

@@ -1,6 +1,6 @@
-//! The suspicion timeout: how long a suspected SWIM member has to prove that it is alive. The
-//! timeout starts long and shrinks as other members confirm the suspicion. The idea comes from
-//! Lifeguard, an extension of SWIM.
+//! The suspicion timeout: how long a suspected SWIM member has to refute before it is declared
+//! dead. Sets its minimum and maximum, and how it shrinks as other members confirm the suspicion.
+//! The idea comes from Lifeguard, an extension of SWIM.
 //!
 //! Below, m is the suspicion multiplier (the `suspicion` setting), n is the group size, and
 //! `period` is the protocol period. C is the number of confirmations so far. K is the number of

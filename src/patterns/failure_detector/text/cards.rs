@@ -1,4 +1,5 @@
-//! Text for the cards that show each node's state, and for the chart of the suspicion level φ.
+//! Text for the nodes' cards, badges and diagram bars, and for the chart of the suspicion level φ.
+//! Also decides below which level a badge shows only "φ < 1".
 
 // The chart of φ over time.
 

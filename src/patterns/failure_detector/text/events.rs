@@ -1,5 +1,6 @@
-//! The text that learners see for the events of a run: messages, timers, commands, and the notes
-//! that nodes report during a step.
+//! The text that learners see for the events of a monitor's run: messages, timers, and the notes
+//! that nodes report. Also has the flags in the diagram and the labels of the commands, such as
+//! "Slow its connection".
 
 use super::card;
 use super::story::silent;

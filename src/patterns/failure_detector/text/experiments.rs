@@ -1,4 +1,5 @@
-//! The titles of the experiments and the parameter sweeps, with hints on what to watch.
+//! The titles of the monitor's experiments, with hints on what to watch. Also has the titles and
+//! hints of all sweeps and the headings that group the experiments, including those for SWIM.
 
 use crate::lesson::{Phrase, phrase};
 

@@ -1,5 +1,5 @@
-//! Explains why each rule of the algorithm exists. A rule is a line of the pseudocode that a
-//! learner can switch off.
+//! Explains why each rule of the monitor and the gateway exists. A rule is a line of the pseudocode
+//! that a learner can switch off.
 
 pub const RULES: &[(&str, &str)] = &[
     (

@@ -1,4 +1,5 @@
-//! The labels and help texts of the settings and their options.
+//! The labels and help texts of the settings and their options, including SWIM's broken rules. The
+//! labels of the settings above the scene are in `../chapters.rs`.
 
 use crate::lesson::{Phrase, phrase};
 

@@ -1,4 +1,5 @@
-//! Text of the monitor's story and its questions.
+//! Text of the monitor's story and its questions, for runs other than the chapters in
+//! `../chapters.rs`. Also formats φ and its odds, as in "1 gap in 1,000".
 
 use crate::lesson::{Phrase, phrase};
 use crate::patterns::failure_detector::algorithm::Line;

@@ -1,6 +1,7 @@
-//! Draws the inset (detail panel) that shows what a SWIM group believes about one member, the
-//! subject. The inset has three lanes: alive, suspect and dead. Each of the other members is drawn
-//! in the lane that matches its opinion of the subject.
+//! Draws the inset "Who thinks Member N is", which sorts the other SWIM members into three lanes by
+//! their opinion: alive, suspect and dead. Also draws the countdown of the time left to refute.
+//!
+//! The inset is a detail panel, and the member that it is about is called the subject.
 
 use super::Group;
 use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};

@@ -1,5 +1,5 @@
-//! Draws lines between SWIM members. A line marks a connection that was used in the last protocol
-//! period, or a connection that a network fault has cut.
+//! Draws lines between SWIM members, for connections that were used in the last protocol period or
+//! that a network fault has cut. Limits how many cuts get a cross of their own.
 
 use super::{Group, add_chip, swim_note};
 use crate::draw::{Color, Dash, Item, Point, Scene, Shape, Sign};

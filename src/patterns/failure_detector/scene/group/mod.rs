@@ -1,6 +1,9 @@
-//! The scene of a group whose members monitor each other, with SWIM or with all-to-all heartbeats.
-//! The members sit on an ellipse. An inset (detail panel) shows what the others believe about one
-//! member. If a ping to that member went unanswered, arrows show the indirect probe that followed.
+//! Assembles the scene of a SWIM group, and draws each member as a numbered disc. Chooses which
+//! member the inset is about, and which messages get a label.
+//!
+//! The members monitor each other, with SWIM or with all-to-all heartbeats, and sit on an ellipse.
+//! The inset (detail panel) shows what the others believe about one member. If a ping to that
+//! member went unanswered, arrows show the indirect probe that followed.
 
 mod beliefs;
 mod connections;

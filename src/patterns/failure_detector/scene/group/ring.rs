@@ -1,5 +1,5 @@
-//! Positions of the SWIM members on an ellipse, and the paths (tracks) on which messages move
-//! between them.
+//! Places the SWIM members on an ellipse, and shapes the paths (tracks) of the messages between
+//! them. Sets the size of their discs, and the largest group that gets a scene in each layout.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::sim::NodeId;

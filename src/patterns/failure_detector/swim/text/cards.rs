@@ -1,4 +1,4 @@
-//! Text for the card that shows a SWIM member's state.
+//! Text for the card, the badge and the diagram bars that show a SWIM member's state.
 
 use super::member;
 use crate::patterns::failure_detector::swim::member_status::{MemberStatus, State};

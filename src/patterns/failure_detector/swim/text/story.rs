@@ -1,4 +1,5 @@
-//! Text of the SWIM story and its questions.
+//! Text of the SWIM story: the titles and sentences of its parts, and its questions with their
+//! options.
 
 use super::{member, members};
 use crate::lesson::{Phrase, phrase};

@@ -1,4 +1,7 @@
-//! Small wrappers around browser APIs. This module imports nothing else from the page.
+//! Small wrappers around browser APIs: the URL fragment, the tab's title and visibility, pausing,
+//! and reading a file.
+//!
+//! This module imports nothing else from the page.
 
 use js_sys::{ArrayBuffer, Function, Promise, Uint8Array};
 use patternscope::link::Link;

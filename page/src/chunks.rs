@@ -1,5 +1,5 @@
-//! Loads parts of the program on demand. A release build is split into several wasm files, called
-//! chunks, which static/boot.js fetches.
+//! Asks `static/boot.js` whether a chunk is loaded, or to fetch it. A chunk is one of the wasm
+//! files into which a release build is split.
 
 use wasm_bindgen::prelude::*;
 

@@ -1,4 +1,5 @@
-//! Copies text to the clipboard.
+//! Copies text to the clipboard, and reports whether the browser allowed it. Each copy button words
+//! its own confirmation.
 
 use crate::browser::window;
 use js_sys::{Function, Reflect};

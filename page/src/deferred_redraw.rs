@@ -1,4 +1,5 @@
-//! Spreads the redrawing of the page over several frames while a run plays.
+//! Spreads the redrawing of the page over several frames while a run plays. Sets how many frames
+//! the diagram, the code and the story lag behind the scene.
 //!
 //! A simulation event changes four regions of the page: the scene, the diagram, the code and the
 //! story. Drawing them all in one frame would make the animation stutter, and nobody notices if the

@@ -1,5 +1,5 @@
-//! Lays out a run that is embedded in another page's iframe. `share/embed.rs` writes the code that
-//! embeds it.
+//! Lays out a run that is embedded in another page's iframe: an exercise's task, the stage, and the
+//! diagram, story or algorithm. `share/embed.rs` writes the iframe code.
 
 use crate::algorithm::Listing;
 use crate::diagram::Diagram;

@@ -1,5 +1,6 @@
-//! Chooses the page to show when the address names no pattern. Examples are the glossary and the
-//! home page. This module also puts the site header above the chosen page.
+//! Shows the top bar of the home page and the guide's pages, with links such as "Which pattern
+//! when?" and "Glossary". Chooses the page to show when the address names no pattern, and sets the
+//! browser tab's title for it.
 
 use crate::browser::set_title;
 use crate::context::AppContext;

@@ -1,5 +1,6 @@
-//! The header of a pattern's page: the title, the mode tabs, and the buttons for presenting,
-//! sharing, help and the theme.
+//! The top bar of a pattern's page, with the logo, the title and the tabs "Story", "Experiments",
+//! "Exercises" and "Free play". Has the "Present" button with its key F, and "Skip to the stage".
+//! Also places the buttons for sharing, help and the theme.
 
 use crate::browser::window;
 use crate::help::Help;

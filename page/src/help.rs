@@ -1,4 +1,5 @@
-//! The dialog of keyboard shortcuts, opened with `?`.
+//! The "Keyboard" help dialog, with its button, its key `?` and its closing hint about mouse
+//! gestures. The list of keys and their descriptions is in `shortcuts.rs`.
 
 use crate::lazy::{Lazy, LazyView};
 use crate::shortcuts::{SHORTCUTS, use_keys};

@@ -1,4 +1,6 @@
-//! Lays out a pattern's page: the story and the code on the left, and the run beside them.
+//! Lays out a pattern's page: the story and the code on the left, and the run beside them. Has the
+//! tabs and the running line of code that a phone shows, and the diagram's "Enlarge" and "Hide"
+//! buttons. Decides whether the whole algorithm or only the running handler is shown by default.
 //!
 //! On a wide screen, the regions are arranged like this:
 //!

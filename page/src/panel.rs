@@ -1,10 +1,9 @@
-//! Defines `Panel`, the Yew properties that every panel of the page receives.
+//! Defines `Panel`, the Yew properties that every panel receives. Also has three shared helpers:
+//! highlighting on hover, the "event 12" button that jumps to an event, and `Memo`, which avoids
+//! redrawing a view on every step.
 //!
-//! They hold the session, which is the open run and the user's position in it. They also hold a
-//! callback that dispatches the user's actions.
-//!
-//! This file also has two helpers: one highlights an item on hover, and the other renders a button
-//! that goes to an event.
+//! The properties hold the session, which is the open run and the user's position in it. They also
+//! hold a callback that dispatches the user's actions.
 
 use patternscope::session::{Action, Emphasis, Session};
 use patternscope::view::Target;

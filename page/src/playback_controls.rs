@@ -1,4 +1,6 @@
-//! The playback controls: play, pause, step, scrub and speed.
+//! The playback bar: the play and step buttons, the speed menu, the event counter and the scrubber.
+//! Chooses and limits the scrubber's marks for faults, violations and story parts. In an embed, it
+//! adds "Open in patternscope". The available speeds are in `src/session/playback.rs`.
 
 use crate::browser::href;
 use crate::panel::Panel;

@@ -1,5 +1,9 @@
-//! Presentation mode, for a projector. The title is on top, the scene (the pattern's own picture of
-//! the run) has the full width, and the story's text is below.
+//! Presentation mode, for a projector: its layout, its "Leave" button and its text sizes. Shrinks
+//! the story's text to fit. Handles the keys while presenting, including a remote's Page Up and
+//! Page Down, and D for switching between the scene and the diagram.
+//!
+//! The title is on top, the scene (the pattern's own picture of the run) has the full width, and
+//! the story's text is below.
 //!
 //! Space and PageDown act like the Next button, and PageUp goes back. Digit keys answer the story's
 //! question. `D` switches between the scene, the diagram and both. Escape leaves the mode.

@@ -1,4 +1,5 @@
-//! Saves the reader's progress in local storage.
+//! Reads and writes the reader's progress in local storage, and does not overwrite progress from a
+//! newer version when updating it. `src/session/progress.rs` decides what is recorded.
 
 use crate::browser::window;
 use patternscope::session::Session;

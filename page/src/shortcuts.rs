@@ -1,9 +1,11 @@
-//! Handles keyboard shortcuts, and lists them for the help dialog.
+//! Binds the keys for playback, selection, the cut, the clocks, and undo and redo. Decides when a
+//! key belongs to a focused field or button instead. Describes every key for the help dialog. The
+//! zoom keys are in `diagram/keys.rs`, and the keys for presenting are in `present.rs`.
 //!
 //! Every action can be reached by keyboard, either through a shortcut or with the Tab key.
 //!
-//! Some keys are handled where they act: zooming in `diagram/keys.rs`, answering in
-//! `story/question.rs`, presenting in `present.rs`, and `?` in `help.rs`.
+//! Other keys are also handled where they act: answering in `story/question.rs`, starting to
+//! present in `header.rs`, and `?` in `help.rs`.
 
 use crate::browser::window;
 use gloo_timers::callback::Timeout;

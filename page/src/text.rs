@@ -1,4 +1,5 @@
-//! Text and time formatting that all panels share.
+//! Formats simulated times and nodes' clock readings for the page, and keeps a vector such as `[1,
+//! 0]` from breaking across lines.
 
 pub use patternscope::lesson::text::capitalize;
 use patternscope::lesson::text::split_vectors;

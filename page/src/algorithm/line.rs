@@ -1,4 +1,6 @@
-//! Renders one line of the algorithm listing, which shows a pattern's pseudocode.
+//! Renders one line of the algorithm listing (the pseudocode), with its number, its rule switch and
+//! the fields that edit a setting inline. Decides whether the line is marked as running, already
+//! run or switched off.
 //!
 //! Each line is its own component, so that stepping to another event redraws only the lines whose
 //! appearance changes.

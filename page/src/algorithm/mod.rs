@@ -1,7 +1,9 @@
-//! The algorithm listing: a pattern's pseudocode, with the executed lines marked. Parameters can be
-//! edited inline, and each rule (a line that can be switched off) has a switch.
+//! Lays out the algorithm listing (the pseudocode), with its heading and the count of rules that
+//! are off. Has the "Whole algorithm" and "Show optional rules" buttons, and the remark that says
+//! what a line is for. Each line, with its switch, is drawn by `line.rs`.
 //!
-//! A remark below the listing explains a line, or the effect of switching a rule off.
+//! A rule is a line that can be switched off. While one is off, `rule_off.rs` writes the remark
+//! below the listing.
 
 mod line;
 pub mod operator_tree;

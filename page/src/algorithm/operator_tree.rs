@@ -1,8 +1,8 @@
-//! A panel that shows a run's operator tree, such as the plan of a query.
+//! The "Plan" panel, which shows a run's operator tree, such as the plan of a query. Clicking an
+//! operator shows its rows and its query. The "Other choices" table compares the estimated and
+//! measured costs of alternative plans.
 //!
-//! The panel has a row for each operator, and shows the details of the selected one. It also
-//! compares the tree's costs with the costs of alternative trees. To measure an alternative, the
-//! panel runs it with the same seed.
+//! To measure an alternative, the panel runs it with the same seed.
 
 use crate::browser::href;
 use crate::panel::{Highlight, Panel};

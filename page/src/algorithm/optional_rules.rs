@@ -1,8 +1,9 @@
-//! Distinguishes two kinds of rules that can be off. (A rule is a pseudocode line that can be
-//! switched off.)
+//! Decides which rules of the algorithm count as switched off, and which are optional and therefore
+//! hidden. The button that shows the optional rules is in `mod.rs`.
 //!
-//! A *disabled* rule is one that the user has switched off. An *optional* rule is off by default,
-//! and stays hidden until the user switches it on.
+//! A rule is a pseudocode line that can be switched off. A *disabled* rule is one that the user has
+//! switched off. An *optional* rule is off by default, and stays hidden until the user switches it
+//! on.
 
 use patternscope::lesson::algorithm::Line;
 use patternscope::session::Session;

@@ -1,9 +1,9 @@
-//! Explains what changes when the user switches off a rule. A rule is a line of the pseudocode that
-//! has a switch.
+//! Explains below the algorithm what changes when the user switches off a rule. Names the guarantee
+//! that breaks, and shows a limited number of metrics "With" and "Without" the rule. Has the
+//! buttons "See a run that needs it" and "Find the shortest run that breaks it".
 //!
-//! The explanation appears below the pseudocode while any rule is off. It names the guarantee that
-//! breaks. It compares the metrics of the current run with those of the same run with the rules
-//! back on. It can also search for the shortest run that breaks a guarantee when a rule is off.
+//! A rule is a line of the pseudocode that has a switch. The explanation appears while any rule is
+//! off. It compares the current run with the same run with the rules back on.
 
 use super::optional_rules::{disabled_lines, is_explicitly_off};
 use crate::browser::href;

@@ -1,4 +1,8 @@
-//! Syncs the page with the address bar. The URL fragment holds the page's whole state.
+//! Reads and writes the browser's address bar and history, and limits how often the address is
+//! updated. Merges quick changes to one setting, such as a slider drag, into one undo step. Keeps
+//! undo and redo within the current pattern.
+//!
+//! The URL fragment holds the page's whole state.
 //!
 //! A change that leads to a different run pushes a history entry, so that Back undoes it. Moving
 //! within a run only replaces the current entry. A pasted address is not rewritten until the user

@@ -1,4 +1,6 @@
-//! Computes long runs in time slices. Meanwhile the page shows the previous run and a progress bar.
+//! Computes long runs in time slices, and sets the length of a slice. Meanwhile the page shows the
+//! previous run and the progress bar "Working out the run…". Further changes to the run wait in a
+//! queue.
 //!
 //! When an action leads to a different run, that run is computed first. If it is done within one
 //! slice, the action is applied at once. Otherwise the progress bar appears, and the action is

@@ -1,5 +1,6 @@
-//! Applies an action, and decides whether the action gets its own entry in the browser's history.
-//! Undo and redo move through that history.
+//! Applies an action, and decides whether it gets its own entry in the browser's history, which
+//! makes it an undo step. Turns undo and redo off in an embedded run. `address.rs` merges the
+//! changes of a slider drag into one step.
 
 use super::App;
 use crate::browser::hash;

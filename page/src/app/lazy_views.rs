@@ -1,4 +1,5 @@
-//! Maps each lazily loaded view to its component.
+//! Maps each lazily loaded view to its component, and so decides which code is left out of the
+//! first download. The "Loading…" placeholder is in `lazy.rs`.
 //!
 //! A release build moves these components into a separate wasm file (a chunk), which the page loads
 //! on demand. That works because they are reachable only through the `split_point!` in this file.

@@ -1,5 +1,6 @@
-//! The root component. It owns the session (the open run and the user's position in it), applies
-//! the user's actions to that session, and keeps the address bar in sync.
+//! The root component. It owns the session (the open run and the user's position in it), and passes
+//! each action or address change to the file that handles it. It also sets the browser tab's title
+//! on a pattern's page.
 
 mod address;
 mod background_run;

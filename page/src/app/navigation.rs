@@ -1,4 +1,5 @@
-//! Navigation: loads a link's pattern and computes its run, while the old view stays on screen.
+//! Opens a link: loads its pattern and computes its run, while the old view stays on screen. Shows
+//! "Loading the pattern…", or an error with "Try again" if the pattern does not arrive.
 //!
 //! Opening a link takes three steps:
 //!

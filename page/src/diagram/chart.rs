@@ -1,6 +1,8 @@
-//! Shows a chart of the run below the space-time diagram, on the same time axis.
+//! Shows the chart below the space-time diagram, with the handles that change a threshold by
+//! dragging or by keys. Also shows the tooltip with the values under the pointer, and limits its
+//! lines. `src/view/chart/time_series.rs` draws the curves.
 //!
-//! The user can drag the chart's thresholds. A tooltip shows the values under the pointer.
+//! The chart shares the diagram's time axis.
 
 use crate::stage;
 use crate::widgets::field::Editor;

@@ -1,5 +1,5 @@
-//! Shows the chart's legend, with a histogram and the values at the playhead (the current playback
-//! position).
+//! Shows the legend beside the chart, with each curve's current value and a list for switching
+//! between charts. Chooses which node's histogram is shown, and sets the histogram's size.
 
 use super::chart::{focused_series, swatch};
 use crate::panel::Panel;

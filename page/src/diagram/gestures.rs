@@ -1,4 +1,6 @@
-//! Handles clicks, drags, pinches and the mouse wheel in the diagram.
+//! Decides what clicks, drags and pinches do in the diagram. A click selects or seeks, and a
+//! Shift-click compares two events. A drag pans, or moves an arrowhead, a cut or the playhead. The
+//! mouse wheel's modifier keys and zoom speed are in `widgets/wheel.rs`.
 
 use super::Render;
 use crate::widgets::gesture::{Drag, Gestures, Phase, Pick, Pinch};

@@ -1,6 +1,5 @@
-//! Handles the keyboard shortcuts that zoom the diagram and switch its axis between time and
-//! events. The shortcuts for the cut (a line across all nodes' timelines) and for the clocks are in
-//! `shortcuts.rs`.
+//! Handles the diagram's keys: + and − zoom by a fixed factor, 0 shows the whole run, and T spaces
+//! events by time or evenly. The keys for the cut and the logical clocks are in `shortcuts.rs`.
 
 use super::Render;
 use super::viewport::Viewport;

@@ -1,5 +1,6 @@
-//! Chooses which nodes get a lane (a horizontal line) in the diagram. Also arranges the lanes, the
-//! chart and the toolbar on the page.
+//! Decides how many lanes (one line per node) fit in the diagram, from the minimum lane height, and
+//! when to fold the rest. Also arranges the lanes, the chart and the toolbar on the page.
+//! `src/view/diagram/fold.rs` picks the nodes that keep their lanes.
 
 use super::Render;
 use super::chart::RunChart;

@@ -1,6 +1,9 @@
-//! Shows a run as a space-time diagram, with a lane for each node and arrows for messages.
+//! Declares the component that shows the space-time diagram, and the state that its event handlers
+//! share. The shapes are drawn in `src/view/diagram/`. The "Enlarge" and "Hide" buttons are in
+//! `page.rs`.
 //!
-//! The user can zoom, pan, and drag handles such as a message's arrowhead.
+//! The diagram has a lane for each node and arrows for messages. The user can zoom, pan, and drag
+//! handles such as a message's arrowhead.
 
 mod chart;
 mod chart_legend;

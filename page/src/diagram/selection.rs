@@ -1,4 +1,6 @@
-//! Explains what is selected in the diagram.
+//! Shows the box in the diagram's toolbar that explains the selected event or the cut ("Check a
+//! snapshot"). Limits the listed steps of the causal chain between two events. Has the "Compare
+//! with event" button, and the menu that crashes a node within an event.
 //!
 //! For two events, it says whether one happened before the other. For a cut, which is a snapshot
 //! line across all lanes, it says whether the cut is consistent.

@@ -1,4 +1,6 @@
-//! Shows the diagram's toolbar: the legend, a hint, and buttons such as zoom and "All lanes".
+//! Shows the diagram's toolbar, with the zoom buttons and their tooltips. Its other buttons are
+//! "Previous run", "All lanes", "Clocks", "Check a snapshot" and "Scale by time". The hint's text
+//! is in `src/session/hint.rs`, and "Enlarge" is in `page.rs`.
 
 use super::Render;
 use super::legend::legend;

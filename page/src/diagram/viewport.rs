@@ -1,4 +1,6 @@
-//! Tracks which part of the diagram's time axis is visible.
+//! Decides which part of the diagram's time axis is visible. Sets how many events the default zoom
+//! shows, and whether events start out spaced by time or evenly. Scrolls with the playhead, and
+//! zooms in on the current part of the story.
 //!
 //! The visible range follows the playback position until the user pans or zooms.
 

@@ -1,4 +1,5 @@
-//! The "Another one like this" button, which opens a new variant of a solved exercise.
+//! The "Another one like this" button, which opens a new variant of a solved exercise. Limits how
+//! many variants it tries.
 //!
 //! Not every variant can be solved, so the button tries numbered variants until the solver finds a
 //! solution to one. It opens that variant, and remembers how many interventions the solver needed.

@@ -1,5 +1,8 @@
-//! States the goals of a custom exercise in plain words. An exercise is custom if a link defines
-//! it. A built-in exercise needs no such statement, because its task text already states the goals.
+//! Shows students the goals of a custom exercise, as "Goal: Make a run in which …". Each goal's own
+//! wording is in `src/exercise/goal_text.rs`.
+//!
+//! An exercise is custom if a link defines it. A built-in exercise needs no such statement, because
+//! its task text already states the goals.
 
 use crate::panel::Panel;
 use crate::text::prose;

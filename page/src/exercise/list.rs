@@ -1,5 +1,6 @@
-//! Lists the exercises, and marks those that the reader has solved. One list shows the exercises of
-//! one pattern, and another shows those of all patterns.
+//! Lists the exercises of one pattern, and those of all patterns on the "Exercises" page. Tags them
+//! as solved or "practice only", and adds the links under "For a course". Also picks the exercise
+//! that a story's closing page suggests.
 
 use super::progress_file::ProgressFile;
 use crate::browser::href;

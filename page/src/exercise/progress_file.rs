@@ -1,4 +1,5 @@
-//! Saves the reader's progress to a file, and reads it back from one.
+//! The "Your progress" card on the page of all exercises. Its buttons export the reader's progress
+//! to a file, and import a file in place of the current progress.
 
 use crate::browser::read_file;
 use crate::save::save_text;

@@ -1,4 +1,5 @@
-//! Searches for a solution to an exercise in the background.
+//! Shows the progress bar "Looking for a solution" while a worker tries to solve an exercise. The
+//! search itself is in `src/exercise/solver.rs`.
 
 use crate::widgets::progress_bar::ProgressBar;
 use crate::workers::{self, Job};

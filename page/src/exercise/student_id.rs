@@ -1,5 +1,8 @@
-//! Asks for the student ID in an assignment, and shows the ID once it is entered. The ID selects
-//! the student's own variant of the exercise.
+//! Asks for the student ID in an assignment ("Show my task"), remembers it in the browser, and
+//! offers "Change ID". Also shows the verdict below an embedded assignment. The rules for a valid
+//! ID are in `src/exercise/assignment/student_id.rs`.
+//!
+//! The ID selects the student's own variant of the exercise.
 
 use super::copy_links::HandIn;
 use super::solve::{attempt_key, play_prompt};

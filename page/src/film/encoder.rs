@@ -1,5 +1,5 @@
-//! A GIF encoder whose commands and replies are byte arrays, so that they can be sent to and from a
-//! web worker.
+//! Defines the commands and replies of the GIF encoder as byte arrays, so that they can be sent to
+//! and from a web worker. The palette and the compression are in `gif_writer.rs`.
 //!
 //! First send `Count` for each sample frame, to build the palette. Then send `Begin` to start a
 //! file, `Add` for each frame, and `End` to finish it. Another `Begin` starts a new file with the

@@ -1,8 +1,9 @@
-//! Exports a film (an animated GIF or a video of a run) frame by frame, yielding to the browser
-//! between frames.
+//! Runs the export of a GIF or a video, names the file, and reports its size. Estimates a GIF's
+//! file size from a few sample frames. Also saves the current moment as a still PNG for a slide,
+//! and chooses that picture's caption.
 //!
-//! For a GIF, a few sample frames first determine the palette and the estimated file size. This
-//! file also saves a single frame as a PNG.
+//! A film is exported frame by frame, yielding to the browser between frames. For a GIF, the sample
+//! frames also determine the palette.
 
 use super::encoder::{Command, file_size};
 use super::encoder_client::EncoderClient;

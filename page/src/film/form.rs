@@ -1,5 +1,6 @@
-//! Shows the form with a film's settings, and says how large the film will be or why it cannot be
-//! made.
+//! The form for exporting a GIF or a video, with buttons for the range of events, the size and the
+//! format. Says how long and how large the film will be, or why it is refused. The limit on its
+//! length is in `plan.rs`.
 
 use super::export::format_size;
 use super::frame::Size;

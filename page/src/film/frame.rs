@@ -1,4 +1,6 @@
-//! Renders one frame of a film (an animated GIF or a video of a run).
+//! Draws one frame of an exported GIF, video or still. Sets the pixel sizes for "Chat" and "Slide",
+//! their layouts, the caption's fonts, and the zoom of the stage and the diagram. Also decides how
+//! many lanes and events the diagram shows.
 //!
 //! A frame has a caption, the stage (the picture of the nodes) and the space-time diagram. These
 //! are combined into one SVG, which is then drawn on a canvas.

@@ -1,5 +1,6 @@
-//! Writes an animated GIF with one global palette. Each frame stores only the rectangle that
-//! changed, with its unchanged pixels transparent.
+//! Writes an animated GIF that loops forever. Sets the number of colors, and chooses them for one
+//! global palette. Each frame stores only the rectangle that changed, with its unchanged pixels
+//! transparent.
 
 use gif::{DisposalMethod, Encoder, EncodingError, Frame, Repeat};
 

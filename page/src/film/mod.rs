@@ -1,5 +1,6 @@
-//! Exports part of a run as a film (an animated GIF or a video), or one moment as a PNG for a
-//! slide.
+//! The "Moving" and "Still" rows of the share dialog, which export a film (an animated GIF or a
+//! video) or a PNG for a slide. Sets the film's default range, size and format, and starts and
+//! stops the export.
 
 pub mod encoder;
 mod encoder_client;

@@ -1,5 +1,6 @@
-//! Plans the timeline of a film (an animated GIF or a video of a run): its frames, their durations
-//! and their captions.
+//! Plans the timeline of an exported GIF or video. Sets the limit on its length, its frame rate,
+//! its speed, and the reading time of captions. Chooses the captions, and the events that "This
+//! part" and "This chapter" cover.
 //!
 //! At an event with a caption, the film pauses long enough for the viewer to read it. Then a series
 //! of short frames, called motion frames, animates the transition to the next event.

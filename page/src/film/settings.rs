@@ -1,5 +1,5 @@
-//! Defines the settings for exporting a run as an animated GIF or a video: the range of events, the
-//! frame size and the file format.
+//! Defines the settings of a GIF or video export (the range of events, the size and the format),
+//! and the error message for a failed export. The defaults are in `mod.rs`.
 //!
 //! The dimensions of each size are in `frame.rs`, and the limit on the duration is in `plan.rs`.
 

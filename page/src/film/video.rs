@@ -1,5 +1,6 @@
-//! Exports a run as a video. The frames are drawn on a canvas in real time, while the browser
-//! records that canvas.
+//! Records a run as a video, in real time from a canvas. Chooses the format (MP4 or WebM), the
+//! codec and the bit rate, from which the maximum file size follows. Skips frames if the browser is
+//! slow, and pauses while the tab is hidden.
 
 use super::frame::Renderer;
 use super::plan::Plan;

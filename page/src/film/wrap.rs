@@ -1,5 +1,7 @@
-//! Word wrapping for the captions of an exported GIF or video. They are drawn as SVG, which does
-//! not wrap text itself.
+//! Wraps the captions of an exported GIF or video into lines, and cuts off a caption that is too
+//! long with "…". Keeps terms such as "Clinic A" on one line.
+//!
+//! Captions are drawn as SVG, which does not wrap text itself.
 
 /// Wraps `text` to `width` in at most `max_lines` lines. `width_of` returns the width of a string.
 /// Truncated text ends with "…".

@@ -1,5 +1,5 @@
-//! Shows which column of the open log holds the host, the event text, the time and so on, and lets
-//! the user change that mapping.
+//! The "Columns" section of the log viewer, in which the user chooses which column holds the host,
+//! the event, the time and so on. The columns are first guessed in `src/logs/columns/`.
 
 use super::{LogViewer, Msg};
 use patternscope::logs::{Columns, Meaning};

@@ -1,5 +1,6 @@
-//! Chooses the executions (recorded runs) that the panes show, and lists the differences between
-//! two of them.
+//! The log viewer's selectors "Shown" and "Compared with", which choose the executions (recorded
+//! runs) in its panes. Lists the events that only one of two executions has, and jumps to the first
+//! difference. `src/logs/compare.rs` finds the differences.
 
 use super::event_links::{events, list};
 use super::pane::Pane;

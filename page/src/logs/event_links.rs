@@ -1,5 +1,5 @@
-//! Renders a short list of links to events, for a comparison or for an event's past and future. The
-//! scrollable list beside the diagram is in `event_list.rs`.
+//! Renders a short list of links to a log's events, for a comparison or for an event's past and
+//! future, and limits its length. The scrollable list beside the diagram is in `event_list.rs`.
 
 use super::{LogViewer, Msg};
 use patternscope::lesson::pluralize;

@@ -1,5 +1,8 @@
-//! The log viewer, which shows the user's own logs in the space-time diagram. In a release build it
-//! is a separate wasm chunk, loaded when its page is opened.
+//! The log viewer, "Your own log": its state, its layout and the handling of its messages. Passes
+//! keys to the pane that was used last, and ignores actions that would change the run.
+//!
+//! The viewer shows the user's own logs in the space-time diagram. In a release build it is a
+//! separate wasm chunk, loaded when its page is opened.
 //!
 //! A log contains one or more executions (recorded runs of the user's system). The viewer shows one
 //! execution in a pane, or two in adjacent panes for comparison.

@@ -1,5 +1,6 @@
-//! The form for opening a log from files or pasted text, with optional regular expressions that say
-//! how to parse it.
+//! The form for opening a log from chosen files, dropped files or pasted text. Holds the log behind
+//! "Show an example", and the help text and regular expression fields under "How to read it".
+//! Limits how much pasted text the preview searches.
 
 use super::regex_preview::Preview;
 use super::{LogViewer, Msg};

@@ -1,4 +1,6 @@
-//! Opens logs in the viewer: loads the chosen files, parses them, and shows the result.
+//! Opens logs in the viewer: loads the chosen files, starts the parser, and shows the log or an
+//! error. Names each log, and limits how many stay open. The limit on file size is in
+//! `src/logs/limits.rs`.
 
 use super::sliced_parsing::Loader;
 use super::{LogViewer, Msg, OpenLog};

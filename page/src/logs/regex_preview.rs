@@ -1,4 +1,6 @@
-//! A live preview of the first events that the user's regular expression matches in a log.
+//! The live preview under "How to read it", which shows a log's first lines and what the user's
+//! regular expression matches. Sets the delay after typing, and how many lines and characters are
+//! shown.
 
 use super::regex_search::RegexSearch;
 use gloo_timers::callback::Timeout;

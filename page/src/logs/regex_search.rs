@@ -1,5 +1,6 @@
-//! Runs a regular expression search in a worker (static/expressions.js), so that it can be
-//! terminated if it takes too long.
+//! Runs the user's regular expression over a log in a worker (`static/expressions.js`). Sets the
+//! time limit after which the search is stopped, and words the errors for a slow or invalid
+//! expression.
 
 use gloo_timers::callback::Timeout;
 use patternscope::logs::{Answer, Found, Search};

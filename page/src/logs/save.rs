@@ -1,4 +1,8 @@
-//! Saves an execution (one recorded run in the user's log) as a picture or a text file.
+//! The log viewer's buttons that save a picture (SVG, PNG) or all events (ShiViz, JSON, table).
+//! Sets the picture's lane height and caption, and says what a saved file leaves out. The text
+//! formats are written by `src/logs/export.rs`.
+//!
+//! Each file holds one execution, which is one recorded run in the user's log.
 //!
 //! A release build is split into wasm chunks that load on demand. This code is in the chunk that
 //! holds the other export code, not in the log viewer's chunk.

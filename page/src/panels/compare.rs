@@ -1,5 +1,9 @@
-//! The "Compare settings" panel. It repeats the current run with the same seed for every value of
-//! one parameter, and shows the outcomes side by side.
+//! The "Compare settings" tool under Measure: its selector, its table and its "Enlarge" dialog.
+//! Limits the broken guarantees in the summary, folds equal rows, and hides results while a
+//! question is open. The compared values are chosen in `src/session/variants/values.rs`.
+//!
+//! The tool repeats the current run with the same seed for every value of one parameter, and shows
+//! the outcomes side by side.
 
 use crate::browser::href;
 use crate::panel::Panel;

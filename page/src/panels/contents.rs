@@ -1,4 +1,5 @@
-//! The contents of the Settings, Inspect and Measure panels.
+//! Sets which sections the Settings, Inspect and Measure panels contain, and in which order. Hides
+//! the run's costs in Inspect while they could give away the story's answer.
 
 use super::compare::Compare;
 use super::costs::costs;

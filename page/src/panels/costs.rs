@@ -1,4 +1,5 @@
-//! Shows the costs and metrics of the whole run as a table in the Inspect panel.
+//! Shows the table "The whole run" in the Inspect panel, with the run's costs and metrics.
+//! `contents.rs` decides when it is hidden.
 
 use crate::panel::Panel;
 use patternscope::lesson::format_number;

@@ -1,5 +1,6 @@
-//! Controls that inject a fault (such as a crash) or send a command (such as a write) at the run's
-//! current moment.
+//! Lays out the "Act" section of the Settings panel, which injects a fault or sends a command at
+//! the current moment. Chooses the node to act on. The buttons such as "Crash" are in
+//! `stage/selection_toolbar.rs`.
 
 use crate::panel::Panel;
 use crate::panels::interventions::Interventions;

@@ -1,4 +1,6 @@
-//! Lists the pattern's guarantees with their status at the current event.
+//! The Guarantees panel, which lists each guarantee with an icon for its status at the current
+//! event. Expands the broken ones, and adds the tag "not guaranteed here". `src/session/verdict.rs`
+//! computes the status.
 //!
 //! A guarantee holds so far, is broken, or does not apply. For a broken guarantee, the panel shows
 //! where it broke.

@@ -1,5 +1,6 @@
-//! The inspector, which shows a node's state after the current event and highlights what that event
-//! changed.
+//! Shows a node's state in the Inspect panel, and highlights what the current event changed. Adds
+//! the rows for its timer, status, clock and disk, and marks what "survives a crash". Chooses the
+//! node to show, and has the "Compare with" selector.
 
 use crate::panel::{Highlight, Panel};
 use crate::panels::message_card::message_card;

@@ -1,5 +1,6 @@
-//! Lists the run's interventions (its commands and faults), with buttons to edit or remove them.
-//! The list has both the story's interventions and the user's.
+//! The list "What is done" in the Settings panel, with the story's interventions (commands and
+//! faults) and the user's. Has the buttons that take back, leave out or put back an intervention,
+//! and the form that edits one. Flags those that had no effect or were not understood.
 
 use crate::panel::{Highlight, Panel};
 use crate::text;

@@ -1,4 +1,5 @@
-//! The details of one message, with the faults that can be applied to it.
+//! Shows the selected message in the Inspect panel: its sender, its receiver, and when it arrives
+//! or why it was lost. The buttons that drop or hold it are in `stage/selection_toolbar.rs`.
 
 use crate::panel::{Highlight, Panel, event_button};
 use crate::stage::selection_toolbar::message_buttons;

@@ -1,6 +1,8 @@
-//! The tool menu and the panels that it opens: Settings, Guarantees, Inspect and Measure. Some
-//! patterns add a panel for an operator tree, such as a query plan. Pressing a panel's button again
-//! closes the panel.
+//! Names the panels beside the run (such as Settings, Guarantees, Inspect and Measure), and shows
+//! the open one with its close button. Keeps the results of Measure while it is closed. The buttons
+//! that open the panels are in `tool_menu.rs`.
+//!
+//! Some patterns add a panel for an operator tree, such as a query plan.
 
 mod compare;
 pub mod contents;

@@ -1,5 +1,6 @@
-//! The "All orderings" panel. It runs the pattern's bounded model checks, which try every order of
-//! events, and shows their results.
+//! The "All orderings" tool under Measure, which starts and stops the pattern's model checks. Words
+//! each check's bounds ("What is tried") and its result, and lists the moves of a counterexample.
+//! The search, which tries every order of events, is in `src/check/`.
 
 use crate::browser::href;
 use crate::text::{capitalize, prose};

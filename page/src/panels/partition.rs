@@ -1,5 +1,5 @@
-//! The form for partitioning the network. The user picks the nodes of one side, and the remaining
-//! nodes form the other side.
+//! The "Partition" form in the Settings panel. The user picks the nodes of one side, and then
+//! splits the network, cuts it in one direction only, or heals it.
 
 use crate::panel::Panel;
 use crate::widgets::node_picker::{has_many_nodes, node_field, nodes};

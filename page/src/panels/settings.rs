@@ -1,5 +1,8 @@
-//! Shows the form in which the user edits a pattern's parameters. Its fields are generated from the
-//! pattern's parameter declarations.
+//! The "Parameters" section of the Settings panel, with "Reset everything" and folded groups such
+//! as "Network and seed". Decides which of the pattern's parameters are listed. Each field is drawn
+//! by `widgets/field.rs`.
+//!
+//! The fields are generated from the pattern's parameter declarations.
 
 use crate::panel::Panel;
 use crate::widgets::field::field;

@@ -1,4 +1,5 @@
-//! Shows the tool menu, which has a button for each panel.
+//! Shows the row of buttons that open and close the panels, such as Settings and Measure, and sets
+//! their order. Puts a check mark or a cross on the Guarantees button.
 
 use super::{DefaultView, Props, Tool};
 use crate::widgets::icon::icon;

@@ -1,5 +1,6 @@
-//! Interview practice: the reader answers a question, compares their answer with the guide's, and
-//! rates their own attempt. Questions that went badly come up again.
+//! The page "Practice for an interview", on which the reader answers a question, compares with the
+//! guide's answer, and rates the attempt. Filters or interleaves the topics, and provides "Back to
+//! your question". `src/session/progress.rs` decides when a question comes up again.
 
 pub mod open_answers;
 

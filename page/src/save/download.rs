@@ -1,4 +1,5 @@
-//! Hands a file to the browser as a download, and returns a status message for the user.
+//! Hands a file to the browser as a download, and words the status message: "Saved as …", or that
+//! the browser refused.
 
 use crate::browser::window;
 use gloo_timers::callback::Timeout;

@@ -1,4 +1,6 @@
-//! Saves a run as a file, in one of the export formats.
+//! Lists the formats in which the share dialog saves a run: SVG, PNG, JSON, Mermaid and ShiViz.
+//! Sets their labels and file names, and calls the exporter for each. The text formats are written
+//! in `src/export/`.
 
 mod download;
 mod pictures;

@@ -1,4 +1,5 @@
-//! Lists the share dialog's copy and save buttons, and carries out what they do.
+//! Lists the share dialog's copy buttons and its rows of save buttons ("Diagram", "Stage" and
+//! "Run"), and carries out what they do. Words the message after a link is copied, or cannot be.
 
 use super::DialogState;
 use super::links::{CopyKind, select};

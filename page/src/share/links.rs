@@ -1,4 +1,5 @@
-//! Builds the texts that the share dialog offers for copying, and shows them in read-only fields.
+//! Builds the share dialog's "Link to this moment" and "Link to the start", and decides what the
+//! latter leaves out. Shows the links and the embed code in read-only fields.
 
 use super::DialogState;
 use super::embed::embed;

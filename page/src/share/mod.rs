@@ -1,4 +1,6 @@
-//! The share dialog: links, embed code and exports.
+//! The "Share" button and its dialog: the order of the sections, and the button "Prepare this run
+//! for others". Blocks the page's keyboard shortcuts while the dialog is open. The copy and save
+//! buttons are in `buttons.rs`.
 //!
 //! It is a native modal dialog, so the browser traps the focus, and restores it when Escape or a
 //! click outside closes the dialog. Links and exports use the session as it was when the dialog

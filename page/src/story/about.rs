@@ -1,5 +1,5 @@
-//! The "About" section of a pattern: its idea, its trade-offs, what the simulation leaves out, and
-//! the sources.
+//! Lays out a pattern's "About" section: its idea, its advantages and limits, what is left out, and
+//! the sources. The texts are in each pattern's own `about.rs`.
 
 use crate::browser::href;
 use crate::panel::Panel;

@@ -1,4 +1,5 @@
-//! Shows the navigation bar that links to each chapter of a story.
+//! Shows the links to a story's chapters, above its text. Colors the progress bar of another
+//! chapter once the reader has finished it.
 
 use crate::browser::href;
 use crate::saved_progress::saved_text;

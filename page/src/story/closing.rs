@@ -1,5 +1,6 @@
-//! The closing page of a story: a recap of what the reader has seen, interview questions, and next
-//! steps.
+//! Lays out a story's closing page, "What you have seen", with the score of right predictions and
+//! "See it again". Outside the chapters, it picks the parts to recap. The interview questions and
+//! advice are rendered by `src/guide/closing.rs`.
 
 use crate::context::AppContext;
 use crate::exercise::list::next_exercise;

@@ -1,5 +1,5 @@
 //! Shows the current part of the story: its text, its "More detail" section and links to other
-//! runs, and its question.
+//! runs, and its question. Also shows an experiment's "Result" line.
 
 use super::paragraph::Paragraph;
 use super::{announcement, notes, question};

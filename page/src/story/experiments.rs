@@ -1,6 +1,6 @@
-//! Lists a pattern's experiments, which are prepared runs that each show one thing.
-//!
-//! Three suggested experiments come first. The full list follows, in groups.
+//! Lists a pattern's experiments, which are prepared runs that each show one thing. Sets how many
+//! are suggested under "Try these first", and groups the full list by topic. Also shows the open
+//! experiment's title above the story, with "Back to the story".
 
 use super::about::about;
 use crate::browser::href;

@@ -1,5 +1,5 @@
-//! Shows the story column during free play, when the learner explores without following the story.
-//! The column offers ideas to try, and buttons that return to the story.
+//! Shows the story column during "Free play", with its list of ideas to try. Has the buttons that
+//! remove the story's own requests and faults, tell the story of this run, or return to the story.
 
 use super::question;
 use crate::panel::Panel;

@@ -1,5 +1,6 @@
-//! Shows the story column: the current part of the story, its question, and the button that
-//! continues the story.
+//! Assembles the story column, and chooses its sections for the story, for free play and for an
+//! exercise. Scrolls a new part, answer, note or notice into view. The Back and Next buttons are in
+//! `step_buttons.rs`.
 
 pub mod about;
 mod chapters;

@@ -1,8 +1,6 @@
-//! Shows unobtrusive notices about the current link.
-//!
-//! A notice can list the link's invalid parts, or say whether a shared run was reproduced exactly.
-//! After the user changes the run, a notice says where it diverges from the previous run. Another
-//! says why a run ended early.
+//! Words the notices above the story. They list a link's invalid parts ("Not used as typed"), and
+//! say whether a shared run was reproduced. They also say where a changed run differs from the
+//! previous one, and why a run ended early, such as at a limit.
 
 use crate::browser::href;
 use crate::panel::{Panel, event_button};

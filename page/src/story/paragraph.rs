@@ -1,5 +1,6 @@
-//! A paragraph of the story. Clicking a glossary term in it shows the term's definition and a link
-//! to an example.
+//! Shows a paragraph of the story. Clicking a glossary term in it shows the term's definition and a
+//! link to an example. Words that name something in the scene get its color, and hovering over a
+//! node's name highlights the node.
 
 use crate::panel::{Highlight, Panel};
 use patternscope::draw::Color;

@@ -1,5 +1,6 @@
-//! Shows the story's questions, which ask the reader to predict what happens next. Once the run
-//! reveals the outcome, the page also shows whether the reader was right.
+//! Shows the story's prediction questions, and lets the digit keys answer them. Once the run
+//! reveals the outcome, shows whether the reader was right, with a link to a run that fits a wrong
+//! answer. Also lists the "Earlier answers".
 
 use crate::browser::href;
 use crate::panel::{Panel, event_button};

@@ -1,4 +1,5 @@
-//! Shows the story's Back and Next buttons, and chooses the label of Next.
+//! Shows the story's Back and Next buttons, and chooses the label of Next, such as "Next part",
+//! "Next chapter" or "Skip question".
 
 use crate::panel::Panel;
 use crate::widgets::icon::icon;

@@ -1,5 +1,6 @@
-//! Shows a list from a node's state, such as a log or a vector clock, as a row of cells. These rows
-//! appear in the Inspect panel.
+//! Shows a list from a node's state, such as a log or a vector clock, as a row of cells in the
+//! Inspect panel. Highlights changed cells and scrolls to them. Also has the table that compares
+//! two vectors entry by entry.
 //!
 //! Changed cells are highlighted. Markers between the cells show positions in the list, such as a
 //! commit index. This file also has a table that compares two rows entry by entry.

@@ -1,5 +1,6 @@
-//! The form field that edits one parameter of a pattern: a slider, list, switch or text field, with
-//! a reset button.
+//! The form field that edits one setting: a slider, list, switch or text field, with a button that
+//! restores the default. Decides when a number gets a slider, and how far the plus and minus
+//! buttons step. Adds the hint "Does nothing here".
 
 use crate::panel::Panel;
 use crate::widgets::icon::icon;

@@ -1,4 +1,6 @@
 //! Recognizes hovering, clicking, dragging and pinching on an SVG drawing, by mouse, pen or finger.
+//! Sets how far a press may move and still be a click. `diagram/gestures.rs` decides what each
+//! gesture does in the diagram.
 //!
 //! A press that does not move is a click. A press that moves is a drag. If it starts on a handle
 //! (`Grip`), such as an arrowhead, it drags that handle. Elsewhere it drags the whole drawing.

@@ -1,4 +1,5 @@
-//! Button icons, drawn as paths in the text color so that they need no font.
+//! Renders a button's icon as an SVG path in the text color, so that it needs no font. The icons'
+//! shapes are in `src/view/icons.rs`.
 
 use yew::prelude::*;
 

@@ -1,5 +1,5 @@
-//! Maps each shape of a drawing to the tag and attributes of an SVG element. The drawings are the
-//! diagram, the charts and the ring of node cards.
+//! Maps each shape of the diagram, the charts and the ring of cards to the tag and attributes of an
+//! SVG element. Decides which nodes the Tab key can reach.
 //!
 //! A group of shapes becomes a `<g>` element. Its `data-target` attribute says what a click
 //! selects, and its `data-grip` attribute says what a drag moves.

@@ -1,5 +1,5 @@
-//! Node pickers: a drop-down list for small clusters, and an autocompleting text field for large
-//! ones.
+//! The controls for choosing a node: a drop-down list, or an autocompleting text field for a large
+//! cluster. Sets the number of nodes above which the text field is used.
 
 use crate::panel::Panel;
 use patternscope::lesson::SortedSet;

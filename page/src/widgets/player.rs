@@ -1,5 +1,8 @@
-//! Animates the drawings (the ring of node cards, the diagram and the chart) during playback. One
-//! `requestAnimationFrame` loop moves their elements by setting attributes directly.
+//! Runs the playback loop, which animates the diagram, the chart and the ring of cards. Sets how
+//! long their animation of a single step takes, and respects the preference for reduced motion. The
+//! timing of a scene's transitions is in `stage/scene.rs`.
+//!
+//! One `requestAnimationFrame` loop moves the drawings' elements by setting attributes directly.
 //!
 //! Between two events, nothing changes except the simulated time, so no component needs to render
 //! again. A drawing renders once per event and registers its moving elements with the `Player`,

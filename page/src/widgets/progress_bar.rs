@@ -1,4 +1,5 @@
-//! A progress bar with an estimate of the remaining time.
+//! The progress bar of a long job, such as "Many runs" or grading. `src/session/time_left.rs`
+//! estimates and words the remaining time beside it.
 
 use js_sys::Date;
 use patternscope::session::time_left::time_left;

@@ -1,4 +1,5 @@
-//! Renders shapes as SVG: interactive, animated drawings, and static pictures.
+//! The components that put a list of shapes on the page as SVG, either interactive and animated or
+//! as a static picture. Saved SVG files are written by `src/view/svg/`.
 
 use crate::widgets::gesture::{Gestures, Phase, use_handlers};
 use crate::widgets::markup::{InputMode, Markup};

@@ -1,5 +1,7 @@
-//! Shows the undo and redo buttons. They act like the browser's Back and Forward buttons, but never
-//! leave the current pattern.
+//! Shows the undo and redo buttons in the playback bar. Their keys are in `shortcuts.rs`, and
+//! `app/history.rs` decides what counts as a step.
+//!
+//! They act like the browser's Back and Forward buttons, but never leave the current pattern.
 
 use crate::widgets::icon::icon;
 use yew::prelude::*;

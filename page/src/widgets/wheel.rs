@@ -1,4 +1,5 @@
-//! Turns mouse wheel events into zooming and panning of the diagram.
+//! Turns the mouse wheel into zooming and panning of the diagram. Sets the zoom speed, and decides
+//! whether the wheel zooms, pans or scrolls, depending on Ctrl and Shift.
 //!
 //! The wheel zooms while Ctrl or ⌘ is held, or if there is nothing to scroll. The wheel pans while
 //! Shift is held, or when the user scrolls sideways.

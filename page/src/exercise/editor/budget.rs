@@ -1,5 +1,5 @@
-//! The budget section of the exercise editor. The budget says which interventions (such as crashing
-//! a node) students may use, how often, and on which nodes.
+//! The "Students may use" section of the exercise editor, which sets the budget. The budget says
+//! which interventions (such as crashing a node) students may use, how often, and on which nodes.
 
 use super::controls::{Select, problem, remove_button, suggestion, value};
 use super::drafts::Form;

@@ -1,4 +1,5 @@
-//! Form controls and focus handling that the sections of the exercise editor share.
+//! The controls that the sections of the exercise editor share: drop-down lists, remove buttons,
+//! error lines and the "Suggest from my run" button. Also moves the focus when a button disappears.
 
 use crate::browser::window;
 use crate::widgets::icon::icon;

@@ -1,4 +1,6 @@
-//! Stores an author's drafts in the exercise editor, and provides the callbacks that change them.
+//! Keeps the exercise editor's drafts in the tab's session storage, per pattern, so that they
+//! survive a reload. Also provides the callbacks that change them. The "Start a new draft" button
+//! is in `mod.rs`.
 
 use super::is_custom_exercise;
 use crate::browser::window;

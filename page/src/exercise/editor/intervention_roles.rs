@@ -1,9 +1,8 @@
-//! The section of the exercise editor that lists the author's interventions in the run, such as
-//! crashes.
+//! The "Your interventions" section of the exercise editor, where the author marks each
+//! intervention as "Given" or "Solution", one by one or all at once.
 //!
-//! The author gives each intervention one of two roles, "Given" or "Solution". An intervention
-//! marked "Given" is already in the run when students start. An intervention marked "Solution" is
-//! left out of the students' link.
+//! An intervention marked "Given" is already in the run when students start. An intervention marked
+//! "Solution" is left out of the students' link.
 
 use super::controls::remove_button;
 use super::drafts::Form;

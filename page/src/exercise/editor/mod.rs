@@ -1,5 +1,6 @@
-//! The editor in which an author adds notes to a run, or turns the run into an exercise. Its title
-//! on the page is "Prepare this run for others".
+//! The editor "Prepare this run for others", in which an author adds notes to a run or turns it
+//! into an exercise. Has the two tabs, the "Task" field, and the buttons that start a new draft,
+//! restore the earlier one or edit a copy.
 //!
 //! The editor takes the place of the story column, so the author can play and change the run while
 //! editing.

@@ -1,5 +1,6 @@
-//! The Notes tab of the exercise editor. There the author adds a note for readers at the run's
-//! current event, and edits existing notes in place.
+//! The Notes tab of the exercise editor, where the author adds, edits, moves and removes notes on
+//! events. Has the checkboxes "Stop the run here" and "Hide the built-in story", and Ctrl+Enter to
+//! add a note. The limit on notes is in `src/session/notes.rs`.
 
 use super::controls::{checked, focus, problem, remove_button, value};
 use super::drafts::Form;

@@ -1,5 +1,5 @@
-//! The settings section of the exercise editor. There the author chooses which settings students
-//! may change, and their starting values.
+//! The "Students may change" section of the exercise editor. There the author chooses which
+//! settings students may change, and their starting values.
 
 use super::controls::{problem, value};
 use super::drafts::Form;

@@ -1,5 +1,5 @@
-//! Shows the result of the exercise editor: the link to share, or the reason why there is no link
-//! yet.
+//! Shows the link that the exercise editor produces, or why there is none yet, and warns if the
+//! link is too long. Has the buttons "Copy link", "Preview" and "Add to my worksheet".
 
 use super::controls::focus;
 use crate::browser::{href, window};

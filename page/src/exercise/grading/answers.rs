@@ -1,5 +1,5 @@
-//! Lists the students' written answers on the grading page, grouped by question. Each answer has a
-//! field in which the lecturer enters its points.
+//! The "Grade by hand" cards of the grading page. They list the students' written answers by
+//! question, below the model answer. The field for the points is in `manual_points.rs`.
 
 use super::Grading;
 use patternscope::exercise::gradebook::{Gradebook, Status};

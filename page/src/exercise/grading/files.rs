@@ -1,4 +1,6 @@
-//! Reads the files that the lecturer chooses, and saves the grades as files.
+//! Reads the files that the lecturer chooses on the grading page, and refuses them if they are too
+//! large together. Also names and saves the downloads, such as `grades.csv`. The size limit and the
+//! files' contents are in `src/exercise/gradebook/`.
 
 use super::{Grading, Msg, State};
 use crate::browser::read_file;

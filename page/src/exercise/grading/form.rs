@@ -1,5 +1,6 @@
-//! The form of the grading page: inputs for the assigned exercises and the students' hand-ins, and
-//! the button that starts grading, with its progress.
+//! The form of the grading page: the fields for the assigned exercises and the hand-ins, with their
+//! examples and file buttons. Has "Grade the class" with its progress, "Clear" with its
+//! confirmation, and the warning that the browser cannot store everything.
 
 use super::results::summary;
 use super::{Attachment, Grading, Msg, State};

@@ -1,4 +1,6 @@
-//! Runs the grader: loads the patterns that it needs, and grades the hand-ins in time slices.
+//! Runs the grader in the browser: loads the patterns that it needs, and grades in time slices of a
+//! set length. Reports an error if no exercise or no hand-in was given. The grading rules are in
+//! `src/exercise/gradebook/`.
 
 use super::results::Listing;
 use super::{Grading, Msg, State};

@@ -1,5 +1,6 @@
-//! Handles the points that the lecturer enters by hand. These points either grade a written answer
-//! or override the automatic grader.
+//! The field in which the lecturer enters points by hand, to grade a written answer or to override
+//! the grader. Decides which numbers are valid, such as those with a decimal comma, and keeps the
+//! points when the class is graded again.
 
 use super::{Grading, Msg};
 use patternscope::exercise::gradebook::{Grade, Gradebook, Status, points_text};

@@ -1,5 +1,9 @@
-//! The grading page. It turns the solutions that students handed in into a gradebook. Grading runs
-//! in the browser, and nothing is uploaded.
+//! The grading page, "Mark hand-ins": its state, its layout and the handling of its messages.
+//! Accepts dropped files, recognizes a worksheet among them, and prefills the exercise that the
+//! lecturer came from.
+//!
+//! The page turns the solutions that students handed in into a gradebook. Grading runs in the
+//! browser, and nothing is uploaded.
 //!
 //! When the user submits the form, the page does three things:
 //!

@@ -1,5 +1,6 @@
-//! The table of grades, with one row per student. A row expands to show why each item (an exercise
-//! or a question) got its points.
+//! The "Grades" table, with a row per student that expands to show the reasons for the points. Sets
+//! the number of students per page, and computes the class average. Has the save buttons, the
+//! filters such as "Flagged", and the selectors "Student IDs" and "Repeated hand-ins".
 
 use super::manual_points::ManualPoints;
 use super::{Export, Grading, Msg};

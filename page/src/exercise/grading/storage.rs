@@ -1,5 +1,5 @@
 //! Keeps the grading form's inputs, and the points that the lecturer entered by hand, until the
-//! browser tab is closed.
+//! browser tab is closed. Limits the size of a list that survives a reload.
 //!
 //! The inputs and points stay in memory while the user visits other pages. To survive a reload,
 //! they are also written to `sessionStorage` if they fit. They are never written to `localStorage`,

@@ -1,5 +1,6 @@
-//! Lists the problems found while importing a log: places where the log contradicts itself, and
-//! remarks such as lines that could not be used.
+//! Shows the box "About this log", or "This log contradicts itself", above a log's diagram. Limits
+//! how many contradictions are listed before the rest are folded away. Its notes, such as lines
+//! that could not be used, come from `src/logs/`.
 
 use super::Pane;
 use crate::logs::{LogViewer, Msg};

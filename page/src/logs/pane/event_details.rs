@@ -1,4 +1,5 @@
-//! Shows the details of a pane's current event: its line, time, host, text and fields.
+//! Shows the line, time, host, text and fields of a log's current event, with the button "Show what
+//! could have influenced it".
 
 use super::Pane;
 use crate::logs::{LogViewer, Msg};

@@ -1,4 +1,5 @@
-//! Lets the user choose the hosts whose lanes a pane shows.
+//! Lets the user choose which hosts of a log get a lane. Each host has a toggle button up to a
+//! limit, above which a text field filters the hosts by name.
 
 use super::Pane;
 use crate::logs::{LogViewer, Msg};

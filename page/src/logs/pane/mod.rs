@@ -1,4 +1,6 @@
-//! One pane of the log viewer.
+//! Lays out one pane of the log viewer, and sets the height of its diagram. Shows the counts of
+//! hosts and events, and the notice "No arrows are drawn". Also derives the base name of saved
+//! files.
 //!
 //! A pane shows one execution (a recorded run in the user's log) as a diagram and an event list. It
 //! has a search field and a host filter. The viewer has two panes while it compares executions.

@@ -1,4 +1,5 @@
-//! The search field of a pane in the log viewer. It finds the events whose text matches a query.
+//! The "Search events" field of the log viewer, with the count of matches. Its buttons, Enter and
+//! Shift+Enter go to the next or previous match. `src/logs/search.rs` decides which events match.
 
 use super::Pane;
 use crate::logs::{LogViewer, Msg};

@@ -1,4 +1,8 @@
-//! Charts and tables for the results of a survey, which repeats a run with many seeds.
+//! Shows the results of "Many runs" as charts and tables. Sets the size of a chart, the tooltips
+//! and links of its points, and the table's columns, such as the tail percentile.
+//! `src/view/chart/sweep.rs` draws the charts.
+//!
+//! The results come from a survey, which repeats a run with many seeds.
 //!
 //! They show means with 95% confidence bands, and the values that theory predicts. Each point of a
 //! chart links to a run whose result is close to that point's mean.

@@ -1,4 +1,4 @@
-//! Shows the selectors for a survey, which runs the current settings with many seeds. The user
+//! The three selectors of "Many runs", which repeats the current run with many seeds. The user
 //! chooses the metric to measure, the parameter to vary, and whether the runs include the story.
 
 use super::{Msg, Surveys, select_value};

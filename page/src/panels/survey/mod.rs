@@ -1,5 +1,9 @@
-//! The "Many runs" panel. A survey repeats a run with many seeds and summarizes the results. The
-//! panel offers the pattern's predefined surveys, and a survey of the user's current settings.
+//! The "Many runs" tool under Measure, which starts, stops and resumes the pattern's sweeps and a
+//! survey of the current settings. Sets the number of runs in that survey, and how often results
+//! are redrawn. Also says how each result was measured.
+//!
+//! A survey repeats a run with many seeds and summarizes the results. A sweep is a survey that the
+//! pattern predefines.
 
 mod charts;
 mod form;

@@ -1,5 +1,5 @@
-//! Shows which guarantees were broken in a survey (a batch of many runs). Each finding says how
-//! often the guarantee was broken, and links to an example run.
+//! Says which guarantees were broken in "Many runs", and in how many of the runs, with a link to an
+//! example. Limits how many of them the summary above the charts names.
 
 use super::Surveys;
 use crate::browser::href;

@@ -1,4 +1,6 @@
-//! The pseudocode that is shown beside a run, and the rules that the learner can switch off.
+//! Holds the pseudocode that is shown beside a run, and the rules that the learner can switch off.
+//! Each rule has its explanation, an example run, and a check for the shortest run that breaks a
+//! guarantee without it.
 
 use super::Idempotency;
 use super::guarantees::{LOSS_AND_CRASH, ONCE, ONE_PARCEL, PAID, PAY, SHIPPED, with_timers};

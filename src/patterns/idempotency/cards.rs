@@ -1,4 +1,6 @@
-//! Prepares each node's state for display in the inspector and in the diagram.
+//! Writes each node's badge and its rows in the inspector, and limits how many entries a row lists.
+//! Also labels the diagram's bars, such as "waits to retry", and its flags beside events, such as
+//! "key expired".
 
 use super::Idempotency;
 use super::algorithm::Line;

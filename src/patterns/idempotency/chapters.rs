@@ -1,5 +1,6 @@
-//! Defines the story's three chapters: a customer is charged twice, the service recognizes a retry,
-//! and a parcel is never shipped.
+//! Holds the text, questions and runs of the story's three chapters: a customer is charged twice,
+//! the service recognizes a retry, and a parcel is never shipped. Also chooses the settings above
+//! the scene, the colored words, and the suggested experiments.
 
 use super::scene::{
     ANA_COLOR, BACKOFF, CHOICES, EXPIRY, LOOKUP, ONLY_CHARGES, REMEDY, STORAGE, TRANSACTION,

@@ -1,4 +1,5 @@
-//! Defines the experiments, the sweeps and the study.
+//! Defines the experiments, such as the retry storm, with their titles, hints and topics. Also
+//! defines the sweeps of **Many runs**, and the study, which holds the defaults of **Measure**.
 //!
 //! An experiment is a prepared run. It demonstrates a numbered claim about the pattern, or shows
 //! what breaks when one rule is switched off. A sweep is a series of runs over the values of one

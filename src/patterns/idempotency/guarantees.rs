@@ -1,5 +1,6 @@
-//! Defines the pattern's guarantees, such as "No purchase is charged twice". Also defines the
-//! settings and faults under which each guarantee holds, and the model checks that verify it.
+//! Defines and words the guarantees, such as "No purchase is charged twice", and their verdicts.
+//! Decides which settings and faults excuse a violation, such as keys that expire too soon. Also
+//! defines the model checks of **All orderings**, with their bounds.
 
 use super::Idempotency;
 use super::message::{ChargeId, Key, Note, Timer};

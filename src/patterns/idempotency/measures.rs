@@ -1,4 +1,5 @@
-//! Computes the metrics of a run, and the values that formulas predict for them.
+//! Computes and labels the metrics of a run, such as the requests sent, and their theoretical
+//! values. Also holds the sentences with which exercises report a metric.
 
 use super::message::{Answer, Message};
 use super::protocol::{phones, service, warehouse};

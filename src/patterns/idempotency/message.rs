@@ -1,5 +1,8 @@
-//! Defines the protocol's data types: idempotency keys, messages, timers, the command, and notes. A
-//! note is something that a node reports during a step.
+//! Defines the messages, with their names and sizes in bytes, and the price of a purchase. Formats
+//! an idempotency key as hex digits. Also words the captions of timers and notes, such as "It ships
+//! a parcel".
+//!
+//! A note is something that a node reports during a step. The pattern's only command is here too.
 
 use super::protocol::CROWD;
 use crate::lesson::{MessageRole, Milestone, pluralize};

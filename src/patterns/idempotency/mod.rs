@@ -1,4 +1,7 @@
-//! Retries with idempotency keys, illustrated by a card payment.
+//! Connects the pattern of retries and idempotency keys to the lab. Sets the network delay of every
+//! message, the label of the Pay command, and the title of a request that carries a key.
+//!
+//! The pattern is illustrated by a card payment.
 //!
 //! A sender cannot tell a lost request from a lost reply, so it repeats the request. Every attempt
 //! carries the same unique id, the idempotency key, by which the receiver recognizes a repeat.

@@ -1,5 +1,7 @@
-//! Implements the client, which is the app on a customer's phone. It sends a payment request to the
-//! service, and retries after each timeout until it hears “Paid” or runs out of attempts.
+//! Implements the client, which is the app on a customer's phone. It creates a key, sends a payment
+//! request, and retries after each timeout until it hears “Paid” or gives up. Computes the
+//! exponential backoff, with its cap and jitter, and sets the time at which scripted purchases
+//! start.
 
 use super::Idempotency;
 use super::algorithm::Line;

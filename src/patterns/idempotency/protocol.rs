@@ -1,5 +1,5 @@
-//! Implements `Protocol`, which connects the pattern to the simulator. It creates the nodes, passes
-//! each input to its node, and decides when a run ends.
+//! Creates and names the nodes, and decides what survives a crash and when a run ends. Implements
+//! `Protocol`, which passes each input from the simulator to its node.
 
 use super::Idempotency;
 use super::algorithm::Line;

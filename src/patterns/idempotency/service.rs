@@ -1,5 +1,7 @@
-//! Implements the payment service, which charges once for each idempotency key. The service keeps
-//! each paid order in an outbox, and resends the order until the warehouse acknowledges it.
+//! Implements the payment service, which charges once for each idempotency key and deletes expired
+//! keys. It limits how many requests run at once, and answers “Busy” to the rest. It resends each
+//! order in its outbox until the warehouse acknowledges it. Sets that resend interval, and the
+//! delay of a key that is saved separately from its charge.
 //!
 //! The simulator can crash a node in the middle of a step, just as the node sends a message. The
 //! step's writes are then kept, but any output after the crash is dropped. That output includes

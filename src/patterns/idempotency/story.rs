@@ -1,6 +1,7 @@
-//! Defines the default script and the story parts. The script lists the commands and faults that
-//! happen without any action by the learner. The story parts are captions that narrate a run
-//! outside a chapter.
+//! Defines the default script, in which Ana pays and the first “Paid” is lost. Also words the story
+//! parts that narrate a run outside the chapters, and decides when each one appears.
+//!
+//! The script lists the commands and faults that happen without any action by the learner.
 
 use super::Idempotency;
 use super::algorithm::Line;

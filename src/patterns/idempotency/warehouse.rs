@@ -1,4 +1,5 @@
-//! The warehouse: an idempotent consumer that ships one parcel for each charge.
+//! Implements the warehouse, an idempotent consumer. It ships one parcel for each charge, skips a
+//! repeated order, and acknowledges every order.
 
 use super::Idempotency;
 use super::algorithm::Line;

@@ -1,4 +1,5 @@
-//! Helpers for the cards that show a node's state in the inspector.
+//! Adapts the inspector card of a crashed node: marks it as bad, and hides the rows that were only
+//! in memory.
 
 use crate::lesson::{Card, Durability, Tone};
 use crate::sim::Status;

@@ -1,4 +1,6 @@
-//! Linearizability checks for the operation histories that patterns record.
+//! Limits the linearizability check of a pattern's history: the number of operations, and the
+//! number of search steps. The search itself is in `src/sim/`. Also defines `DisplayOnly`, for data
+//! that comparisons of histories ignore.
 
 use crate::lesson::text;
 use crate::sim::linearizable::{History, Model, Verdict, check_linearizable};

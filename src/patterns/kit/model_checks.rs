@@ -1,4 +1,6 @@
-//! Constructors for a pattern's model checks, and the fault bounds that checks commonly use.
+//! Constructors for a pattern's model checks, and the common fault bounds for a loss, a duplicate
+//! and a crash. Also holds the title "The shortest run that breaks it", for a rule that is switched
+//! off.
 
 use crate::lesson::{Bounds, Check, Expected};
 

@@ -1,4 +1,5 @@
-//! Formatting of counts, dollar amounts and lists.
+//! Formats whole dollar amounts ("$1,250") and lists of names ("A, B and C") for the patterns.
+//! Plurals and capitalization are in `src/lesson/text.rs`.
 
 pub use crate::lesson::text::{capitalize, pluralize};
 

@@ -1,4 +1,5 @@
-//! The replicated value: a delivery address.
+//! Defines the delivery address, which is the replicated value. Names the streets, such as "Oak
+//! St", and parses the street that a user types.
 
 use std::fmt;
 use std::rc::Rc;

@@ -1,5 +1,6 @@
-//! The pseudocode that is shown beside a run. Some of its lines are rules, which the learner can
-//! switch off to see which guarantee breaks.
+//! Holds the pseudocode that is shown beside a run, and the rules that the learner can switch off.
+//! Each rule has its explanation, and an example run that breaks a guarantee without it. Also
+//! decides which rules the Replication and Reads settings switch off.
 
 use super::LeaderFollower;
 use super::guarantees::{CONVERGED, DURABLE, MONOTONIC, OWN_WRITES};

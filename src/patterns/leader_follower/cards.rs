@@ -1,4 +1,6 @@
-//! Prepares each node's state for display in the inspector and in the diagram.
+//! Writes each node's badge and its rows in the inspector, and limits how many log entries are
+//! listed. Also words the failover manager's progress, and the diagram's bars, such as "leads". The
+//! flags beside events are in `note.rs`.
 
 use super::LeaderFollower;
 use super::address::Address;

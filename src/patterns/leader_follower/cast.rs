@@ -1,5 +1,8 @@
-//! The ids and names of the nodes. The two users have the first ids, followed by the replicas (the
-//! leader and its followers), and then the failover manager.
+//! Names the nodes, such as Ana, Ben and the failover manager, and assigns their ids and their
+//! codes in links. Also chooses the first leader.
+//!
+//! The two users have the first ids, followed by the replicas (the leader and its followers), and
+//! then the failover manager.
 
 use super::LeaderFollower;
 use crate::patterns::kit::names;

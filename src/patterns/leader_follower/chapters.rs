@@ -1,6 +1,8 @@
-//! Defines the story's three chapters. The first shows stale reads. The second shows how sessions
-//! prevent them. With a session, a node answers a read only once it has everything that the user
-//! wrote or saw. The third shows a failover that loses a saved change.
+//! Holds the text, questions and runs of the story's three chapters: stale reads, sessions that
+//! prevent them, and a failover that loses a saved change. Also chooses the colored words, the
+//! suggested experiments, and the settings above the scene, with the names of their values.
+//!
+//! With a session, a node answers a read only once it has everything that the user wrote or saw.
 //!
 //! A chapter consists of parts. The number passed to `Part::new` is the number of the event at
 //! which that part is shown. To list the events of a chapter's run, use the command `patternscope

@@ -1,7 +1,9 @@
-//! Defines the experiments, the sweeps and the study. An experiment is a prepared run that
-//! demonstrates one behavior of the pattern. A sweep is a series of runs over the values of one
-//! setting. The study holds two defaults: the setting whose values are compared, and the workload
-//! that is measured over many runs.
+//! Defines the experiments (prepared runs), with their titles, hints and topics. Also defines the
+//! sweeps of **Many runs**, and the study, which holds the defaults of **Measure**.
+//!
+//! An experiment demonstrates one behavior of the pattern. A sweep is a series of runs over the
+//! values of one setting. The study holds two defaults: the setting whose values are compared, and
+//! the workload that is measured over many runs.
 
 use crate::lesson::{Phrase, Plot, Preset, Setting, Spacing, Study, Sweep, phrase};
 use crate::patterns::kit::tables::Experiments;

@@ -1,5 +1,6 @@
-//! Defines the pattern's guarantees, such as read-your-writes. Also defines their wording, the
-//! settings under which each one holds, and the model checks that verify them.
+//! Defines and words the guarantees, such as read-your-writes, and their verdicts. Decides under
+//! which settings each one is promised, and when a failover excuses a violation. Also defines the
+//! model checks of **All orderings**, with their bounds.
 
 use super::LeaderFollower;
 use super::cast::name;

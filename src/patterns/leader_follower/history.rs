@@ -1,5 +1,8 @@
-//! Records the replies that users received, as an outside observer would see them. Guarantees and
-//! metrics read this record, but nodes cannot.
+//! Records the replies that users received. Decides whether a reload was stale or went back in
+//! time, and which saved changes a log has lost. Guarantees and metrics read this record, but nodes
+//! cannot.
+//!
+//! The replies are recorded as an outside observer would see them.
 
 use super::address::Address;
 use super::note::Note;

@@ -1,5 +1,8 @@
 //! Implements the failover manager, which replaces the leader when a person commands it. It starts
-//! a new epoch (a numbered period with at most one leader), and picks that epoch's leader.
+//! a new epoch and waits for enough nodes to report their positions. It then picks the new leader,
+//! breaks ties, and tells the users.
+//!
+//! An epoch is a numbered period with at most one leader.
 
 use super::LeaderFollower;
 use super::algorithm::Line;

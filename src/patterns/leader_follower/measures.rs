@@ -1,4 +1,5 @@
-//! Computes the metrics of a run, and the values that formulas predict for them.
+//! Computes and labels the metrics of a run, such as the saved changes lost, and their theoretical
+//! values. Also holds the sentences with which exercises report a metric.
 
 use super::history::Reply;
 use super::protocol::{Cluster, newest_leader};

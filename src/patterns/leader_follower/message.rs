@@ -1,4 +1,6 @@
-//! The inputs of a node: messages, timers and commands.
+//! Defines the messages, with their names and sizes in bytes, and the timers, with their captions.
+//! Also defines the commands (Save, Reload and Start a failover), with their labels and suggested
+//! streets.
 
 use super::address::Address;
 use super::cast::name;

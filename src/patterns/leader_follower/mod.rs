@@ -1,5 +1,7 @@
-//! Implements leader-follower replication. The example data is a delivery address that two users
-//! share.
+//! Connects leader-follower replication to the lab. Sets the network delay of every message except
+//! the copies of the log, and the node that the Reload command suggests.
+//!
+//! The example data is a delivery address that two users share.
 //!
 //! The leader takes every write and appends it to its log. The followers copy that log and answer
 //! reads. The code uses these terms:

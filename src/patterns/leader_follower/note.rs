@@ -1,5 +1,8 @@
-//! Defines the notes, which are facts that a node reports during a step. The run's history, its
-//! narration and its scene are built from them.
+//! Defines the notes, which are facts that a node reports during a step. Words their sentences in
+//! an event's caption, such as "It discards Elm St", and their flags in the diagram, such as "no
+//! answer".
+//!
+//! The run's history, its narration and its scene are built from the notes.
 
 use super::address::Address;
 use super::cast::name;

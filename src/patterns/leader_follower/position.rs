@@ -1,4 +1,5 @@
-//! Positions in the replicated log.
+//! Defines a position in the replicated log, how two positions compare, and how one is written
+//! ("position 2 of epoch 3").
 
 use std::fmt;
 

@@ -1,5 +1,6 @@
-//! Implements `Protocol`, which connects the pattern to the simulator. It passes each input to the
-//! code for the node's role: user, replica or failover manager.
+//! Decides when a run ends, and which messages are delayed by the replication lag. Implements
+//! `Protocol`, which passes each input from the simulator to a user, a replica or the failover
+//! manager.
 
 use super::cast::{FIRST_LEADER, USERS};
 use super::history::History;

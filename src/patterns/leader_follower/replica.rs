@@ -1,4 +1,9 @@
-//! A replica: a node that stores a copy of the log, as either the leader or a follower.
+//! Implements the leader and the followers. The leader appends writes, sends its log, and confirms
+//! a write after enough acknowledgments. Every node holds a read until it reaches the user's
+//! session, and rejects the log of an old leader (fencing). The resend interval and the number of
+//! acknowledgments are in `settings.rs`.
+//!
+//! A replica is a node that stores a copy of the log, as either the leader or a follower.
 //!
 //! Replacing the leader is called a failover. Assume that the leader confirms a change only after
 //! at least one follower has acknowledged it. Under that assumption, two kinds of change survive a

@@ -1,5 +1,6 @@
-//! Declares the pattern's settings, with their options, ranges, defaults and help texts. It also
-//! computes values that depend on the settings, such as the number of followers.
+//! Declares the pattern's settings, with their options, ranges, defaults and help texts. Also
+//! computes the leader's resend interval, and how many followers must acknowledge a write in each
+//! replication mode.
 
 use super::algorithm;
 use super::algorithm::Line;

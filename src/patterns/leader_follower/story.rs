@@ -1,5 +1,6 @@
-//! Defines the workloads, each of which is a script of commands and faults. Also defines the
-//! captions that narrate a run when the learner is not following a chapter.
+//! Scripts each workload: the times of its saves, reloads and faults, and the delay of the slow
+//! follower. Also words the captions of commands, and the story parts that narrate a run outside
+//! the chapters.
 
 use super::address::Address;
 use super::cast::{ANA, BEN, FIRST_LEADER, name, replica};

@@ -1,5 +1,6 @@
-//! Implements a user's app. The app sends each write to the leader, and each read to any replica.
-//! It keeps a session: the highest log position that the user has written or seen.
+//! Implements a user's app. It sends each write to the leader, chooses the node for each reload,
+//! and gives up on a request after the timeout. It keeps a session: the highest log position that
+//! the user has written or seen.
 
 use super::LeaderFollower;
 use super::address::Address;

@@ -1,6 +1,10 @@
-//! Defines the ids of the lease pattern's pseudocode lines, and its rules. A rule is a line that
-//! the user can switch off. The protocol reports a line's id whenever it executes that line. The
-//! pseudocode itself is in `pseudocode.rs`.
+//! Defines the rules, which are the lines of the algorithm that the user can switch off. Each has
+//! the guarantee that breaks without it, an example run, and usually a check for the shortest such
+//! run. Also maps the `mistake` setting to rules. The pseudocode is in `pseudocode.rs`, and the
+//! rules' explanations are in `text/rules.rs`.
+//!
+//! The ids of all pseudocode lines are defined here too. The protocol reports a line's id whenever
+//! it executes that line.
 
 use super::guarantees::{FRESH, HIGHEST, HOLDER, ONE, TOKENS};
 use super::model_checks::{BASE_PACE, CRASH_RESTART, CRASHING, LATE, PAUSED, SLOW, ticking, timed};

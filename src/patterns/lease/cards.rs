@@ -1,6 +1,9 @@
-//! Prepares node state for display. Each node gets a badge (a short summary) and a detailed card in
-//! the inspector. The holder and the coordinators also get a bar in the diagram, which shows how
-//! long the lease lasts.
+//! Chooses the content and colors of each node's badge, its inspector card, and its lease bar in
+//! the diagram. Also decides whether a late write did harm, which the scene and the story use too.
+//! The wording of the cards is in `text/cards.rs`.
+//!
+//! A badge is a short summary. The holder and the coordinators get a bar, which shows how long the
+//! lease lasts.
 
 use super::algorithm::Line;
 use super::client::{Client, Holding, Leaving};

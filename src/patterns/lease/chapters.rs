@@ -1,5 +1,6 @@
-//! The lease pattern's three chapters: the problem (two nodes show different prices for one stock),
-//! the solution (a lease), and its limit (a pause that outlasts the lease).
+//! Holds the text, questions and runs of the story's three chapters: two nodes show different
+//! prices, a lease prevents that, and a pause outlasts the lease. Also chooses the settings above
+//! the scene, the colored words, and the suggested experiments.
 
 use super::scene::cue;
 use crate::draw::Color;

@@ -1,5 +1,6 @@
-//! The lease coordinator: the server that grants and renews the lease, and rejects competing
-//! requests.
+//! Implements the coordinator, the server that grants, renews and expires the lease. It issues the
+//! next fencing token, rejects competing requests and late renewals, and tells waiting nodes when
+//! the lease is free. After a restart, it waits out old leases or reads the holder from disk.
 //!
 //! When a lease expires, the coordinator sends `Free` to the nodes that it rejected, so that they
 //! ask again.

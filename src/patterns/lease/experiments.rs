@@ -1,8 +1,11 @@
-//! Defines the experiments and the sweeps. An experiment is a prepared run that demonstrates one
-//! behavior. A sweep varies one setting over many seeds. Their titles and hints are in
-//! `text/experiments.rs`.
+//! Defines the run of each experiment, and the values and seeds of the sweep in **Many runs**. Also
+//! sets the defaults of **Measure**. Titles and hints are in `text/experiments.rs`, and the
+//! suggested experiments are in `chapters.rs`.
 //!
-//! Also defines the study, which says which setting to compare and which run to measure by default.
+//! An experiment is a prepared run that demonstrates one behavior. A sweep varies one setting over
+//! many seeds.
+//!
+//! The study says which setting to compare and which run to measure by default.
 
 use super::text::{self, EXPERIMENTS};
 use crate::lesson::phrase::phrase_by_id;

@@ -1,5 +1,6 @@
-//! The lease pattern's guarantees, and the settings under which each one applies. The model checks
-//! that test them are in `model_checks.rs`.
+//! Checks the guarantees, such as "Never two lease holders at the same time". Decides under which
+//! settings each one applies, and which ones too much clock drift excuses. Their wording is in
+//! `text/guarantees.rs`, and the model checks are in `model_checks.rs`.
 
 use super::client::Holding;
 use super::coordinator::{Coordinator, LeaseRecord};

@@ -1,6 +1,9 @@
-//! Records the history that the guarantees are checked against: lease holders, tokens, prices,
-//! trades and clock rates. It is built from faults and from the notes that nodes report. All
-//! timestamps are in the simulator's true time, not on a node's clock.
+//! Records the history that guarantees and metrics read: lease holders, tokens, prices, trades and
+//! clock rates. Decides which trades count as stale, which writes as late, and what counts as a
+//! takeover. Also measures the time without a holder after a crash.
+//!
+//! The history is built from faults and from the notes that nodes report. All timestamps are in the
+//! simulator's true time, not on a node's clock.
 
 use super::message::{Loss, Note, SHARES, Tenure};
 use super::roles::FIRST_PRICE;

@@ -1,4 +1,5 @@
-//! Computes the metrics of a run, and the values that formulas predict for them.
+//! Computes the metrics of a run, and the theoretical values for the time without a holder and the
+//! renewal rate. The labels are in `text/metrics.rs`.
 
 use super::roles::Node;
 use super::timing::margin_us;

@@ -1,6 +1,8 @@
-//! Defines the messages, timers and commands of the lease protocol, and the size of each message.
-//! Also re-exports the notes from `note.rs`. The text that learners see for these types is in
-//! `text/events.rs`.
+//! Defines the messages, with their sizes in bytes, and the timers and commands. Sets the number of
+//! shares per trade, and the range and default of the price in "Set the price". The wording is in
+//! `message_names.rs` and the `text` folder.
+//!
+//! Also re-exports the notes from `note.rs`.
 
 use super::{Lease, text};
 use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec, MessageRole};

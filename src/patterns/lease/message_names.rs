@@ -1,5 +1,5 @@
-//! Display names of the lease pattern's messages. The scene, the diagram and the descriptions of
-//! events all use them.
+//! Names the messages as the scene, the diagram and the captions show them, such as "Denied" and
+//! "Renew (token 33)". The uppercase names in exports are in `text/events.rs`.
 
 use super::message::Message;
 use super::text::price;

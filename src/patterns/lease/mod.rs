@@ -1,4 +1,7 @@
-//! The lease pattern: only one node at a time may set the price of a stock.
+//! Connects the lease pattern to the lab. Sets how long a run continues after the last
+//! intervention, which nodes are drawn as connected, and whose clocks matter.
+//!
+//! In this pattern, only one node at a time may set the price of a stock.
 //!
 //! A lease is a right that expires (Gray and Cheriton 1989). Its holder may write, and may serve
 //! its cached copy of the price, without further coordination. If the holder goes silent, the

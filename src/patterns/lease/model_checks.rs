@@ -1,5 +1,7 @@
-//! Defines the model checks and their bounds. A model check tests a guarantee in every order of
-//! events within those bounds.
+//! Defines the model checks of **All orderings** and their bounds: ticks, clock rates, delays,
+//! pauses and crashes. Their titles are in `text/guarantees.rs`.
+//!
+//! A model check tests a guarantee in every order of events within its bounds.
 //!
 //! The model checks use discrete time, in ticks of 100 ms. The coordinator reserves a lease for six
 //! ticks. The holder stops using the lease at its deadline, after four ticks. The lease therefore

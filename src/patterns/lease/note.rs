@@ -1,5 +1,5 @@
-//! Defines the notes, which are facts that a node reports during a step. The text that learners see
-//! for them is in `text/events.rs`.
+//! Defines the notes, which are facts that a node reports during a step. Gives each its stable id
+//! and the color of its flag in the diagram. Their wording is in `text/events.rs`.
 
 use super::message::Why;
 use crate::lesson::{Milestone, Tone};

@@ -1,5 +1,8 @@
-//! Handles updates and reads of the stock price at a client. A client is a node that serves the
-//! price to traders.
+//! Handles updates and reads of the stock price at a client node. The node checks its lease before
+//! an update, and resends a write that the store has not answered. It answers a trader from its own
+//! copy or asks the store. The timeout for a write is in `settings.rs`.
+//!
+//! A client is a node that serves the price to traders.
 //!
 //! Only the node that holds the lease may update the price. The node checks its lease, works for a
 //! while, and then sends the write to the store, together with the lease's fencing token. The node

@@ -1,5 +1,9 @@
-//! The participants of the lease protocol: clients, one or three coordinators, a store and two
-//! traders. This file creates them and dispatches each input to the handler for its role.
+//! Creates the clients, coordinators, store and traders, and decides what each keeps after a crash.
+//! Sets the stock's initial price, the first fencing token, the number of coordinators, and their
+//! majority. Also applies the drift and offset settings to Node A's clock.
+//!
+//! There are one or three coordinators and two traders. This file dispatches each input to the
+//! handler for its role.
 
 use super::algorithm::{Line, switched_off};
 use super::client::{CachedPrice, Client};

@@ -1,4 +1,7 @@
-//! Defines the script of each workload: the commands and faults that happen without user input.
+//! Scripts each workload: when the default run sets which price, when the traders buy, and when
+//! Node A crashes. The moment of the random crash is picked in `client/acquire_and_renew.rs`.
+//!
+//! A script lists the commands and faults that happen without user input.
 
 use super::message::{Command, Note};
 use super::roles::{A, B};

@@ -1,5 +1,6 @@
-//! Declares the pattern's settings, with their ranges, defaults and options. Also computes values
-//! that depend only on the settings. The labels and help texts are in `text/settings.rs`.
+//! Declares the settings, with their ranges, defaults and options. The defaults of Renew, Deadline
+//! and Retry derive from the lease duration. Also computes the timeout for a node's write and a
+//! trader's read. The labels and help texts are in `text/settings.rs`.
 
 use super::algorithm::{self, Line};
 use super::text::{COORDINATION, COORDINATOR, MISTAKE, SETTINGS, WORKLOAD};

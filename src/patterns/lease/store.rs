@@ -1,4 +1,5 @@
-//! The store, which keeps the stock price and rejects writes from former lease holders.
+//! Implements the store, which keeps the stock price. Its fencing check rejects a write whose token
+//! is below the highest one seen. It also skips a duplicated write.
 //!
 //! Each lease has a number, called its fencing token. A newer lease always has a higher token.
 //! Before a new holder uses the price, it sends its token to the store in a `Load` message. The

@@ -1,5 +1,7 @@
-//! Defines the story that narrates a run, as short captions called story parts. This file decides
-//! which event triggers each part.
+//! Decides which event triggers each part of the story outside the chapters, and which part asks
+//! which question. The wording is in `text/story.rs`.
+//!
+//! The story narrates a run as short captions, called story parts.
 //!
 //! A part depends only on what happens in the run, not on the script (`script.rs`), so it can
 //! narrate any run. The wording is in `text/story.rs`. The story also asks the learner questions,

@@ -1,4 +1,5 @@
-//! Decides when the story asks each of its questions, and which answer is correct.
+//! Decides when the story asks its questions outside the chapters, and which answer is correct.
+//! Also lists the runs that are offered after a wrong answer, in which that answer is right.
 //!
 //! Each question has a precondition for asking it, and a function that returns the correct answer
 //! once the run shows it. An answer is an index into the question's options in `text/story.rs`.

@@ -1,4 +1,6 @@
-//! Pure functions for lease timing.
+//! Computes when the lease ends for the holder and for the coordinator, the safety margin between
+//! the two, and how much clock drift is safe. The ranges and defaults of the durations are in
+//! `settings.rs`.
 //!
 //! A coordinator grants a lease to a node, the holder. Each side times the lease on its own clock,
 //! so each has its own window (time interval). The holder uses the lease during its window, and the

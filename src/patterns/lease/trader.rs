@@ -1,4 +1,5 @@
-//! The trader: asks a node for the price of a stock, and buys at the quoted price.
+//! Implements a trader, who asks a node for the price and then buys, or gives up without an answer.
+//! The timeout is in `settings.rs`, and the number of shares is in `message.rs`.
 
 use super::Lease;
 use super::message::{Command, Message, Note, Timer};

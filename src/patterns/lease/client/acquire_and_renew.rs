@@ -1,6 +1,9 @@
-//! Acquires and renews the lease at a client. Sends the requests, and handles the replies of the
-//! coordinators (the servers that grant the lease). The client retries after a rejection, or after
-//! a split vote, in which the coordinators disagree.
+//! Acquires and renews the lease at a client, and handles the coordinators' replies. Staggers the
+//! nodes' first requests, and sets the wait before a retry after a rejection or a split vote. A new
+//! holder loads the price from the store. In the crash workload, this file also picks the moment at
+//! which the holder fails.
+//!
+//! The coordinators are the servers that grant the lease. In a split vote, they disagree.
 
 use super::{Client, Holding, Leaving, PendingRequest, Stage};
 use crate::patterns::lease::algorithm::Line;

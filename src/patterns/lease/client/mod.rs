@@ -1,5 +1,8 @@
-//! The lease client: acquires, renews and releases the lease. A client is a node that serves the
-//! stock price to traders. Only the client that holds the lease may set the price.
+//! Holds the state of a client, which is a node that competes for the lease, and dispatches its
+//! inputs. Decides how long a holder uses its lease, and whether the lease is still valid.
+//!
+//! A client serves the stock price to traders. Only the client that holds the lease may set the
+//! price.
 //!
 //! The client sends `Acquire` to the coordinator, the server that grants the lease. The coordinator
 //! replies with a `Grant` that carries a fencing token, a number that grows with each new lease.

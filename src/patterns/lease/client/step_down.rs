@@ -1,4 +1,6 @@
-//! Ends a client's use of the lease, whether the client releases the lease or loses it.
+//! Ends a client's use of the lease, whether the client releases the lease or loses it. A release
+//! waits for pending writes, and a loss drops the unsent ones. Also sets how long the client waits
+//! before it asks for the lease again.
 
 use super::{Client, Holding, Leaving, Stage};
 use crate::patterns::lease::Lease;

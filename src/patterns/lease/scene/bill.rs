@@ -1,4 +1,5 @@
-//! Draws the bill, a panel that compares what the traders paid.
+//! Draws the bill, a panel with bars that compare what the traders paid for their shares, and
+//! decides when it appears.
 
 use super::SceneContext;
 use super::labels::{amount, bold};

@@ -1,5 +1,5 @@
-//! Draws the callout: a panel that states the main point of the current part of the story. In the
-//! narrow layout, which is for small screens, the callout is a single line.
+//! Words and draws the callout, a panel with the main point of a story part, such as "Lease: a lock
+//! with a time limit". On small screens, the callout is a single line.
 
 use super::labels::seconds;
 use super::{SceneContext, cue};

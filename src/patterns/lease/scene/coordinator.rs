@@ -1,5 +1,6 @@
-//! Draws a coordinator, the server that grants the lease. Shows which node it has recorded as the
-//! holder, and how much of the lease is left on the coordinator's own clock.
+//! Draws a coordinator, the server that grants the lease. Words its record, such as "The lease is
+//! free" or "Waits out old leases", and its label about the disk. A bar counts down the lease on
+//! the coordinator's own clock.
 
 use super::key::Key;
 use super::labels::{Remark, bold, fitting, seconds};

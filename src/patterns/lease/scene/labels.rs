@@ -1,4 +1,5 @@
-//! Formats numbers and labels so that they fit the available width.
+//! Rounds the scene's durations and dollar amounts, and picks the longest wording of a label that
+//! fits. Also words the label for a wrong clock, such as "Clock runs at 60%".
 
 use crate::draw::text::{MIN_SIZE, first_fitting, width};
 use crate::draw::{Anchor, Color, Item, Point, Shape, Sign, things};

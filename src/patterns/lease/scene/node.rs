@@ -1,5 +1,6 @@
-//! Draws one of the nodes that compete for the lease. Shows its lease (drawn as a key), the time
-//! left on that lease, and its copy of the price.
+//! Draws one of the nodes that compete for the lease, with its key and its copy of the price. Words
+//! the state inside its box, such as "no lease", "expired" or "thinks it is valid". Outlines the
+//! sender of a harmful late write in red.
 
 use super::key::Key;
 use super::labels::{amount, bold, fitting, seconds};

@@ -1,4 +1,5 @@
-//! Draws the picture for the pattern's card on the home page (its poster).
+//! Draws the picture for the pattern's card on the home page (its poster): a sad trader who asks
+//! "Why do I pay $100?".
 
 use super::trader::appearance;
 use super::trades::Trade;

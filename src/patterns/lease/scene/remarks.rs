@@ -1,4 +1,6 @@
-//! Draws the small label below a node. It says what the node is doing or what has happened to it.
+//! Chooses and words the small label below a node, such as "Lease renewed", "Two holders" or "Never
+//! told". Also sets how long "Resumed" stays after a pause. The label for a wrong clock is worded
+//! in `labels.rs`.
 
 use super::labels::{Remark, seconds};
 use super::{SceneContext, cue};

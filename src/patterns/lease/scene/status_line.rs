@@ -1,6 +1,7 @@
-//! Writes the status line above the scene. The line names a current problem, such as a trade at an
-//! outdated price. If there is no problem, the line shows the safety margin. The margin says how
-//! long before the lease expires its holder stops using it.
+//! Writes the status line above the scene. The line names a current problem, such as an overpaid
+//! trade or two holders. Otherwise it shows the safety margin, as in "Holder stops 1.7 s early".
+//!
+//! The margin says how long before the lease expires its holder stops using it.
 
 use super::SceneContext;
 use super::labels::{amount, seconds};

@@ -1,5 +1,6 @@
-//! Draws the store, which keeps the price. A gate in front of it stands for the fencing check,
-//! which rejects writes with an outdated token.
+//! Draws the store with its price, and the gate in front of it, which stands for the fencing check.
+//! Words the gate's sign ("highest token seen"), the "No fencing" warning, and the label for an
+//! accepted or rejected write.
 
 use super::labels::{Remark, amount, bold, fitting};
 use super::{SceneContext, cue};

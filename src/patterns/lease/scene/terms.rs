@@ -1,7 +1,9 @@
-//! Collects the recent lease terms for the scene's timeline panel. For a lease holder, a term is
-//! the period in which it uses the lease. For a coordinator, a term is the period in which it
-//! reserves the lease. Each node measures its terms on its own clock, and this module converts them
-//! to true (simulated) time.
+//! Computes when each bar (term) of the timeline panel starts and ends, and where two holders
+//! overlap. Also limits how far back to look for terms. The drawing is in `timeline.rs`.
+//!
+//! For a lease holder, a term is the period in which it uses the lease. For a coordinator, a term
+//! is the period in which it reserves the lease. Each node measures its terms on its own clock, and
+//! this module converts them to true (simulated) time.
 //!
 //! The terms are rebuilt from the notes that the nodes have reported up to the current event. The
 //! trace also has lease intervals, called bars. The bars cannot be used here, because they cover

@@ -1,7 +1,11 @@
-//! Draws the scene's timeline panel, which has two rows of bars on one time axis. The upper row
-//! shows when each holder uses the lease. The lower row shows when the coordinators reserve the
-//! lease. The period that a bar covers, in either row, is called a term. A vertical line, the
-//! needle, marks the current moment.
+//! Draws the timeline panel, "The lease over time", with bars for when the lease is used and
+//! reserved. Marks the safety margin, pauses and crashes. Sets the visible time range, the ticks,
+//! and the limit on bars. Also words the conclusion below the bars, such as "The pause outlasted
+//! the lease".
+//!
+//! The panel has two rows of bars on one time axis. The upper row shows when each holder uses the
+//! lease. The lower row shows when the coordinators reserve the lease. The period that a bar
+//! covers, in either row, is called a term. A vertical line, the needle, marks the current moment.
 
 use super::labels::{bold, fitting, seconds};
 use super::terms::{self, Term};

@@ -1,4 +1,5 @@
-//! Draws the traders, each with the price of their last trade.
+//! Draws the traders, with their colors and moods. A speech bubble shows the last price or "no
+//! answer", and a label shows the loss from an outdated price.
 
 use super::SceneContext;
 use super::labels::{Remark, amount};

@@ -1,4 +1,5 @@
-//! Finds a trader's last trade, and determines whether the price paid was outdated.
+//! Finds a trader's last trade for the scene, and says whether the trader paid "too much" or "too
+//! little", and by what amount. The guarantee's test for a stale trade is in `history.rs`.
 
 use crate::lesson::Shot;
 use crate::patterns::lease::Lease;

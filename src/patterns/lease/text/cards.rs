@@ -1,4 +1,5 @@
-//! Row labels and values for the nodes' cards in the inspector.
+//! Words the rows of the nodes' cards in the inspector, their badges ("#33"), and the lease bars in
+//! the diagram ("holds, token 33").
 
 use super::names::{node, price};
 use crate::patterns::kit::names::letter;

@@ -1,4 +1,6 @@
-//! The labels of the commands that a user can give, and the captions that describe them.
+//! The labels of the commands in a node's menu, such as "Set the price", and the captions that
+//! describe them. Also words the caption for a price that a node fetched from the store for a
+//! trader.
 
 use super::names::{node, price, role};
 use crate::patterns::lease::message::{Command, SHARES};

@@ -1,5 +1,6 @@
-//! Describes the events of a run: messages, timers, commands and notes. Also writes the flags,
-//! which are short labels beside events in the diagram.
+//! Words the captions of timers and notes, such as "It grants the lease to Node A", and the flags
+//! beside events in the diagram. Also formats commands, and the uppercase message names in exports.
+//! The message names on the page are in `message_names.rs`.
 
 use super::cards;
 use super::names::{node, price};

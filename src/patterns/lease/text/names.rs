@@ -1,4 +1,5 @@
-//! Names the nodes, and formats prices.
+//! Names the nodes, such as "Node A", "Coordinator", "Store" and "Trader 1". Prices are formatted
+//! by `kit/words.rs`.
 
 use crate::patterns::kit::names::named;
 use crate::patterns::kit::words::dollars;

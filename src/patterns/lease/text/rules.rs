@@ -1,4 +1,5 @@
-//! Explains why each rule of the algorithm exists.
+//! Explains why each rule of the algorithm exists, with its source. The learner reads this after
+//! clicking the rule's line number.
 
 pub(crate) const RULES: &[(&str, &str)] = &[
     (

@@ -1,4 +1,5 @@
-//! The wording of the story that narrates a run: its parts and its questions.
+//! Words the story outside the chapters: the title and text of each part, and the questions with
+//! their options. Also holds the hints on how to trigger a part that did not occur.
 
 use super::names::{node, price};
 use crate::lesson::{Phrase, phrase};

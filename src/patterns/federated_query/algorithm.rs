@@ -1,4 +1,6 @@
-//! The pseudocode shown beside the run: its named lines, and the rules that can be switched off.
+//! The pseudocode shown beside the run, and which of its lines appear under which settings. Lists
+//! the rules that can be switched off, each with the guarantee that it protects and an example run.
+//! Maps each `mistake` to its rule. The reasons for the rules are in `text/rules.rs`.
 
 use super::central_copy::COPY_EVERY;
 use super::guarantees::{

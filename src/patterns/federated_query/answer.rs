@@ -1,6 +1,8 @@
-//! Defines the result of a federated query, and builds it from the rows of the sub-queries. A
-//! result holds its rows, their provenance (where they came from), and warnings about missing or
-//! stale data.
+//! Builds a query's result from the rows of the sub-queries. Decides which sources the result
+//! reports as missing or as older than the freshness bound. Computes the result's age, and whether
+//! its prices are from the same moment.
+//!
+//! A result also holds the provenance of its rows, which says where they came from.
 
 use super::algorithm::Line;
 use super::engine::{Reply, RunningQuery, Stage, SubQueryRun};

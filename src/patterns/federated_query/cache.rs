@@ -1,4 +1,5 @@
-//! Caches sub-query results in the query engine.
+//! Implements the setting `cache`, with which the query engine reuses the rows of a sub-query.
+//! Decides when cached rows expire, how many sub-queries the cache holds, and which it evicts.
 //!
 //! A cache key consists of the source, the version of its data, and the SQL of the sub-query.
 

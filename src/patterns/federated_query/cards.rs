@@ -1,6 +1,7 @@
-//! Prepares the state of the portfolio manager, the query engine and the data sources for display.
-//! Each node gets a badge (a short summary), a detailed card in the inspector, and a list of
-//! ongoing states, such as a running query.
+//! Chooses what each node's badge and inspector card show, and when a replica's card says "stale".
+//! Also lists a node's ongoing states, such as a running query. The labels are in `text/cards.rs`.
+//!
+//! A badge is a short summary of a node's state.
 
 use super::cast::Node;
 use super::engine::{Engine, RunningQuery, Stage, SubQueryRun};

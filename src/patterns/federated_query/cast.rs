@@ -1,6 +1,9 @@
-//! Defines and names the nodes, and passes each input to its node's handler. The nodes are a
-//! portfolio manager, the query engine, and the data sources. Each source has a primary and may
-//! have replicas.
+//! Lists the nodes with their codes in links, such as `FB1`, and passes each input to its node's
+//! handler. Decides which messages take the replication lag, and which count as background
+//! activity. The nodes' display names are in `text/mod.rs`, and the sources' names in `data.rs`.
+//!
+//! The nodes are a portfolio manager, the query engine, and the data sources. Each source has a
+//! primary and may have replicas.
 
 use super::algorithm::{Line, switched_off};
 use super::engine::Engine;

@@ -1,5 +1,6 @@
-//! Keeps a central copy of all sources' tables, and refreshes it at a fixed interval. If the
-//! setting `centralised` is on, the query engine reads this copy instead of the sources.
+//! Keeps a central copy of all sources' tables. Sets how often the copy is refreshed, and the limit
+//! on copied rows at which refreshing stops. If the setting `centralised` is on, the query engine
+//! reads this copy instead of the sources.
 
 use super::Federation;
 use super::algorithm::Line;

@@ -1,6 +1,10 @@
-//! Defines the story's three chapters. Chapter 1 shows the problem: queries read a central copy of
-//! several sources' data, and the copy is out of date. In chapter 2, a federated query reads the
-//! sources directly. In chapter 3, a source can be stale or missing.
+//! Defines the story's three chapters, with their runs, text and prediction questions. They cover
+//! an outdated central copy, a federated query, and a stale or missing source. Also lists the
+//! colored words, the settings that the story offers, and the suggested experiments.
+//!
+//! Chapter 1 shows the problem: queries read a central copy of several sources' data, and the copy
+//! is out of date. In chapter 2, a federated query reads the sources directly. In chapter 3, a
+//! source can be stale or missing.
 //!
 //! No chapter starts at time 0, because the page skips the beginning of every run of this pattern.
 //! A run opens either at the first query or when the first central copy is made.

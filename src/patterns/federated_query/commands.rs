@@ -1,5 +1,6 @@
-//! Lists the commands that a user can give to a node, such as sending the query or moving the
-//! prices, and parses them.
+//! Lists and parses the commands that a user can give to a node, such as sending the query. Sets
+//! the range and default of the percentages for moving prices and for changing a source's speed.
+//! The labels are in `text/events.rs`.
 
 use super::message::Command;
 use super::text;

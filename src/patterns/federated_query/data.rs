@@ -1,5 +1,6 @@
-//! Generates the data sources' tables from a random seed. Also generates the catalog, which tells
-//! the query engine where each table's rows are.
+//! Generates the sources' tables from a seed: clients, holdings, initial prices, risk profiles and
+//! sectors. Names the sources, clients and stock symbols, and decides how many sources are feeds.
+//! Also fills the catalog with the rows that each source holds and the operations that it supports.
 //!
 //! The overview below lists each source's tables. "Split by" names the key by which a table is
 //! partitioned across sources of the same kind.

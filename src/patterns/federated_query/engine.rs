@@ -1,5 +1,9 @@
-//! The query engine, which answers a query from data that is held by several sources. A query goes
-//! through these steps:
+//! The query engine, which queues queries for its workers and runs sub-queries in parallel or one
+//! by one. It ignores late and duplicate replies (the rule `count-once`). Also decides when the age
+//! of rows starts to count, and how far in the past `moment=common` reads.
+//!
+//! The engine answers a query from data that is held by several sources. A query goes through these
+//! steps:
 //!
 //! 1. It waits in a queue until a worker takes it.
 //! 2. The worker splits it into sub-queries for the sources.

@@ -1,4 +1,6 @@
-//! Evaluates query plans in resumable steps, and caches their progress and results.
+//! Keeps the page responsive by evaluating query plans in slices and remembering their results.
+//! Sets the rows per slice, and the limits on remembered plans and rows. The simulated engine's
+//! cache (the setting `cache`) is in `cache.rs`.
 //!
 //! The same plan is often evaluated again, for example when the page replays the run or shows an
 //! operator's output. The cache avoids that work. It never changes a result, because progress and

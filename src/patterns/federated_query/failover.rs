@@ -1,6 +1,6 @@
-//! Chooses the replica for a sub-query, and fails over to the next replica. The query engine fails
-//! over in two cases: a replica times out, or a replica rejects the sub-query because the replica's
-//! data is too old.
+//! Chooses the order in which a sub-query tries a source's replicas and its primary. Fails over to
+//! the next node after a timeout, or when a replica rejects the sub-query as too old. Gives the
+//! source up as missing when no node is left.
 //!
 //! If a replica is merely slow, the engine can hedge instead (see `hedging.rs`).
 

@@ -1,5 +1,6 @@
-//! The guarantees of a federated query, the settings under which they apply, and their model
-//! checks.
+//! Checks the guarantees of a federated query, and decides when one does not apply, such as after a
+//! clock change. Also defines the model checks and their bounds. The comparison with a single
+//! database is in `oracle.rs`, and the wording is in `text/guarantees.rs`.
 
 use super::algorithm::Line;
 use super::answer::{Answer, Consistency, Read};

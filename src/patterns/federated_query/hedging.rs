@@ -1,5 +1,6 @@
-//! Hedges a slow sub-query: sends it to a second replica too, without giving up on the first. The
-//! wait before hedging is computed from the source's recent latencies.
+//! Hedges a slow sub-query: sends it to a second replica too, without giving up on the first. Sets
+//! the wait before hedging, which is a percentile of the source's recent latencies. Also sets how
+//! many latencies are kept, and the wait that applies until there are enough.
 
 use super::Federation;
 use super::engine::{Engine, Stage};

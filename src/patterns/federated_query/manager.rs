@@ -1,5 +1,6 @@
-//! The portfolio manager, who is the query engine's client. She sends queries, retries them after a
-//! timeout, and sells shares based on the results.
+//! The portfolio manager, who sends queries to the engine and chooses which holding to sell. Sets
+//! her timeout, how often she retries, and the limit on queries in a run. Also drives the `probe`
+//! and `burst` workloads, including the pause between queries.
 
 use super::answer::Answer;
 use super::cast::ENGINE;

@@ -1,5 +1,7 @@
-//! Federated queries: a query engine answers questions about clients' stock portfolios from data
-//! that stays in several autonomous systems, the sources.
+//! Federated queries: a query engine answers questions about stock portfolios from data that stays
+//! in several autonomous systems, the sources. This file implements `Lesson`. It decides which
+//! nodes are connected, how long a run continues after the last intervention, and from how many
+//! rows a run counts as slow.
 //!
 //! A portfolio manager sends a query (ASK) to the engine. The engine sends sub-queries (QUERY) to
 //! the sources, which reply with rows (ROWS). The engine combines the rows and returns the result

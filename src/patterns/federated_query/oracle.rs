@@ -1,6 +1,8 @@
-//! Checks a federated query's result against a single database, which serves as the test oracle.
-//! That database holds each source's data in the version that the query engine read. The query is
-//! evaluated again there, and the two results are compared.
+//! Checks that a result equals that of a single database (the guarantee `equal`), and finds the
+//! first value that differs. Also computes what the total would be at current prices.
+//!
+//! The single database serves as the test oracle. It holds each source's data in the version that
+//! the query engine read. The query is evaluated again there, and the two results are compared.
 
 use super::Federation;
 use super::answer::Answer;

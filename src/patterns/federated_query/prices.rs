@@ -1,5 +1,6 @@
-//! Computes a data source's tables after a given number of price updates, and evaluates sub-queries
-//! on them.
+//! Decides how far stock prices move at random in each update, and applies sudden jumps. Computes a
+//! source's tables after a given number of updates, and evaluates sub-queries on them. Also adds up
+//! a result's total.
 //!
 //! Tables are not part of a node's state. A source stores only its price updates. On every read,
 //! its tables are derived from those updates and the run's random seed.

@@ -1,4 +1,6 @@
-//! The predefined queries about portfolios and prices, and their logical plans.
+//! Defines what each predefined query computes, such as a client's holdings or the prices that
+//! moved most. Each is a logical plan with its joins, filters, columns and sort order. The time
+//! window of the `movers` query is in `setup.rs`.
 
 use super::data::schema;
 use super::plan::{Plan, Query};

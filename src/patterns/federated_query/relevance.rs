@@ -1,5 +1,6 @@
-//! Determines which data sources and prices matter for the selected query. Also chooses the stock
-//! symbol that each market feed displays.
+//! Determines which sources can contribute to the selected query, and whether its result lets the
+//! manager sell. Also chooses the feed that the story follows, and the stock symbol that each feed
+//! displays.
 
 use super::Federation;
 use super::prices::cents;

@@ -1,5 +1,6 @@
-//! Declares the settings, with their ranges, defaults and options, and the conditions under which
-//! each applies. Their labels and help texts are in `text/settings.rs`.
+//! Declares the settings, with their ranges, defaults and options, and when each setting or mistake
+//! is offered. The maximum number of measured queries (`asks`) shrinks here as `rows` grows. Labels
+//! and help texts are in `text/settings.rs`.
 
 use super::algorithm::Line;
 use super::data::Data;

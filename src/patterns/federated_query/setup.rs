@@ -1,5 +1,9 @@
-//! Builds a `Federation`, this pattern's main type, from the settings. This includes generating the
-//! tables and the catalog, and calling the query planner (see `planner_options.rs`).
+//! Builds a `Federation`, this pattern's main type, from the settings, and keeps the last generated
+//! tables for reuse. Maps the setting `query` to a predefined query, and sets the time window of
+//! `movers`. Also sets the latencies that the planner assumes for the simulated sources.
+//!
+//! The tables and the catalog come from `data.rs`, and `planner_options.rs` calls the query
+//! planner.
 
 use super::data::{Data, Generator, SECTORS, Setup};
 use super::plan::Catalog;

@@ -1,5 +1,8 @@
-//! Implements the nodes of the data sources that the engine queries. A source consists of one
-//! primary and its replicas. The primary produces updates and sends them to the replicas.
+//! Implements a source's primary and replicas, which serve sub-queries and reject them if their
+//! data is too old. Sets the service time, with its slow tail and the bandwidth. Schedules and
+//! replicates price updates, up to a limit per feed. Also executes each sell order once.
+//!
+//! The primary produces updates and sends them to the replicas.
 //!
 //! Each node serves one sub-query at a time. It reads its data at the moment when it starts to
 //! serve that sub-query.

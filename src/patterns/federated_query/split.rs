@@ -1,6 +1,9 @@
-//! Holds a planned query in the form that the engine executes. That form consists of the
-//! sub-queries (called *parts*), their dependencies, and a final step that combines their rows.
-//! This module does three conversions:
+//! Turns a finished plan into the sub-queries that the engine sends, and combines their rows into
+//! the result. Fills in the keys that a bind join sends to each source, and lists the sub-queries
+//! that make the central copy. The planning itself is in `plan/`.
+//!
+//! The engine executes a query in a form that consists of the sub-queries (called *parts*), their
+//! dependencies, and a final step that combines their rows. This module does three conversions:
 //!
 //! 1. `SplitQuery::new` turns a physical plan (`Federated`) into a `SplitQuery`, which lists the
 //!    parts, their dependencies and the pruned sources.

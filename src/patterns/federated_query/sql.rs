@@ -1,4 +1,6 @@
-//! Renders any query plan as a single SELECT statement that SQLite accepts.
+//! Writes the SQL that the **Plan** panel shows: any query plan as a single SELECT statement that
+//! SQLite accepts. Decides the line breaks, the nesting of subqueries, and which names are quoted.
+//! Expressions are formatted in `relation/display.rs`.
 //!
 //! ```
 //! use patternscope::patterns::federated_query::plan::Query;

@@ -1,5 +1,6 @@
-//! Builds the view that shows the query plan as a tree. For each operator, the view shows its
-//! progress, the node that runs it, the size of its output, its latency and the age of its data.
+//! Builds the **Plan** panel's tree of operators, each with its progress, node, output size, time
+//! and age. Decides which operators and planner remarks are hidden, and which operators are marked
+//! as stale. Also prepares the estimates that are shown for the other plans.
 
 mod detail;
 mod memo;
@@ -10,8 +11,8 @@ use super::engine::{Engine, Reply, Stage, SubQueryRun};
 use super::plan::{Node, Plan, Rule, Site};
 use super::text::{self, plan as words, short_duration};
 use super::{Federation, evaluation_cache};
-use crate::lesson::Tone;
-use crate::lesson::tree::{Operator, Progress, Reading, Tree};
+use crate::lesson::tree::{Alternative, Operator, Progress, Reading, Tree};
+use crate::lesson::{Tone, format_number};
 use crate::sim::{LocalTime, NodeId, Span, Time, World};
 use memo::OperatorOutputs;
 use std::rc::Rc;
@@ -64,6 +65,30 @@ fn remarks(protocol: &Federation) -> Vec<String> {
     let decisions = protocol.split.plan.decisions.iter().filter(|it| it.rule != Rule::Replica);
     let turns = (protocol.replicas > 1).then(|| words::REPLICAS_TAKE_TURNS.to_string());
     decisions.map(|it| it.text.to_string()).chain(turns).collect()
+}
+
+/// Returns the plans that the user can compare, each with its estimated time and bytes.
+fn alternatives(protocol: &Federation) -> Vec<Alternative> {
+    let alternative = |(label, options, params)| {
+        let plan = protocol.federated(&options)?;
+        // Add the round trip between the manager and the engine, so that the estimate is comparable
+        // to the measured latency.
+        let total_us = plan.estimate.time_us + 2 * protocol.delay.0;
+        let time = format_number(Some((total_us / 100) as f64 / 10.0));
+        let bytes = format_number(Some(plan.estimate.bytes as f64));
+        let chosen = plan == *protocol.split.plan;
+        let estimates = vec![Reading::new(time), Reading::new(bytes)];
+        Some(Alternative { label, estimates, chosen, params })
+    };
+    let mut all: Vec<Alternative> =
+        protocol.alternative_plans().into_iter().filter_map(alternative).collect();
+    // If two choices yield the same plan, mark only the first as chosen.
+    let mut seen = false;
+    for one in &mut all {
+        one.chosen &= !seen;
+        seen |= one.chosen;
+    }
+    all
 }
 
 impl<'w> View<'w> {

@@ -1,5 +1,6 @@
-//! Defines plain-language sentences that report the outcome of a run's guarantees and the values of
-//! its metrics. Run summaries (verdicts) and exercises show these sentences to the learner.
+//! Holds the sentences with which verdicts and exercise goals report a guarantee or a metric, such
+//! as "a query returned a wrong result". Also ranks the guarantees by how directly a user notices a
+//! violation. The verdict above the scene is in `scene/status_line.rs`.
 
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

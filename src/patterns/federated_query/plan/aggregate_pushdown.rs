@@ -1,5 +1,6 @@
-//! Pushes aggregates, DISTINCT and limits down to the sources, so that the sources compute them and
-//! send fewer rows.
+//! Pushes aggregates, DISTINCT and limits down to the sources, so that they send fewer rows. Plans
+//! how the engine merges averages (the rule `sum-and-count`), and that it applies a limit again
+//! (the rule `limit-again`).
 //!
 //! The query engine then merges the sources' results. For an aggregate, the merge depends on
 //! whether the rows of one group can be spread over several sources:

@@ -1,5 +1,7 @@
-//! A fluent builder for query plans, which reports errors only when the plan is built. The
-//! documentation of [`plan`](super) lists the builder method for each SQL clause.
+//! A fluent builder (`Query`) for query plans, which reports errors only when the plan is built. It
+//! also gives unnamed columns and aggregates their default names, such as `sum_sal`.
+//!
+//! The documentation of [`plan`](super) lists the builder method for each SQL clause.
 
 use super::logical::{Join, JoinKind, Plan, Scan, SortKey, Window};
 use crate::patterns::federated_query::relation::{

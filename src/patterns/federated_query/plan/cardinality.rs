@@ -1,5 +1,6 @@
-//! Estimates the cardinality of a query plan, which is the number of rows that it returns. Also
-//! defines the units of a plan's cost.
+//! Estimates how many rows a filter, a join or a grouping returns, with default guesses where
+//! statistics are missing. Also defines the units of a plan's cost, and the tolerance within which
+//! two costs count as equal.
 //!
 //! A *part* is one sub-query to a source. Its time is estimated as:
 //!

@@ -1,5 +1,6 @@
-//! The query engine's catalog. It records which source holds which rows of each table, which
-//! operations each source can perform, and statistics about the rows.
+//! Defines the query engine's catalog: which source holds which rows, and which operations each
+//! source can perform. Computes the column statistics, with a limit on the values whose frequencies
+//! are recorded. The pattern's catalog is filled in `data.rs`.
 //!
 //! A table is split into fragments, each with a key range and the source that holds it. For
 //! example, the table `positions` might have these two:

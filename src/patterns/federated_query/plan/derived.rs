@@ -1,4 +1,6 @@
-//! SQL operations that have no plan operator of their own, and are built from the basic operators.
+//! Builds the SQL operations that have no plan operator of their own from the basic operators. They
+//! are right and full joins, `IN` and `EXISTS` subqueries, `UNION`, `INTERSECT` and `EXCEPT`.
+//!
 //! In this list, `a` and `b` are the two input queries, and `x` is an expression over a row of `a`:
 //!
 //! - `a RIGHT JOIN b` is `b LEFT JOIN a`, with the columns reordered.

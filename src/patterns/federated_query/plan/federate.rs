@@ -1,5 +1,6 @@
-//! Turns a logical query plan into sub-queries for the sources and a plan that combines their
-//! results. This is the planner's entry point.
+//! The planner's entry point, which turns a logical plan into sub-queries and a plan that combines
+//! their results. Sets the order of the planner's passes. Falls back to less pushdown, or to whole
+//! tables, if full pushdown is estimated to cost more.
 
 use super::cardinality::exceeds;
 use super::catalog::Catalog;

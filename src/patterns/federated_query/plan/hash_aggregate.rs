@@ -1,4 +1,5 @@
-//! Hash aggregation: each row updates the accumulators of its group.
+//! Executes GROUP BY with a hash table: each row updates the accumulators of its group. The
+//! aggregate functions are in `relation/aggregate.rs`.
 
 use super::operator::{Rows, take_rows};
 use crate::patterns::federated_query::relation::{

@@ -1,6 +1,5 @@
-//! Hash join: builds an index on the right side and probes it with each left row.
-//!
-//! `join_strategy.rs` chooses between this and the other kinds of join.
+//! Executes inner and left joins by indexing the right side and probing it with each left row. NULL
+//! keys never match. The choice between a bind join and a hash join is in `join_strategy.rs`.
 
 use super::logical::{Join, JoinKind};
 use super::operator::Rows;

@@ -1,4 +1,7 @@
-//! Chooses how to join two inputs whose rows are held by data sources. There are three strategies:
+//! Chooses how to join: at a source, with a bind join, or with a hash join. Implements the setting
+//! `join`, including how `cheapest` compares costs, and chooses the side that sends its keys.
+//!
+//! The three strategies apply to inputs whose rows are held by data sources:
 //!
 //! - A *co-located join* runs at a source. It requires that matching rows are at the same source.
 //! - A *bind join* runs in the query engine. It fetches one side, and ships that side's join keys

@@ -1,4 +1,6 @@
-//! Logical plans: operator trees that describe a query independently of where and how it runs.
+//! Defines and validates logical plans: operator trees that describe a query independently of where
+//! it runs. Sets where NULLs sort by default. Also formats an operator as one line, such as
+//! `Filter sal > 2000`.
 //!
 //! This plan finds the three clients with the most valuable portfolios. Each operator's inputs are
 //! indented below it, so rows flow from the bottom to the top:

@@ -1,6 +1,8 @@
-//! Implements the query operators so that they can pause and resume. Each operator reads the
-//! complete output of its inputs, and pauses after it has processed a given number of rows (its
-//! budget).
+//! Executes scans, filters, projections, limits and unions, and removes duplicates for DISTINCT.
+//! Joins, grouping and sorting have their own files. Each operator can pause and resume.
+//!
+//! An operator reads the complete output of its inputs, and pauses after it has processed a given
+//! number of rows (its budget).
 
 use super::hash_aggregate::HashAggregate;
 use super::hash_join::HashJoin;

@@ -1,5 +1,5 @@
-//! The planner's options: pushdown, the join strategy, parallel or sequential execution, and
-//! deliberate mistakes.
+//! Defines the planner's options: pushdown, the join strategy, parallel or sequential execution,
+//! and deliberate mistakes. The defaults that the lab uses are in the pattern's `settings.rs`.
 
 use crate::lesson::Switch;
 

@@ -1,6 +1,8 @@
-//! Physical plans, which say where each piece of a query runs. A physical plan has sub-queries for
-//! the sources, called *parts*. It also has a plan called `finish`, with which the query engine
-//! combines their results.
+//! Defines physical plans, which say where each piece of a query runs, and the planner's recorded
+//! decisions. Can also execute such a plan directly, without simulated messages.
+//!
+//! A physical plan has sub-queries for the sources, called *parts*. It also has a plan called
+//! `finish`, with which the query engine combines their results.
 //!
 //! The example shows a `finish` plan over three parts, with each operator's inputs indented below
 //! it. Part 2 is one side of a *bind join*. It waits for the other side's join keys, and fetches

@@ -1,5 +1,9 @@
-//! Decides where each operator of a query plan runs. Operators are pushed down to the data sources
-//! if the sources support them and the result stays correct. The others run in the query engine.
+//! Decides whether each operator runs at the sources or in the query engine, such as a filter that
+//! a source cannot evaluate. Skips sources that have none of the rows, unless the catalog is stale
+//! (the rule `prove-first`).
+//!
+//! Operators are pushed down to the data sources if the sources support them and the result stays
+//! correct. The others run in the query engine.
 //!
 //! A *branch* is the plan for one source while operators can still be added to it. A *part* is a
 //! finished branch: a sub-query that is sent to its source. Once a subtree of the plan has been

@@ -1,4 +1,5 @@
-//! COUNT, SUM, AVG, MIN and MAX over the rows of a group.
+//! Computes COUNT, SUM, AVG, MIN and MAX over the rows of a group. Decides their result types, and
+//! how they treat NULL and empty input.
 //!
 //! All aggregates except `COUNT(*)` ignore NULL. Over no values, a count is 0 and every other
 //! aggregate is NULL.

@@ -1,4 +1,5 @@
-//! Fixed-point decimals, stored as an integer number of millionths.
+//! Fixed-point decimals, stored as an integer number of millionths. Decides how they are rounded
+//! and parsed, and how many places are printed.
 //!
 //! For example, 2073.214286 is stored as the integer 2,073,214,286.
 //!

@@ -1,4 +1,5 @@
-//! Formats expressions as SQL.
+//! Formats expressions as SQL, with their operator symbols, parentheses and quoted text. Whole
+//! statements are written in `sql.rs`.
 
 use super::expr::{Arithmetic, Comparison, Expr, Nullable};
 use super::value::Value;

@@ -1,5 +1,5 @@
-//! The errors that a query plan can have. Most are found when the plan is built, and a few only
-//! when it is evaluated.
+//! Defines the errors of a query plan and their messages, such as "there is no column". Most are
+//! found when the plan is built, and a few only when it is evaluated.
 
 use super::value::{Name, Type};
 use std::fmt;

@@ -1,5 +1,7 @@
-//! Evaluates an expression for one row, in three-valued logic. The truth tables are in
-//! [`relation`](super).
+//! Evaluates an expression for one row: comparisons, arithmetic, casts and three-valued logic.
+//! Decides what NULL, overflow and division by zero yield.
+//!
+//! The truth tables are in [`relation`](super).
 
 use super::decimal::Decimal;
 use super::error::Error;

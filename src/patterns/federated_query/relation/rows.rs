@@ -1,4 +1,5 @@
-//! Rows, relations, and collections of named tables.
+//! Defines rows, relations, and collections of named tables. Checks that a new relation's rows fit
+//! its columns in number and type.
 
 use super::error::Error;
 use super::eval::cast;

@@ -1,4 +1,5 @@
-//! The names and types of a result's columns.
+//! The names and types of a result's columns. Looks up a column by name, and detects unknown,
+//! ambiguous and duplicate names.
 //!
 //! A column's label is either a plain name (`ename`) or qualified by its table (`e.ename`). The
 //! reference `ename` matches both forms, as long as it is unambiguous.

@@ -1,4 +1,5 @@
-//! SQL values and their types.
+//! Defines SQL values and their types, with their sort order and their size in bytes. Also formats
+//! a value, such as a time or NULL, for the tables of the **Plan** panel.
 
 use super::decimal::Decimal;
 use std::fmt;

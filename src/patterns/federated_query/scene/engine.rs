@@ -1,7 +1,9 @@
-//! Draws the query engine, with a simplified query plan inside it. The plan has one box for each
-//! data source. The box normally shows a scan of that source. If the engine keeps a central copy of
-//! the source's tables, the box shows that copy instead. Another box combines the rows with a join
-//! or a union, and a last box computes the result.
+//! Draws the query engine, with a box for each source's scan or central copy, a join or union, and
+//! the result. Words the states of these boxes, such as "waiting" or "skipped". Also draws the tags
+//! for the freshness bound, the cache and the queue.
+//!
+//! The boxes form a simplified query plan. A source's box normally shows a scan of that source. If
+//! the engine keeps a central copy of the source's tables, the box shows that copy instead.
 
 use super::shapes::{self, CylinderStyle, Line};
 use super::{SceneContext, format, sources};

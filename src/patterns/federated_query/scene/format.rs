@@ -1,4 +1,5 @@
-//! Short formats for prices, ages and counts in the scene.
+//! Formats prices, ages and row counts compactly for the scene, and replaces "positions" with
+//! "holdings". The formats for sentences are in `text/format.rs`.
 
 use crate::patterns::kit::words::{dollars, pluralize};
 use crate::sim::Span;

@@ -1,5 +1,8 @@
-//! Computes the positions of everything in the scene. They depend only on the settings and the
-//! canvas size (`Room`): wide, presenting or narrow.
+//! Computes the positions and sizes of everything in the scene, and the routes of the messages.
+//! Sets the maximum number of sources that fit each canvas size (`Room`): wide, presenting or
+//! narrow.
+//!
+//! The layout depends only on the settings and the canvas size.
 //!
 //! The data sources are arranged in rows on the right. In the narrow layout, which is for phones,
 //! they are arranged in columns at the bottom.

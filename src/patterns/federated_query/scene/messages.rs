@@ -1,5 +1,8 @@
-//! Draws the messages, and the paths (tracks) that they follow between nodes. Also draws labels for
-//! the outcomes of sub-queries, such as a timeout. These labels stay until the next query.
+//! Draws the messages in their colors, and decides which paths (tracks) between nodes are visible.
+//! Also draws the countdown to the next central copy, and the outcome labels "too old", "no reply"
+//! and "fresh". The words on the messages are in `text/messages.rs`.
+//!
+//! The outcome labels stay until the next query.
 
 use super::shapes::plain;
 use super::timeline::{Attempt, Outcome};

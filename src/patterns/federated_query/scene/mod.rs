@@ -1,6 +1,9 @@
-//! Draws the scene of a federated query. It shows the portfolio manager and her screen, the engine
-//! with its plan, and the sources with their replicas. A small chart, the inset, shows either the
-//! latency of each sub-query, or a live price next to an older copy of it.
+//! Assembles the scene of a federated query from the manager, her screen, the engine and the
+//! sources. Assigns each source its color, and decides when a replica counts as having missed an
+//! update. Also defines the cues that chapters give to the scene.
+//!
+//! The engine is drawn with its plan, and the sources with their replicas. A small chart, the
+//! inset, shows either the latency of each sub-query, or a live price next to an older copy of it.
 
 mod engine;
 mod format;

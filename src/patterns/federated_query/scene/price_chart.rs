@@ -1,5 +1,7 @@
-//! Draws a chart that compares a stock's live price with a copy of that price. A replica or the
-//! central database holds the copy. The chart appears in the scene's inset.
+//! Draws the chart in the scene's inset that compares a stock's live price with an older copy of
+//! it. Decides when this chart replaces the latency bars, and how many price changes it shows.
+//!
+//! A replica or the central database holds the copy.
 
 use super::format::{price, seconds};
 use super::shapes::plain;

@@ -1,5 +1,5 @@
-//! Prepares the query result for the portfolio manager's screen. Formats the result's rows, and
-//! determines whether the result is wrong or out of date.
+//! Chooses which result rows appear on the portfolio manager's screen, and each row's values and
+//! highlight color. Also decides whether the result counts as wrong or out of date.
 
 use super::SceneContext;
 use super::format::price;

@@ -1,5 +1,6 @@
-//! Draws the portfolio manager's screen, which shows her query, the first rows of the result, and
-//! the total.
+//! Draws the portfolio manager's screen, with her question as its title, the first rows of the
+//! result, and the total. Sets how many rows are shown. Also draws the warning about a missing
+//! source, and the "stale" tag beside a row.
 
 use super::result::{Row, ShownResult};
 use super::shapes::{self, plain};

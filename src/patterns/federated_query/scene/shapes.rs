@@ -1,5 +1,5 @@
 //! Draws the shapes that several parts of the scene share: text that fits a given width, database
-//! cylinders and the laptop.
+//! cylinders, the warning sign on stale data, and the laptop.
 
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};

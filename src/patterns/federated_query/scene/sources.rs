@@ -1,4 +1,5 @@
 //! Draws the sources: each primary with its live data, and each replica with the age of its data.
+//! Adds their labels, such as "live", "slow", "queued" and "stale", and the column headings.
 
 use super::shapes::{self, CylinderStyle, Line, plain};
 use super::{SceneContext, format};

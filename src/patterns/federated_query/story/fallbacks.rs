@@ -1,5 +1,5 @@
-//! Decides when the story narrates a cache hit, a replica that rejects a sub-query, a hedged
-//! request, a failover or a missing source.
+//! Decides when the story narrates a cache hit, a rejected sub-query, a hedged request, a failover
+//! or a missing source. Also covers replies that arrive late or are counted twice.
 
 use super::{Now, note};
 use crate::patterns::federated_query::algorithm::Line;

@@ -1,4 +1,5 @@
-//! Triggers the story parts about price changes, lost updates and the manager's sale.
+//! Triggers the story parts about price jumps, old prices, a replica's lost updates and the
+//! manager's sale. Also computes the freshness bound that the story suggests after a costly sale.
 
 use super::results::result_caption;
 use super::{Now, note, received_result};

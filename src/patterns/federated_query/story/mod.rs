@@ -1,6 +1,8 @@
-//! Defines the story that accompanies a run. The story consists of short captions, called story
-//! parts. This file lists the parts in order. Their triggers are in `planning`, `fallbacks`,
-//! `results` and `market`.
+//! Lists the story's parts in order, and decides which parts and prediction questions apply under
+//! which settings. The triggers are in the other files of this folder, and the wording is in
+//! `text/story.rs`.
+//!
+//! The story accompanies a run, and consists of short captions, called story parts.
 //!
 //! Each story part is triggered by what actually happens in the run, not by the script (the default
 //! interventions). The story can therefore narrate any run. The wording is in `text/story.rs`.

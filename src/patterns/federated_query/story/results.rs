@@ -1,5 +1,6 @@
-//! Triggers the story parts about results and violated guarantees, and collects the facts for their
-//! captions.
+//! Triggers the story parts about a result, a violated guarantee, and the end of a measured
+//! workload. Collects the facts for their captions, such as how long the sub-queries would take one
+//! by one.
 
 use super::questions::has_several_sub_queries;
 use super::{Now, received_result};

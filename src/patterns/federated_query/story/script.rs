@@ -1,5 +1,5 @@
-//! The story's script, which lists what happens without the learner's help. The portfolio manager
-//! sends queries, a connection is cut, prices fall, and she sells shares.
+//! The default script, which lists what happens without the learner's help. Sets when the manager
+//! sends queries and sells, when a replica is cut off and reconnected, and how far prices fall.
 
 use crate::lesson::Cue;
 use crate::patterns::federated_query::cast::MANAGER;

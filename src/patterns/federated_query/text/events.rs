@@ -1,4 +1,6 @@
-//! Text for messages, timers, commands and notes in the event list.
+//! Holds the event list's text for messages, timers, commands and notes, including the notices that
+//! a limit was reached. Also has the flags in the diagram, such as "too old", and the labels of the
+//! commands, such as "Send the query".
 
 use super::{are, bytes, money, short_duration};
 use crate::lesson::Switch;

@@ -1,4 +1,6 @@
-//! Text of the guarantees, their preconditions, their violations and their model checks.
+//! Holds each guarantee's statement and explanation, the message for a violation, and the reasons
+//! why a guarantee does not apply. Also has the guarantees' names in exports, and the titles of the
+//! model checks.
 
 use super::{money, short_duration};
 use crate::lesson::phrase::phrase_by_id;

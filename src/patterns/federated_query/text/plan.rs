@@ -1,5 +1,6 @@
-//! Provides the text for the plan tree, which displays the query plan. The text explains the
-//! planner's decisions and describes the plan's operators.
+//! Holds the text of the **Plan** panel: operator names, column headings, the status of a
+//! sub-query, and the labels of other plans. Also words the remarks that explain the planner's
+//! decisions, with their estimated times and sizes.
 
 use super::{are, money};
 use crate::lesson::Switch;

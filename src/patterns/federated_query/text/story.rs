@@ -1,5 +1,6 @@
-//! Provides the text for the story that accompanies a run. It has the titles and captions of the
-//! story's parts, and the questions that ask the learner to predict what happens next.
+//! Holds the titles, captions and prediction questions of the story that narrates any run. Also
+//! words the portfolio manager's query as a question. The three chapters have their own text in
+//! `chapters.rs`.
 
 use super::{are, bytes, money, short_duration};
 use crate::lesson::{Phrase, phrase};

@@ -1,9 +1,11 @@
-//! Memoizes the tree view of the query plan. The page redraws the tree at every event, and most of
-//! it is unchanged. Each cached value depends only on its key, so the cache never changes a result.
+//! Memoizes the **Plan** panel's tree and its operators' output, up to a limit on remembered
+//! replies.
+//!
+//! The page redraws the tree at every event, and most of it is unchanged. Each cached value depends
+//! only on its key, so the cache never changes a result.
 
-use super::{FlatOperator, flatten};
-use crate::lesson::format_number;
-use crate::lesson::tree::{Alternative, Reading};
+use super::{FlatOperator, alternatives, flatten};
+use crate::lesson::tree::Alternative;
 use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::relation::{Relation, Row, Value};
 use crate::patterns::federated_query::split::SplitQuery;
@@ -62,29 +64,6 @@ pub(super) fn tree_layout(protocol: &Federation) -> Rc<TreeLayout> {
     let layout = Rc::new(TreeLayout { split, operators, alternatives: alternatives(protocol) });
     TREE_LAYOUT.set(Some(layout.clone()));
     layout
-}
-
-fn alternatives(protocol: &Federation) -> Vec<Alternative> {
-    let alternative = |(label, options, params)| {
-        let plan = protocol.federated(&options)?;
-        // Add the round trip between the manager and the engine, so that the estimate is comparable
-        // to the measured latency.
-        let total_us = plan.estimate.time_us + 2 * protocol.delay.0;
-        let time = format_number(Some((total_us / 100) as f64 / 10.0));
-        let bytes = format_number(Some(plan.estimate.bytes as f64));
-        let chosen = plan == *protocol.split.plan;
-        let estimates = vec![Reading::new(time), Reading::new(bytes)];
-        Some(Alternative { label, estimates, chosen, params })
-    };
-    let mut all: Vec<Alternative> =
-        protocol.alternative_plans().into_iter().filter_map(alternative).collect();
-    // If two choices yield the same plan, mark only the first as chosen.
-    let mut seen = false;
-    for one in &mut all {
-        one.chosen &= !seen;
-        seen |= one.chosen;
-    }
-    all
 }
 
 /// Returns the output of each of the engine's operators for these sub-query results.

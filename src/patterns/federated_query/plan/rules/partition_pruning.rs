@@ -1,6 +1,8 @@
-//! Prunes the partitions of a table that a query does not need. A table is split into fragments,
-//! and each fragment may declare a range for its values. The planner skips a fragment if its range
-//! proves that no row can satisfy a filter.
+//! Proves from a source's key range that none of its rows can satisfy a filter. The planner then
+//! skips (prunes) that source. Whether the ranges are trusted is decided in `plan/placement.rs`.
+//!
+//! A table is split into fragments (partitions), and each fragment may declare a range for its
+//! values.
 //!
 //! For example, take a fragment whose `client_id` ranges from 1 to 50. It is queried for the filter
 //! `client_id = 7`, which one of its rows may match. It is pruned for `client_id > 50`.

@@ -1,5 +1,6 @@
-//! Pushes predicates down: moves each filter as close to the table scans as it can go without
-//! changing the result.
+//! Moves each filter as close to the table scans as it can go without changing the result. Handles
+//! filters above a left join (the rule `filter-above-left-join`), and copies a filter to the other
+//! side of a join. Whether a source runs the filter is decided in `plan/placement.rs`.
 //!
 //! Whether a filter can move below an operator depends on the operator:
 //!

@@ -1,4 +1,5 @@
-//! Projection pushdown: unused columns are dropped at the table scan.
+//! Drops unused columns at the table scan (projection pushdown), so that sources need not send
+//! them.
 
 use crate::patterns::federated_query::plan::logical::{Join, Plan};
 use crate::patterns::federated_query::relation::{Aggregate, Error, Expr, Name, Named, Schema};

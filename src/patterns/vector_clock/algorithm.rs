@@ -1,5 +1,6 @@
-//! Defines the pseudocode that the page shows, the ids of its lines, and the rules. A rule is a
-//! line that the learner can switch off.
+//! Holds the pseudocode that the page shows, and the rules: the lines that the learner can switch
+//! off. Each rule names the guarantee that it protects, and a run that breaks without it. Also
+//! decides which line a setting such as `mistake` switches off.
 
 use super::guarantees::{CAUSAL, COMPLETE, CONVERGED, GROWS, ORDERED, OWNER, SAME};
 use super::{Delivery, Disk, Merge, Mistake, Topology, VectorClocks, text};

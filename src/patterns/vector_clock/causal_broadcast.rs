@@ -1,5 +1,5 @@
-//! Posts and broadcasts users' comments, and holds back received ones so that they are shown in
-//! causal order.
+//! Implements causal delivery: posts, broadcasts and forwards users' comments, and holds back a
+//! reply that arrives before its comment. `feed.rs` picks the comment that a reply answers.
 //!
 //! Each comment carries a vector clock, which records the comments that came before it. For
 //! example:

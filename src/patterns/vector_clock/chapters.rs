@@ -1,6 +1,6 @@
-//! Defines the three chapters of the vector clock pattern. In the first, a user likes a post, and
-//! that like is lost. In the second, vector clocks preserve the like. In the third, a bad merge
-//! counts a like twice.
+//! Holds the runs, text and questions of the three chapters: a like is lost, vector clocks preserve
+//! it, and a bad merge counts a like twice. Also lists the settings above the scene with their
+//! short names, the story's colored words, and the suggested experiments.
 
 use super::scene::cue::{COMPARE, NO_CLOCKS, SAFE_MERGE, SEEN, SETUP};
 use crate::draw::Color;

@@ -1,5 +1,8 @@
-//! State-based CRDTs (conflict-free replicated data types): the grow-only counter (G-Counter), the
-//! counter with decrements (PN-Counter) and the observed-remove set (OR-Set).
+//! Implements how a count per server or a set of users is updated and merged. These are the CRDTs:
+//! the grow-only counter (G-Counter), the counter with decrements (PN-Counter) and the
+//! observed-remove set (OR-Set). In the set, a like wins over a concurrent unlike.
+//!
+//! CRDT stands for conflict-free replicated data type. All three are state-based.
 //!
 //! Each replica updates its own copy and merges in the copies of other replicas. The merge, written
 //! ⊔, is the least upper bound of two states (Shapiro and others 2011). In a counter, a *slot*

@@ -1,6 +1,7 @@
-//! Defines the pattern's experiments, sweeps and study. An experiment is a prepared run. A sweep is
-//! a series of runs over the values of one setting. The study gives the defaults for comparing
-//! settings and for measuring many runs.
+//! Defines the run behind each experiment, and each sweep's values, plots and number of seeds. Also
+//! sets the defaults of **Compare settings** and **Many runs**.
+//!
+//! An experiment is a prepared run. A sweep is a series of runs over the values of one setting.
 //!
 //! The text that learners see is in `text/experiments.rs`.
 

@@ -1,5 +1,9 @@
-//! One server's copy of a social media post. All servers replicate the same post. A copy holds the
-//! post's likes, the version vector of those likes, and the comments under the post.
+//! One server's copy of the post, with its likes and comments. Decides whether a received copy is
+//! newer, older or concurrent, and whether it is merged or ignored. Also decides which comment a
+//! new one replies to, which earlier comments it needs, and its size in bytes.
+//!
+//! All servers replicate the same social media post. A copy holds the post's likes, the version
+//! vector of those likes, and the comments under the post.
 
 use super::Merge;
 use super::algorithm::Line;

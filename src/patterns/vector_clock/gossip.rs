@@ -1,6 +1,6 @@
-//! Exchanges state between servers by gossip. A server sends its state to its neighbors, and
-//! resends it until every neighbor has acknowledged it. A server that receives a state merges it
-//! into its own.
+//! Sends a server's copy to its neighbors, and resends it until they acknowledge it. Decides who
+//! the neighbors are in each topology, the random jitter of the gossip timer, and which ACKs count.
+//! A received copy is handled here, but `feed.rs` compares and merges it.
 
 use super::algorithm::Line;
 use super::feed::{Feed, VersionOrder};

@@ -1,6 +1,8 @@
-//! Defines the pattern's guarantees, such as "no like is lost". For each guarantee, this file says
-//! how to check it in a single run, and which settings it requires. The file also defines the model
-//! checks, which test guarantees in every order of events.
+//! Checks the pattern's guarantees, such as "no like is lost", and decides under which settings
+//! each is promised. Also defines the model checks of **All orderings**, with their commands and
+//! fault limits. The wording is in `text/guarantees.rs`.
+//!
+//! A model check tests a guarantee in every order of events.
 
 use super::crdt::Dot;
 use super::feed::{Feed, Post};

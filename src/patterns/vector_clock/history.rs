@@ -1,7 +1,9 @@
-//! Records the facts that the guarantees are checked against. The facts include every like that a
-//! server has acknowledged to a user. They also include each server's latest version vector and
-//! latest vector clock. The version vector counts likes and unlikes, while the vector clock counts
-//! all events.
+//! Records the facts that guarantees and metrics use, such as the acknowledged likes and the
+//! replies shown too early. Detects a version vector that goes backward, and an event whose vector
+//! clock is not larger than that of its cause.
+//!
+//! The facts include each server's latest version vector and latest vector clock. The version
+//! vector counts likes and unlikes, while the vector clock counts all events.
 
 use super::Disk;
 use super::crdt::Dot;

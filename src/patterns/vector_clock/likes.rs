@@ -1,5 +1,6 @@
-//! Defines how a server stores and merges the likes of the post. The `merge` setting chooses one of
-//! four merge rules, and each rule stores the likes differently.
+//! Stores the likes in the form that the `merge` setting chooses, and computes their size in bytes.
+//! Implements two of the merge rules: adding the totals, and last writer wins with its tie-break.
+//! The merges of the count per server and of the set of users are in `crdt.rs`.
 //!
 //! For example, user B likes the post at server S1, and user C likes it at server S2. Each server
 //! has counted one like, and the correct count is 2. S2 merges the state of S1 and sends the result

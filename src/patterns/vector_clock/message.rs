@@ -1,6 +1,8 @@
-//! Defines the messages, timers, user commands and notes of the vector clock pattern. A note is
-//! something that a server reports during a step. The text that learners see for these types is in
-//! `text/events.rs`.
+//! Defines the types of the messages, timers, user commands and notes. Decides a message's size in
+//! bytes, and the names by which chapters and exercises refer to notes. The text that learners see
+//! is in `text/events.rs`.
+//!
+//! A note is something that a server reports during a step.
 //!
 //! This file's documentation uses three terms. A server's *copy* is its replica of a post in the
 //! social feed. The copy's *version* is its version vector, which counts likes and unlikes. The

@@ -1,5 +1,8 @@
-//! Vector clocks, illustrated by a social media post that several servers replicate. Users can like
-//! the post at any server, and the servers must agree on the number of likes.
+//! The vector clock pattern, illustrated by the likes of a post that several servers replicate.
+//! Implements `Lesson`, mostly by delegation, and says which runs the model checker covers.
+//!
+//! Users can like the social media post at any server, and the servers must agree on the number of
+//! likes.
 //!
 //! In this example, servers S1 and S2 each count a like and then exchange their state. `[1, 0]` is
 //! a version vector, with one entry for S1 and one for S2.

@@ -1,4 +1,6 @@
-//! The server, which keeps a copy of the post, counts likes and handles each input.
+//! The server, which handles each input and counts a like, an unlike or a double click in its own
+//! entry. Advances the vector clock on every event. Also decides what survives a crash, and moves
+//! to a new entry after a lost disk.
 //!
 //! A server counts a like immediately and without coordination, in its own entry of the post's
 //! version vector.

@@ -1,4 +1,5 @@
-//! Declares the pattern's settings, with their options, ranges and defaults. Their labels and help
+//! Declares the settings with their options, ranges and defaults, such as the gossip interval. Also
+//! has the users' names, and the limit on gossip rounds before a run ends. The labels and help
 //! texts are in `text/settings.rs`.
 
 use super::algorithm;

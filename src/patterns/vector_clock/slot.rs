@@ -1,4 +1,6 @@
-//! The post's version vector and its slots (entries).
+//! The post's version vector and its slots (entries), with the vector's size in bytes. Formats a
+//! vector in full or in short, the names of servers and entries ("Server 1", "S1#2"), and a like
+//! count ("2 likes").
 //!
 //! A server increments only its own slot. If it loses its disk, it no longer knows that slot's
 //! count, so it continues in a new slot: S1, then S1#2.

@@ -1,10 +1,12 @@
-//! Defines the default story, in which users like a post at different servers. The `script`
-//! function schedules the likes and the syncs between servers. The rest of the file decides when
-//! each part of the narration is shown. Some parts ask the learner to predict what happens next,
-//! and this file also determines the right answers.
+//! Schedules the likes and syncs of the default run. Also decides when each part of the story
+//! appears outside the chapters, and which answer to each question is right. The wording is in
+//! `text/story.rs`.
+//!
+//! In the default run, users like a post at different servers. Some parts ask the learner to
+//! predict what happens next.
 //!
 //! Each part is a function that returns its text if it applies to the current step. A part depends
-//! only on the events of the run, so it can narrate any run. The wording is in `text/story.rs`.
+//! only on the events of the run, so it can narrate any run.
 
 use super::algorithm::Line;
 use super::cards::has_lost_disk;

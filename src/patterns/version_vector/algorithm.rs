@@ -1,5 +1,6 @@
-//! Declares the named lines of the pseudocode listing. Some of them are rules: lines that the user
-//! can switch off.
+//! Declares the rules: the pseudocode lines that the learner can switch off. Each rule names the
+//! guarantee that it protects, and a run that breaks without it. Also decides which lines a setting
+//! switches off, and which are minor when one is highlighted. The text is in `pseudocode.rs`.
 //!
 //! The settings choose a versioning scheme and a way to resolve conflicts. Each of these choices
 //! has its own lines. A line that does not apply under the current settings is left out of the

@@ -1,6 +1,7 @@
-//! The three chapters of the guided story. In the first, last-writer-wins loses a shipment. In the
-//! second, version vectors preserve that shipment. In the third, two warehouses both sell the last
-//! item, even though they use version vectors.
+//! Holds the runs, text and questions of the three chapters: last-writer-wins loses a shipment,
+//! version vectors preserve it, and two warehouses still sell the same last item. Also lists the
+//! settings above the scene with their short names, the story's colored words, and the suggested
+//! experiments.
 
 use super::scene::cue::{
     ABSORBED, CHANGES, COPIES, CUSTOMERS, ENTRIES, LEADER, MERGED, NO_ACKS, NO_REPLY, RESOLVED,

@@ -1,5 +1,6 @@
-//! The clerk, a client of the warehouses. It reads the stock record at one warehouse and caches the
-//! result. It can then write a movement (a delivery or a shipment) through any warehouse.
+//! The clerk, a client that reads the stock record at one warehouse and writes a delivery or a
+//! shipment through any warehouse. Caches the read, ignores late replies, and decides whether a
+//! write carries the vector that was read.
 //!
 //! A write replaces only the versions that its clerk had read. To identify those versions, the
 //! write carries the version vector that the read returned, called the causal context. If the clerk

@@ -1,5 +1,6 @@
-//! Defines the commands that a learner can give, with their arguments, and parses them. Their
-//! labels are in `text/commands.rs`.
+//! Lists and parses the commands in the menus of warehouses and clerks. Sets the limits and the
+//! suggested amounts for a delivery, a shipment and a stock count. `mod.rs` caps a suggested
+//! shipment at the stock. The labels are in `text/commands.rs`.
 
 use super::message::Command;
 use super::{VersionVectors, text, version};

@@ -1,5 +1,7 @@
 //! Dotted version vector sets (DVVSets), which keep all concurrent values of a record under one
-//! version vector (Almeida, Baquero, Gonçalves, Preguiça and Fonte 2012, 2014).
+//! version vector. Decides which values survive a write or a merge under the dotted scheme.
+//!
+//! The design is by Almeida, Baquero, Gonçalves, Preguiça and Fonte (2012, 2014).
 //!
 //! A *dot* identifies one write: `a3` is the third write at replica `a`. A set has one entry per
 //! replica, of the form (replica, number of writes, surviving values). For example:

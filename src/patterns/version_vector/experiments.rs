@@ -1,6 +1,9 @@
-//! Defines the pattern's experiments, sweeps and `Study`. An experiment is a prepared run. A sweep
-//! is a series of runs over the values of one setting. The `Study` holds two suggestions for the
-//! learner: a setting whose values are worth comparing, and a workload to measure over many runs.
+//! Defines the run behind each experiment, and each sweep's values, plots and number of seeds. Also
+//! sets the defaults of **Compare settings** and **Many runs**.
+//!
+//! An experiment is a prepared run. A sweep is a series of runs over the values of one setting. The
+//! `Study` holds the two defaults: a setting whose values are worth comparing, and a workload to
+//! measure over many runs.
 //!
 //! The wording of the experiments and sweeps is in `text/experiments.rs`.
 

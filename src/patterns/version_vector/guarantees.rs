@@ -1,5 +1,6 @@
-//! The pattern's guarantees, the settings under which they apply, and the model checks that verify
-//! them.
+//! Checks the pattern's guarantees, and decides when each is not promised, because of the settings
+//! or after a stock count that missed a write. Also defines the model checks of **All orderings**,
+//! with their commands and fault limits. `history.rs` detects lost writes and false conflicts.
 //!
 //! A *movement* is a delivery or a shipment. *Siblings* are conflicting versions that a warehouse's
 //! record holds side by side.

@@ -1,5 +1,8 @@
-//! Tracks the true causal history of every version, as the ground truth for checking the
-//! guarantees. The history uses plain sets of write ids, and no version vectors.
+//! Tracks what the writer of each version had really read, as the ground truth for guarantees and
+//! metrics. Computes the true stock and counts the conflicts. Detects lost writes, false conflicts
+//! and vectors that go backward.
+//!
+//! The history uses plain sets of write ids, and no version vectors.
 //!
 //! Each write creates one version, and the same id (a `Dot`) identifies the write and the version.
 //!

@@ -1,4 +1,5 @@
-//! Computes the metrics of a run, and the values that formulas predict for them.
+//! Computes the metrics of a run, such as the time to converge, the error of the stock and the
+//! bytes of syncs. Also computes the theoretical size of a record's vectors.
 
 use super::message::{Message, ShownStock};
 use super::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload, text};

@@ -1,5 +1,6 @@
-//! The messages, timers and user commands of the version vector pattern, and the notes that nodes
-//! report. The text that learners see for them is in `text/`.
+//! Defines the types of the messages, timers, user commands and the notes that nodes report.
+//! Decides a message's size in bytes, and the names of notes in exports. The text that learners see
+//! is in `text/events.rs`.
 //!
 //! A *movement* is a delivery or a shipment. A *dot* is the id of a write and of the version that
 //! it creates. *Siblings* are conflicting versions that a record holds side by side. A *context* is

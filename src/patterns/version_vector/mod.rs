@@ -1,5 +1,8 @@
-//! The version vector pattern, illustrated by the stock of one item. Several warehouses each keep a
-//! replica of the stock, called a *record*.
+//! The version vector pattern, illustrated by the stock of one item in several warehouses.
+//! Implements `Lesson`, mostly by delegation. Caps a suggested shipment at the stock, and decides
+//! when a write counts as complete and which runs the model checker covers.
+//!
+//! Each warehouse keeps a replica of the stock, called a *record*.
 //!
 //! In this example, warehouses A and B concurrently change an opening stock of 100. The version
 //! vectors count the writes at A, B and C, in that order. A *movement* is a delivery or a shipment.

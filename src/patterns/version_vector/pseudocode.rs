@@ -1,4 +1,5 @@
-//! The pseudocode listing for every versioning scheme and every conflict resolution rule.
+//! The text of the pseudocode that the page shows, for every versioning scheme and every conflict
+//! resolution rule. The rules that can be switched off are in `algorithm.rs`.
 //!
 //! `src/lesson/algorithm/pseudocode.rs` explains the `# id` markers at the ends of lines.
 

@@ -1,4 +1,6 @@
-//! Conflict resolution: pure, deterministic rules that derive one stock from conflicting versions.
+//! The rules of the **On conflict** setting, which derive one stock from conflicting versions. They
+//! count every movement once, prefer Warehouse A over B, keep the highest stock, or wait for a
+//! person. A person's decision is handled in `writes.rs`.
 //!
 //! A *movement* is a delivery or a shipment. Suppose that the opening stock is 100. Warehouse A
 //! receives 20 and then 10, so its version says 130. Meanwhile, B ships 40, so its version says 60.

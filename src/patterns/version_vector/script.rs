@@ -1,5 +1,5 @@
-//! Defines the script of each workload: the writes and syncs that happen without any action by the
-//! learner.
+//! Schedules the deliveries, shipments and syncs that happen without the learner, with their times
+//! and amounts. There is one script for the default story and one for the busy workload.
 
 use super::guarantees::have_same_record;
 use super::message::Command;

@@ -1,5 +1,6 @@
-//! Declares the pattern's settings, with their options, ranges and defaults. Their labels and help
-//! texts are in `text/settings.rs`.
+//! Declares the settings with their options, ranges and defaults, such as the sync interval.
+//! Decides when a setting or a `mistake` option is offered, and the limit on sync rounds before a
+//! run ends. The labels and help texts are in `text/settings.rs`.
 
 use super::algorithm;
 use super::algorithm::Line;

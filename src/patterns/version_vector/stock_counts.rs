@@ -1,6 +1,8 @@
-//! Implements stock counts, in which a person counts the items on the shelves. The guarantees
-//! assume that a count gives the true stock at that moment. This module also defines the facts that
-//! the guarantees need about each count.
+//! Defines what the guarantees know about a count of the shelves, and whether the writes that it
+//! missed explain a wrong stock. The command that enters a count is handled in `writes.rs`.
+//!
+//! In a stock count, a person counts the items on the shelves. The guarantees assume that a count
+//! gives the true stock at that moment.
 //!
 //! A warehouse stores a stock count as a movement (a change in stock), like a delivery or a
 //! shipment. The movement's size is the counted stock minus the stock in the warehouse's own

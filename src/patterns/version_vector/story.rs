@@ -1,10 +1,12 @@
-//! Narrates the default story, in which two warehouses write concurrently. The narration consists
-//! of parts, and some parts ask the learner to predict what happens next. This file decides when
-//! each part appears, and which answers are correct. The story's writes and syncs are scheduled in
-//! `script.rs`.
+//! Decides when each part of the story appears outside the chapters, and which answer to each
+//! question is right. Also picks the cause that the story gives for a lost write. The default run
+//! is scheduled in `script.rs`, and the wording is in `text/story.rs`.
+//!
+//! In the default story, two warehouses write concurrently. Some parts ask the learner to predict
+//! what happens next.
 //!
 //! Each part is a function that returns its text if it applies to the current step. A part depends
-//! only on the events of the run, so it can narrate any run. The wording is in `text/story.rs`.
+//! only on the events of the run, so it can narrate any run.
 
 use super::algorithm::Line;
 use super::clerk::Reading;

@@ -1,6 +1,6 @@
-//! Syncs the stock record between warehouses. A warehouse sends its record, and resends it until
-//! every peer has acknowledged it. The receiver compares that record with its own, and merges the
-//! two. `warehouse.rs` picks the reply to each message.
+//! Sends a warehouse's record to its peers, and resends it until they acknowledge it. Decides the
+//! random jitter of the sync timer, and whether ACKs are sent. A received record is handled here,
+//! but `record.rs` merges it and `warehouse.rs` picks the reply.
 
 use super::algorithm::Line;
 use super::message::{CompareBy, Comparison, Message, Note, Revision, Timer};

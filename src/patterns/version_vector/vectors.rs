@@ -1,6 +1,9 @@
-//! Plain version vectors (Parker and others 1983). Every version has its own vector, with an entry
-//! for each replica that accepted (coordinated) a write. One vector *descends from* another if it
-//! is at least as large in every entry.
+//! Compares plain version vectors, and decides which versions survive a write or a merge. Also
+//! implements pruning, which chooses the oldest entries to drop from a vector.
+//!
+//! Plain version vectors are due to Parker and others (1983). Every version has its own vector,
+//! with an entry for each replica that accepted (coordinated) a write. One vector *descends from*
+//! another if it is at least as large in every entry.
 //!
 //! For example, neither of `[2, 0, 0]` and `[0, 1, 0]` descends from the other. Their versions are
 //! concurrent, which is a conflict. `[2, 1, 0]` descends from both, so its version replaces them.

@@ -1,4 +1,6 @@
-//! The warehouse, a replica that keeps one item's stock record and syncs it with the others.
+//! The warehouse, a replica that handles each input. Decides the reply to a sync or to a clerk's
+//! read, which ACKs count, and what survives a crash. Also implements the broken rule by which each
+//! warehouse prefers its own version.
 //!
 //! A warehouse sends its record on a `Sync` command. It also sends the record periodically until
 //! every other warehouse has acknowledged it (Parker and others 1983, Demers and others 1987). The

@@ -1,6 +1,9 @@
-//! Handles the writes at a warehouse. There are three kinds: movements, manual conflict
-//! resolutions, and counts of the items on the shelves. A movement is a delivery or a shipment. It
-//! is entered either by the warehouse's own workers or by a clerk, which is a remote client.
+//! Handles the writes at a warehouse: receiving, shipping, keeping one sibling, merging siblings
+//! and entering a count. Rejects a shipment that exceeds the stock, and records a clerk's duplicate
+//! request only once. Also starts pruning, with a default limit on vector entries.
+//!
+//! A movement is a delivery or a shipment. It is entered either by the warehouse's own workers or
+//! by a clerk, which is a remote client. Siblings are conflicting versions.
 //!
 //! A warehouse accepts a movement immediately and without coordination. The new version gets the
 //! warehouse's next dot (its write id, such as `A.2`) and replaces the versions that its writer had

@@ -1,5 +1,7 @@
-//! Draws a version vector (`PostClock`) as a row of cells, one per entry. This file also has
-//! helpers that shorten numbers and labels to fit the available width.
+//! Draws a version vector as a row of cells, with column labels and a "+3" for entries that do not
+//! fit. Also abbreviates large like counts anywhere in the scene, as in "12k".
+//!
+//! A version vector is a `PostClock`, and has one cell per entry.
 
 use super::color;
 use crate::draw::text::{self, MIN_SIZE, first_fitting};

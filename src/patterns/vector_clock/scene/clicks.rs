@@ -1,4 +1,5 @@
-//! Collects the likes and unlikes of a run, together called clicks, and draws them as hearts.
+//! Draws the heart of a like with the user's initial, and the dashed heart of an unlike. Sets the
+//! minimum size of the hearts in a row. Also collects a run's likes and unlikes, called clicks.
 
 use super::{SceneContext, color};
 use crate::draw::text::{self, MIN_SIZE};

@@ -1,5 +1,8 @@
-//! Draws one server's view of the comments under the post. Some comments are visible to users. The
-//! server holds back the others until an earlier comment arrives.
+//! Draws a server's comments, beside the phone and in the inset panel, where they are marked as
+//! shown, waiting or too early. Decides their order and how many are listed.
+//!
+//! Some comments are visible to users. The server holds back the others until an earlier comment
+//! arrives.
 
 use super::{INSET, SceneContext, color};
 use crate::draw::text::{MIN_SIZE, first_fitting};

@@ -1,5 +1,7 @@
-//! Draws the inset panel for chapters that hide the version vectors (`cue::NO_CLOCKS`). The panel
-//! shows each server's most recent write, and which of these writes survives under
+//! Draws the inset panel of the first chapter, "The later write wins". It shows each server's most
+//! recent write as kept or overwritten, and the likes given beside the likes shown.
+//!
+//! The panel appears in chapters that hide the version vectors (`cue::NO_CLOCKS`) and merge by
 //! last-writer-wins.
 
 use super::cells::{caption, divider, fit_number};

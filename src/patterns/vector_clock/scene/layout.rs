@@ -1,6 +1,9 @@
-//! Lays out the scene: the servers, the users and their phones, and the tracks along which messages
-//! travel. The layout depends only on the settings and on the room. A room is one of the scene's
-//! three sizes: wide, presenting or narrow.
+//! Chooses how the servers are arranged for each server count and screen size. Places the inset
+//! panel or leaves it out, and routes the tracks on which messages travel. Positions servers and
+//! phones in the arrangements that `server_layout.rs` does not cover.
+//!
+//! The layout depends only on the settings and on the room. A room is one of the scene's three
+//! sizes: wide, presenting or narrow.
 
 use super::server_layout::{
     Mirror, ServerLayout, narrow_columns, pair, presented_pair, presented_rows, presented_square,

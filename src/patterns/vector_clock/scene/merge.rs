@@ -1,6 +1,9 @@
-//! Draws the result of merging a received copy of the post with the server's own copy. The result
-//! fills the lower half of the inset (the scene's explanatory panel). `compare.rs` draws the upper
-//! half, which compares the two version vectors.
+//! Draws the result of a merge in the lower half of the inset (the scene's explanatory panel). It
+//! shows the "Max of each" row, the added totals with the like that counts twice, or a sentence
+//! such as "No new likes". `compare.rs` draws the upper half.
+//!
+//! The merge combines a received copy of the post with the server's own copy. The upper half
+//! compares their two version vectors.
 
 use super::cells::{caption, fit_likes, fit_number};
 use super::clicks::{Click, HEART_MIN, heart_row, hidden};

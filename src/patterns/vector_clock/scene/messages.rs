@@ -1,6 +1,7 @@
-//! Builds the label that each message displays as it travels between two servers (its
-//! `CapsuleContent`). A message with a copy of the post also displays the entries of that copy's
-//! version vector.
+//! Builds the label of a message in flight: a copy's like count and vector, a quoted comment, or
+//! "ACK". Decides when an ACK has no label, and how wide a quote may be.
+//!
+//! The label is the message's `CapsuleContent`.
 
 use super::cells::fit_number;
 use super::{SceneContext, color};

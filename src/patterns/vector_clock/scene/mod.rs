@@ -1,6 +1,10 @@
-//! Draws the scene of the vector clock pattern: the servers with their version vectors, the users
-//! with their phones, and an explanatory panel called the inset. The inset shows, for example, what
-//! each server has seen, or how two copies of the post are compared and merged.
+//! Assembles the vector clock scene, and writes its description for screen readers. Chooses which
+//! explanatory panel (the inset) appears, which connections are drawn, and when an ACK is hidden.
+//! Also sets the colors of servers and of the like icon, and when a count is marked as wrong.
+//!
+//! The scene shows the servers with their version vectors, and the users with their phones. The
+//! inset shows, for example, what each server has seen, or how two copies of the post are compared
+//! and merged.
 
 mod messages;
 mod cells;

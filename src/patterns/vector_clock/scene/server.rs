@@ -1,4 +1,5 @@
-//! Draws a server with its like count and its version vector.
+//! Draws a server with its like count, and its version vector or the time of its last write.
+//! Highlights the entries that have just grown, and shows the "disk lost" label.
 
 use super::cells::{Columns, caption, fit_number};
 use super::{HEART, SceneContext, color};

@@ -1,6 +1,6 @@
-//! Computes a `ServerLayout`: the positions of one server and of the phone, users and comments next
-//! to it. `layout.rs` arranges the servers in several ways, and each function here handles one of
-//! those arrangements.
+//! Positions a server with its phone, users, speech bubble and comments. Covers two servers on a
+//! wide screen, every arrangement while presenting, and the two columns of many servers on a narrow
+//! screen. The other arrangements are in `layout.rs`.
 
 use crate::draw::{Point, Rect, Track};
 

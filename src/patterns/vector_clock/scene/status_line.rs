@@ -1,5 +1,5 @@
-//! Builds the status line above the scene (the verdict). The line shows how many likes the users
-//! have given, and the like count that each running server displays.
+//! Builds the status line above the scene (the verdict): the likes given, and the count that each
+//! running server shows. Decides its color and its maximum length.
 
 use super::{Accuracy, SceneContext, cells};
 use crate::draw::Color;

@@ -1,4 +1,5 @@
-//! Labels and values of the rows on the card that shows the state of a server.
+//! Labels and values of the rows on a server's card in **Inspect**. Also describes each vector
+//! entry, and labels the diagram's bar for a waiting comment.
 
 use super::formatting::{dotted, named};
 use crate::patterns::kit::words::pluralize;

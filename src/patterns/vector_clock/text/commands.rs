@@ -1,4 +1,5 @@
-//! Labels of the commands and their arguments, and the errors for commands that are not understood.
+//! Labels of the commands and their arguments, the suggested comments (such as "Where to?"), and
+//! the error for a command that is not understood.
 
 pub const USER: &str = "user";
 pub const COMMENT: &str = "comment";

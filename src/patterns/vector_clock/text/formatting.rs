@@ -1,4 +1,5 @@
-//! Formats the amounts, names and lists that several kinds of text share.
+//! Formats the phrases that several texts share: a list of servers, a comment's name or id, and the
+//! contents of a copy ("1 like, 3 comments"). Vectors and server names are in `../slot.rs`.
 
 use crate::patterns::kit::words::{listed, pluralize};
 use crate::patterns::vector_clock::crdt::Dot;

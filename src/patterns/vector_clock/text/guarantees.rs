@@ -1,5 +1,6 @@
-//! Wording for the guarantees, including their preconditions and violations. Also has the wording
-//! for the algorithm's rules and for the model checks.
+//! Wording for the guarantees: their titles and explanations, the details of a violation, and the
+//! reasons why one is not promised. Also explains why each rule of the algorithm is needed, and has
+//! the titles of the model checks. The sentences in a run's summary are in `../verdicts.rs`.
 
 use super::formatting::{named, with_comments};
 use crate::lesson::phrase::phrase_by_id;

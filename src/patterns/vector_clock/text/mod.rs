@@ -1,4 +1,4 @@
-//! Text that this pattern shows to learners.
+//! Re-exports the text that this pattern shows to learners, and collects its tables of phrases.
 //!
 //! Fixed text is stored in tables under stable ids, so its wording can change. Text that depends on
 //! a run is a function of the run's facts. Nothing here decides when a text is shown.

@@ -1,4 +1,5 @@
-//! Labels and help texts of the settings and their options.
+//! Labels and help texts of the settings and their options. The short names of the settings and
+//! options above the scene are in `../chapters.rs`.
 
 use crate::lesson::{Phrase, phrase};
 

@@ -1,4 +1,6 @@
-//! Wording for the story's parts and questions.
+//! Wording of the story for any run outside the chapters: each part's title and text, the hint on
+//! how to trigger it, and the questions with their options. The chapters' text is in
+//! `../chapters.rs`.
 
 use super::formatting::{copy_summary, missing_comments, named, servers};
 use crate::lesson::{Phrase, phrase};

@@ -1,4 +1,5 @@
-//! Draws piles of crates in proportion to the number of items that they represent.
+//! Draws the piles of crates, with dashed outlines for items that do not exist, and the legend "1
+//! crate = … items". Decides the items per crate and the most crates in a pile.
 
 use super::SceneContext;
 use super::labels::caption;

@@ -1,4 +1,6 @@
-//! Decides what the inset (the scene's explanatory panel) reports about the latest write or sync.
+//! Decides and words what the inset (the scene's explanatory panel) reports about the latest write
+//! or sync. This covers the verdict, such as "newer" or "false conflict", its reason, and the
+//! resolution rule. Also builds the sum that gives the merged stock, and the note on a wrong stock.
 //!
 //! The result is a `Finding`, which reports one of four things:
 //!

@@ -1,5 +1,8 @@
-//! Lays out and draws the version history of the stock record as a graph. Each version is a card. A
-//! version's *parents* are the versions that its writer had read, and an arrow leads from each
+//! Arranges the record's version history as a graph, and draws a version's card and the arrows
+//! between cards. Decides which side a branch takes, and which cards are dropped if they do not
+//! fit. The limits on rows and columns are in `inset.rs` and `narrow_inset.rs`.
+//!
+//! A version's *parents* are the versions that its writer had read, and an arrow leads from each
 //! parent to the version.
 
 use super::color;

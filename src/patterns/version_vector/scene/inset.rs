@@ -1,6 +1,9 @@
-//! Draws the inset, the explanatory panel beside the warehouses. The upper part shows the stock
-//! record's version history, from top to bottom. The lower part shows the outcome of the latest
-//! write or sync (a `Finding`). On narrow screens, `narrow_inset.rs` draws the inset instead.
+//! Draws the inset, the panel "History of the record" beside the warehouses. Limits the history's
+//! rows and columns, and labels versions as kept or overwritten. Below them it draws a conflict,
+//! two compared vectors, or the record beside the true stock. Narrow screens use `narrow_inset.rs`.
+//!
+//! The version history runs from top to bottom. The lower part shows the outcome of the latest
+//! write or sync (a `Finding`).
 
 use super::finding::{self, Conflict, Finding, VectorComparison};
 use super::history_graph::{Graph, PlacedCard, edge, tag_frame, with_stock};

@@ -1,5 +1,8 @@
-//! Builds the short notes that appear in the inset, the scene's explanatory panel. A note appears
-//! only if the current part of the story requests it with a cue (an instruction to the scene).
+//! Words the notes that chapters add to the inset, the scene's explanatory panel. They introduce
+//! the record and its version vector, and list the changes that another warehouse also sent.
+//!
+//! A note appears only if the current part of the story requests it with a cue (an instruction to
+//! the scene).
 
 use super::{SceneContext, cue};
 use crate::patterns::version_vector::version::{letter, number, signed};

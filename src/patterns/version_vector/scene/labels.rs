@@ -1,5 +1,7 @@
-//! Draws numbers, version vectors and multicolored lines of text, each fitted to an available
-//! width.
+//! Draws a version vector as colored cells, and abbreviates large stocks, as in "12k". Also draws
+//! the scene's captions, multicolored lines of text and arrowheads.
+//!
+//! Numbers, vectors and lines of text are each fitted to an available width.
 
 use super::color;
 use crate::draw::text::{self, MIN_SIZE};

@@ -1,5 +1,6 @@
-//! Computes the positions of the warehouses, the clerks and the inset panel, and the tracks along
-//! which messages travel.
+//! Computes the positions and sizes of the warehouses, clerks, trucks and inset panel, and the
+//! tracks on which messages travel. Decides when there are too many nodes for the scene, so that
+//! the page shows the ring of cards instead.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::version_vector::VersionVectors;

@@ -1,5 +1,5 @@
-//! Draws the inset panel that shows how to prevent overselling: a single leader warehouse handles
-//! every customer order.
+//! Draws the inset panel that ends the third chapter: a single leader warehouse handles every
+//! order, which prevents overselling. The version for narrow screens is in `narrow_inset.rs`.
 
 use super::crate_piles::crate_shapes;
 use super::labels::{arrowhead, caption};

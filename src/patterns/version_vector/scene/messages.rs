@@ -1,5 +1,7 @@
-//! Builds the label and the vector entries that each message displays as it travels between two
-//! nodes (its `CapsuleContent`).
+//! Builds the label and the vector entries of a message in flight, such as "Sync 130" or "2
+//! siblings". Leaves an ACK without a label.
+//!
+//! The result is the message's `CapsuleContent`.
 
 use super::labels::amount;
 use super::{SceneContext, color};

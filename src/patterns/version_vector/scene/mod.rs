@@ -1,6 +1,9 @@
-//! Draws the scene of the version vector pattern. The scene shows the warehouses with their stock
-//! records, and the people and trucks around the warehouses. An explanatory panel, called the
-//! inset, shows the record's version history.
+//! Assembles the version vector scene, and writes its description for screen readers. Decides the
+//! warehouses' colors, and when a stock is marked as right or wrong. Also lists the cues by which a
+//! chapter changes the scene.
+//!
+//! The scene shows the warehouses with their stock records, and the people and trucks around the
+//! warehouses. An explanatory panel, called the inset, shows the record's version history.
 
 mod messages;
 mod crate_piles;

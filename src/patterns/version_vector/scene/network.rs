@@ -1,5 +1,6 @@
-//! Draws the network: the tracks (lines) that connect the nodes, the messages that travel on them,
-//! and a jagged crack that marks a network partition.
+//! Draws the connections between nodes, and the label and jagged crack of a network partition.
+//! Hides idle connections above a limit on nodes. Also places the messages in flight, and stops
+//! them at a cut.
 
 use super::layout::Arrangement;
 use super::messages::capsule_content;

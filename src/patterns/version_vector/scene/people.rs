@@ -1,4 +1,5 @@
-//! Draws the workers, customers and clerks, and the trucks that deliver and collect items.
+//! Draws the workers and customers with their speech bubbles, such as "But I paid for it!". Also
+//! draws the clerks with what they have read, and the trucks that deliver and collect items.
 
 use super::crate_piles::Pile;
 use super::labels::{amount, arrowhead, caption, cells};

@@ -1,5 +1,5 @@
-//! Builds the status line above the scene (the verdict). The line compares the true stock with the
-//! stock that each warehouse has on record.
+//! Builds the status line above the scene (the verdict), which compares the true stock with each
+//! warehouse's record. Decides its color and its maximum length.
 
 use super::{Accuracy, SceneContext, labels};
 use crate::draw::Color;

@@ -1,4 +1,6 @@
-//! Collects the recent versions of the stock record, for the graph that shows the record's history.
+//! Selects the versions that the record's history graph shows, up to a limit on recent writes.
+//! Decides which count as overwritten, and the label of each arrow, such as "+20" or "merge".
+//!
 //! Each version becomes a `VersionCard`. The card also lists the version's parents, which are the
 //! earlier versions that the writer had read.
 

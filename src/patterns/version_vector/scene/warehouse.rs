@@ -1,5 +1,6 @@
-//! Draws a warehouse with its record: the stock, the version vector or timestamp, and any
-//! conflicting versions (siblings).
+//! Draws a warehouse: its building, its stock, and its version vector or timestamp. Also chooses
+//! and words its status label, such as "order rejected", "vector pruned" or the list of siblings
+//! (conflicting versions).
 
 use super::crate_piles::{Pile, crate_shapes};
 use super::labels::{self, caption, cells, letters};

@@ -1,4 +1,5 @@
-//! Labels and values for the cards that show the state of a warehouse or a clerk.
+//! Labels and values for the card of a warehouse or a clerk in **Inspect**, and the card's summary
+//! line. Also words the siblings in a badge ("130 | 60") and on a lane of the diagram.
 
 use super::VERSION;
 use crate::patterns::kit::words::pluralize;

@@ -1,6 +1,9 @@
-//! Text for the events of a run: messages, commands and notes. A note is something that a node
-//! reports during a step. This file also has the flags, the short labels that mark notes in the
-//! diagram.
+//! Sentences that describe each event of a run, and the names of the messages. Also decides the
+//! diagram's flags (short labels such as "conflict" or "pruned"), when a flag spells out the
+//! vector, and which symbols the legend explains.
+//!
+//! The events are messages, commands and notes. A note is something that a node reports during a
+//! step.
 
 use super::cards::stocks;
 use super::formatting::{

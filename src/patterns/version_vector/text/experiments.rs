@@ -1,5 +1,7 @@
-//! Wording for the experiments (prepared runs) and the sweeps (many runs over the values of one
-//! setting).
+//! Titles of the experiments and sweeps, their hints on what to watch for, and the headings that
+//! group the experiments. The runs themselves are in `../experiments.rs`.
+//!
+//! An experiment is a prepared run. A sweep is many runs over the values of one setting.
 
 use crate::lesson::{Phrase, phrase};
 

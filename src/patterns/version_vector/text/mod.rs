@@ -1,4 +1,4 @@
-//! Text that this pattern shows to learners.
+//! Re-exports the text that this pattern shows to learners, and collects its tables of phrases.
 //!
 //! Fixed text is stored in tables. Code refers to it by a stable id, so its wording can change.
 //! Text that depends on a run is built by functions that take the facts as arguments. Nothing here

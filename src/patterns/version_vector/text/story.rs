@@ -1,4 +1,6 @@
-//! Wording for the story's parts and questions.
+//! Wording of the story for any run outside the chapters: each part's title and text, the hint on
+//! how to trigger it, and the questions with their options. The chapters' text is in
+//! `../chapters.rs`.
 
 use super::formatting::{
     counted_twice, describe_correct_stock, describe_movement, items, letters, shipment, short_list,

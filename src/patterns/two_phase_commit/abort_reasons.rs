@@ -1,6 +1,8 @@
-//! Checks that every abort has a valid reason, a property known as non-triviality. The reason that
-//! the aborting node gives is verified against the events recorded before the abort. The valid
-//! reasons are:
+//! Decides which reasons for an abort are valid, for the guarantee that a transfer is aborted only
+//! for a reason (non-triviality).
+//!
+//! The reason that the aborting node gives is verified against the events recorded before the
+//! abort. The valid reasons are:
 //!
 //! - a no vote
 //! - a vote that is missing at the timeout

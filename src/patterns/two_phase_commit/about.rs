@@ -1,5 +1,5 @@
-//! Holds the text of the pattern's overview: the idea, its trade-offs, the limits of the model, and
-//! the cited sources.
+//! The text of **About**: the pattern's title, its idea, its trade-offs, what the model leaves out,
+//! and the cited sources.
 
 use crate::lesson::{About, TradeOff};
 use crate::patterns::kit::tables::{bad, cited, good};

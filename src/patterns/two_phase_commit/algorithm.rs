@@ -1,5 +1,7 @@
-//! Defines the ids of the pseudocode's lines, and the rules. A rule is a line that the learner can
-//! switch off. The pseudocode itself is in `pseudocode.rs`.
+//! Lists the rules, which are the lines of the pseudocode that the learner can switch off. Each
+//! rule names the guarantee that it protects, an example run, and often a search for the shortest
+//! counterexample. This file also defines the ids of the lines, and the rule that each `mistake`
+//! switches off. The pseudocode itself is in `pseudocode.rs`.
 
 use super::guarantees::{AGREEMENT, ATOMIC, MONEY, OVERDRAFT, TERMINATION};
 use super::text;

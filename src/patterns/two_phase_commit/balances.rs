@@ -1,6 +1,6 @@
-//! Adds up the money in the bank: the accounts' balances, and the changes that a transfer has yet
-//! to apply. Some money exists only in a message that is still in flight. `transit.rs` counts that
-//! money.
+//! Computes the bank's initial and current total: the accounts' balances, plus the changes that a
+//! transfer has yet to apply. That includes the money that an open saga has debited but not
+//! credited. Money that exists only in a message in flight is counted in `transit.rs`.
 
 use super::nodes::COORDINATOR;
 use super::participant::Bank;

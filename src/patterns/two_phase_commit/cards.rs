@@ -1,6 +1,9 @@
-//! Prepares a node's state for display in the main view and in the inspector. It covers balances,
-//! locks, log records, and states that last for a while. One such state is "in doubt": the node has
-//! voted yes and does not know the decision yet.
+//! Chooses the rows that the inspector shows for a node, and a node's badge and bars in the
+//! diagram, such as "in doubt". It also fills the cards that replace a scene that does not fit, and
+//! limits their log records. The wording is in `text/cards.rs`.
+//!
+//! The cards cover balances, locks, log records, and states that last for a while. A node is "in
+//! doubt" if it has voted yes and does not know the decision yet.
 
 use super::TwoPhaseCommit;
 use super::balances::{bank_state, money_in_transit};

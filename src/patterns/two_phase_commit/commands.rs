@@ -1,5 +1,6 @@
-//! Lists the commands that a user can give to a node, and parses their arguments. Their labels are
-//! in `text/commands.rs`.
+//! Lists the commands (transfer, share, audit and collect), and the protocols that offer each. It
+//! sets the range and default of a command's amount, and parses the arguments. The labels are in
+//! `text/commands.rs`, and `nodes.rs` splits an amount among the accounts.
 
 use super::message::Command;
 use super::{TwoPhaseCommit, Variant, text};

@@ -1,5 +1,9 @@
-//! The coordinator: collects votes, makes its decision durable, and resends the decision until
-//! every participant has acknowledged it. To "force" a log record is to write and fsync it.
+//! The coordinator: starts a transfer (unless both accounts are the same), collects votes, and
+//! aborts on a no or a timeout. It logs its decision, resends it until it is acknowledged, answers
+//! nodes in doubt, and forgets finished transfers. Its side of presumed abort and of the precommit
+//! round of three-phase commit is here too.
+//!
+//! To "force" a log record is to write and fsync it.
 //!
 //! Recovery after a crash is in `recovery.rs`.
 

@@ -1,7 +1,6 @@
-//! Defines the experiments (prepared runs, or presets) and the sweeps, which vary one setting over
-//! many seeds. Their titles and descriptions are in `text/experiments.rs`.
-//!
-//! Also defines the study, which says which setting to compare and which run to measure by default.
+//! Defines the run of each experiment, and the sweeps, which plot a transfer's cost and time over
+//! the number of participants. It also chooses the defaults of **Compare settings** and **Many
+//! runs**. Titles and descriptions are in `text/experiments.rs`.
 
 use super::text::EXPERIMENTS;
 use super::{algorithm, text};

@@ -1,5 +1,6 @@
-//! Defines the guarantees that a commit protocol should give. For each guarantee, this file says
-//! how it is checked in a run and under which settings it is promised.
+//! Checks the guarantees, such as agreement, termination and no overdraft, and says which protocols
+//! promise each one. It also defines when a transfer counts as committed. The valid reasons for an
+//! abort are in `abort_reasons.rs`, and the wording is in `text/guarantees.rs`.
 //!
 //! Agreement, unanimity, non-triviality, stability and termination are the conditions AC1 to AC5 of
 //! Bernstein, Hadzilacos and Goodman (1987, chapter 7).

@@ -1,5 +1,6 @@
-//! Records what happened to each transaction across all nodes: the votes, the decisions and their
-//! timing. The guarantees are checked against this history.
+//! Records each transaction's votes and decisions across all nodes, for the guarantees and metrics.
+//! It decides when a participant's time in doubt, or its wait for a lock, starts and ends. It also
+//! detects a changed vote or decision, and keeps the audits' totals and the lowest balance.
 
 use super::abort_reasons::UnjustifiedAbort;
 use super::message::{Note, Vote};

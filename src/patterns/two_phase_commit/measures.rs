@@ -1,5 +1,6 @@
-//! The metrics of a run, and the values that theory predicts for them. The sweeps, which compare
-//! the two over many seeds, are in `experiments.rs`.
+//! Computes the metrics of a run, such as the time in doubt. It also has the formulas that predict
+//! a transfer's messages, forced writes and time to commit, and decides when they apply. The labels
+//! are in `text/metrics.rs`, and the sweeps are in `experiments.rs`.
 //!
 //! The time to commit has two parts:
 //!

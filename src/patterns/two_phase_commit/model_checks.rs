@@ -1,5 +1,9 @@
-//! Lists the model checks, which test the guarantees in every order of events. Larger model checks
-//! would take too long in the browser, so they run as tests in `tests/runs/checker`.
+//! Lists the model checks of **All orderings**, each with its bounds on crashes, losses and
+//! timeouts and its expected result. Their titles are in `text/checks.rs`. The searches for a
+//! single rule's shortest counterexample are in `algorithm.rs`.
+//!
+//! A model check tests a guarantee in every order of events. Larger model checks would take too
+//! long in the browser, so they run as tests in `tests/runs/checker`.
 
 use super::guarantees::{AGREEMENT, ATOMIC, ISOLATED, LOCKED, MONEY, TERMINATION};
 use super::text::check;

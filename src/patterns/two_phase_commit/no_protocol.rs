@@ -1,6 +1,9 @@
 //! Transfers without a commit protocol (`protocol=none`): the coordinator sends the debits, waits
-//! for the replies, and then sends the credits. It logs nothing, so a crash between the two steps
-//! loses the money in transit.
+//! for the replies, and then sends the credits. This file also decides how a node applies a debit
+//! or credit, or rejects it for lack of money. A saga's steps and audits use the same code.
+//!
+//! Without a protocol, the coordinator logs nothing, so a crash between the two steps loses the
+//! money in transit.
 //!
 //! Audits under the saga protocol use this code too. They only read balances, so losing one in a
 //! crash does no harm.

@@ -1,6 +1,7 @@
-//! Connects two-phase commit to the simulator by implementing `Protocol`. It creates the nodes of a
-//! run and restores them after a crash. It passes each input to the code for the node's role:
-//! coordinator, participant or backup coordinator.
+//! Implements `Protocol`: creates the nodes, keeps what survives a crash, and passes each input to
+//! the code for the node's role. It decides how share and collect split an amount among the
+//! accounts, and which retries do not keep a run going. It also sets the timeout for a takeover in
+//! three-phase commit.
 //!
 //! A node's state has two parts. The first can be rebuilt by replaying the node's log. The second
 //! exists only in memory, and tracks what the node is waiting for. A crash loses the second part,

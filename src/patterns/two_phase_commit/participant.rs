@@ -1,6 +1,8 @@
-//! A participant, which holds one account. For each transaction, it locks the account, writes a
-//! PREPARED record to disk, votes, and then applies the coordinator's decision exactly once. To
-//! *force* a record means to append it to the log and wait for an fsync.
+//! A participant, which holds one account. It checks the balance, locks the account, logs PREPARED
+//! and votes, and then applies and acknowledges the decision exactly once. It also queues the
+//! transfers that wait for the lock. What it does while in doubt is in `termination.rs`.
+//!
+//! To *force* a record means to append it to the log and wait for an fsync.
 //!
 //! A participant applies a decision and releases the lock as soon as it appends the decision to its
 //! log. It acknowledges the decision only once that record is on disk. Releasing the lock this

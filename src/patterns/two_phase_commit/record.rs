@@ -1,5 +1,8 @@
-//! Log records, and the write-ahead log. The log has a durable part on disk and a tail that is only
-//! in memory. A *forced* write (fsync) makes its record and all earlier ones durable.
+//! The log records with their names, such as PREPARED, and the write-ahead log. The log decides
+//! which records a forced write (fsync) makes durable, and which ones a crash loses.
+//!
+//! The log has a durable part on disk and a tail that is only in memory. A forced write makes its
+//! record and all earlier ones durable.
 //!
 //! For example, this log holds three records of transaction T1:
 //!

@@ -1,5 +1,6 @@
-//! Crash recovery: how the coordinator and a participant rebuild their state from the log, and
-//! resume the transactions that were open.
+//! Crash recovery: what the coordinator and a participant do with their logs after a restart. The
+//! coordinator resends a logged decision, or aborts a transfer that has none. A participant
+//! rebuilds its balance and its lock, and asks for the decision if it is in doubt.
 
 use super::algorithm::Line;
 use super::coordinator::{Coordinator, Phase, Transaction};

@@ -1,5 +1,6 @@
-//! Declares the settings, with their options, ranges and defaults. Their labels and help texts are
-//! in `text/settings.rs`.
+//! Declares the settings, with their options, ranges and defaults. It derives the default vote
+//! timeout and retry interval from the delays, and says which protocols can have backup
+//! coordinators. Labels and help texts are in `text/settings.rs`.
 
 use super::algorithm::{self, Line};
 use super::text::{MISTAKE, PROTOCOL, SETTINGS};

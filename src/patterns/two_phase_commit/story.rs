@@ -1,7 +1,9 @@
-//! The story that narrates a run, as a series of short parts. This file defines the transfers that
-//! every run starts with, lists the parts, and chooses the captions of steps. The submodules decide
-//! when each part is shown. If a part asks the learner a question, they also determine the right
-//! answers.
+//! Defines the transfers that every run starts with, and their time. For runs outside the chapters,
+//! it lists the story's parts for each protocol, and the runs in which a wrong answer would be
+//! right. It also chooses which events get a caption of their own.
+//!
+//! The story narrates a run as a series of short parts. The submodules decide when each part is
+//! shown. If a part asks the learner a question, they also determine the right answers.
 //!
 //! Each part is a function of the current step. It returns its narration if it applies to that
 //! step, and `None` if it does not. Parts depend only on the events of the run, so they can narrate

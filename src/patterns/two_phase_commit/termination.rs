@@ -1,5 +1,9 @@
-//! The termination protocols, which let a waiting participant find out how its transaction ended. A
-//! participant is *in doubt* if it has voted yes and has not learned the decision.
+//! The termination protocols: when a participant in doubt asks the coordinator, its peers or the
+//! backups for the decision, and how a peer answers. In three-phase commit, this file also decides
+//! how a participant precommits, in which order participants take over, and whether they then
+//! commit.
+//!
+//! A participant is *in doubt* if it has voted yes and has not learned the decision.
 //!
 //! A participant in doubt asks the coordinator for the decision. In the cooperative and three-phase
 //! protocols, it also asks the other participants (its peers), normally after the vote timeout has

@@ -1,5 +1,8 @@
-//! A backup coordinator, which takes over when the coordinator does not answer. Normally it only
-//! stores the coordinator's decisions, as a Paxos acceptor.
+//! A backup coordinator, which takes over when the coordinator does not answer. This file decides
+//! how long each backup waits for its turn, which ballot and decision it proposes, and when it
+//! tries again.
+//!
+//! Normally a backup only stores the coordinator's decisions, as a Paxos acceptor.
 //!
 //! A participant that has voted yes and is still waiting may ask a backup for the decision. If the
 //! backup does not know the decision, it takes over as a Paxos proposer. It first asks the other

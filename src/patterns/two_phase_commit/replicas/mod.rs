@@ -1,7 +1,10 @@
-//! A replicated coordinator, which lets a transaction finish even if the coordinator fails. The
-//! coordinator and its backups use Paxos to agree on each decision. A decision is final once a
-//! majority of these nodes has it on disk. After the coordinator fails, a backup can therefore find
-//! any decision that may have been made, and announce it.
+//! The Paxos rules that a replicated coordinator and its backups share: the size of a majority, the
+//! owner of each ballot, and when a node promises or accepts.
+//!
+//! Replication lets a transaction finish even if the coordinator fails. The coordinator and its
+//! backups use Paxos to agree on each decision. A decision is final once a majority of these nodes
+//! has it on disk. After the coordinator fails, a backup can therefore find any decision that may
+//! have been made, and announce it.
 //!
 //! Each attempt to decide has a number, its *ballot*. Ballot 0 belongs to the coordinator, and
 //! needs no phase 1 (the request for promises). Normally, a commit therefore takes two steps:

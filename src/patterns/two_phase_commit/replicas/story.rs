@@ -1,5 +1,8 @@
-//! Narrates the events that occur only with a replicated coordinator. Each function returns the
-//! text of one story part, or `None` if the current event does not match that part.
+//! Decides when the story shows the parts about a replicated coordinator: the proposal, the commit
+//! point, a backup's takeover and its decision. The sentences are in `text/replicas.rs`.
+//!
+//! Each function returns the text of one story part, or `None` if the current event does not match
+//! that part.
 
 use super::is_chosen;
 use crate::patterns::kit::faults::crashed;

@@ -1,6 +1,6 @@
-//! The coordinator of a saga. It runs a transfer as a series of steps, and starts each step when
-//! the previous one is done. If a step fails, it undoes the transfer by sending compensations:
-//! requests that reverse a step.
+//! The coordinator of a saga. It runs the steps of a transfer one at a time, debits first, and then
+//! releases the pending credits. If a step is rejected or times out, it undoes the steps in reverse
+//! order, by sending compensations. It also resends requests, and resumes a saga after a restart.
 
 use crate::lesson::algorithm::SECOND_OCCURRENCE;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;

@@ -1,7 +1,9 @@
-//! A saga (Garcia-Molina and Salem 1987) runs a transfer without votes or locks. The transfer is a
-//! series of steps, each a debit or a credit at one node. Every node commits its step immediately.
-//! If a later step fails, each completed step is undone by an opposite change, called a
-//! compensation.
+//! An overview of the saga (Garcia-Molina and Salem 1987), which runs a transfer without votes or
+//! locks. The only code here says which protocols have a voting phase.
+//!
+//! The transfer is a series of steps, each a debit or a credit at one node. Every node commits its
+//! step immediately. If a later step fails, each completed step is undone by an opposite change,
+//! called a compensation.
 //!
 //! For example, node N1 pays node N2. To *force* a record means to log it and wait for the disk
 //! (fsync).

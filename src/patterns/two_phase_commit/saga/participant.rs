@@ -1,6 +1,8 @@
-//! A participant in a saga. The coordinator may ask it to undo its step, with a message called a
-//! compensation. The participant undoes a completed step at most once. If the compensation arrives
-//! before the step, the participant never executes the step.
+//! A participant in a saga: keeps a credit pending, so that it cannot be spent until it is
+//! released. It undoes a step at most once, and cancels a step whose compensation arrives first.
+//! The step itself is applied or rejected in `no_protocol.rs`.
+//!
+//! A compensation is the message with which the coordinator asks a participant to undo its step.
 
 use crate::patterns::two_phase_commit::algorithm::Line;
 use crate::patterns::two_phase_commit::message::{Message, Note};

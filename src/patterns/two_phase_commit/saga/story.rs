@@ -1,4 +1,5 @@
-//! Narrates the events that occur only in a saga, for the story that accompanies a run.
+//! Decides when the story shows the parts about a saga, such as a pending credit or an undone step.
+//! The sentences are in `text/saga.rs`.
 
 use crate::patterns::two_phase_commit::algorithm::Line;
 use crate::patterns::two_phase_commit::balances::{bank_state, initial_total, money_in_transit};

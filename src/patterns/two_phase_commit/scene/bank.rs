@@ -1,4 +1,6 @@
-//! Draws a participant as a bank, with its balance, banknotes, padlock, log and state.
+//! Draws a participant as a bank, with its balance, banknotes, padlock, and a state such as "in
+//! doubt". It sets the number of banknotes, labels a promised or pending change, and shortens
+//! amounts that do not fit ("$12k"). The log records are drawn in `log.rs`.
 
 use super::{SceneContext, log};
 use crate::draw::text::MIN_SIZE;

@@ -1,5 +1,6 @@
-//! Draws the coordinator and the backup coordinators. The coordinator is shown with the replies
-//! that it has collected.
+//! Draws the coordinator with the votes or acknowledgments that it has collected, or with a status
+//! such as "Its memory is lost". It also draws the backup coordinators, and the labels "No CREDIT
+//! arrived" and "Both nodes depend on it".
 
 use super::{DEPENDS, GOAL, SceneContext, log};
 use crate::draw::text::MIN_SIZE;

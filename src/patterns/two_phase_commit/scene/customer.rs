@@ -1,4 +1,5 @@
-//! Draws the customer, whose speech bubble comments on the latest transfer.
+//! Draws the customer, and chooses the mood and the words of the speech bubble, such as "Why is my
+//! account locked?".
 
 use super::{DEPENDS, SceneContext};
 use crate::draw::things::{self, Mood, Outfit, Tail};

@@ -1,4 +1,8 @@
-//! The layout of the scene: the coordinator on top, and every other node in one row below it.
+//! Sets the positions and sizes of the scene's nodes and panels, and the paths of messages. It
+//! limits how many nodes fit on a phone or a projector, and decides when banks are drawn at full
+//! size.
+//!
+//! The coordinator is on top, and every other node is in one row below it.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;

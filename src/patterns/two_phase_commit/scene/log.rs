@@ -1,5 +1,6 @@
-//! Draws the newest records of a node's log. A record that is only in memory has a dashed outline.
-//! A label says whether the newest record is on disk.
+//! Draws as many of a node's newest log records as fit in the scene, and chooses their colors. A
+//! record that is only in memory has a dashed outline. A label says "on disk", "not on disk yet" or
+//! "nothing on disk".
 
 use super::SceneContext;
 use crate::draw::text::MIN_SIZE;

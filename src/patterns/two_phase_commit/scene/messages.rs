@@ -1,4 +1,5 @@
-//! Chooses the label that each message shows in the scene.
+//! Gives NO, ABORT and REFUSED messages the warning color in the scene. The labels of all messages
+//! come from `text/names.rs`.
 
 use super::SceneContext;
 use crate::draw::{CapsuleContent, Color};

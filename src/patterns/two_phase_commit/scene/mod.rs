@@ -1,6 +1,8 @@
-//! Draws the scene, which is the picture of one moment of a run. It shows a customer, the
-//! coordinator, and each participant as a bank. A small panel, called the inset, adds up all the
-//! money.
+//! Assembles the scene from the customer, the coordinator, the banks and a small panel, called the
+//! inset. It decides which lines between nodes are drawn and which inset is shown, and writes the
+//! scene's summary for screen readers.
+//!
+//! The scene is the picture of one moment of a run. The inset normally adds up all the money.
 
 mod bank;
 mod coordinator;

@@ -1,5 +1,6 @@
-//! Story parts that narrate failures: a disabled rule, or a node that is silent, slow or crashed.
-//! This file also computes the right answers to the questions that these parts ask.
+//! Decides when the story tells of a crash, a restart, a node in doubt, a wait for a lock, or a
+//! rule that is off. It also decides when these parts ask a question, and which answer is right.
+//! The sentences are in `text/story/`.
 
 use super::{Now, find_note, in_doubt, name, tx_history};
 use crate::patterns::kit::faults::crashed;

@@ -1,4 +1,6 @@
-//! Story parts for the normal course of a transfer, and the right answers to their questions.
+//! Decides when the story tells of a transfer's request, votes, commit or abort, and of an audit.
+//! It also decides when these parts ask a question, and which answer is right. The sentences are in
+//! `text/story/transfer.rs`.
 
 use super::{Now, find_note, forced, is_decision_final, name, tx_history};
 use crate::patterns::kit::faults::crashed;

@@ -1,5 +1,5 @@
-//! Labels and values for cards. A card shows one node's state, both in the main view and in the
-//! inspector.
+//! The wording of a node's state in the inspector and on its card, such as "voted yes, in doubt".
+//! The words on the diagram's badges and bars are here too.
 
 use super::names::{account as letter_of, node, signed};
 use crate::patterns::kit::words::pluralize;

@@ -1,4 +1,4 @@
-//! The titles of the model checks.
+//! The titles of the model checks under **All orderings**.
 
 use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};

@@ -1,4 +1,6 @@
-//! Text for commands: the labels of their buttons and arguments, their captions, and their errors.
+//! The labels of the commands in the coordinator's menu, such as "Add up all balances", and of
+//! their arguments. A command's caption ("A customer orders a transfer…") and its error are here
+//! too.
 
 use super::names::account;
 use crate::patterns::two_phase_commit::message::Command;

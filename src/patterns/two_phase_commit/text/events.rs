@@ -1,5 +1,8 @@
-//! Text that describes a run's events to the learner: messages, timers, commands and notes. A note
-//! is something that a node reports during a step.
+//! The captions of events: what a node did, why it decided, which timer fired, and which records
+//! reached the disk. The diagram's flags, such as "blocked", and the message labels in exports are
+//! here too. The message labels on the page are in `names.rs`.
+//!
+//! Most captions describe a note, which is something that a node reports during a step.
 
 use super::names::{COORDINATOR, Names, account, node, signed};
 use crate::lesson::text::{capitalize, timer_fired};

@@ -1,5 +1,5 @@
-//! Text about the pattern's guarantees: what each one states, why it may not apply to a run, and
-//! how it was violated.
+//! The titles and explanations of the guarantees, on the page and in exports. It also words why a
+//! guarantee is not promised, why it is still undetermined, and how it was violated.
 
 use super::names::{account, node};
 use crate::lesson::{Phrase, phrase};

@@ -1,4 +1,6 @@
-//! The names that the page displays for nodes, accounts, transactions, messages and log records.
+//! The names that the page displays for nodes, accounts and transactions, such as "Node 1" and
+//! "Transfer 2". It also words the labels of messages in the scene and the diagram, and refers to
+//! log records in sentences. The records' own names are in `record.rs`.
 
 use crate::lesson::text::capitalize;
 use crate::patterns::kit::names::letter;

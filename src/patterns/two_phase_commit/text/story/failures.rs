@@ -1,4 +1,6 @@
-//! Narrates crashes and restarts, nodes that are in doubt, and transfers that wait for a lock.
+//! The story's sentences about crashes and restarts, nodes in doubt, a takeover in three-phase
+//! commit, and transfers that wait for a lock. It also limits how many log records the sentence
+//! about a restart lists.
 
 use crate::patterns::kit::words::{capitalize, listed};
 use crate::patterns::two_phase_commit::record::Decision;

@@ -1,5 +1,5 @@
-//! Text for the story that narrates a run. The story is divided into parts. Each part has a title
-//! and a narration, and some ask the learner a question.
+//! Gathers the text of the story for runs outside the chapters. The story is divided into parts.
+//! Each part has a title and a narration, and some ask the learner a question.
 
 mod failures;
 mod parts;

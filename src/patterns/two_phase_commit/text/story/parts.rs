@@ -1,4 +1,5 @@
-//! The titles of the story's parts, and hints on how to trigger them.
+//! The titles of the story's parts outside the chapters, and the hints on how to trigger a part
+//! that did not occur.
 
 use crate::lesson::{Phrase, phrase};
 

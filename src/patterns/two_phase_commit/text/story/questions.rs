@@ -1,4 +1,5 @@
-//! The story's questions, which ask the learner to predict what happens next.
+//! The wording and options of the questions that ask the learner to predict what happens next. The
+//! chapters have their own questions, in `chapters.rs`.
 
 use crate::patterns::kit::story::Question;
 

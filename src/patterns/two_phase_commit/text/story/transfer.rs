@@ -1,4 +1,6 @@
-//! Narrates the normal course of a transfer: the request, the votes, the decision and the audit.
+//! The story's sentences about the course of a transfer outside the chapters: the request, the
+//! votes, the commit or abort, the end and an audit. They include the reason that is given for a no
+//! vote.
 
 use crate::patterns::kit::words::capitalize;
 use crate::patterns::two_phase_commit::message::{Command, Why};

@@ -1,4 +1,4 @@
-//! Runs property tests with proptest: from a fixed seed, and without writing regression files.
+//! Runs property tests with proptest. It sets their fixed seed, and turns off regression files.
 
 use proptest::strategy::Strategy;
 use proptest::test_runner::{Config, RngSeed, TestRunner};

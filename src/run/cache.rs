@@ -1,5 +1,6 @@
-//! Caches values that are derived from a trace, such as the maximum of a chart. Each value is
-//! computed on first use.
+//! Computes values from a whole trace on first use, and caches them. They include each node's
+//! longest badge, the list of faults and violations, and the mean latency of messages. The cached
+//! maximum of a chart is computed in `charts.rs`.
 
 use super::trace::{Ending, Message, RecordKind, Trace};
 use crate::lesson::inspect::Card;

@@ -1,4 +1,5 @@
-//! Samples a trace's time-series charts.
+//! Samples the lines of a run's charts, limits how many points a line keeps, and finds a chart's
+//! largest value. It also looks up a line's value or distribution at one moment.
 //!
 //! A trace stores no samples. To draw a time range, the run is replayed once from the nearest key
 //! frame (a snapshot of the cluster).

@@ -1,4 +1,5 @@
-//! Records timers so that views can show them as countdowns.
+//! Stores each node's displayed timer as a countdown. It computes the fraction that is left, and
+//! words it for the inspector ("120ms of 180ms left, then: …").
 //!
 //! For each node, a pattern can choose one of the armed timers to display. The trace stores the
 //! chosen timer after each event, so views can show how long remains until it fires.

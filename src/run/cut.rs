@@ -1,6 +1,9 @@
-//! Defines cuts of a run, and checks whether they are consistent. A cut picks one point in each
-//! node's history, called that node's frontier. The node's events up to the frontier are inside the
-//! cut, and its later events are outside. A message can cross the cut in two ways:
+//! Decides whether a cut (**Check a snapshot**) is consistent, and words the result, such as the
+//! number of messages in the channels. It also reads and writes the `cut=` value of a link.
+//!
+//! A cut picks one point in each node's history, called that node's frontier. The node's events up
+//! to the frontier are inside the cut, and its later events are outside. A message can cross the
+//! cut in two ways:
 //!
 //! | A message is sent | It is received | Result |
 //! |---|---|---|

@@ -1,5 +1,8 @@
-//! Computes and checks a run's digest, a short checksum that a shared link carries. The digest
-//! verifies that opening the link reproduces the run that was shared.
+//! Computes a run's digest, the short checksum in a shared link (`run=`), and sets its format and
+//! what it hashes. It decides whether an opened link gives the same run, a different one, or is
+//! from an earlier version. It tolerates digests that mail or chat software has damaged.
+//!
+//! The digest verifies that opening the link reproduces the run that was shared.
 //!
 //! A digest such as `f24-kD93xQ…` has four parts: the version prefix `f`, the number of events
 //! (24), a four-character hash of the whole run (`kD93`), and one character for each checkpoint.

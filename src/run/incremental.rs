@@ -1,9 +1,10 @@
-//! Simulates and records a run in short time slices, so that the page stays responsive during long
-//! computations.
+//! Lets a run be simulated in short time slices, so that the page stays responsive. It sets how
+//! much work a slow function, such as a join, does before it yields. The length of a slice is in
+//! `page/src/app/background_run.rs`.
 //!
 //! The recorder is the async function that simulates the run and builds its `Trace`. It yields
-//! after each event, and can be suspended at every such yield point. The page polls it for 8 ms,
-//! lets the browser draw a frame, and repeats this until the `Trace` is complete.
+//! after each event, and can be suspended at every such yield point. The page polls it for one
+//! slice, lets the browser draw a frame, and repeats this until the `Trace` is complete.
 //!
 //! The recorder also calls synchronous functions, which cannot yield: protocol steps, captions and
 //! property checks. If such a function has much work to do, it does the work through [`in_slices`]

@@ -1,6 +1,8 @@
-//! Defines the intervals during which a node is in some state, such as holding a lease. Some states
-//! are exclusive: only one node at a time should be in them. This module also finds the times at
-//! which two nodes are in the same exclusive state.
+//! Defines a bar, an interval during which a node is in some state, such as holding a lease. It
+//! computes when a bar ends, and finds the overlaps in which two nodes are in the same exclusive
+//! state. `recorder/intervals.rs` opens and closes the bars.
+//!
+//! A state is exclusive if only one node at a time should be in it.
 //!
 //! For example, nodes A and B both believe for a while that they hold the lease, with the fencing
 //! tokens 33 and 34. Time runs to the right:

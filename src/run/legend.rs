@@ -1,5 +1,6 @@
-//! Lists the symbols in a run that need an explanation, each with its meaning.
-//! `page/src/diagram/legend.rs` renders the list as the diagram's legend.
+//! Words the legend's explanations of a run's symbols: a vector, "<", "∥" and a node's log. It
+//! lists only those that the run uses. `page/src/diagram/legend.rs` renders the list as the
+//! diagram's legend.
 
 use super::trace::Trace;
 use crate::lesson::inspect::{Symbol, has_groups};

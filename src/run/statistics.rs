@@ -1,4 +1,6 @@
-//! Summary statistics and confidence intervals for one metric over many runs.
+//! Computes the statistics that **Many runs** shows for a metric: the mean, its confidence interval
+//! and a high percentile. It sets the confidence level, and uses Student's t for amounts and the
+//! Wilson interval for proportions.
 
 use crate::sim::sorted::sort_by;
 

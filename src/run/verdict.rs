@@ -1,4 +1,5 @@
-//! The verdict on a property (called a guarantee in the lab): whether it held in a run.
+//! Defines the types for the verdict on a property (called a guarantee in the lab), such as held or
+//! broken. `recorder/properties.rs` decides the verdict, and `src/session/verdict.rs` words it.
 
 /// The status of a property at the end of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]

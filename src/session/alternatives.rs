@@ -1,6 +1,6 @@
-//! Measures the actual cost of alternative plans for a database query. Each plan is selected by
-//! particular values of the pattern's settings. To measure a plan, the current run is repeated with
-//! those values and the same seed.
+//! Measures the actual cost of the other query plans in the **Plan** panel, and formats their
+//! metrics. To measure a plan, the current run is repeated with the same seed and with the settings
+//! that select that plan.
 
 use crate::lesson::{Alternative, AnyLesson, format_number};
 use crate::link::Link;

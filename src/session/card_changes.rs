@@ -1,5 +1,6 @@
-//! Lists and describes what the current event changed on a node's card (the display of the node's
-//! state).
+//! Writes the inspector's sentence about what the current event changed at a node ("This step
+//! changed…"). It compares the node's state before and after, and limits how many changed cells are
+//! listed.
 
 use super::Session;
 use crate::lesson::inspect;

@@ -1,6 +1,9 @@
-//! Explains to the learner whether one event happened before another (Lamport 1978). The proof is
-//! the causal chain between the two events. The explanation also compares their vector clocks
-//! (Fidge 1988, Mattern 1989).
+//! Words how two selected events are related: one happened before the other, or they are
+//! concurrent. It describes the causal chain, compares the events' vector clocks, and explains why
+//! clocks and run may disagree. The relation itself is computed in `src/run/causality.rs`.
+//!
+//! The relation is Lamport's (1978), and its proof is the causal chain between the two events.
+//! Vector clocks are due to Fidge (1988) and Mattern (1989).
 
 use super::Session;
 use super::columns::{Column, by_entries, order};

@@ -1,4 +1,4 @@
-//! Finds the event that wrote a value on a node's card (its displayed state).
+//! Finds the event that wrote a value, for a click on a cell of a node's state in the inspector.
 
 use super::Session;
 use crate::lesson::Cell;

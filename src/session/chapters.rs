@@ -1,5 +1,7 @@
-//! Navigates a story that is told in chapters. This file finds a session's current chapter and
-//! part, and the links to the previous and next chapters.
+//! Navigates a story that is told in chapters: finds the current chapter and part, and counts the
+//! parts and the right answers. It decides when a chapter ends, and builds the links to the
+//! previous chapter, the next one and back to the story. It also reads `at=4.1`, which selects one
+//! of several parts at an event.
 //!
 //! A chapter is one run with a list of parts. A part is one step of the narration, and is tied to
 //! an event of the run. Several parts can share an event, and are then shown one after another.

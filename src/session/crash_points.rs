@@ -1,4 +1,5 @@
-//! Lists the points at which a node can crash while it handles an event, such as between two sends.
+//! Lists and words the options in the menu that crashes a node during an event: before it, between
+//! two of its messages, or after it.
 
 use super::Session;
 use crate::sim::time::Time;

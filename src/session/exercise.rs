@@ -1,6 +1,6 @@
-//! Implements the session's methods for solving an exercise. The methods evaluate the current
-//! attempt and choose the initial values of forms. They also build the links with which the learner
-//! hands in, restarts or leaves the exercise.
+//! Builds the links with which a learner hands in, restarts or leaves an exercise, and so decides
+//! what a hand-in contains. It also chooses the initial values of command and settings forms, so
+//! that they give no answer away. The grading itself is in `src/exercise/`.
 
 use super::{NodeId, Session};
 use crate::exercise::altered::goal_without_record;

@@ -1,5 +1,8 @@
-//! Applies an exercise's budget, which limits the interventions that the learner may make. Decides
-//! which interventions the page offers, and which changes the page refuses.
+//! Applies an exercise's budget to the page: decides which interventions the menus offer, which
+//! changes are refused, and when the budget is spent. Adjusting an earlier delay or clock costs
+//! nothing more.
+//!
+//! The budget limits the interventions that the learner may make.
 
 use super::Session;
 use crate::exercise::Vocabulary;

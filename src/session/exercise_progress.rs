@@ -1,4 +1,5 @@
-//! Records a solved exercise in the learner's progress, if the solution is the learner's own work.
+//! Decides whether a solved exercise counts in the learner's progress. It must be the learner's own
+//! work, so opening a link that is already solved does not count.
 
 use super::Session;
 use super::progress::Progress;

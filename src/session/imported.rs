@@ -1,5 +1,5 @@
-//! Opens a session for a run that was imported from a log. Actions that only change the view work
-//! as they do for a simulated run.
+//! Opens a session for a run that was imported from a log, and sets its title and its first event.
+//! It also decides which actions work on such a run: those that only change the view.
 
 use super::pace::Pace;
 use super::{Action, Declarations, Session};

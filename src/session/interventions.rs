@@ -1,6 +1,9 @@
-//! Adds, edits and removes the user's interventions in a session's link. The story has its own list
-//! of interventions, called the script, which happen by default. This file can also mark lines of
-//! that script as skipped.
+//! Adds, edits and removes the user's interventions in a session's link, and skips or restores the
+//! story's own. It decides the time of a new intervention, and moves the cursor to its effect.
+//! Dragging a message's arrival again, or resetting a clock at the same moment, replaces the
+//! earlier intervention.
+//!
+//! The story's own interventions, called the script, happen by default.
 
 use super::{Session, target_text};
 use crate::lesson::Catalog;

@@ -1,9 +1,10 @@
-//! The lab's UI state: one immutable value, and a reducer that applies actions to it.
+//! Defines `Session`, the lab's UI state, as one immutable value. It also decides when two sessions
+//! are equal, and builds the link that **Share** copies for the current moment.
 //!
-//! The value is `Session`, and the reducer is the pure function `Session::update`. A session holds
-//! a link (the parsed URL) and the trace that was simulated from it. One half of the link, its
-//! settings and interventions, determines the trace. The other half holds view state, such as the
-//! selection and the cursor (the current event).
+//! The reducer, which applies actions to it, is the pure function `Session::update`. A session
+//! holds a link (the parsed URL) and the trace that was simulated from it. One half of the link,
+//! its settings and interventions, determines the trace. The other half holds view state, such as
+//! the selection and the cursor (the current event).
 //!
 //! `open.rs` builds a session from a link, `action.rs` lists the actions, and `update.rs` applies
 //! them. The other files add methods for one feature each.

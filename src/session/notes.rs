@@ -1,5 +1,7 @@
-//! Notes: annotations on the events of a run, which are stored in its link. For example,
-//! `note=17.Why+does+D+wait%3F` attaches a question to event 17.
+//! Parses the notes that a teacher attaches to a run's events (`note=` in a link), and limits their
+//! number and length. It warns of invalid notes, and decides how long a note stays on screen.
+//!
+//! For example, `note=17.Why+does+D+wait%3F` attaches a question to event 17.
 //!
 //! Playback stops at a note's event, unless a `-` follows the event number: `note=17-.…`. The value
 //! `note=no-story` is reserved and is not a note. It hides the pattern's built-in story, so that

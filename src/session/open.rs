@@ -1,4 +1,6 @@
-//! Opens a link: resolves it to a route, and builds the initial session for its run.
+//! Opens a link: decides whether it leads to a pattern or to the home page, as an unknown pattern
+//! does. It builds the initial session, and decides whether the whole run is revealed from the
+//! start.
 
 use super::exercise_progress::Authorship;
 use super::pace::Pace;

@@ -1,5 +1,7 @@
-//! Computes how long playback stays on each event. Playback should be slow enough to follow, and
-//! fast enough to finish within a few minutes.
+//! Computes how long playback stays on each event, including the time to read its caption. It
+//! chooses a faster initial speed for a long run, and estimates the minutes that a story takes.
+//!
+//! Playback should be slow enough to follow, and fast enough to finish within a few minutes.
 
 use super::{SPEEDS, Session};
 use crate::run::Trace;

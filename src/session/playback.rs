@@ -1,6 +1,6 @@
-//! Moves the cursor, which marks the current event. This covers seeking, pausing, playing at the
-//! available speeds, and going to the story's closing page. `pace.rs` computes how long playback
-//! stays on each event.
+//! Lists the playback speeds, and moves the cursor (the current event): seeking, playing, pausing,
+//! and going to the next part or the closing page. Play starts over at the end of a run, and skips
+//! an open question. `pace.rs` computes how long playback stays on each event.
 
 use super::{END, Guess, Session};
 

@@ -1,5 +1,6 @@
-//! Decides which of the story's prediction questions to show, and grades the reader's answers. Each
-//! question asks the reader to predict what happens next.
+//! Decides which of the story's prediction questions to show, and in which order its options
+//! appear. It also grades the reader's answers. Each question asks the reader to predict what
+//! happens next.
 //!
 //! The story asks a question, and the reader answers. A later event of the run decides the
 //! question, by showing which option is correct. From that event on, the page shows the verdict:

@@ -1,5 +1,9 @@
-//! Records the learner's progress in stories, exercises and interview questions. The progress is
-//! stored in the browser as one JSON string, and is never sent anywhere.
+//! Defines the learner's saved progress and its JSON format, and decides when a story's part or
+//! chapter counts as read. It also chooses the next question in interview practice, and how soon a
+//! badly answered one returns.
+//!
+//! The progress covers stories, exercises and interview questions. It is stored in the browser as
+//! one JSON string, and is never sent anywhere.
 //!
 //! For example:
 //!

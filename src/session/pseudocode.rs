@@ -1,5 +1,6 @@
-//! Implements the session's methods for the pattern's pseudocode listing. These methods report
-//! which lines have executed so far, and switch optional lines on or off.
+//! Finds the pseudocode lines that have run and the handler that is running, and words its heading
+//! ("The coordinator runs this"). It also rewrites the link's `off=` when the user switches a rule
+//! on or off.
 
 use super::Session;
 use crate::lesson::algorithm::{Highlights, Line, Row};

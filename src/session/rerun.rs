@@ -1,6 +1,7 @@
-//! Reruns the simulation after the session's link has changed, and keeps the cursor at the same
-//! moment of the run. The link changes when the user intervenes, changes a setting, or presses the
-//! browser's Back or Forward button.
+//! Reruns the simulation after an intervention, a changed setting, a reset, or the browser's Back
+//! or Forward button. It decides what a reset clears, and what carries over: the moment, the
+//! selection and the reader's answers. It also finds where the new run departs from the previous
+//! one.
 
 use super::{Action, Authorship, Guess, Session, target_text};
 use crate::lesson::Catalog;

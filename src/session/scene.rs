@@ -1,5 +1,6 @@
-//! Draws the pattern's scene (its picture of one moment) for a session's current event. The result
-//! is a set of shapes or an SVG file.
+//! Gets the pattern's scene for the current event, as shapes or as the SVG file that is exported.
+//! If there is no scene for the room, the file shows the ring of cards. The scenes themselves are
+//! drawn by the patterns.
 
 use super::Session;
 use crate::draw::{Room, Scene};

@@ -1,5 +1,6 @@
-//! Assembles the content of the story panel at the current event: the story's parts, the question
-//! for the learner, and the learner's graded answers with their explanations.
+//! Assembles the story panel's content at the current event: its parts, its question, and the
+//! graded answers. It chooses the explanation of each answer, whether the answer counts as new or
+//! earlier, and the other run in which a wrong answer is right.
 
 use super::predictions::Question;
 use super::{Guess, Session};

@@ -1,4 +1,7 @@
-//! Estimates a job's remaining time by linear extrapolation.
+//! Estimates a job's remaining time for its progress bar ("about 20 s left"). It decides how soon
+//! the estimate appears, and how it is rounded.
+//!
+//! The estimate is a linear extrapolation.
 
 /// Seconds to wait before estimating, because startup costs dominate the rate until then.
 const WARM_UP_SECONDS: f64 = 1.0;

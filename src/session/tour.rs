@@ -1,5 +1,6 @@
-//! Presents the story as a guided tour. This module decides where playback stops, and how much of
-//! the run is revealed. `story_panel.rs` decides which text is shown at each stop.
+//! Decides when the reader is following the story, where playback stops, and how much of the run
+//! the diagram reveals. It also finds the events of the current part, on which the diagram zooms
+//! in. `story_panel.rs` decides which text is shown at each stop.
 //!
 //! A story is a sequence of parts, each a text that is tied to an event of the run. Playback stops
 //! at each part. A part may ask the reader to predict what happens next. Once the reader has

@@ -1,4 +1,6 @@
-//! The reducer, `Session::update`, which says what each `Action` does to a session.
+//! The reducer, `Session::update`, which says what each `Action` does to a session. Most actions
+//! are delegated. This file itself decides what Esc clears first, whether **Next part** plays,
+//! jumps or ends the story, and how free play begins and ends.
 
 use super::{Action, Session};
 use crate::lesson::Catalog;

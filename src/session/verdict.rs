@@ -1,4 +1,6 @@
-//! Computes the status of each guarantee at the current event, without revealing how the run ends.
+//! Chooses the icon and the words for each guarantee's status at the current event, such as "Holds
+//! so far", without revealing how the run ends. It also picks the broken guarantee for the banner
+//! above the scene, and decides when there is no banner.
 
 use super::Session;
 use super::blame::Blame;

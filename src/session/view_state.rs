@@ -1,9 +1,9 @@
-//! Reads a session's view settings from its link (`at=`, `select=`, `with=`, …), and reports
-//! invalid ones. These settings change what is shown, but not the run.
+//! Reads a session's view settings from its link (`at=`, `select=`, `with=`, …), and words the
+//! warnings about invalid ones or an unknown exercise. It also shows or hides the logical clocks,
+//! and sets the cut.
 //!
-//! This file also shows or hides the logical clocks. It sets the cut, a line that divides the
-//! events into past and future. `selection.rs` changes the selection, and `playback.rs` moves the
-//! cursor.
+//! View settings change what is shown, but not the run. The cut is a line that divides the events
+//! into past and future. `selection.rs` changes the selection, and `playback.rs` moves the cursor.
 
 use super::canonical_link::canonical_view;
 use super::experiments::SETUP;

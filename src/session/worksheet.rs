@@ -1,6 +1,8 @@
-//! Connects a session to a worksheet, which is a list of items that a teacher hands out. Finds the
-//! item that the current run belongs to, and derives the student's answer to that item from the
-//! run.
+//! Finds the worksheet item that the current run belongs to, and decides when the student has
+//! completed it. An exercise must be solved, and a chapter or a run must be seen to its end or its
+//! last note.
+//!
+//! A worksheet is a list of items that a teacher hands out.
 
 use super::Session;
 use super::canonical_link;

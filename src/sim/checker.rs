@@ -1,5 +1,8 @@
-//! Untimed model checker: tries every enabled event to find the shortest run that violates a
-//! property.
+//! The untimed model checker. It decides which moves are possible in a state, such as a delivery, a
+//! timeout or a crash, and counts them against a check's bounds. The search loop is in `search.rs`,
+//! and the browser's limit on states is in `src/check/mod.rs`.
+//!
+//! The checker tries every enabled event to find the shortest run that violates a property.
 //!
 //! The search is breadth-first and uses the same [`World::apply`] as the simulation. Messages may
 //! arrive in any order and timers may fire at any moment, so a result holds for every timing.

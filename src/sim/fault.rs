@@ -1,7 +1,6 @@
-//! Faults and other interventions that a user can apply to a cluster at any moment.
-//!
-//! This file only defines the interventions. `world/faults.rs` applies faults to the cluster, and
-//! `simulation/delivery.rs` applies faults to messages.
+//! Defines the kinds of intervention: commands, faults such as a crash or a partition, and faults
+//! of one message. `world/faults.rs` applies faults to the cluster, and `simulation/delivery.rs`
+//! applies faults to messages.
 
 use super::protocol::Protocol;
 use super::time::{NodeId, Span};

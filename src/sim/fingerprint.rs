@@ -1,6 +1,8 @@
-//! Fingerprints: hashes of simulation state that stay the same across versions of the lab. A shared
-//! link holds a digest that is built from fingerprints. Comparing digests shows whether the link
-//! still reproduces its run.
+//! Defines fingerprints, the hashes of node state that stay the same across versions of the lab,
+//! and the `fingerprints!` macro that lists their fields. A shared link's digest is built from them
+//! in `src/run/digest.rs`.
+//!
+//! Comparing digests shows whether a link still reproduces its run.
 //!
 //! A derived `Hash` covers every field, so it changes whenever a type grows. That suits the model
 //! checker, which must tell all states apart, but would invalidate stored links. A fingerprint

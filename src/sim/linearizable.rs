@@ -1,5 +1,6 @@
-//! Linearizability checker for recorded histories of operations. If a history is not linearizable,
-//! the checker also finds the smallest set of operations that shows this.
+//! Checks whether a history of operations is linearizable. If it is not, this file finds the
+//! smallest set of operations that shows this, and limits the effort for that. The limits on a
+//! history's length and on the search's steps are in `src/patterns/kit/history.rs`.
 //!
 //! The search is Wing and Gong's (1993). It repeatedly picks an operation that no remaining
 //! operation precedes, and applies it to a sequential model of the object.

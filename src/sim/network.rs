@@ -1,4 +1,6 @@
-//! The network model: message delay, loss and duplication, and disk latency.
+//! Defines the distributions of message delays, such as uniform or exponential, draws from them,
+//! and caps the longest delay. It also holds a network's rates of loss and duplication, and its
+//! disk latency.
 //!
 //! `simulation/delivery.rs` applies this model to each message.
 

@@ -1,5 +1,6 @@
-//! The interface between protocols and the simulator: a protocol is a pure function from (state,
-//! input) to (state, effects).
+//! Defines `Protocol`, the trait that a pattern's engine implements, with the inputs that a node
+//! receives and the effects that it can request. A protocol is a pure function from (state, input)
+//! to (state, effects).
 
 mod context;
 mod property;

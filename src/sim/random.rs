@@ -1,6 +1,6 @@
-//! Provides the random values that nodes use. There are three sources. The simulation generates the
-//! values from a seed. The model checkers try every possible sequence of values. When a step is
-//! replayed, it gets the values that were recorded for it.
+//! Provides the random number generator, and derives a separate stream from the seed for each
+//! message, node, timer and disk write. The model checkers instead try every possible sequence of
+//! values. A replayed step gets the values that were recorded for it.
 
 use rand_core::Rng;
 use rand_pcg::Pcg32;

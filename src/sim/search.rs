@@ -1,4 +1,6 @@
-//! Breadth-first search of a state space, which finds the shortest counterexample to a property.
+//! The breadth-first search that both model checkers use to find the shortest counterexample. It
+//! decides in which states each guarantee is checked, and stops at the first violation or at the
+//! limit on states.
 //!
 //! `Search` takes its initial states from a `Space`, and asks it which moves (transitions) are
 //! enabled in each state. Both model checkers implement `Space`:

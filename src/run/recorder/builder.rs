@@ -1,5 +1,8 @@
-//! Collects the events of a run and builds the `Trace`. This is the half of the recorder that does
-//! not depend on the pattern's types.
+//! Collects the events of a run and builds the `Trace`. It warns of interventions that are invalid
+//! or too many, and of an invalid `skip=`, and limits the number of such warnings. It also decides
+//! at which event the story opens, and when a node that joins later first appears.
+//!
+//! This is the half of the recorder that does not depend on the pattern's types.
 
 use super::intervals::Bars;
 use super::interventions;

@@ -1,5 +1,6 @@
-//! Asks the pattern for the text that describes each step and message of a run, while the run is
-//! recorded.
+//! Asks the pattern for each event's caption, notes and badge, and for each message's title. It
+//! adds the remark that a node crashed in the middle of a step. If the pattern has no caption,
+//! `step_summary.rs` chooses a default.
 //!
 //! A step gets a caption, the notes that nodes reported during it, and a badge (a short summary of
 //! its node's state). A message can get a title.

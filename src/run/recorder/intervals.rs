@@ -1,6 +1,8 @@
-//! Records the intervals during which a node is in some state, such as holding a lease. An interval
-//! is opened when its state begins, and closed when the state ends. The code calls such an interval
-//! a bar.
+//! Opens and closes the diagram's bars while a run is recorded, and decides whether a renewed state
+//! continues its bar. A bar is an interval during which a node is in some state, such as holding a
+//! lease.
+//!
+//! An interval is opened when its state begins, and closed when the state ends.
 
 use crate::lesson::inspect::Lasting;
 use crate::run::trace::Bar;

@@ -1,6 +1,9 @@
-//! Schedules a run's interventions (commands and faults). They come from the link and from the
-//! pattern's script, which lists the interventions of the default story. Each line of the script
-//! either has a fixed time or waits for a trigger.
+//! Schedules a run's interventions (commands and faults), which come from the link and from the
+//! pattern's script. It decides which values `skip=` accepts, and starts the script lines that wait
+//! for a trigger.
+//!
+//! The script lists the interventions of the default story. Each line of the script either has a
+//! fixed time or waits for a trigger.
 
 use super::Recorder;
 use crate::lesson::Lesson;

@@ -1,5 +1,8 @@
-//! Simulates the run that a link describes from start to end, and records it as a trace. The
-//! recorder has two halves:
+//! Simulates the run that a link describes, and records it as a trace. It applies the link's seed
+//! and its rates of loss and duplication, and estimates the progress of a long run. It also drops a
+//! story's question if the run never answers it.
+//!
+//! The recorder has two halves:
 //!
 //! - `Recorder<L>` asks the pattern for captions, badges, the story and properties.
 //! - `TraceBuilder` stores the results: records, faults, costs and the digest. It is not generic,

@@ -1,4 +1,6 @@
-//! Evaluates a pattern's properties (its guarantees) after each event and at the end of a run.
+//! Decides whether each guarantee (property) holds, is broken or cannot be judged, after each event
+//! and at the end of a run. It delays a violation while a message in flight may still repair it. It
+//! also marks a guarantee as not promised if the pattern excuses the run.
 
 use crate::lesson::Lesson;
 use crate::lesson::phrase::find;

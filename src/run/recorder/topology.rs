@@ -1,4 +1,5 @@
-//! Computes the network topology to draw: the pairs of nodes that are connected.
+//! Decides which pairs of nodes are connected by a line in the ring of cards. Above a limit on the
+//! cluster's size, only the pairs that exchanged a message are connected.
 
 use crate::lesson::Lesson;
 use crate::run::trace::Message;

@@ -1,6 +1,9 @@
-//! Defines the rows of the form in which an author creates an exercise. Each row is either a goal
-//! or a budget entry. A budget entry names an intervention that students may use. Rows can be
-//! converted to and from their text in a link.
+//! Defines the goal rows and budget rows of the form in which a teacher writes an exercise. It
+//! decides what each row offers, such as "Break a guarantee", what a new row starts with, and the
+//! errors for invalid input.
+//!
+//! A budget entry names an intervention that students may use. Rows can be converted to and from
+//! their text in a link.
 
 use crate::exercise::goal_text::verdict;
 use crate::exercise::{Allowed, Goal, noun};

@@ -1,6 +1,6 @@
-//! Turns an author's run into an exercise by splitting the run into two parts: the given part and
-//! the solution. Each intervention is either given to the students or left for them to find. This
-//! file also decides which settings students may change.
+//! Splits an author's run into the students' starting run and the solution, as each intervention is
+//! marked **Given** or **Solution**. It also tracks which settings students may change, and their
+//! starting values.
 
 use super::Draft;
 use crate::link::Link;

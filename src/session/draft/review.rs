@@ -1,5 +1,6 @@
-//! Turns a draft (a run that an author is preparing) into the link to share. It also checks that
-//! the draft's exercise can be solved.
+//! Builds the link that an author shares, or says what prevents it, such as a missing goal, an
+//! empty budget or too long a link. It also grades the author's own solution, for the panel's
+//! **Check**.
 
 use super::Draft;
 use crate::exercise::{Exercise, Vocabulary};

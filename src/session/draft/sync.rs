@@ -1,4 +1,6 @@
-//! Keeps an author's draft in step with the run that they are editing.
+//! Decides when an author's draft follows the changed run, and when a new draft replaces it. It
+//! implements **Restore the earlier draft** and **Edit this exercise**, and serializes the drafts
+//! for storage.
 //!
 //! A draft is what the author is preparing to share: a run, its annotations and its exercise.
 //! Opening an unrelated run starts a new draft. The old one is kept, so that it can be restored.

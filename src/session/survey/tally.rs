@@ -1,5 +1,5 @@
-//! Defines `Tally`, the serializable results of one batch of runs in a survey ("Many runs" in the
-//! lab).
+//! Runs one batch of seeds for **Many runs**, and tallies its metrics and broken guarantees in a
+//! form that a worker can send. It also merges the batches, which may arrive in any order or twice.
 
 use super::{Sample, SurveyRow};
 use crate::lesson::{AnyLesson, Measured, Theory};

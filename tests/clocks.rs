@@ -9,6 +9,7 @@ use patternscope::export::json::Document;
 use patternscope::lesson::{Catalog, CatalogEntry, Durability};
 use patternscope::link::Link;
 use patternscope::run::Trace;
+use patternscope::run::trace::RecordKind::{self, Command, Deliver, Start};
 use patternscope::run::trace::Relation;
 use patternscope::session::{Action, Agreement, Session};
 use patternscope::sim::NodeId;
@@ -31,10 +32,14 @@ fn after(query: &str, actions: &[Action]) -> Session {
     actions.iter().fold(open(query), |session, action| session.update(&catalog, action.clone()))
 }
 
-/// Returns the first event whose caption contains `text`.
-fn event(trace: &Trace, text: &str) -> u32 {
-    let found = trace.records.iter().position(|record| record.text.contains(text));
-    found.unwrap_or_else(|| panic!("no {text:?} in {:#?}", trace.records)) as u32
+/// The kind of an event and the code of its node. The code is empty for a global event.
+type EventKey = (RecordKind, &'static str);
+
+/// Returns the first event of this kind at this node.
+fn event(trace: &Trace, (kind, code): EventKey) -> u32 {
+    let node = trace.node(code);
+    let found = trace.records.iter().position(|record| (record.kind, record.node) == (kind, node));
+    found.unwrap_or_else(|| panic!("no {kind:?} at {code:?} in {:#?}", trace.records)) as u32
 }
 
 fn groups(shapes: &[Shape]) -> Vec<&Drawn> {
@@ -119,7 +124,7 @@ fn every_card_has_its_cells_and_nothing_moves_while_it_is_played() {
 #[test]
 fn a_cell_that_changed_is_marked_and_says_what_it_was() {
     let trace = open("notes").trace;
-    let receives = event(&trace, "Station 2 receives");
+    let receives = event(&trace, (Deliver, "S2"));
     let scene = topology(&trace, receives, &TopologyOptions::default());
     let changed: Vec<&str> = of_class(&scene.shapes, "changed")
         .iter()
@@ -191,7 +196,7 @@ fn clocks_are_written_beside_events_where_there_is_room() {
     );
     // In a narrow diagram some clocks are omitted, and the current event has priority.
     let narrow = SpacetimeOptions { width: 200.0, ..wide.clone() };
-    let receives = event(trace, "Station 2 receives");
+    let receives = event(trace, (Deliver, "S2"));
     let few = drawn(receives, &narrow);
     assert!(few.len() < all.len() && few[0].0 == Some(Target::Event(receives)), "{few:?}");
     assert!(drawn(0, &SpacetimeOptions { lane_height: 12.0, ..wide.clone() }).is_empty());
@@ -217,7 +222,7 @@ fn among_thousands_of_events_only_the_clocks_that_are_looked_at_are_written() {
 
 /// A test case: the two events to compare, a substring of the verdict, and the expected start of
 /// the explanation with its `Agreement`.
-type Case<'t> = (&'t str, &'t str, &'t str, (&'t str, Agreement));
+type Case<'t> = (EventKey, EventKey, &'t str, (&'t str, Agreement));
 
 #[test]
 fn a_comparison_of_two_clocks_is_checked_against_the_trace() {
@@ -225,20 +230,15 @@ fn a_comparison_of_two_clocks_is_checked_against_the_trace() {
     const UNSEEN: (&str, Agreement) = ("But a person", Agreement::Unseen);
     const NONE: (&str, Agreement) = ("Only the run's own record", Agreement::Missing);
     let table: &[Case<'_>] = &[
-        ("Station 2 receives", "Station 1 receives", "One entry is <, another >", UNSEEN),
-        ("Station 1 is asked", "Station 2 receives", "Every entry ≤, one <", SAME),
-        ("Station 3 is asked", "Station 1 receives", "Every entry ≤", SAME),
-        (
-            "The cluster starts",
-            "Station 3 is asked",
-            "Event 0 has no clock: it is not a step",
-            NONE,
-        ),
-        ("Station 1 receives", "The user receives", "has no clock: The user keeps none", NONE),
+        ((Deliver, "S2"), (Deliver, "S1"), "One entry is <, another >", UNSEEN),
+        ((Command, "S1"), (Deliver, "S2"), "Every entry ≤, one <", SAME),
+        ((Command, "S3"), (Deliver, "S1"), "Every entry ≤", SAME),
+        ((Start, ""), (Command, "S3"), "Event 0 has no clock: it is not a step", NONE),
+        ((Deliver, "S1"), (Deliver, "U"), "has no clock: The user keeps none", NONE),
     ];
     let trace = open("notes").trace;
     for (a, b, verdict, (record, agreement)) in table {
-        let (a, b) = (event(&trace, a), event(&trace, b));
+        let (a, b) = (event(&trace, *a), event(&trace, *b));
         let actions = [Action::Select(Some(Target::Event(a))), Action::Compare(Some(b))];
         let related = after("notes", &actions).related().expect("two events");
         let clocks = related.clocks.expect("clocks are kept");
@@ -251,8 +251,7 @@ fn a_comparison_of_two_clocks_is_checked_against_the_trace() {
 #[test]
 fn a_causal_link_that_no_clock_records_is_explained() {
     let trace = open("notes").trace;
-    let (receive, command) =
-        (event(&trace, "Station 2 receives"), event(&trace, "Station 3 is asked"));
+    let (receive, command) = (event(&trace, (Deliver, "S2")), event(&trace, (Command, "S3")));
     let compare = |a: u32, b: u32| {
         let actions = [Action::Select(Some(Target::Event(a))), Action::Compare(Some(b))];
         after("notes", &actions).related().and_then(|it| it.clocks).expect("clocks")
@@ -260,8 +259,7 @@ fn a_causal_link_that_no_clock_records_is_explained() {
     let person = compare(receive, command);
     assert_eq!(person.accord, Agreement::Unseen);
     assert!(person.record.contains("person"), "{person:?}");
-    let (send, delivery) =
-        (event(&trace, "Station 2 is asked"), event(&trace, "Station 3 receives"));
+    let (send, delivery) = (event(&trace, (Command, "S2")), event(&trace, (Deliver, "S3")));
     let silent = compare(send, delivery);
     assert_eq!(silent.accord, Agreement::Unseen);
     assert_ne!(silent.record, person.record);
@@ -322,7 +320,7 @@ fn the_clocks_of_two_nodes_can_be_compared() {
     // Once S2 has received a message from S1, S2 is ahead.
     let session = after("notes", &[Action::End, Action::Beside(s1, Some(s2))]);
     assert!(session.pair(s1).is_some());
-    let receive = event(&session.trace, "Station 2 receives");
+    let receive = event(&session.trace, (Deliver, "S2"));
     let session = session.update(&catalog, Action::Go(receive));
     let words = session.pair(s1).expect("both count").words;
     assert_eq!(words, "Every entry ≤, one <: Station 1 is behind Station 2.");
@@ -355,7 +353,7 @@ fn the_json_export_has_clocks_and_cells() {
     let trace = open("notes").trace;
     let link = Link::of("notes");
     let json = serde_json::to_value(Document::new(&link, &trace)).expect("a document");
-    let receives = event(&trace, "Station 2 receives");
+    let receives = event(&trace, (Deliver, "S2"));
     let clock = &json["events"][receives as usize]["clock"];
     assert_eq!(*clock, serde_json::json!({"S1": 1, "S2": 1, "S3": 0}));
     assert!(json["events"][0]["clock"].is_null());

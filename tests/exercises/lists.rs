@@ -29,9 +29,10 @@ fn rows_of(exercise: &str, list: &str) -> Vec<Row> {
 
 /// Returns the line, name and verdict of each row.
 fn verdicts(list: &str) -> Vec<String> {
+    let unbroken = crate::attempt(EXERCISE).missing.expect("an unmet goal");
     let verdict = |row: &Row| match row.reason.as_str() {
         "" => "yes".to_string(),
-        "no doctor has seen an outdated chart yet" => "not broken".to_string(),
+        reason if reason == unbroken => "not broken".to_string(),
         reason => reason.split(':').next().unwrap_or_default().to_string(),
     };
     let rows = rows_of(EXERCISE, list);

@@ -10,7 +10,7 @@ mod proofs;
 use patternscope::encoding::text_of;
 use patternscope::exercise::hand_in::{ExerciseGrader, Row, csv};
 use patternscope::exercise::solver::Solver;
-use patternscope::exercise::{declared, has_practice_variants, named};
+use patternscope::exercise::{Attempt, declared, has_practice_variants, named};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::Session;
@@ -40,12 +40,11 @@ fn solutions_are_accepted_and_near_misses_are_not() {
         let row = grader.mark(&catalog, 1, text).expect("a line");
         (solutions, misses) = (solutions + u32::from(solved), misses + u32::from(!solved));
         let used: Option<u32> = rest.split(' ').next().and_then(|it| it.parse().ok());
-        let is_unparsed =
-            ["not understood", "no link", "another"].iter().any(|it| row.reason.starts_with(it));
         // The page judges a full trace, using a different code path from the grader.
         let link = grader.exercise().run(&Link::parse(text));
-        let attempt = Session::open(&catalog, link).and_then(|session| session.attempt());
-        let agrees = attempt.is_some_and(|attempt| attempt.is_solved() == solved);
+        let session = Session::open(&catalog, link).expect(line);
+        let is_unparsed = row.interventions.is_none() || !session.trace.complaints.is_empty();
+        let agrees = session.attempt().is_some_and(|attempt| attempt.is_solved() == solved);
         if is_unparsed || !agrees || row.solved != solved || solved && row.interventions != used {
             wrong.push(format!("{line}\n    {row:?}"));
         }
@@ -60,6 +59,13 @@ fn grade_lines(exercise: &str, lines: &str) -> Vec<Row> {
     let catalog = catalog();
     let mut grader = ExerciseGrader::new(&catalog, &Link::parse(exercise)).expect(exercise);
     (1..).zip(lines.lines()).filter_map(|(at, line)| grader.mark(&catalog, at, line)).collect()
+}
+
+/// Returns the page's judgment of `link`, whose texts the grader's reasons repeat.
+fn attempt(link: &str) -> Attempt {
+    let catalog = catalog();
+    let session = Session::open(&catalog, catalog.normalize(Link::parse(link))).expect(link);
+    session.attempt().expect("an exercise")
 }
 
 const LOST_WRITE: &str = "0.delay.A-C.1.60ms~18ms.crash.A~20ms.restart.A~22ms.crash.B\
@@ -86,12 +92,12 @@ fn hand_ins_are_graded_as_people_paste_them() {
     let row = |line: u32, name: &str, solved: bool, used: Option<u32>, reason: &str, same| {
         (line, name.to_string(), solved, used, reason.to_string(), same)
     };
-    let unbroken = "no doctor has seen an outdated chart yet";
+    let unbroken = attempt("quorum?exercise=lost-write").missing.expect("an unmet goal");
     assert_eq!(
         rows.iter().map(short).collect::<Vec<_>>(),
         [
             row(1, "Student 1", true, Some(2), "", None),
-            row(2, "Student 2", false, Some(1), unbroken, None),
+            row(2, "Student 2", false, Some(1), &unbroken, None),
             row(3, "Student 3", false, Some(3), "w is locked", None),
             row(4, "Student 4 I could not do it", false, None, "no link found", None),
             row(6, "Student 6", true, Some(2), "", Some(1)),
@@ -140,12 +146,13 @@ fn hostile_hand_ins_get_their_row() {
 #[test]
 fn a_clock_may_be_set_back() {
     let custom = "lease?goal=least.accepted.99&may=clock.1.B";
-    let rows = grade_lines(
-        custom,
-        &format!("{custom}&do=0.clock.B.-2s,100%25\n{custom}&do=0.clock.A.-2s,100%25"),
-    );
-    let refused: Vec<bool> = rows.iter().map(|row| row.reason.contains("not allowed")).collect();
-    assert_eq!(refused, [false, true], "{rows:?}");
+    for (node, refusals) in [("B", 0), ("A", 1)] {
+        let link = format!("{custom}&do=0.clock.{node}.-2s,100%25");
+        let Attempt { spent, missing } = attempt(&link);
+        assert_eq!(spent.refused.len(), refusals, "{link}: {:?}", spent.refused);
+        let reason = spent.refused.first().or(missing.as_ref());
+        assert_eq!(Some(&grade_lines(custom, &link)[0].reason), reason, "{link}");
+    }
 }
 
 #[test]

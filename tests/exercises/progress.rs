@@ -121,12 +121,15 @@ fn the_suggested_pause_does_not_solve_its_exercise() {
 
 #[test]
 fn only_a_task_that_asks_for_the_fewest_hides_their_number() {
+    let mut claimed = 0;
     for listed in catalog().listed() {
         for exercise in declared(listed.about.name, listed.exercises) {
             let claims = [&exercise.title, &exercise.task].iter().any(|it| it.contains("as few"));
             assert_eq!(exercise.asks_for_fewest(), claims, "{}", exercise.id);
+            claimed += usize::from(claims);
         }
     }
+    assert!(claimed > 0, "no task contains the phrase");
 }
 
 #[test]

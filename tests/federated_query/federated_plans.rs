@@ -57,6 +57,31 @@ pub fn describe_plan(physical: &Federated) -> String {
     text
 }
 
+/// Whether an operator in the engine's `plan` repeats the last operator of the sub-queries whose
+/// union it reads. `is_same` compares the two operators.
+fn repeats(physical: &Federated, plan: &Plan, is_same: fn(&Plan, &Plan) -> bool) -> bool {
+    let is_repeated = |branch: &Plan| {
+        let Plan::Scan(scan) = branch else { return false };
+        physical.parts.iter().any(|part| part.table() == *scan.table && is_same(plan, &part.plan))
+    };
+    plan.inputs().into_iter().any(|input| {
+        let unsorted = if let Plan::Sort(below, _) = input { &**below } else { input };
+        matches!(unsorted, Plan::Union(branches) if branches.iter().all(is_repeated))
+            || repeats(physical, input, is_same)
+    })
+}
+
+fn is_same_grouping(one: &Plan, other: &Plan) -> bool {
+    let (Plan::Aggregate(_, one, _), Plan::Aggregate(_, other, _)) = (one, other) else {
+        return false;
+    };
+    one.iter().map(|key| &key.name).eq(other.iter().map(|key| &key.name))
+}
+
+fn are_limits(one: &Plan, other: &Plan) -> bool {
+    matches!((one, other), (Plan::Limit(..), Plan::Limit(..)))
+}
+
 #[test]
 fn any_split_leaves_every_answer_unchanged() {
     let (mut plans_with_rows, mut binds, mut parts, mut colocated) = (0, 0, 0, 0);
@@ -87,10 +112,8 @@ fn any_split_leaves_every_answer_unchanged() {
             plans_with_rows += usize::from(!answer.rows().is_empty());
             binds += physical.parts.iter().filter(|part| part.bind.is_some()).count();
             parts += physical.parts.len();
-            two_phase +=
-                usize::from(physical.decisions.iter().any(|d| d.text.contains("share of")));
-            let again = "applies the limit again";
-            limited += usize::from(physical.decisions.iter().any(|d| d.text.contains(again)));
+            two_phase += usize::from(repeats(&physical, &physical.finish, is_same_grouping));
+            limited += usize::from(repeats(&physical, &physical.finish, are_limits));
             colocated += physical.parts.iter().filter(|part| part.fragments.len() > 1).count();
         }
     }

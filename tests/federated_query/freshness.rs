@@ -141,9 +141,8 @@ fn an_answer_without_a_source_is_incomplete() {
 #[test]
 fn late_rows_are_reported_as_late() {
     let late = run("replicas=1&timeout=50ms&latency=constant&skip=all&do=1s.slow.FB1.5~2s.ask.M");
-    let count_notes = |phrase: &str| {
-        let notes = late.records.iter().flat_map(|record| &record.notes);
-        notes.filter(|note| note.fact == "ignores-rows" && note.text.contains(phrase)).count()
-    };
-    assert_eq!((count_notes("has given up"), count_notes("already has its rows")), (1, 0));
+    let notes = late.records.iter().flat_map(|record| &record.notes);
+    let ignored: Vec<_> = notes.filter(|note| note.fact == "ignores-rows").collect();
+    // Duplicates have the same fact, so only the text tells the two apart.
+    assert!(ignored.len() == 1 && ignored[0].text.contains("has given up"), "{ignored:?}");
 }

@@ -142,6 +142,18 @@ impl Page {
         });
     }
 
+    /// Waits until the playback controls show `event` as the current event.
+    #[track_caller]
+    pub fn wait_event(&self, event: u32) {
+        self.wait_idle();
+        self.eventually(&format!("be at event {event}"), async |client| {
+            let position = find(client, "[data-test=position]").await?;
+            let text = position.text().await.map_err(error_summary)?;
+            let shown = text.split(|c: char| !c.is_ascii_digit()).find_map(|it| it.parse().ok());
+            if shown == Some(event) { Ok(()) } else { Err(format!("it says \"{text}\"")) }
+        });
+    }
+
     /// Waits until a JavaScript expression is truthy. `goal` describes it in the failure message.
     #[track_caller]
     pub fn wait_until(&self, goal: &str, expression: &str) {

@@ -7,8 +7,8 @@ use patternscope::lesson::Lesson;
 use patternscope::link::Link;
 use patternscope::patterns::failure_detector::FailureDetector;
 use patternscope::patterns::failure_detector::guarantees::{FOUNDED, LATEST, LEARNT, NEWER, RESET};
-use patternscope::patterns::failure_detector::message::{Command, FIRST};
-use patternscope::sim::{Checker, NodeId};
+use patternscope::patterns::failure_detector::message::{Command, FIRST, Timer};
+use patternscope::sim::{Checker, Event, Move, NodeId};
 
 const STATES: u32 = 40_000;
 
@@ -41,5 +41,6 @@ fn the_shortest_unjustified_failover() {
     let moves: Vec<String> =
         violation.path.iter().map(|step| step.describe(&checker.protocol)).collect();
     assert_eq!(moves.len(), 3, "{moves:?}");
-    assert!(moves[2].contains("alert"), "{moves:?}");
+    let last = &violation.path[2];
+    assert!(matches!(last, Move::Event(Event::Timer { timer: Timer::Alert(_), .. })), "{moves:?}");
 }

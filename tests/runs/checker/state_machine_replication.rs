@@ -12,6 +12,7 @@
 //! Timer firings are bounded, because each election starts a new term. PreVote and CheckQuorum are
 //! off: they depend on time, which this model lacks, and they only ever suppress messages.
 
+use super::coded_moves;
 use patternscope::lesson::Lesson;
 use patternscope::link::Link;
 use patternscope::patterns::state_machine_replication::Raft;
@@ -98,21 +99,19 @@ fn no_committed_entry_is_lost_from_figure_8b_on() {
 fn without_comparing_logs_a_committed_entry_is_lost() {
     let checker = checker("force=off&mistake=no-check", 2, Vec::new());
     let explored = checker.explore(&[COMPLETE]);
-    let violation = explored.violation.expect("it breaks");
+    let violation = explored.violation.as_ref().expect("it breaks");
     assert_eq!(violation.why, "Node B leads term 2 without entry 1, committed in term 1");
-    let moves: Vec<String> =
-        violation.path.iter().map(|step| step.describe(&checker.protocol)).collect();
     assert_eq!(
-        moves,
+        coded_moves(&explored, &checker.protocol),
         [
-            "Node A, timer: the election timeout is over",
-            "Node A → Node B: VOTE? T1, log 0 arrives",
-            "Node B → Node A: VOTE T1 yes arrives",
-            "Node A → Node C: APPEND T1: 1 after 0, commit 0 arrives",
-            "Node C → Node A: HAVE T1: 1 arrives",
-            "Node B, timer: the election timeout is over",
-            "Node B → Node A: VOTE? T2, log 0 arrives",
-            "Node A → Node B: VOTE T2 yes arrives",
+            "A Election",
+            "A-B VOTE? T1, log 0",
+            "B-A VOTE T1 yes",
+            "A-C APPEND T1: 1 after 0, commit 0",
+            "C-A HAVE T1: 1",
+            "B Election",
+            "B-A VOTE? T2, log 0",
+            "A-B VOTE T2 yes",
         ]
     );
 }

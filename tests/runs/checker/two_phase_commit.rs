@@ -22,8 +22,9 @@ use patternscope::patterns::two_phase_commit::guarantees::{
     AGREEMENT, ATOMIC, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT, STABILITY, TERMINATION,
     UNANIMITY,
 };
-use patternscope::patterns::two_phase_commit::message::Command;
-use patternscope::sim::{Checker, DeliveryMode, Explored, NodeId};
+use patternscope::patterns::two_phase_commit::message::{Command, Timer};
+use patternscope::patterns::two_phase_commit::record::Tx;
+use patternscope::sim::{Checker, DeliveryMode, Event, Explored, Fault, Move, NodeId};
 
 const C: NodeId = NodeId(0);
 
@@ -54,6 +55,15 @@ fn with_one_crash_each(query: &str, crashes: u8) -> Checker<TwoPhaseCommit> {
 fn counterexample(explored: &Explored<TwoPhaseCommit>, protocol: &TwoPhaseCommit) -> Vec<String> {
     let violation = explored.violation.as_ref().expect("a violation");
     violation.path.iter().map(|step| step.describe(protocol)).collect()
+}
+
+/// Whether the counterexample has an event that satisfies `predicate`.
+fn has_event(
+    explored: &Explored<TwoPhaseCommit>,
+    predicate: fn(&Event<TwoPhaseCommit>) -> bool,
+) -> bool {
+    let path = &explored.violation.as_ref().expect("a violation").path;
+    path.iter().any(|step| matches!(step, Move::Event(event) if predicate(event)))
 }
 
 /// Asserts that the guarantees hold within the bounds, in at least `least` states.
@@ -168,7 +178,8 @@ fn the_shortest_blocked_run_of_basic() {
         let explored = checker.explore(&[TERMINATION]);
         let path = counterexample(&explored, &checker.protocol);
         assert_eq!(path.len(), moves, "{protocol}: {path:#?}");
-        assert!(path.iter().any(|step| step == "Coordinator crashes"), "{path:#?}");
+        let crashes = has_event(&explored, |event| matches!(event, Event::Fault(Fault::Crash(C))));
+        assert!(crashes, "{path:#?}");
     }
 }
 
@@ -178,8 +189,11 @@ fn the_shortest_disagreement_of_three_phase() {
     let checker = checker("protocol=three-phase");
     let explored = checker.explore(&[AGREEMENT]);
     let path = counterexample(&explored, &checker.protocol);
-    assert!(path.iter().any(|step| step.contains("is silent about T1")), "{path:#?}");
-    assert!(!path.iter().any(|step| step.contains("crashes")), "{path:#?}");
+    let takes_over = has_event(&explored, |event| {
+        matches!(event, Event::Timer { timer: Timer::Silence(Tx(1)), .. })
+    });
+    let has_fault = has_event(&explored, |event| matches!(event, Event::Fault(_)));
+    assert!(takes_over && !has_fault, "{path:#?}");
     assert_eq!(path.len(), 12, "{path:#?}");
 }
 

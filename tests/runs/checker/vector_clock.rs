@@ -4,12 +4,13 @@
 //! Gossip is off so that runs are finite: states are sent only on a sync command. Messages may
 //! arrive in any order, which also covers every order of syncs.
 
+use super::coded_moves;
 use patternscope::lesson::Lesson;
 use patternscope::link::Link;
 use patternscope::patterns::vector_clock::message::Command;
 use patternscope::patterns::vector_clock::{VectorClocks, guarantees};
 use patternscope::sim::checker::Move;
-use patternscope::sim::{Checker, Explored, NodeId, Protocol, Random, Time, World};
+use patternscope::sim::{Checker, NodeId, Protocol, Random, Time, World};
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
@@ -44,14 +45,9 @@ fn proves(checker: &Checker<VectorClocks>) -> u32 {
     let explored = checker.explore(&[]);
     assert!(explored.complete, "gave up after {} states", explored.states);
     if let Some(violation) = &explored.violation {
-        panic!("{violation}: {:?}", counterexample(&explored, &checker.protocol));
+        panic!("{violation}: {:?}", coded_moves(&explored, &checker.protocol));
     }
     explored.states
-}
-
-fn counterexample(explored: &Explored<VectorClocks>, lesson: &VectorClocks) -> Vec<String> {
-    let violation = explored.violation.as_ref().expect("a violation");
-    violation.path.iter().map(|step| step.describe(lesson)).collect()
 }
 
 /// Finds a shortest counterexample to `property` and replays it in a fresh world. The property must
@@ -74,7 +70,7 @@ fn breaks(checker: &Checker<VectorClocks>, property: &str) -> Vec<String> {
         }
     }
     assert_eq!(holds(lesson, &world), Err(violation.why.clone()));
-    counterexample(&explored, lesson)
+    coded_moves(&explored, lesson)
 }
 
 /// Returns every permutation of `commands`.
@@ -158,12 +154,12 @@ fn adding_counts_twice_after_six_moves() {
     assert_eq!(
         path,
         [
-            "Server 1: user B likes the post",
-            "Server 2: user C likes the post",
-            "Server 1: send the copy to the neighbors",
-            "Server 1 → Server 2: STATE [1, 0] 1 like arrives",
-            "Server 2: send the copy to the neighbors",
-            "Server 2 → Server 1: STATE [1, 1] 2 likes arrives",
+            "S1 Like(\"B\")",
+            "S2 Like(\"C\")",
+            "S1 Sync",
+            "S1-S2 STATE [1, 0] 1 like",
+            "S2 Sync",
+            "S2-S1 STATE [1, 1] 2 likes",
         ]
     );
 }
@@ -172,15 +168,7 @@ fn adding_counts_twice_after_six_moves() {
 fn last_writer_wins_loses_a_like_after_four_moves() {
     let commands = vec![like(S1, "B"), like(S2, "C"), sync(S1), sync(S2)];
     let path = breaks(&checker("merge=last-writer-wins", commands), guarantees::COMPLETE);
-    assert_eq!(
-        path,
-        [
-            "Server 1: user B likes the post",
-            "Server 2: user C likes the post",
-            "Server 1: send the copy to the neighbors",
-            "Server 1 → Server 2: STATE [1, 0] 1 like arrives",
-        ]
-    );
+    assert_eq!(path, ["S1 Like(\"B\")", "S2 Like(\"C\")", "S1 Sync", "S1-S2 STATE [1, 0] 1 like"]);
 }
 
 #[test]

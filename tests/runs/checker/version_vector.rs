@@ -7,12 +7,13 @@
 //! Periodic syncs are off so that runs are finite. Messages may arrive in any order, which also
 //! covers every order of syncs.
 
+use super::coded_moves;
 use patternscope::lesson::Lesson;
 use patternscope::link::Link;
 use patternscope::patterns::version_vector::message::Command;
 use patternscope::patterns::version_vector::{VersionVectors, guarantees};
 use patternscope::sim::checker::Move;
-use patternscope::sim::{Checker, Dot, Explored, NodeId, Protocol, Random, Time, World};
+use patternscope::sim::{Checker, Dot, Event, NodeId, Protocol, Random, Time, World};
 
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
@@ -45,14 +46,9 @@ fn proves(checker: &Checker<VersionVectors>) -> u32 {
     let explored = checker.explore(&[]);
     assert!(explored.complete, "gave up after {} states", explored.states);
     if let Some(violation) = &explored.violation {
-        panic!("{violation}: {:?}", counterexample(&explored, &checker.protocol));
+        panic!("{violation}: {:?}", coded_moves(&explored, &checker.protocol));
     }
     explored.states
-}
-
-fn counterexample(explored: &Explored<VersionVectors>, lesson: &VersionVectors) -> Vec<String> {
-    let violation = explored.violation.as_ref().expect("a violation");
-    violation.path.iter().map(|step| step.describe(lesson)).collect()
 }
 
 /// Finds a shortest counterexample to `property` and replays it in a fresh world. The property must
@@ -66,7 +62,7 @@ fn breaks(checker: &Checker<VersionVectors>, property: &str) -> Vec<String> {
     let holds = declared.expect("a property of this name").holds;
     let mut world = World::new(lesson);
     let mut random = Random::Recorded(Vec::new().into_iter());
-    world.apply(lesson, &patternscope::sim::Event::Start, Time(0), &mut random);
+    world.apply(lesson, &Event::Start, Time(0), &mut random);
     for step in &violation.path {
         assert_eq!(holds(lesson, &world), Ok(()), "not before {}", step.describe(lesson));
         if let Move::Event(event) = step {
@@ -74,7 +70,7 @@ fn breaks(checker: &Checker<VersionVectors>, property: &str) -> Vec<String> {
         }
     }
     assert_eq!(holds(lesson, &world), Err(violation.why.clone()));
-    counterexample(&explored, lesson)
+    coded_moves(&explored, lesson)
 }
 
 /// Returns every permutation of `commands`.
@@ -162,7 +158,7 @@ fn clerks_with_one_context_lose_a_write_unless_vectors_are_dotted() {
     ];
     let path = breaks(&checker("warehouses=2&clerks=2", commands.clone()), guarantees::KEEPS);
     assert_eq!(path.len(), 6);
-    assert_eq!(path[5], "Clerk 2 → Warehouse A: BOOK −40, no vector arrives");
+    assert_eq!(path[5], "K2-A BOOK −40, no vector");
     let query = "warehouses=2&clerks=2&scheme=dotted";
     assert_eq!(proves(&Checker { drops: 1, duplicates: 1, ..checker(query, commands) }), 14_015);
 }
@@ -172,15 +168,7 @@ fn last_writer_wins_loses_a_write_after_four_moves() {
     let commands = vec![receive(A, 20), ship(B, 40), sync(A), sync(B)];
     let lww = "warehouses=2&scheme=last-writer-wins";
     let path = breaks(&checker(lww, commands.clone()), guarantees::KEEPS);
-    assert_eq!(
-        path,
-        [
-            "Warehouse A: receive 20 items",
-            "Warehouse B: ship 40 items",
-            "Warehouse A: sync with the other warehouses",
-            "Warehouse A → Warehouse B: RECORD 120 at A.1 arrives",
-        ]
-    );
+    assert_eq!(path, ["A Receive(20)", "B Ship(40)", "A Sync", "A-B RECORD 120 at A.1"]);
     // The scheme's own guarantees still hold.
     assert_eq!(proves_in_every_order(lww, &commands, (1, 1)), 3_842);
 }

@@ -1,9 +1,11 @@
 //! Checks the stories of the monitor and of SWIM against their traces.
 
 use super::queries::{
-    announced, arrivals, end_if_positive, first_bar, first_sent, first_stretch, metric_value,
+    announced, announces, arrivals, downtimes, end_if_positive, first_bar, first_sent,
+    first_stretch, metric_value,
 };
 use super::{DEFAULTS, Oracle, Suite, check_story};
+use patternscope::lesson::{Durability, Row, Tone};
 use patternscope::run::Trace;
 use patternscope::run::trace::{Bar, StretchKind};
 use patternscope::sim::{NodeId, Status};
@@ -11,12 +13,12 @@ use patternscope::sim::{NodeId, Status};
 const MONITOR: &[Oracle] = &[
     ("first-heartbeat", |trace| heartbeats(trace).next().map(|(at, ..)| at)),
     // A connection whose delay has not grown does not count as slower.
-    ("slows", |trace| first_bar(trace, |words| words.ends_with(" connection"))),
+    ("slows", |trace| first_bar(trace, |bar| is_link_condition(trace, bar))),
     ("alert", |trace| announced(trace, "alerts").next()),
     ("late", |trace| announced(trace, "heard-late").next()),
     ("crash", |trace| end_if_positive(trace, "failures")),
     ("suspected", |trace| announced(trace, "suspects").next()),
-    ("failover", |trace| first_bar(trace, |words| words.ends_with("on standby"))),
+    ("failover", |trace| first_bar(trace, |bar| Some(bar.node) == trace.node("G"))),
     ("start", |trace| {
         let mut starts = arrivals(trace).filter(|(_, letter)| letter.label == "START");
         starts.find(|(at, _)| !trace.record(*at).notes.is_empty()).map(|(at, _)| at)
@@ -44,17 +46,33 @@ const SWIM: &[Oracle] = &[
 /// Returns the heartbeats that arrived outside the monitor's GC pauses: the arrival event, the
 /// sender and the send event.
 fn heartbeats(trace: &Trace) -> impl Iterator<Item = (u32, NodeId, u32)> {
-    let monitor = trace.node("M");
+    let pauses = gc_pauses(trace);
     let all = arrivals(trace).filter(|(_, message)| message.label.starts_with('♥'));
-    all.filter_map(move |(at, message)| {
-        let is_gc_pause = |bar: &Bar| {
-            Some(bar.node) == monitor
-                && bar.what.words == "collects garbage"
-                && bar.from < at
-                && bar.to.is_none_or(|to| at < to)
-        };
-        (!trace.bars.iter().any(is_gc_pause)).then_some((at, message.name.from, message.sent_by))
-    })
+    all.filter(move |(at, _)| !pauses.iter().any(|(from, to)| from < at && at < to))
+        .map(|(at, message)| (at, message.name.from, message.sent_by))
+}
+
+fn monitor(trace: &Trace) -> NodeId {
+    trace.node("M").expect("a monitor")
+}
+
+/// Returns the first and last event of each GC pause of the monitor. A crash also ends a pause.
+fn gc_pauses(trace: &Trace) -> Vec<(u32, u32)> {
+    let monitor = monitor(trace);
+    let at_monitor =
+        |fact| announced(trace, fact).filter(move |at| trace.record(*at).node == Some(monitor));
+    let crashes = downtimes(trace, &[monitor]).into_iter().map(|(_, from, _)| from);
+    let ends: Vec<u32> = at_monitor("resumes").chain(crashes).collect();
+    let end = |from: u32| ends.iter().copied().filter(|to| *to > from).min().unwrap_or(u32::MAX);
+    at_monitor("pauses").map(|from| (from, end(from))).collect()
+}
+
+/// Whether `bar` shows a slow or jittery connection. The only other warning bar of a service is a
+/// GC pause.
+fn is_link_condition(trace: &Trace, bar: &Bar) -> bool {
+    trace.cast[bar.node.index()].kind == "service"
+        && bar.what.tone == Tone::Warn
+        && !announces(trace, bar.from, &["pauses"])
 }
 
 /// Returns the event at which a heartbeat from a restarted process arrived.
@@ -71,12 +89,11 @@ fn new_instance(trace: &Trace) -> Option<u32> {
 /// Returns the last event if a service crashed or was suspected, and everything has recovered.
 fn fully_recovered(trace: &Trace) -> Option<u32> {
     let up = trace.stage().statuses(trace.last()).iter().all(|status| *status == Status::Up);
-    let is_link_condition = |bar: &Bar| bar.what.words.ends_with(" connection");
-    let is_settled = trace.bars.iter().all(|bar| bar.to.is_some() || is_link_condition(bar));
-    // No replacement may be pending either.
-    let cards = trace.stage().cards(trace.last());
-    let mut rows = cards.iter().flat_map(|card| &card.rows);
-    let is_settled = is_settled && !rows.any(|row| row.name.starts_with("orders for "));
+    let is_settled = trace.bars.iter().all(|bar| bar.to.is_some() || is_link_condition(trace, bar));
+    // No replacement may be pending either. The monitor keeps each open incident on its disk.
+    let rows = trace.stage().card(trace.last(), monitor(trace)).rows;
+    let is_open_incident = |row: &Row| row.keep == Durability::Durable && row.tone == Tone::Active;
+    let is_settled = is_settled && !rows.iter().any(is_open_incident);
     let had_incident =
         metric_value(trace, "failures") > 0.0 || announced(trace, "suspects").next().is_some();
     (had_incident && up && is_settled).then_some(trace.last())

@@ -12,6 +12,7 @@
 mod failure_detector;
 mod federated_query;
 mod lease;
+mod phrases;
 mod quorum;
 mod queries;
 mod state_machine_replication;

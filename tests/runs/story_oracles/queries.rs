@@ -1,13 +1,18 @@
 //! Trace queries for the oracles of all patterns: announcements, messages, intervals and metrics.
 
 use patternscope::run::Trace;
-use patternscope::run::trace::{Ending, Message, PropertyStatus, StretchKind};
+use patternscope::run::trace::{Bar, Ending, Message, PropertyStatus, StretchKind};
 use patternscope::sim::NodeId;
 
 /// Returns the events at which `fact` was announced.
 pub fn announced(trace: &Trace, fact: &str) -> impl Iterator<Item = u32> {
     let all = (0..).zip(&trace.records);
     all.filter(move |(_, it)| it.notes.iter().any(|note| note.fact == fact)).map(|(at, _)| at)
+}
+
+/// Whether event `at` announced any of `facts`.
+pub fn announces(trace: &Trace, at: u32, facts: &[&str]) -> bool {
+    trace.record(at).notes.iter().any(|note| facts.contains(&note.fact))
 }
 
 /// Parses the number that follows `prefix` in `text`.
@@ -34,9 +39,9 @@ pub fn first_stretch(trace: &Trace, predicate: impl Fn(&StretchKind) -> bool) ->
     trace.stretches.iter().find(|stretch| predicate(&stretch.kind)).map(|stretch| stretch.from)
 }
 
-/// Returns the start of the first bar whose label satisfies `predicate`.
-pub fn first_bar(trace: &Trace, predicate: impl Fn(&str) -> bool) -> Option<u32> {
-    trace.bars.iter().find(|bar| predicate(&bar.what.words)).map(|bar| bar.from)
+/// Returns the start of the first bar that satisfies `predicate`.
+pub fn first_bar(trace: &Trace, predicate: impl Fn(&Bar) -> bool) -> Option<u32> {
+    trace.bars.iter().find(|bar| predicate(bar)).map(|bar| bar.from)
 }
 
 /// Returns the nodes of the given kind.

@@ -5,7 +5,9 @@ use super::queries::{announced, downtimes, first_violation, number_after, of_kin
 use super::{DEFAULTS, Oracle, Suite, check_story};
 use crate::support::nemesis::schedule;
 use crate::support::{Rules, link, seeded_rng, stories, with_random_acts};
+use patternscope::lesson::Tone;
 use patternscope::patterns::catalog;
+use patternscope::patterns::state_machine_replication::message::Why;
 use patternscope::run::Trace;
 use patternscope::run::trace::{Announcement, Ending, StretchKind};
 use patternscope::sim::{Loss, NodeId};
@@ -44,7 +46,7 @@ const OPTIONAL_ORACLES: &[Oracle] = &[
     ("two-answers", |trace| announced(trace, "answered-otherwise").next()),
     ("no-winner", without_winner),
     ("rejected", |trace| announced(trace, "rejects-vote").next()),
-    ("steps-down", |trace| deposed(trace, "").first().map(|(at, _)| *at)),
+    ("steps-down", |trace| deposed(trace, |_| true).first().map(|(at, _)| *at)),
     ("deposed", |trace| {
         let followed = |(at, who): &(u32, NodeId)| {
             let me = format!("follows {}", trace.cast[who.index()].code);
@@ -56,7 +58,7 @@ const OPTIONAL_ORACLES: &[Oracle] = &[
             let later = cards.iter().filter(|card| card.line.ends_with(&me) && card.badge == term);
             (follow + 1 > nodes(trace).len() / 2 && later.count() == 0).then_some(*at)
         };
-        deposed(trace, "there is a later term").iter().find_map(followed)
+        deposed(trace, |note| has_reason(note, Why::HigherTerm)).iter().find_map(followed)
     }),
     ("lacks", |trace| announced(trace, "lacks-entry").next()),
     ("cut", |trace| announced(trace, "cuts").next()),
@@ -93,15 +95,30 @@ fn notes(trace: &Trace) -> impl Iterator<Item = (u32, &Announcement)> {
     all.flat_map(|(at, record)| record.notes.iter().map(move |note| (at, note)))
 }
 
-/// Returns the number after `prefix`, if the note announces `fact`.
-fn announced_number(note: &Announcement, fact: &str, prefix: &str) -> Option<u32> {
-    number_after(&note.text, prefix).filter(|_| note.fact == fact)
+/// If the note announces `fact`, returns the number after the first of `prefixes` that it contains.
+/// A note has its numbers only in its text, so this panics if a rewording has removed the prefixes.
+fn announced_number(note: &Announcement, fact: &str, prefixes: &[&str]) -> Option<u32> {
+    (note.fact == fact).then(|| {
+        let number = prefixes.iter().find_map(|prefix| number_after(&note.text, prefix));
+        number.unwrap_or_else(|| panic!("no number follows {prefixes:?} in “{}”", note.text))
+    })
+}
+
+/// Whether the note announces that a node steps down for the reason `why`.
+fn has_reason(note: &Announcement, why: Why) -> bool {
+    note.fact == "steps-down" && note.text.contains(&why.to_string())
+}
+
+/// Returns the last log index that the note announces as durable.
+fn saves(note: &Announcement) -> Option<u32> {
+    // If the log is empty or its disk is damaged, the note's only number is the term.
+    let numbers = note.text.split(|c: char| !c.is_ascii_digit()).filter(|it| !it.is_empty());
+    if numbers.count() == 1 { None } else { announced_number(note, "saves", &["entry "]) }
 }
 
 /// Returns the commit index that the note announces.
 fn commits(note: &Announcement) -> Option<u32> {
-    announced_number(note, "commits", "entries up to ")
-        .or(announced_number(note, "commits", "entry "))
+    announced_number(note, "commits", &["entries up to ", "entry "])
 }
 
 /// Returns the nodes that are neither down nor paused at event `at`.
@@ -119,20 +136,26 @@ fn nodes_up(trace: &Trace, at: u32) -> Vec<NodeId> {
 /// If `leader` is true, returns the first crash of a leader that leaves a majority working.
 /// Otherwise returns the first crash of any other kind.
 fn crashed(trace: &Trace, leader: bool) -> Option<u32> {
-    let was_in_state = |prefix: &str, node: NodeId, event: u32| {
+    // The tones of the bars of a leader, and of a node that waits for repair.
+    const LEADS: Tone = Tone::Active;
+    const HALTED: Tone = Tone::Bad;
+    let was_in_state = |tone: Tone, node: NodeId, event: u32| {
         let mut bars = trace.bars.iter().filter(|bar| bar.node == node);
         bars.any(|bar| {
             let lasted = bar.from < event && bar.to.is_none_or(|to| to >= event);
-            lasted && bar.what.words.starts_with(prefix)
+            lasted && bar.what.tone == tone
         })
     };
     let led = |(node, from, _): &(NodeId, u32, Option<u32>)| {
-        let works = |id: &NodeId| !was_in_state("waits for repair", *id, *from);
+        let works = |id: &NodeId| !was_in_state(HALTED, *id, *from);
         let cards = trace.stage().cards(*from);
-        let votes =
-            |id: &NodeId| !["standby", "joining", "removed"].contains(&&*cards[id.index()].badge);
+        // A voter's badge shows its term, or nothing without replication.
+        let votes = |id: &NodeId| {
+            let badge = &cards[id.index()].badge;
+            badge.is_empty() || badge.contains(|c: char| c.is_ascii_digit())
+        };
         let left = nodes_up(trace, *from).into_iter().filter(works).filter(votes).count();
-        was_in_state("leads term", *node, *from)
+        was_in_state(LEADS, *node, *from)
             && left > nodes(trace).into_iter().filter(votes).count() / 2
     };
     let crashes = downtimes(trace, &nodes(trace)).into_iter();
@@ -174,7 +197,7 @@ fn applied_by_all(trace: &Trace) -> Option<u32> {
     let crashes = downtimes(trace, &nodes(trace));
     (0..=trace.last()).find(|at| {
         for note in &trace.record(*at).notes {
-            let index = announced_number(note, "applies", "It applies entry ");
+            let index = announced_number(note, "applies", &["It applies entry "]);
             applied.entry(note.node).or_default().extend(index);
         }
         crashes.iter().filter(|(_, from, _)| from == at).for_each(|(id, ..)| {
@@ -192,13 +215,13 @@ fn applied_by_all(trace: &Trace) -> Option<u32> {
 fn without_winner(trace: &Trace) -> Option<u32> {
     let (mut led, mut candidacies) = (BTreeSet::new(), BTreeSet::new());
     notes(trace).find_map(|(at, note)| {
-        led.extend(announced_number(note, "leads", "It leads term "));
+        led.extend(announced_number(note, "leads", &["It leads term "]));
         candidacies
-            .extend(announced_number(note, "stands", " in term ").map(|term| (note.node, term)));
-        let late = announced_number(note, "wins-nothing", " for term ");
-        let outvoted = note.text.contains("too many nodes have rejected");
+            .extend(announced_number(note, "stands", &[" in term "]).map(|term| (note.node, term)));
+        let late = announced_number(note, "wins-nothing", &[" for term "]);
+        let outvoted = has_reason(note, Why::Outvoted);
         let lost =
-            announced_number(note, "steps-down", "steps down from term ").filter(|_| outvoted);
+            announced_number(note, "steps-down", &["steps down from term "]).filter(|_| outvoted);
         let lost = lost.filter(|term| candidacies.contains(&(note.node, *term)));
         late.or(lost).filter(|term| !led.contains(term)).map(|_| at)
     })
@@ -212,12 +235,12 @@ fn under_a_later_leader(trace: &Trace) -> Option<u32> {
         if matches!(note.fact, "leads" | "steps-down" | "restarts") {
             taken.remove(&note.node);
         }
-        if let Some(term) = announced_number(note, "leads", "It leads term ")
+        if let Some(term) = announced_number(note, "leads", &["It leads term "])
             && *first.get_or_insert(term) < term
         {
             taken.insert(note.node, u32::MAX);
         }
-        if let Some(index) = announced_number(note, "takes-request", " as entry ") {
+        if let Some(index) = announced_number(note, "takes-request", &[" as entry "]) {
             taken.entry(note.node).and_modify(|least| *least = index.min(*least));
         }
         let committed = commits(note)?;
@@ -225,8 +248,9 @@ fn under_a_later_leader(trace: &Trace) -> Option<u32> {
     })
 }
 
-/// Returns the events at which a leader stepped down for this reason, each with the leader.
-fn deposed(trace: &Trace, why: &str) -> Vec<(u32, NodeId)> {
+/// Returns the events at which a leader stepped down with a note that satisfies `predicate`, each
+/// with the leader.
+fn deposed(trace: &Trace, predicate: fn(&Announcement) -> bool) -> Vec<(u32, NodeId)> {
     let crashes = downtimes(trace, &nodes(trace));
     let (mut leads, mut all) = (BTreeMap::new(), Vec::new());
     for (at, note) in notes(trace) {
@@ -238,7 +262,7 @@ fn deposed(trace: &Trace, why: &str) -> Vec<(u32, NodeId)> {
                 crashes.iter().any(|(id, from, _)| *id == node && (since..at).contains(from))
             };
             let led = leads.remove(&node).is_some_and(|since| !crashed(since));
-            all.extend((led && note.text.contains(why)).then_some((at, node)));
+            all.extend((led && predicate(note)).then_some((at, node)));
         }
     }
     all
@@ -256,7 +280,7 @@ fn appends_second_request(trace: &Trace) -> Option<u32> {
         if commits(note).is_some_and(|to| last.get(&node).is_some_and(|(index, _)| *index <= to)) {
             last.remove(&node);
         }
-        let index = announced_number(note, "takes-request", " as entry ")?;
+        let index = announced_number(note, "takes-request", &[" as entry "])?;
         let message = trace.record(at).message?;
         let client = trace.letters[message as usize].name.from;
         let before = last.insert(node, (index, client));
@@ -295,7 +319,7 @@ fn caught_up(trace: &Trace) -> Option<u32> {
             _ => {}
         }
         commit.extend(
-            announced_number(note, "installs-snapshot", "as of entry ").map(|to| (node, to)),
+            announced_number(note, "installs-snapshot", &["as of entry "]).map(|to| (node, to)),
         );
         let to = commits(note)?;
         commit.insert(node, to);
@@ -333,17 +357,15 @@ fn old_term_majority(trace: &Trace) -> Option<u32> {
             if note.fact == "steps-down" {
                 leads.remove(&node);
             }
-            if let Some(term) = announced_number(note, "leads", "It leads term ") {
+            if let Some(term) = announced_number(note, "leads", &["It leads term "]) {
                 let term_start = record
                     .notes
                     .iter()
-                    .find_map(|it| announced_number(it, "appends", "appends entry "));
+                    .find_map(|it| announced_number(it, "appends", &["entry ", "entries "]));
                 leads.insert(node, (term, term_start.unwrap_or(u32::MAX), BTreeMap::new()));
             }
             commit.extend(commits(note).map(|to| (node, to)));
-            let all = announced_number(note, "saves", "the log up to entry ")
-                .or(announced_number(note, "saves", "entry "));
-            saved.extend(all.map(|to| (node, to)));
+            saved.extend(saves(note).map(|to| (node, to)));
         }
         let Some((node, (_, term_start, match_indexes))) =
             record.node.and_then(|node| leads.get_key_value(&node))
@@ -453,11 +475,9 @@ fn a_story_of_raft_is_true_under_the_nemesis() {
         let is_plain = ["changes-voters", "cannot-read-log"]
             .iter()
             .all(|oracle| announced(&trace, oracle).next().is_none());
+        let is_replicated = nodes(&trace).len() > 1 && link.param("replication") != Some("none");
         for part in trace.beats.iter().filter(|part| is_plain && part.name.ends_with("crash")) {
-            let Some(at) = part.at.filter(|_| part.text.contains(" nodes ")) else { continue };
-            if part.text.contains("no node takes over") {
-                continue;
-            }
+            let Some(at) = part.at.filter(|_| is_replicated) else { continue };
             let is_connected = best_reach(&trace, at) > nodes(&trace).len() / 2;
             crashes[usize::from(is_connected)] += 1;
             if part.text.contains("still a majority") != is_connected {

@@ -2,11 +2,15 @@
 
 mod captions;
 
-use super::queries::{announced, arrivals, first_bar, first_sent, first_stretch, of_kind};
+use super::queries::{
+    announced, announces, arrivals, downtimes, first_sent, first_stretch, of_kind,
+};
 use super::{DEFAULTS, Oracle, Suite, check_story};
+use crate::support::stories;
 use patternscope::lesson::Durability;
+use patternscope::patterns::catalog;
 use patternscope::run::Trace;
-use patternscope::run::trace::{Announcement, Message, StretchKind};
+use patternscope::run::trace::{Announcement, Message, RecordKind, StretchKind};
 use patternscope::sim::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,7 +35,7 @@ const ORACLES: &[Oracle] = &[
     }),
     ("all-in-doubt", all_uncertain),
     ("takes-over", |trace| announced(trace, "takes-over").next()),
-    ("waits", |trace| first_bar(trace, |words| words.ends_with("for the lock"))),
+    ("waits", |trace| announced(trace, "waits-for-lock").next()),
     ("lock-free", lock_after_waiting),
     ("restart", |trace| {
         let mut all = trace.stretches.iter();
@@ -66,6 +70,25 @@ fn no_line_denies_what_happened_to_a_transfer() {
         extra_links: more,
         ..DEFAULTS
     });
+}
+
+/// A note has no transaction ID, so the oracles parse its text. This test fails if a rewording
+/// hides a name from them.
+#[test]
+fn every_note_that_the_oracles_read_names_its_transaction() {
+    let lesson = catalog().get("two-phase-commit").expect("a pattern of this name");
+    let others = ["begins-audit", "waits-for-lock", "debits", "credits", "compensates", "releases"];
+    let facts: BTreeSet<&str> = OWN_ACTIONS.iter().copied().chain(others).collect();
+    let mut seen = BTreeSet::new();
+    for link in stories(lesson) {
+        let trace = lesson.run_within(&link, 300);
+        let notes = trace.records.iter().flat_map(|record| &record.notes);
+        for note in notes.filter(|note| facts.contains(note.fact)) {
+            assert_ne!(transaction_named_in(&trace, &note.text), "", "{link}: {}", note.text);
+            seen.insert(note.fact);
+        }
+    }
+    assert_eq!(seen, facts);
 }
 
 /// Extracts the transaction ID from a label or log record: "T1" from "YES T1" or "DECISION T1?".
@@ -120,7 +143,6 @@ fn last_yes_vote(trace: &Trace) -> Option<u32> {
     let mut settled = BTreeSet::new();
     let arrived: BTreeMap<u32, &Message> = arrivals(trace).collect();
     for at in 0..=trace.last() {
-        let record = trace.record(at);
         let crashes = |stretch: &patternscope::run::trace::Stretch| {
             stretch.from == at && stretch.kind == StretchKind::Down(C)
         };
@@ -141,9 +163,7 @@ fn last_yes_vote(trace: &Trace) -> Option<u32> {
                 }
             }
         }
-        if record.text.contains("the time for votes") {
-            settled.insert(transaction_named_in(trace, &record.text));
-        }
+        settled.extend(vote_timeout(trace, at));
         if trace.stretches.iter().any(crashes) {
             settled.extend(asked.keys().copied());
         }
@@ -151,12 +171,22 @@ fn last_yes_vote(trace: &Trace) -> Option<u32> {
     None
 }
 
+/// Returns the transaction whose vote timeout expires at event `at`. It is the only timer that the
+/// coordinator arms in the step that begins a transaction and sends PREPARE.
+fn vote_timeout(trace: &Trace, at: u32) -> Option<&str> {
+    let record = trace.record(at);
+    let armed = record.cause.filter(|_| record.kind == RecordKind::Timer)?;
+    let sent = trace.record(armed).sent.first().map(|id| &trace.letters[*id as usize].label)?;
+    let begins = announces(trace, armed, &["begins", "begins-audit"]);
+    (begins && sent.starts_with("PREPARE")).then(|| transaction(sent))
+}
+
 /// Returns an event at which the coordinator has finished a transfer. Audits are ignored, because
 /// they have no `end` part.
 fn transfer_ended(trace: &Trace) -> Option<u32> {
     let notes =
         || (0..).zip(&trace.records).flat_map(|(at, it)| it.notes.iter().map(move |n| (at, n)));
-    let reads = notes().filter(|(_, note)| note.text.contains(" is to read "));
+    let reads = notes().filter(|(_, note)| note.fact == "begins-audit");
     let audits: BTreeSet<&str> =
         reads.map(|(_, note)| transaction_named_in(trace, &note.text)).collect();
     let last = (0..=trace.last()).rev().find(|at| trace.record(*at).node == Some(C));
@@ -227,6 +257,23 @@ fn skipped_rule(trace: &Trace) -> Option<u32> {
     vote.or(decision).or(off.map(|at| at as u32))
 }
 
+/// The facts with which a node acts on a transaction. Each ends its current round of questions.
+const OWN_ACTIONS: &[&str] = &[
+    "prepares",
+    "votes-yes",
+    "votes-no",
+    "decides-commit",
+    "decides-abort",
+    "commits",
+    "aborts",
+    "aborts-alone",
+    "asks-for-decision",
+    "asks-backups",
+    "ready-to-commit",
+    "takes-over",
+    "ends",
+];
+
 /// Returns the event at which an in-doubt node learns that all the peers it asked are also in
 /// doubt.
 fn all_uncertain(trace: &Trace) -> Option<u32> {
@@ -246,10 +293,10 @@ fn all_uncertain(trace: &Trace) -> Option<u32> {
                 return Some(at);
             }
         }
-        for note in record.notes.iter().filter(|note| note.text.starts_with("It ")) {
+        for note in record.notes.iter().filter(|note| OWN_ACTIONS.contains(&note.fact)) {
             open.remove(&(node, transaction_named_in(trace, &note.text)));
         }
-        if record.text.contains("crashes") {
+        if downtimes(trace, &[node]).iter().any(|(_, from, _)| *from == at) {
             open.retain(|(asker, _), _| *asker != node);
         }
         let messages = record.sent.iter().map(|id| &trace.letters[*id as usize]);

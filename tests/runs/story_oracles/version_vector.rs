@@ -17,7 +17,7 @@ const ORACLES: &[Oracle] = &[
     ("apart", diverged),
     ("sends", |trace| first_sent(trace, |it| it.label.starts_with("RECORD"))),
     ("conflict", |trace| announced(trace, "finds-concurrent").next()),
-    ("stock", |trace| first_bar(trace, |words| words.ends_with(" versions"))),
+    ("stock", |trace| first_bar(trace, |bar| bar.what.strands.len() > 1)),
     ("by-hand", |trace| {
         first_announced(trace, &["records-count", "merges-versions", "keeps-one-version"])
     }),

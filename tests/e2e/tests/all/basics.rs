@@ -7,12 +7,8 @@ use crate::{PLAYING, panels};
 /// Returns the event number that the playback controls show.
 fn position(page: &Page) -> u32 {
     let text = page.text("[data-test=position]");
-    let number = text.split_whitespace().nth(1).and_then(|word| word.parse().ok());
+    let number = text.split_whitespace().find_map(|word| word.parse().ok());
     number.unwrap_or_else(|| panic!("no event number in \"{text}\""))
-}
-
-fn wait_event(page: &Page, event: u32) {
-    page.wait_text("[data-test=position]", &format!("event {event} /"));
 }
 
 #[test]
@@ -56,13 +52,13 @@ fn stepping_back_restores_the_exact_state() {
         [page.text("[data-test=caption]"), page.text("[data-test=card]")].map(|text| text + "\n")
     };
     for event in 0..8 {
-        wait_event(&page, event);
+        page.wait_event(event);
         seen.push(state());
         page.click("[data-test=forward]");
     }
     for event in (0..8).rev() {
         page.click("[data-test=back]");
-        wait_event(&page, event);
+        page.wait_event(event);
         assert_eq!(state(), seen[event as usize], "event {event}");
     }
     page.assert_no_console_errors();
@@ -73,15 +69,15 @@ fn the_keyboard_steps_plays_and_jumps() {
     let page = Page::open("#/quorum");
     page.wait_for("[data-test=stage] .node");
     page.press(Key::Right);
-    wait_event(&page, 1);
+    page.wait_event(1);
     page.press(Key::Right);
-    wait_event(&page, 2);
+    page.wait_event(2);
     page.press(Key::Left);
-    wait_event(&page, 1);
+    page.wait_event(1);
     page.press(Key::End);
     page.wait_until("the end", "document.querySelector('[data-test=forward]').disabled");
     page.press(Key::Home);
-    wait_event(&page, 0);
+    page.wait_event(0);
     page.wait_during("playing", PLAYING, || page.press(' '));
     page.press(' ');
     page.wait_until("a pause", "document.querySelector('[data-test=play]').title == 'Play'");
@@ -101,7 +97,7 @@ fn the_space_bar_plays_after_a_click_and_presses_what_the_tab_key_reached() {
     page.press(Key::Tab);
     page.exec("document.querySelector('[data-test=first]').focus()");
     page.press(' ');
-    wait_event(&page, 0);
+    page.wait_event(0);
 }
 
 #[test]
@@ -123,23 +119,23 @@ fn playing_moves_messages_and_stops_at_a_question() {
 #[test]
 fn the_url_and_the_run_stay_in_sync() {
     let page = Page::open("#/quorum?n=4&at=3");
-    wait_event(&page, 3);
+    page.wait_event(3);
     page.click("[data-test=forward]");
     page.wait_until("the address", "location.hash == '#/quorum?n=4&at=4'");
     page.exec("location.hash = '#/quorum?n=3&at=2'");
-    wait_event(&page, 2);
+    page.wait_event(2);
     page.wait_until(
         "three nodes",
         "document.querySelectorAll('[data-test=stage] .node').length == 3",
     );
     page.reload();
-    wait_event(&page, 2);
+    page.wait_event(2);
 }
 
 #[test]
 fn a_parameter_is_changed_undone_and_redone() {
     let page = Page::open("#/quorum?at=5");
-    wait_event(&page, 5);
+    page.wait_event(5);
     panels::open(&page, "settings");
     page.exec("document.querySelector('#param-w').value = ''");
     page.type_keys("#param-w", &format!("2{}", char::from(Key::Tab)));
@@ -161,14 +157,14 @@ fn invalid_link_parts_are_reported_and_kept() {
     }
     assert!(page.link().contains("flavour=mint"), "{}", page.link());
     page.click("[data-test=forward]");
-    wait_event(&page, 1);
+    page.wait_event(1);
     page.assert_no_console_errors();
 }
 
 #[test]
 fn a_manual_crash_is_listed_linked_and_undone() {
     let page = Page::open("#/quorum?skip=all&do=6ms.write.A.penicillin&at=2");
-    wait_event(&page, 2);
+    page.wait_event(2);
     page.click("[data-test=stage] .node[data-target=n2]");
     page.click("[data-test=show-state]");
     page.wait_text("#inspector-title", "Clinic C");
@@ -251,11 +247,11 @@ fn a_shared_link_reports_whether_its_run_is_reproduced() {
     assert!(link.contains("run=") && link.contains("at=4"), "{link}");
     page.visit(&format!("#{link}"));
     page.wait_text("[data-test=reproduced]", "Reproduced");
-    wait_event(&page, 4);
+    page.wait_event(4);
     page.visit(&format!("#{}", link.replace("seed=7", "seed=8")));
     page.wait_text("[data-test=reproduced]", "differs");
     page.click("[data-test=forward]");
-    wait_event(&page, 5);
+    page.wait_event(5);
 }
 
 #[test]
@@ -300,7 +296,7 @@ fn many_seeds_are_measured_beside_theory() {
     page.wait_text("[data-test=many-table]", "theory");
     page.wait_text("[data-test=many-run]", "Run");
     page.click("[data-test=forward]");
-    wait_event(&page, 1);
+    page.wait_event(1);
     page.wait_for("[data-test=many-table]");
     page.click("[data-test=many-broken] a");
     page.wait_until("the seed", "location.hash.includes('seed=')");

@@ -78,13 +78,13 @@ fn a_pattern_is_loaded_when_it_is_opened() {
     site.page.wait_for("[data-test=catalog]");
     assert_eq!(site.loaded(), "");
     site.visit("#/quorum?at=5");
-    site.page.wait_text("[data-test=position]", "event 5 /");
+    site.page.wait_event(5);
     assert_eq!(site.loaded(), "common quorum");
     site.visit("#/two-phase-commit?at=3");
-    site.page.wait_text("[data-test=position]", "event 3 /");
+    site.page.wait_event(3);
     assert_eq!(site.loaded(), "common quorum two-phase-commit");
     site.page.back();
-    site.page.wait_text("[data-test=position]", "event 5 /");
+    site.page.wait_event(5);
     assert_eq!(site.loaded(), "common quorum two-phase-commit", "nothing is loaded twice");
 }
 
@@ -102,7 +102,7 @@ fn a_failed_pattern_load_is_reported_and_retried() {
     site.page.wait_for("[data-test=lost]");
     fs::rename(hidden_path(&chunk), &chunk).expect("a file to move");
     site.page.click("[data-test=try-again]");
-    site.page.wait_text("[data-test=position]", "event 4 /");
+    site.page.wait_event(4);
     site.page.wait_gone("[data-test=lost]");
 }
 
@@ -154,5 +154,5 @@ fn a_failed_pattern_load_at_startup_is_reported() {
     site.page.wait_text("[data-test=failure]", "The engine did not arrive");
     fs::rename(hidden_path(&chunk), &chunk).expect("a file to move");
     site.page.click("[data-test=failure] button");
-    site.page.wait_text("[data-test=position]", "event 5 /");
+    site.page.wait_event(5);
 }

@@ -176,7 +176,7 @@ fn playing_and_stepping_rarely_write_the_address() {
     let count = page.exec(written).as_u64().expect("a number");
     // Allow half of Safari's rate limit.
     assert!((1..=3 + elapsed_ms / 200).contains(&count), "{count} times in {elapsed_ms} ms");
-    page.wait_text("[data-test=position]", "event 90 /");
+    page.wait_event(90);
     page.wait_until("the address", "location.hash.includes('at=90')");
 }
 
@@ -189,12 +189,12 @@ fn rejected_history_writes_break_nothing() {
     page.exec("window.full = true");
     drag(&page);
     page.press(Key::Right);
-    page.wait_text("[data-test=position]", "event 1 /");
+    page.wait_event(1);
     page.wait_until("a refusal", "written.pushState > 0 && written.replaceState > 0");
     assert_eq!(page.count(".breakdown"), 0);
     page.exec("window.full = false");
     page.press(Key::Right);
-    page.wait_text("[data-test=position]", "event 2 /");
+    page.wait_event(2);
     page.wait_until("the address", "location.hash.includes('at=2')");
     page.assert_no_console_errors();
 }

@@ -19,10 +19,6 @@ fn open_zoomed_out(link: &str) -> Page {
     page
 }
 
-fn wait_event(page: &Page, event: u32) {
-    page.wait_text("[data-test=position]", &format!("event {event} /"));
-}
-
 #[test]
 fn hovering_highlights_an_item_in_every_view() {
     let page = open_zoomed_out("#/quorum?at=12");
@@ -46,7 +42,7 @@ fn hovering_highlights_an_item_in_every_view() {
 fn two_events_are_compared_in_a_sentence() {
     let page = open_zoomed_out("#/quorum?at=14");
     page.click("[data-test=diagram] .event[data-target=e9]");
-    wait_event(&page, 9);
+    page.wait_event(9);
     page.wait_for("[data-test=diagram] .event.concurrent, [data-test=diagram] .event.after");
     page.shift_click("[data-test=diagram] .event[data-target=e12]");
     page.wait_text("[data-test=related]", "Event 9 happened before event 12");
@@ -104,7 +100,7 @@ fn the_diagram_zooms_and_pans() {
     let background = (x + width * 0.7, y + height - 8.0);
     page.drag_from_to(background, (background.0 - 240.0, background.1));
     page.wait_until("other ticks", &format!("{ticks} != {zoomed}"));
-    wait_event(&page, 14);
+    page.wait_event(14);
     page.press('t');
     page.wait_text("[data-test=axis]", "by step");
     page.assert_no_console_errors();
@@ -198,7 +194,7 @@ fn the_page_never_scrolls_while_it_plays() {
     let page = open("#/quorum");
     let last = page.prop("[data-test=scrub]", "max").and_then(|max| max.parse::<u32>().ok());
     for event in 0..last.expect("the last event") {
-        wait_event(&page, event);
+        page.wait_event(event);
         let overflow = page.exec("return document.documentElement.scrollHeight - innerHeight");
         assert_eq!(overflow, 0, "at event {event} there is more than the window");
         page.press(Key::Right);

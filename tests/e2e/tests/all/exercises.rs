@@ -238,7 +238,7 @@ fn notes_stop_the_run_and_say_whose_they_are() {
     page.wait_for("[data-test=stage] .node");
     page.click("[data-test=play]");
     page.wait_text("[data-test=note]", "Why <i>wait</i>?");
-    page.wait_text("[data-test=position]", "event 3 /");
+    page.wait_event(3);
     page.wait_text("[data-test=note]", "not from patternscope");
     page.visit("#/quorum?embed=1&at=5&note=5.Look+here");
     page.wait_text("[data-test=note]", "Look here");

@@ -171,9 +171,9 @@ fn an_early_key_is_carried_out_once() {
     let site = Site::with_first_paint("#/quorum");
     site.page.press(Key::Right);
     site.release();
-    site.page.wait_text("[data-test=position]", "event 1 /");
+    site.page.wait_event(1);
     site.page.press(Key::Right);
-    site.page.wait_text("[data-test=position]", "event 2 /");
+    site.page.wait_event(2);
 }
 
 #[test]
@@ -197,7 +197,7 @@ fn leaving_an_opening_drops_its_picture_and_its_early_click() {
     site.page.wait_text(".first-paint h1", "Lease");
     site.release();
     site.page.wait_text("h1", "Lease");
-    site.page.wait_text("[data-test=position]", "event 0 /");
+    site.page.wait_event(0);
 }
 
 #[test]

@@ -101,7 +101,7 @@ fn a_story_ends_with_a_summary_and_next_steps() {
     page.back();
     page.wait_for("[data-test=closing]");
     page.back();
-    page.wait_text("[data-test=position]", "event 41 /");
+    page.wait_event(41);
     page.assert_no_console_errors();
 }
 

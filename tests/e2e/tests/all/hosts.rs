@@ -32,7 +32,7 @@ fn documents_open_from_the_cache_on_a_host_that_drops_the_extension() {
         read_and_play(&page, &format!("{url}{document}"));
     }
     page.visit_url(&format!("{url}#/lease?at=4"));
-    page.wait_text("[data-test=position]", "event 4 /");
+    page.wait_event(4);
 }
 
 #[test]

@@ -29,7 +29,7 @@ fn every_form_of_a_shared_link_shows_its_run() {
         let text = form(&link);
         page.visit(&text);
         page.wait_text("[data-test=reproduced]", "Reproduced");
-        page.wait_text("[data-test=position]", "event 9 /");
+        page.wait_event(9);
         assert_eq!(page.count("[data-test=complaints]"), 0, "{name}: {text}");
     }
     page.assert_no_console_errors();

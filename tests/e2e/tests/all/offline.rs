@@ -55,7 +55,7 @@ impl Site {
     }
 
     fn wait_event(&self, event: u32) {
-        self.page.wait_text("[data-test=position]", &format!("event {event} /"));
+        self.page.wait_event(event);
     }
 
     /// Returns the version that the page declares.
@@ -311,7 +311,9 @@ fn a_failed_engine_download_is_reported_and_retried() {
     fs::rename(&engine, &hidden).expect("a file to move");
     site.visit("#/quorum?at=5");
     site.page.wait_text("[data-test=failure]", "The engine did not arrive");
-    assert!(!site.page.text("[data-test=arrival]").contains("Loading"));
+    let is_loading = "return [...document.querySelectorAll('[data-test=arrival] .waiting')]
+        .some((it) => it.getClientRects().length > 0)";
+    assert_eq!(site.page.exec(is_loading), json!(false));
     let registered = "return navigator.serviceWorker.getRegistrations().then(all => all.length)";
     assert_eq!(site.page.exec(registered), json!(0), "a broken page is not kept");
     fs::rename(&hidden, &engine).expect("a file to move");

@@ -61,7 +61,7 @@ fn notes_are_added_and_edited_while_the_run_is_played() {
 
     let reader = Page::open_sized(&link, 1440, 900);
     reader.wait_text("[data-test=has-notes]", "2 notes");
-    reader.wait_text("[data-test=position]", "event 0 /");
+    reader.wait_event(0);
     assert_eq!(reader.count(".progress, .predict, [data-test=complaints]"), 0);
     assert_eq!(reader.axe(), Vec::<String>::new());
     reader.click("[data-test=first-note]");

@@ -14,7 +14,7 @@ fn jump(page: &Page, event: u32) {
          scrub.value = {event};
          scrub.dispatchEvent(new InputEvent('input', {{ bubbles: true }}));"
     ));
-    page.wait_text("[data-test=position]", &format!("{event} /"));
+    page.wait_event(event);
     page.wait_for(&format!("[data-test=diagram] .event.now[data-target=e{event}]"));
 }
 

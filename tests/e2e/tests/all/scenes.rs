@@ -43,6 +43,7 @@ fn one_button_leads_from_the_home_page_through_all_chapters() {
     page.click("[data-test=entry-two-phase-commit]");
     page.wait_text(".chapters [aria-current]", "1 The problem");
     let mut titles: Vec<String> = Vec::new();
+    let mut key_presses = 0;
     while page.count("[data-test=closing]") == 0 {
         assert!(titles.len() < 20, "the story does not end: {titles:?}");
         titles.push(page.text(".telling h2"));
@@ -52,6 +53,7 @@ fn one_button_leads_from_the_home_page_through_all_chapters() {
         }
         if page.text("[data-test=beat-next]") == "Next part" {
             page.press_with(Key::Shift, Key::Right);
+            key_presses += 1;
         } else {
             page.click("[data-test=beat-next]");
         }
@@ -63,6 +65,7 @@ fn one_button_leads_from_the_home_page_through_all_chapters() {
         );
     }
     assert_eq!(titles.len(), 17, "{titles:?}");
+    assert!(key_presses > 0, "the button never had the label that selects the keyboard");
     page.wait_text("[data-test=closing]", "3 chapters, 1 of 3 predictions right");
     page.click("[data-test=brand]");
     page.wait_text("[data-test=entry-two-phase-commit]", "Done");

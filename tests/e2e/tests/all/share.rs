@@ -69,7 +69,7 @@ fn links_to_this_moment_and_to_the_start_are_copied() {
     let (_, link) = start.split_once('#').expect("a link of this page");
     page.visit(&format!("#{link}"));
     page.wait_text("[data-test=reproduced]", "Reproduced");
-    page.wait_text("[data-test=position]", "event 0 /");
+    page.wait_event(0);
     page.assert_no_console_errors();
 }
 
@@ -214,7 +214,7 @@ fn the_dialog_is_left_by_keyboard_and_by_mouse() {
     page.press(Key::Right);
     page.press(Key::Escape);
     page.wait_until("a closed dialog", closed);
-    page.wait_text("[data-test=position]", "event 4 /");
+    page.wait_event(4);
     page.press(Key::Enter);
     page.wait_for("[data-test=shared-link]");
     page.click("[data-test=share-close]");
@@ -225,7 +225,7 @@ fn the_dialog_is_left_by_keyboard_and_by_mouse() {
     page.exec("document.elementFromPoint(300, 500).click()");
     page.wait_until("a closed dialog", closed);
     page.press(Key::Right);
-    page.wait_text("[data-test=position]", "event 5 /");
+    page.wait_event(5);
     // The dialog still handles keys after the focused button is removed.
     page.click("[data-test=share]");
     page.wait_until("the link in focus", "document.activeElement.id == 'share-link'");
@@ -233,7 +233,7 @@ fn the_dialog_is_left_by_keyboard_and_by_mouse() {
     page.press(Key::Right);
     page.press(Key::Escape);
     page.wait_until("a closed dialog", closed);
-    page.wait_text("[data-test=position]", "event 5 /");
+    page.wait_event(5);
     page.assert_no_console_errors();
 }
 

@@ -96,7 +96,7 @@ fn the_verdict_on_an_answer_outlives_its_question() {
             return;
         }
         page.press(Key::Right);
-        page.wait_text("[data-test=position]", &format!("event {} /", event + 1));
+        page.wait_event(event + 1);
     }
     panic!("no answer is ever judged");
 }
@@ -204,7 +204,7 @@ fn a_lecture_ends_with_the_summary() {
     page.click("[data-test=lecture] [data-test=again]");
     page.wait_for("[data-test=lecture] [data-test=next-stop]");
     page.press(Key::Escape);
-    page.wait_text("[data-test=position]", "event 0 /");
+    page.wait_event(0);
     page.assert_no_console_errors();
 }
 
@@ -224,7 +224,7 @@ fn the_list_of_parts_closes() {
     page.click("[data-test=beat-count]");
     page.click(".parts li:nth-child(3) button");
     page.wait_until("a closed list", closed);
-    page.wait_text("[data-test=position]", "event 2 /");
+    page.wait_event(2);
     page.assert_no_console_errors();
 }
 

@@ -1,6 +1,7 @@
 //! Compares the quorum pattern's captions with the events and cards of runs under the nemesis. Set
 //! `NEMESIS_RUNS` to search further than CI does.
 
+use super::super::phrases::UnseenPhrases;
 use super::super::queries::announced;
 use crate::support::grammar::{disagreement, texts};
 use crate::support::nemesis::{with_faults, with_rules_off};
@@ -29,15 +30,23 @@ const SETTINGS: &[&str] = &[
 
 /// Phrases, each paired with a rule that must be on for the phrase to be true.
 const NEEDS_RULE: &[(&str, &str)] = &[
-    ("own disk", "save-first"),
-    ("on the disk", "save-first"),
     ("on its disk", "save-first"),
     ("in both groups", "wait-for-w"),
     ("in both groups", "wait-for-r"),
     ("in both groups", "count-once"),
     ("keeps only the newer", "keep-newest"),
+    ("This is called read repair", "read-repair"),
+];
+
+/// Like `NEEDS_RULE`, for phrases of corrected captions. No current text needs to contain them.
+const FORMER_PHRASES: &[(&str, &str)] = &[
+    ("own disk", "save-first"),
+    ("on the disk", "save-first"),
     ("a read finds are repaired", "read-repair"),
 ];
+
+/// The claim that one of two concurrent writers had read the other's value.
+const HAD_READ: &str = "had read";
 
 /// Checks one kind of caption: `None` if the run has none, otherwise whether it is true.
 type CaptionOracle = fn(&Trace) -> Option<bool>;
@@ -55,6 +64,8 @@ fn captions_state_what_happened() {
     let runs = std::env::var("NEMESIS_RUNS").map_or(RUNS, |runs| runs.parse().expect("a number"));
     let mut checked = BTreeMap::new();
     let mut wrong = BTreeMap::new();
+    let anywhere = NEEDS_RULE.iter().map(|(phrase, _)| *phrase).collect();
+    let mut unseen = UnseenPhrases { anywhere, in_parts: vec![("at-once", HAD_READ)] };
     for number in 0..runs {
         let mut rng = seeded_rng(0x9ca9, number);
         let mut base = link(lesson, pick::<&str>(&mut rng, SETTINGS));
@@ -67,6 +78,7 @@ fn captions_state_what_happened() {
             _ => with_random_acts(lesson, &base, &lesson.run_within(&base, 30), 6, &mut rng),
         };
         let trace = lesson.run_within(&link, EVENTS);
+        unseen.remove_seen(&trace);
         for (name, oracle) in ORACLES {
             let Some(is_true) = oracle(&trace) else { continue };
             *checked.entry(*name).or_insert(0) += 1;
@@ -77,6 +89,7 @@ fn captions_state_what_happened() {
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
     assert!(ORACLES.iter().all(|(name, _)| checked.get(name) >= Some(&5)), "{checked:#?}");
+    unseen.assert_empty();
 }
 
 /// Checks the caption about two concurrent writes. It must mention a read exactly if one write's
@@ -105,7 +118,7 @@ fn had_read(trace: &Trace) -> Option<bool> {
         })
     };
     let expected = has_read(0, 1) || has_read(1, 0);
-    Some(text.contains("had read") == expected && !text.contains("had seen"))
+    Some(text.contains(HAD_READ) == expected && !text.contains("had seen"))
 }
 
 fn clinic_is_down(trace: &Trace) -> Option<bool> {
@@ -116,7 +129,8 @@ fn clinic_is_down(trace: &Trace) -> Option<bool> {
 fn rules_are_on(trace: &Trace) -> Option<bool> {
     let algorithm = &trace.algorithm;
     let is_off = |rule: &str| algorithm.line(rule).is_some_and(|it| algorithm.off.meets(it.line));
-    let forbidden: Vec<_> = NEEDS_RULE.iter().filter(|(_, rule)| is_off(rule)).collect();
+    let phrases = NEEDS_RULE.iter().chain(FORMER_PHRASES);
+    let forbidden: Vec<_> = phrases.filter(|(_, rule)| is_off(rule)).collect();
     forbidden.first()?;
     Some(texts(trace).iter().all(|text| forbidden.iter().all(|(phrase, _)| !text.contains(phrase))))
 }

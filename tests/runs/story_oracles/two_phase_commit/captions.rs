@@ -1,6 +1,7 @@
 //! Compares the captions and verdicts of two-phase commit with the logs, balances and messages of
 //! runs under the nemesis. Set `NEMESIS_RUNS` to search further than CI does.
 
+use super::super::phrases::UnseenPhrases;
 use super::super::queries::{announced, of_kind};
 use super::{C, has_one_ballot, log, majority_has_commit, transaction, transaction_named_in};
 use crate::support::grammar::{disagreement, texts};
@@ -34,9 +35,12 @@ const SETTINGS: &[&str] = &[
     "protocol=three-phase&concurrent=2&amount=1500",
 ];
 
+/// Links that run as they are. `SETTINGS` never reach the commit point of a single coordinator.
+const EXTRA_LINKS: &[&str] = &["", "off=read-log", "off=commit-point"];
+
 /// Phrases, each paired with a rule that must be on for the phrase to be true.
 const NEEDS_RULE: &[(&str, &str)] = &[
-    ("before the first one", "log-then-step"),
+    ("log before the first one", "log-then-step"),
     ("may vote yes only when", "log-then-vote"),
     ("It may not guess", "never-guess"),
     ("no crash can change that", "read-log"),
@@ -48,6 +52,26 @@ const NEEDS_RULE: &[(&str, &str)] = &[
     ("pending money", "pending"),
     ("compensation could", "turn-back"),
     ("locks the account", "lock"),
+];
+
+// Phrases from which the oracles learn what a caption claims.
+const LEFT_ACCOUNT: &str = "has left one";
+const IN_FLIGHT: &str = "in flight";
+const NOTHING_LEFT: &str = "anything left to do";
+const LACKS_FUNDS: &str = "did not hold enough";
+const WAS_PENDING: &str = "was pending";
+const WAS_ASKED: &str = "asked it";
+const IS_DOWN: &str = "is down";
+
+/// The phrases above, each with the ID of the story part that contains it.
+const CLAIMS: &[(&str, &str)] = &[
+    ("crash", LEFT_ACCOUNT),
+    ("crash", IN_FLIGHT),
+    ("end", NOTHING_LEFT),
+    ("no", LACKS_FUNDS),
+    ("no", WAS_PENDING),
+    ("no", WAS_ASKED),
+    ("step", IS_DOWN),
 ];
 
 /// Checks one kind of caption: `None` if the run has none, otherwise whether it is true.
@@ -70,18 +94,23 @@ fn captions_state_what_happened() {
     let runs = std::env::var("NEMESIS_RUNS").map_or(RUNS, |runs| runs.parse().expect("a number"));
     let mut checked = BTreeMap::new();
     let mut wrong = BTreeMap::new();
-    for number in 0..runs {
+    let anywhere = NEEDS_RULE.iter().map(|(phrase, _)| *phrase).collect();
+    let mut unseen = UnseenPhrases { anywhere, in_parts: CLAIMS.to_vec() };
+    let random = (0..runs).map(|number| {
         let mut rng = seeded_rng(0x2ca9, number);
         let mut base = link(lesson, pick::<&str>(&mut rng, SETTINGS));
         base = base.with_param("seed", Some(&number.to_string()));
         if number % 3 == 0 {
             base = with_rules_off(lesson, base, &mut rng);
         }
-        let link = match number % 2 {
+        match number % 2 {
             0 => with_faults(lesson, &base, EVENTS, &mut rng),
             _ => with_random_acts(lesson, &base, &lesson.run_within(&base, 30), 6, &mut rng),
-        };
+        }
+    });
+    for link in random.chain(EXTRA_LINKS.iter().map(|query| link(lesson, query))) {
         let trace = lesson.run_within(&link, EVENTS);
+        unseen.remove_seen(&trace);
         for (name, oracle) in ORACLES {
             let Some(is_true) = oracle(&trace) else { continue };
             *checked.entry(*name).or_insert(0) += 1;
@@ -92,6 +121,7 @@ fn captions_state_what_happened() {
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
     assert!(ORACLES.iter().all(|(name, _)| checked.get(name) >= Some(&5)), "{checked:#?}");
+    unseen.assert_empty();
 }
 
 /// Returns the event and text of the story part `id`, if it occurred.
@@ -148,17 +178,17 @@ fn missing_money(trace: &Trace) -> Option<bool> {
 }
 
 fn money_at_crash(trace: &Trace) -> Option<bool> {
-    let (at, text) = part(trace, "crash").filter(|(_, text)| text.contains("has left one"))?;
+    let (at, text) = part(trace, "crash").filter(|(_, text)| text.contains(LEFT_ACCOUNT))?;
     let mut messages = in_flight(trace, at)
         .filter(|message| transaction(&message.label) == transaction_named_in(trace, text));
-    Some(match text.contains("in flight") {
+    Some(match text.contains(IN_FLIGHT) {
         true => messages.any(|it| ["CREDIT", "COMPENSATE"].iter().any(|w| it.label.starts_with(w))),
         false => messages.all(|message| effect(trace, message) <= 0),
     })
 }
 
 fn closed_saga(trace: &Trace) -> Option<bool> {
-    let (at, text) = part(trace, "end").filter(|(_, text)| text.contains("anything left to do"))?;
+    let (at, text) = part(trace, "end").filter(|(_, text)| text.contains(NOTHING_LEFT))?;
     // Without these rules, a duplicate message can change a balance at any time.
     if is_off(trace, "undo-once") || is_off(trace, "undo-done") {
         return None;
@@ -190,9 +220,9 @@ fn refusal(trace: &Trace) -> Option<bool> {
     let lacks_funds = balance(trace, written, node) < needs;
     let rows = trace.stage().card(written, node).rows;
     let reasons = [
-        ("did not hold enough", lacks_funds && !is_asked),
-        ("was pending", !lacks_funds && rows.iter().any(|row| row.name == "pending")),
-        ("asked it", is_asked),
+        (LACKS_FUNDS, lacks_funds && !is_asked),
+        (WAS_PENDING, !lacks_funds && rows.iter().any(|row| row.name == "pending")),
+        (WAS_ASKED, is_asked),
     ];
     reasons.into_iter().find(|(phrase, _)| text.contains(phrase)).map(|(_, is_true)| is_true)
 }
@@ -200,7 +230,7 @@ fn refusal(trace: &Trace) -> Option<bool> {
 fn coordinator_is_down(trace: &Trace) -> Option<bool> {
     let (at, text) = part(trace, "step")?;
     let is_down = trace.stage().statuses(at)[C.index()] == Status::Down;
-    Some(text.contains("is down") == is_down)
+    Some(text.contains(IS_DOWN) == is_down)
 }
 
 fn is_off(trace: &Trace, rule: &str) -> bool {

@@ -7,6 +7,10 @@ use crate::sim::sorted::sort_by;
 /// The z-score of a two-sided 95% confidence interval.
 const Z: f64 = 1.959_964;
 
+/// The two-sided 95% quantiles of Student's t for 1 to 8 degrees of freedom, where the expansion in
+/// `t_quantile` is too low.
+const SMALL_T: [f64; 8] = [12.7062, 4.3027, 3.1824, 2.7764, 2.5706, 2.4469, 2.3646, 2.3060];
+
 /// Summary statistics of a sample.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Summary {
@@ -64,9 +68,12 @@ impl Summary {
     }
 }
 
-/// Returns the two-sided 95% quantile of Student's t with `freedom` degrees of freedom, using the
-/// Cornish-Fisher (1937) expansion. The error is below 0.001 for 9 or more degrees of freedom.
+/// Returns the two-sided 95% quantile of Student's t with `freedom` degrees of freedom. Beyond the
+/// table, it uses the Cornish-Fisher (1937) expansion, whose error is then below 0.001.
 fn t_quantile(freedom: f64) -> f64 {
+    if let Some(t) = SMALL_T.get(freedom as usize - 1) {
+        return *t;
+    }
     let (z3, z5) = (Z * Z * Z, Z * Z * Z * Z * Z);
     let first = (z3 + Z) / 4.0;
     let second = (5.0 * z5 + 16.0 * z3 + 3.0 * Z) / 96.0;
@@ -91,6 +98,20 @@ mod tests {
         assert_eq!((summary.mean, summary.tail, summary.count), (4.5, 9.0, 10));
         assert_eq!(Summary::of(&[7.0]).map(|one| one.band), Some((7.0, 7.0)));
         assert_eq!((Summary::of(&[]), Summary::proportion(&[])), (None, None));
+    }
+
+    /// Integrates the density of Student's t. With x = √ν tan θ, it is proportional to cos^(ν−1) θ.
+    #[test]
+    fn the_quantile_covers_95_percent_for_every_small_sample() {
+        for freedom in (1..=30).map(f64::from) {
+            let area = |end: f64| {
+                let angles = (0..10_000).map(|step| (f64::from(step) + 0.5) * end / 1e4);
+                angles.map(|angle| libm::pow(libm::cos(angle), freedom - 1.0)).sum::<f64>() * end
+            };
+            let end = libm::atan(t_quantile(freedom) / freedom.sqrt());
+            let covered = area(end) / area(std::f64::consts::FRAC_PI_2);
+            assert!((covered - 0.95).abs() < 1e-4, "{freedom}: {covered}");
+        }
     }
 
     /// The expected intervals are from Brown, Cai and DasGupta (2001): 0 hits in 20 trials give 0%

@@ -133,11 +133,11 @@ impl TraceBuilder {
     /// Adds a complaint if there are more than `ACTS_MAX` interventions.
     pub(super) fn report_excess(&mut self, acts: &[(Source, &String)]) {
         if let Some((_, first)) = acts.get(ACTS_MAX) {
-            let more = acts.len() - ACTS_MAX;
-            let why = format!(
-                "a run takes at most {ACTS_MAX} interventions; this and {} more are left out",
-                more - 1
-            );
+            let excess = match acts.len() - ACTS_MAX - 1 {
+                0 => "this one is".to_string(),
+                more => format!("this and {more} more are"),
+            };
+            let why = format!("a run takes at most {ACTS_MAX} interventions; {excess} left out");
             self.complaints.push(Complaint::new(first, &why));
         }
     }

@@ -3,11 +3,9 @@
 //!
 //! This module imports nothing else from the page.
 
-use js_sys::{ArrayBuffer, Function, Promise, Uint8Array};
+use js_sys::{Promise, Uint8Array};
 use patternscope::link::Link;
-use wasm_bindgen::closure::Closure;
-use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::JsFuture;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 /// Returns the global window. Panics in a worker.
 pub fn window() -> web_sys::Window {
@@ -49,18 +47,13 @@ pub async fn pause(ms: f64) {
     let _ = JsFuture::from(timeout).await;
 }
 
-/// Reads a file and calls `notify` with its bytes. `notify` is not called if reading fails.
-pub fn read_file(file: &web_sys::File, notify: impl FnOnce(Vec<u8>) + 'static) {
-    let read = file.array_buffer();
-    let done = Closure::once_into_js(move |buffer: JsValue| {
-        if let Ok(buffer) = buffer.dyn_into::<ArrayBuffer>() {
-            notify(Uint8Array::new(&buffer).to_vec());
-        }
+/// Reads a file, and calls `notify` with its bytes or with an error message for the user.
+pub fn read_file(file: &web_sys::File, notify: impl FnOnce(Result<Vec<u8>, String>) + 'static) {
+    let (read, name) = (JsFuture::from(file.array_buffer()), file.name());
+    spawn_local(async move {
+        let bytes = read.await.map(|buffer| Uint8Array::new(&buffer).to_vec());
+        notify(bytes.map_err(|_| {
+            format!("“{name}” could not be read. It may be a folder, or it may have been moved.")
+        }));
     });
-    let failed = Closure::once_into_js(|_: JsValue| {});
-    let then = js_sys::Reflect::get(&read, &JsValue::from_str("then"));
-    if let Ok(then) = then {
-        let then: Function = then.unchecked_into();
-        let _ = then.call2(&read, &done, &failed);
-    }
 }

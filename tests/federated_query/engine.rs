@@ -77,7 +77,7 @@ fn invalid_queries_fail_when_built() {
         ),
         (
             t().union_all(t().select([col("n").into(), col("n").named("m")] as [Named; 2])),
-            "a union of 1 columns with 2 columns",
+            "the numbers of columns differ: 1 and 2",
         ),
         (t().select([] as [&str; 0]), "there is nothing to take rows or columns from"),
         (t().order_by(["x"]), "there is no column x; the columns are t.n"),

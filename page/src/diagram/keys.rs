@@ -1,17 +1,21 @@
-//! Handles the diagram's keys: + and − zoom by a fixed factor, 0 shows the whole run, and T spaces
-//! events by time or evenly. The keys for the cut and the logical clocks are in `shortcuts.rs`.
+//! Handles the diagram's keys: + and − zoom by one step, 0 shows the whole run, and T spaces
+//! events by time or evenly. Sets the size of a zoom step, which the toolbar's buttons also use.
+//! The keys for the cut and the logical clocks are in `shortcuts.rs`.
 
 use super::Render;
 use super::viewport::Viewport;
 use yew::prelude::*;
+
+/// The factor by which one key press or button click zooms.
+pub(super) const ZOOM_STEP: f64 = 2.0;
 
 impl Render {
     pub(super) fn keys(&self) -> Callback<String, bool> {
         let me = self.clone();
         Callback::from(move |key: String| {
             let next = match key.as_str() {
-                "+" | "=" => me.zoomed(0.5),
-                "-" | "_" => me.zoomed(2.0),
+                "+" | "=" => me.zoomed(1.0 / ZOOM_STEP),
+                "-" | "_" => me.zoomed(ZOOM_STEP),
                 "0" => me.viewport.whole(),
                 "t" | "T" if me.trace().is_timed() => {
                     me.viewport.with_other_axis(&me.props.session)

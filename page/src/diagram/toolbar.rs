@@ -3,6 +3,7 @@
 //! is in `src/session/hint.rs`, and "Enlarge" is in `page.rs`.
 
 use super::Render;
+use super::keys::ZOOM_STEP;
 use super::legend::legend;
 use super::viewport::Viewport;
 use crate::lazy::{LazyView, lazy};
@@ -75,8 +76,8 @@ impl Render {
                         onclick={move |_: MouseEvent| set_viewport.emit(other_axis)}>
                         <span class="word">{ "Scale " }</span>{ axis }</button>
                 }
-                { set("Zoom in", "plus", self.zoomed(0.5), "zoom-in") }
-                { set("Zoom out", "bar", self.zoomed(2.0), "zoom-out") }
+                { set("Zoom in", "plus", self.zoomed(1.0 / ZOOM_STEP), "zoom-in") }
+                { set("Zoom out", "bar", self.zoomed(ZOOM_STEP), "zoom-out") }
                 { set("Show the whole run", "fit", self.viewport.whole(), "zoom-all") }
             </div>
         }

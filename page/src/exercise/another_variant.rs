@@ -36,19 +36,21 @@ pub struct Props {
 pub fn AnotherVariant(Props { pattern, id }: &Props) -> Html {
     // The number of the variant being tried.
     let candidate = use_state(|| None::<u32>);
+    let has_given_up = use_state(|| false);
     let (name, current) = id.split_once('.').unwrap_or((id, ""));
     let current: u32 = current.parse().unwrap_or(0);
     let variant = |number: u32| format!("{name}.{number}");
     let toggle = {
-        let candidate = candidate.clone();
+        let (candidate, has_given_up) = (candidate.clone(), has_given_up.setter());
         move |_: MouseEvent| {
+            has_given_up.set(false);
             candidate.set(if candidate.is_some() { None } else { Some(current + 1) })
         }
     };
     let search = (*candidate).map(|number| {
         let (candidate, exercise) = (candidate.setter(), variant(number));
         let link = Link { exercise: Some(exercise.clone()), ..Link::of(pattern) };
-        let address = href(&link);
+        let (address, has_given_up) = (href(&link), has_given_up.setter());
         let notify = Callback::from(move |result| match result {
             SolveResult::With(count) => {
                 FEWEST.with_borrow_mut(|all| all.push((exercise.clone(), count)));
@@ -56,7 +58,9 @@ pub fn AnotherVariant(Props { pattern, id }: &Props) -> Html {
                 let _ = window().location().set_hash(&address);
             }
             SolveResult::Already | SolveResult::Nothing => {
-                candidate.set(Some(number + 1).filter(|next| *next <= current + VARIANTS_MAX));
+                let next = Some(number + 1).filter(|next| *next <= current + VARIANTS_MAX);
+                has_given_up.set(next.is_none());
+                candidate.set(next);
             }
         });
         html! { <Solver {link} {notify} /> }
@@ -66,6 +70,9 @@ pub fn AnotherVariant(Props { pattern, id }: &Props) -> Html {
         <>
             <button class="button" data-test="another" onclick={toggle}>{ label }</button>
             { search.unwrap_or_default() }
+            if *has_given_up {
+                <span class="hint" role="status">{ "No other solvable variant was found." }</span>
+            }
         </>
     }
 }

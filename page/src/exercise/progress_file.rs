@@ -39,7 +39,10 @@ pub(super) fn ProgressFile(ProgressFileProps { on_import }: &ProgressFileProps) 
             let field: HtmlInputElement = event.target_unchecked_into();
             let (status, on_import) = (status.clone(), on_import.clone());
             read_chosen_file(&field, move |bytes| {
-                let text = String::from_utf8_lossy(&bytes);
+                let text = match &bytes {
+                    Ok(bytes) => String::from_utf8_lossy(bytes),
+                    Err(why) => return status.set(format!("{why} Nothing was changed.")),
+                };
                 status.set(match Progress::read(text.trim()) {
                     Some(progress) => {
                         replace(&progress);
@@ -71,7 +74,10 @@ pub(super) fn ProgressFile(ProgressFileProps { on_import }: &ProgressFileProps) 
 }
 
 /// Reads the chosen file and clears the input, so that the same file can be chosen again.
-fn read_chosen_file(field: &HtmlInputElement, notify: impl FnOnce(Vec<u8>) + 'static) {
+fn read_chosen_file(
+    field: &HtmlInputElement,
+    notify: impl FnOnce(Result<Vec<u8>, String>) + 'static,
+) {
     let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
     field.set_value("");
     read_file(&file, notify);

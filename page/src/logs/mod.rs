@@ -67,8 +67,8 @@ pub enum Msg {
     /// Files were chosen or dropped.
     Files(Vec<File>),
     /// The browser has loaded a file. The fields are the number of the file's selection
-    /// (`Selection::number`), the file's index in that selection, and its contents.
-    Read(u32, usize, Source),
+    /// (`Selection::number`), the file's index in that selection, and its contents or an error.
+    Read(u32, usize, Result<Source, String>),
     /// Parse the log for one more time slice.
     Slice,
     /// The text in the paste field has changed. Holds the beginning of that text, for the preview.

@@ -50,26 +50,35 @@ impl LogViewer {
         for (index, (file, name)) in files.iter().zip(names).enumerate() {
             let link = ctx.link().clone();
             read_file(file, move |bytes| {
-                link.send_message(Msg::Read(number, index, Source::new(name, bytes)));
+                let source = bytes.map(|bytes| Source::new(name, bytes));
+                link.send_message(Msg::Read(number, index, source));
             });
         }
     }
 
     /// Stores a loaded file. Once all files of the selection have loaded, opens them as one log.
+    /// If one file cannot be read, none is opened, because the log would be incomplete.
     pub(super) fn on_file_loaded(
         &mut self,
         ctx: &Context<Self>,
         number: u32,
         index: usize,
-        file: Source,
+        file: Result<Source, String>,
     ) {
         if number != self.selection.number {
             return;
         }
-        self.selection.sources[index] = Some(file);
+        match file {
+            Ok(source) => self.selection.sources[index] = Some(source),
+            Err(why) => {
+                self.selection = Selection { number: number + 1, sources: Vec::new() };
+                self.status = why;
+                return;
+            }
+        }
         let missing = self.selection.sources.iter().filter(|it| it.is_none()).count();
         if missing > 0 {
-            self.status = format!("Waiting for {missing} of the files. Folders cannot be read.");
+            self.status = format!("Waiting for {missing} of the files.");
             return;
         }
         let sources = self.selection.sources.drain(..).flatten().collect();

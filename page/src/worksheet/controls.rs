@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// Turns an error message from the library into a sentence, with a capital letter and a period.
 pub fn sentence(why: &str) -> String {
-    format!("{}.", capitalize(why))
+    format!("{}.", capitalize(why).trim_end_matches('.'))
 }
 
 /// Rewrites a message about the student ID to use the lecturer's label for it, if there is one.

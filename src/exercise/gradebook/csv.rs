@@ -7,8 +7,7 @@ use crate::exercise::hand_in::{HEAD, Row};
 use crate::export::csv::table;
 use crate::worksheet::{Item, Kind};
 
-/// The last fixed columns of the table with one row per student. They follow the points of each
-/// item.
+/// The summary columns of the table with one row per student. They follow the points of each item.
 const SUMMARY_COLUMNS: [&str; 5] = ["total", "possible", "ungraded", "reasons", "flags"];
 /// The last columns of the table with one row per hand-in. They follow those of [`HEAD`].
 const EXTRA_COLUMNS: [&str; 3] = ["student_id", "copy_of", "flags"];

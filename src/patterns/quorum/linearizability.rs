@@ -20,7 +20,7 @@ const INITIAL_VALUE_ID: u32 = 0;
 impl History {
     /// Checks that the history is linearizable. The error describes the smallest set of operations
     /// that has no valid order. If the history is too large to check, this returns `Ok`, and
-    /// [`judged`](History::within_limits) reports the limit.
+    /// [`within_limits`](History::within_limits) reports the limit.
     pub fn linearizable(&self) -> Result<(), String> {
         // Skip the check unless an operation just completed, because an invocation cannot break
         // linearizability. Also skip a history that is too long: its prefix was checked earlier.

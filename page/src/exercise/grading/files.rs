@@ -32,7 +32,8 @@ impl Grading {
             let (link, position, name) = (ctx.link().clone(), self.files_chosen, file.name());
             self.files_chosen += 1;
             read_file(&file, move |bytes| {
-                link.send_message(Msg::Read(position, name, text_of(&bytes)))
+                let read = |bytes: Vec<u8>| Msg::Read(position, name, text_of(&bytes));
+                link.send_message(bytes.map_or_else(Msg::Unreadable, read));
             });
         }
         Ok(())

@@ -57,6 +57,8 @@ pub enum Msg {
     Files(Vec<File>),
     /// A file was read: its position among the chosen files, its name and its text.
     Read(usize, String, String),
+    /// A file could not be read. Holds the error message.
+    Unreadable(String),
     /// Forget the file with this index.
     Remove(usize),
     /// Start grading.
@@ -207,6 +209,7 @@ impl Grading {
                 let at = self.inputs.files.partition_point(|file| file.position < position);
                 self.inputs.files.insert(at, Attachment { position, name, text: text.into() });
             }
+            Msg::Unreadable(why) => self.error = Some(why),
             Msg::Remove(at) if at < self.inputs.files.len() => drop(self.inputs.files.remove(at)),
             Msg::Grade => self.start(ctx, Ids::Detect)?,
             Msg::IdColumn(heading) if heading.is_empty() => self.start(ctx, Ids::Detect)?,

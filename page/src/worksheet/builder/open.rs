@@ -128,7 +128,7 @@ fn read_chosen(event: &Event, notify: &Callback<Result<String, String>>) {
     field.set_value("");
     let notify = notify.clone();
     match check_file_size(file.size() as usize) {
-        Ok(()) => read_file(&file, move |bytes| notify.emit(Ok(text_of(&bytes)))),
+        Ok(()) => read_file(&file, move |bytes| notify.emit(bytes.map(|it| text_of(&it)))),
         Err(why) => notify.emit(Err(why)),
     }
 }

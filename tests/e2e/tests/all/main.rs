@@ -7,6 +7,7 @@ mod assignments;
 mod charts;
 mod compare_and_undo;
 mod chunks;
+mod unreadable_files;
 mod vector_clocks;
 mod two_phase_commit;
 mod devices;

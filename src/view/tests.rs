@@ -322,7 +322,7 @@ fn nothing_after_the_last_revealed_event_is_drawn() {
                     };
                     assert!(!later, "{case}: {group:?}");
                     let label = group.label.as_deref().unwrap_or_default();
-                    let reveals_outcome = label.contains("later") || group.class.contains("lost");
+                    let reveals_outcome = label.contains(ENDED) || group.class.contains("lost");
                     assert!(ended || !reveals_outcome, "{case}: {group:?}");
                     let heads = group.shapes.iter().any(|it| class_of(it).starts_with("head"));
                     assert!(ended || !heads, "{case}: {group:?}");
@@ -390,13 +390,32 @@ fn a_selected_event_sorts_all_others_into_past_after_and_concurrent() {
     }
 }
 
+/// The word by which a message's label reveals that the message arrives or is lost.
+const ENDED: &str = "later";
+/// The word by which a message's label reveals that the message is lost.
+const LOST: &str = "lost";
+
+/// Other tests check that these words are absent, and would keep passing after a rewording.
+#[test]
+fn a_message_label_reveals_its_outcome() {
+    let link = Link::parse("quorum?skip=all&do=0.drop.A-B.1~6ms.write.A.penicillin");
+    let trace = crate::patterns::catalog().get("quorum").expect("a pattern").run(&link);
+    let is_lost = |ending| matches!(ending, Ending::Lost(..));
+    assert_eq!(trace.letters.iter().filter(|message| is_lost(message.ending)).count(), 1);
+    for message in &trace.letters {
+        let label = super::labels::message_label(&trace, message);
+        assert!(label.contains(ENDED), "{label}");
+        assert_eq!(label.contains(LOST), is_lost(message.ending), "{label}");
+    }
+}
+
 /// Whether a message on the stage reveals that it will be lost.
 fn reveals_loss(scene: &Scene, trace: &Trace, cursor: u32) -> bool {
     groups(&scene.shapes).into_iter().any(|group| {
         let Some(Target::Letter(id)) = group.target else { return false };
         let Ending::Lost(end, _) = trace.letters[id as usize].ending else { return false };
         let label = group.label.as_deref().unwrap_or_default();
-        let shown = group.class.contains("lost") || label.contains("lost");
+        let shown = group.class.contains("lost") || label.contains(LOST);
         let crossed = group.shapes.iter().any(|shape| class_of(shape) == "cross");
         end > cursor && (shown || crossed)
     })

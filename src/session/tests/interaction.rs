@@ -112,16 +112,19 @@ fn comparing_two_events_reports_their_relation() {
         let session = session.update(&catalog, Action::Compare(Some(b)));
         let related = session.related().expect("two events");
         assert_eq!(related.relation, session.trace.relation(a, b));
-        let concurrent = related.words.contains("neither could have known of the other");
-        assert_eq!(concurrent, related.relation == Relation::Concurrent);
         let ordered = matches!(related.relation, Relation::Before | Relation::After);
         assert_eq!(related.chain.len() > 1, ordered);
         let reopened = Session::open(&catalog, session.link.clone()).expect("the same page");
         assert_eq!((reopened.selected, reopened.compared), (session.selected, Some(b)));
-        seen.push(related.relation);
+        seen.push((related.relation, related.words.replace(char::is_numeric, "")));
     }
     for relation in [Relation::Same, Relation::Before, Relation::After, Relation::Concurrent] {
-        assert!(seen.contains(&relation), "{relation:?}");
+        assert!(seen.iter().any(|it| it.0 == relation), "{relation:?}");
+    }
+    // Apart from the event numbers, concurrent events share one sentence that no others have.
+    let (_, concurrent) = seen.iter().find(|it| it.0 == Relation::Concurrent).expect("a pair");
+    for (relation, wording) in &seen {
+        assert_eq!(wording == concurrent, *relation == Relation::Concurrent, "{wording}");
     }
     let none = session.update(&catalog, Action::Compare(Some(3)));
     assert_eq!((none.selected, none.compared), (Some(Target::Event(0)), Some(3)));
@@ -160,14 +163,14 @@ fn a_question_is_asked_only_if_its_premise_holds() {
     for (text, asked) in [("quorum?seed=1", true), ("quorum?n=1", false), ("quorum?skip=1~2", true)]
     {
         let session = open(text);
-        let down = session.trace.beats.iter().filter_map(|part| part.predict.as_ref());
-        let about_down = down.filter(|question| question.question.contains("is down")).count();
+        // The question of the `write` part assumes that a clinic is down.
+        let write = session.trace.beats.iter().find(|part| part.name == "write").expect("a part");
         let crashed = session
             .trace
             .stretches
             .iter()
             .any(|stretch| matches!(stretch.kind, crate::run::trace::StretchKind::Down(_)));
-        assert_eq!(about_down == 1, asked && crashed, "{text}");
+        assert_eq!(write.predict.is_some(), asked && crashed, "{text}");
     }
 }
 
@@ -218,12 +221,20 @@ fn a_steps_changes_are_described_in_a_sentence() {
         let here = session.update(&catalog(), Action::Go(at));
         let Some(node) = here.trace.record(at).node else { continue };
         let sentence = here.describe_changes(node);
-        match here.changes(node).is_empty() {
-            true => quiet += usize::from(sentence.contains("nothing")),
-            false => changed += usize::from(sentence.starts_with("This step changed ")),
+        let changes = here.changes(node);
+        if changes.is_empty() {
+            assert!(sentence.contains(here.trace.name(node)), "{sentence}");
+            quiet += 1;
+        } else {
+            changed += 1;
+        }
+        for change in changes {
+            assert!(sentence.contains(&change.name), "{sentence}");
+            let new_value = change.is.as_ref().filter(|_| change.is != change.was);
+            assert!(new_value.is_none_or(|value| sentence.contains(value)), "{sentence}");
         }
     }
-    assert!(changed > 3, "{changed} {quiet}");
+    assert!(changed > 3 && quiet > 0, "{changed} {quiet}");
 }
 
 /// A story part that does not occur in the run moves to the end of the list of parts. It moves only

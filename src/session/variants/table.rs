@@ -1,6 +1,7 @@
 //! Formats the "Compare settings" table as text for the command line.
 
 use super::{Cell, Line, Variants};
+use crate::lesson::Tone;
 use std::fmt;
 
 /// Width of the label column. A longer label gets a row of its own.
@@ -54,9 +55,10 @@ impl fmt::Display for Variants {
     }
 }
 
-fn text(cell: Option<&Cell>) -> String {
+/// Returns the text of a cell. For a broken guarantee, adds the event that broke it.
+pub(super) fn text(cell: Option<&Cell>) -> String {
     let Some(cell) = cell else { return "–".to_string() };
-    let at = cell.event.filter(|_| cell.text.starts_with("broken"));
+    let at = cell.event.filter(|_| cell.tone == Tone::Bad);
     at.map_or_else(|| cell.text.clone(), |event| format!("{} at {event}", cell.text))
 }
 

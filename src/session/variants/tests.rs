@@ -75,12 +75,19 @@ fn every_column_is_the_run_of_its_link() {
             assert!(first.is_some_and(|(text, _)| text.starts_with(&badge)), "{first:?}");
             for verdict in &trace.verdicts {
                 if let PropertyStatus::Broken(event, _) = verdict.standing {
-                    let (text, shown) = cell_of(verdict.title).expect("a verdict");
-                    assert!(text.starts_with("broken") && shown == Some(event), "{text}");
+                    let line = lines.iter().find(|line| line.label == verdict.title);
+                    let cell = line.and_then(|line| line.cells[at].as_ref()).expect("a verdict");
+                    assert_eq!((cell.tone, cell.event), (Tone::Bad, Some(event)), "{cell:?}");
                 }
             }
         }
     }
+}
+
+#[test]
+fn the_text_table_names_the_event_only_for_a_broken_guarantee() {
+    let text = |tone| table::text(Some(&Cell { text: "verdict".into(), tone, event: Some(7) }));
+    assert_eq!([Tone::Bad, Tone::Good].map(text), ["verdict at 7", "verdict"]);
 }
 
 #[test]

@@ -5,7 +5,7 @@ use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::algorithm::RULES;
-use crate::patterns::testing::listing::Listing;
+use crate::patterns::testing::listing::{Listing, assert_listed_only};
 use crate::patterns::testing::rules;
 
 #[test]
@@ -91,8 +91,10 @@ fn the_listing_follows_the_settings() {
     assert!(listing("").has("alert") && !listing("model=timeout").has("alert"));
     assert!(listing("model=adaptive").shows("limit", "50%"));
     assert!(!listing("").has("limit"));
-    assert!(!text("action=restart").contains("Gateway") && text("").contains("Gateway"));
-    assert!(!text("action=alert").contains("Replace"));
+    assert_listed_only::<FailureDetector>(&["latest-order", "move-back"], "", "action=restart");
+    assert_listed_only::<FailureDetector>(&["replace", "start-instance"], "", "action=alert");
+    let roles = ["", "action=restart", "action=alert"].map(|query| listing(query).role_count());
+    assert_eq!(roles, [4, 3, 2], "first the gateway is left out, then the orchestrator");
     assert_eq!(is_switched_on("", "true-tail"), Some(true));
     assert_eq!(is_switched_on("off=true-tail", "true-tail"), Some(false));
     assert_eq!(is_switched_on("model=logistic", "true-tail"), None, "no rule of this model");
@@ -107,7 +109,9 @@ fn the_listing_follows_the_settings() {
 #[test]
 fn members_have_a_listing_of_their_own() {
     let text = |query: &str| rules::listing::<FailureDetector>(&format!("detector=swim&{query}"));
-    assert!(!text("").contains("Monitor") && !text("").contains("Heartbeat"));
+    let (swim, all_to_all) = ("detector=swim", "detector=swim&probe=everybody");
+    assert_eq!(Listing::of::<FailureDetector>(swim).role_count(), 1);
+    assert_listed_only::<FailureDetector>(&["send-heartbeat", "on-heartbeat"], "", swim);
     assert!(Listing::of::<FailureDetector>("detector=swim&k=2").shows("ask-others", "2"));
     for (query, id) in [
         ("k=0", "ask-others"),
@@ -120,8 +124,9 @@ fn members_have_a_listing_of_their_own() {
     }
     assert!(text("suspicion=0").contains("view[target] = dead"));
     assert!(text("off=time-to-refute").contains("view[target] = dead"));
-    let heartbeats = text("probe=everybody");
-    assert!(heartbeats.contains("Heartbeat") && !heartbeats.contains("Ping"), "{heartbeats}");
+    assert_listed_only::<FailureDetector>(&["heartbeat-all"], all_to_all, swim);
+    let pings = ["suspect-silent", "ask-others", "send-ack", "on-ping-req"];
+    assert_listed_only::<FailureDetector>(&pings, swim, all_to_all);
 }
 
 /// Returns whether a listed line is switched on, or `None` if it has no switch.

@@ -7,19 +7,19 @@ use super::{
 };
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::guarantees::{COMPLETE, EXACTLY, SERVED};
-use crate::patterns::failure_detector::message::{Note, SilenceStart, name};
+use crate::patterns::failure_detector::message::{Note, SilenceStart};
 use crate::patterns::testing::{badges, notes};
-use crate::sim::Time;
+use crate::sim::{NodeId, Time};
 
 const MODELS: [&str; 5] = ["normal", "logistic", "exponential", "timeout", "adaptive"];
 
-/// Returns the name of the service for each alert or suspicion that was raised because a first
+/// Returns the service for each alert or suspicion that was raised because a first
 /// heartbeat never arrived.
-fn unheard(query: &str) -> Vec<String> {
+fn unheard(query: &str) -> Vec<NodeId> {
     let all = notes::<FailureDetector>(query).into_iter();
     let missed = all.filter_map(|(_, _, note)| match note {
         Note::Suspected { service, since: SilenceStart::Due, .. }
-        | Note::Alerted { service, since: SilenceStart::Due, .. } => Some(name(service)),
+        | Note::Alerted { service, since: SilenceStart::Due, .. } => Some(service),
         _ => None,
     });
     missed.collect()
@@ -32,7 +32,7 @@ fn a_service_that_is_never_heard_is_suspected() {
             let services = if act == "0.crash.S1" { 2 } else { 1 };
             let query = format!("services={services}&workload=empty&model={model}&do={act}");
             let trace = run(&query);
-            assert!(unheard(&query).contains(&"Service 1".to_string()), "{query}");
+            assert!(unheard(&query).contains(&trace.node("S1").expect("a service")), "{query}");
             assert_eq!(count(&trace, "suspects"), 1, "{query}");
             assert_no_violations(&trace);
             if !act.contains("gc") {
@@ -60,7 +60,7 @@ fn a_restarted_monitor_detects_crashes_during_its_downtime() {
         let base = format!("services=2&workload=empty&latency=constant&model={model}");
         let query = format!("{base}&do=5s.crash.M~5.5s.stop.S1~6s.restart.M");
         let trace = run(&query);
-        assert!(unheard(&query).contains(&"Service 1".to_string()), "{model}");
+        assert!(unheard(&query).contains(&trace.node("S1").expect("a service")), "{model}");
         assert_eq!(count(&trace, "suspects"), 1, "{model}");
         assert_holds(&trace, COMPLETE);
         assert_holds(&trace, SERVED);
@@ -97,7 +97,7 @@ fn timely_first_heartbeats_raise_no_alarm() {
                 1 + seed % 5,
                 4_100 + 310 * seed
             );
-            assert_eq!(unheard(&query), [""; 0], "{model} {latency} {seed}");
+            assert_eq!(unheard(&query), [], "{model} {latency} {seed}");
             assert_eq!(metric(&run(&query), "false_alarms"), Some(0.0), "{model} {latency} {seed}");
         }
     }

@@ -3,7 +3,9 @@
 use super::money;
 use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::message::Message;
+use crate::patterns::federated_query::plan::Plan;
 use crate::patterns::federated_query::queries::Question;
+use crate::patterns::federated_query::relation::{Comparison, Expr, unqualified};
 use crate::patterns::federated_query::split::Request;
 use crate::patterns::kit::words::pluralize;
 
@@ -20,16 +22,30 @@ pub fn table(name: &str) -> &str {
 fn request_labels(lesson: &Federation, query: &Request) -> (String, String) {
     let both = |label: String| (label.clone(), label);
     let table = query.tables.last().map_or("rows", |name| table(name));
+    let has = |is_match: fn(&Plan) -> bool| query.plan.operators().into_iter().any(is_match);
     match (query.keys, &lesson.question) {
         (Some(keys), _) => both(pluralize(keys, "key")),
-        (None, Question::Portfolio { client }) if query.text.contains("client_id = ") => {
+        (None, Question::Portfolio { client }) if has(selects_one_client) => {
             (format!("client {client} only"), format!("client {client}"))
         }
-        _ if query.text.contains("LIMIT") => both(format!("top {}", lesson.top)),
-        _ if query.text.contains("GROUP BY") => ("subtotals".to_string(), "sums".to_string()),
-        _ if query.text.contains("WHERE") => (format!("some {table}"), table.to_string()),
+        _ if has(|it| matches!(it, Plan::Limit(..))) => both(format!("top {}", lesson.top)),
+        _ if has(|it| matches!(it, Plan::Aggregate(_, keys, _) if !keys.is_empty())) => {
+            ("subtotals".to_string(), "sums".to_string())
+        }
+        _ if has(|it| matches!(it, Plan::Filter(..) | Plan::Nothing(_))) => {
+            (format!("some {table}"), table.to_string())
+        }
         _ => (format!("all {table}"), table.to_string()),
     }
+}
+
+/// Whether `operator` is a filter with an equality condition on the client's ID.
+fn selects_one_client(operator: &Plan) -> bool {
+    let Plan::Filter(_, predicate) = operator else { return false };
+    predicate.conjuncts().iter().any(|condition| {
+        let Expr::Compare(Comparison::Equal, left, _) = condition else { return false };
+        matches!(&**left, Expr::Column(label) if unqualified(label) == "client_id")
+    })
 }
 
 /// Returns the long and the short label of a message in the scene. Both are empty for an update

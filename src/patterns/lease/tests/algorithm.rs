@@ -4,7 +4,7 @@ use super::run;
 use crate::lesson::Lesson;
 use crate::patterns::lease::Lease;
 use crate::patterns::lease::algorithm::RULES;
-use crate::patterns::testing::listing::Listing;
+use crate::patterns::testing::listing::{Listing, assert_listed_only};
 use crate::patterns::testing::rules;
 use crate::run::Trace;
 
@@ -72,7 +72,7 @@ fn an_event_runs_several_lines_and_highlights_one() {
 
 #[test]
 fn the_listing_follows_the_settings() {
-    let (text, listing) = (rules::listing::<Lease>, Listing::of::<Lease>);
+    let listing = Listing::of::<Lease>;
     assert!(listing("lease=8s").shows("grant", "8s"));
     assert!(listing("off=margin").replacement("margin").is_some_and(|code| code.contains("5s")));
     assert_eq!(listing("off=margin").is_switched_on("margin"), Some(false));
@@ -91,9 +91,10 @@ fn the_listing_follows_the_settings() {
     let three = listing("coordinator=replicated");
     assert!(three.position("on-promise") < three.position("growing-token"));
     assert!(three.position("growing-token") < three.position("send-confirm"));
-    let alone = text("coordination=none");
-    assert!(alone.contains("copy = price") && !alone.contains("Coordinator"));
-    assert!(!text("").contains("copy = price") && !text("").contains("Promise"));
+    assert_listed_only::<Lease>(&["change-copy"], "coordination=none", "");
+    assert_listed_only::<Lease>(&["grant"], "", "coordination=none");
+    assert_eq!(["", "coordination=none"].map(|query| listing(query).role_count()), [3, 2]);
+    assert_listed_only::<Lease>(&["on-promise", "send-confirm"], "coordinator=replicated", "");
     let names: Vec<&str> = RULES.iter().map(|rule| rule.line).collect();
     let listed = Lease::new(&Lease::params().resolve(&[]).0).algorithm();
     let rules: Vec<&str> =

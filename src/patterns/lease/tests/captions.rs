@@ -6,6 +6,7 @@ use super::run;
 use crate::patterns::lease::roles::{A, B};
 use crate::patterns::lease::{Keeping, text};
 use crate::patterns::testing::support::grammar::texts;
+use crate::patterns::testing::wording::assert_only_in;
 
 #[track_caller]
 fn caption(query: &str, id: &str) -> String {
@@ -27,15 +28,17 @@ fn a_late_write_that_fencing_would_accept_is_not_blamed_on_the_store() {
 
 #[test]
 fn no_text_promises_what_a_rule_that_is_off_would_do() {
+    let all_text = |query: &str| texts(&run(query)).join("\n");
+    let usual = all_text("");
     for (off, promise) in [
-        ("reject-lower", "rejects tokens"),
+        ("reject-lower", "the store can tell"),
         ("one-at-a-time", "waits for 5"),
         ("check-first", "may change it"),
     ] {
-        for text in texts(&run(&format!("off={off}"))) {
-            assert!(!text.contains(promise), "{off}: {text}");
-        }
+        assert_only_in(promise, &usual, &all_text(&format!("off={off}")));
     }
+    // The store notes the highest token even with the rule off, so that note must promise nothing.
+    assert!(!all_text("off=reject-lower").contains("rejects tokens"));
 }
 
 #[test]

@@ -5,18 +5,26 @@
 use super::{part_text, run};
 use crate::lesson::{AnyLesson, Entry, Lesson};
 use crate::patterns::quorum::Quorum;
+use crate::patterns::quorum::record::{Version, clinic};
 use crate::patterns::quorum::text;
+use crate::patterns::testing::wording::difference;
 use crate::patterns::testing::{badges, rules};
+use crate::sim::NodeId;
 
 const THREE_CLINICS: &str = "n=3&latency=constant&skip=all";
 
 #[test]
 fn the_story_says_whether_a_writer_had_read_the_write_that_is_lost() {
     let slow = "read_repair=off&do=0.delay.A-B.1.60ms~0.delay.A-C.1.60ms~5ms.write.A.latex";
+    let write = ("iodine", Version { time: None, counter: 1, clinic: 1 });
+    let [with, without] =
+        [Some((NodeId(1), "latex")), None].map(|it| text::lost_update(write, write, (3, 3), it));
+    let had_read = difference(&with, &without);
+    assert!(had_read.contains(&clinic(NodeId(1))) && had_read.contains("latex"), "{with}");
     for (read, has_read) in [("~12ms.read.B", true), ("~12ms.read.C", false), ("", false)] {
         let trace = run(&format!("{THREE_CLINICS}&{slow}{read}~30ms.write.B.iodine"));
         let text = part_text(&trace, "at-once").expect("latex is lost");
-        assert_eq!(text.contains("Clinic B had read “latex”"), has_read, "{text}");
+        assert_eq!(text.contains(had_read), has_read, "{text}");
         assert!(!text.contains("seen"), "{text}");
     }
 }

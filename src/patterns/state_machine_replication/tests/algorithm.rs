@@ -4,8 +4,9 @@ use super::run;
 use crate::lesson::Lesson;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::algorithm::RULES;
-use crate::patterns::testing::listing::Listing;
+use crate::patterns::testing::listing::{Listing, assert_listed_only};
 use crate::patterns::testing::rules;
+use crate::patterns::testing::wording::assert_only_in;
 
 #[test]
 fn every_line_runs_in_a_story_or_an_experiment() {
@@ -67,14 +68,14 @@ fn the_listing_follows_the_settings() {
     let (text, listing) = (rules::listing::<Raft>, Listing::of::<Raft>);
     assert!(listing("election=200ms").shows("random-timeout", "200ms, 400ms"));
     assert!(listing("snapshot=7").shows("snapshot", "7"));
-    assert!(!text("snapshot=off").to_lowercase().contains("snapshot"));
+    // The handler that installs a snapshot has no line ids.
+    assert_only_in("snapshot", &text("").to_lowercase(), &text("snapshot=off").to_lowercase());
     assert_eq!(listing("prevote=off").is_switched_on("ask-first"), Some(false));
     assert_eq!(listing("mistake=truncate").is_switched_on("cut-on-conflict"), Some(false));
     assert!(text("force=off").contains("keep votedFor through a crash"));
-    assert!(text("reads=lease").contains("leaseEnd") && !text("").contains("leaseEnd"));
-    let alone = text("replication=none");
-    assert!(alone.contains("machine.apply(request)") && !alone.contains("Leader"));
-    assert!(!text("").contains("by itself"));
+    assert_listed_only::<Raft>(&["hold-lease", "lease-read"], "reads=lease", "");
+    assert_listed_only::<Raft>(&["act-alone", "say-alone"], "replication=none", "");
+    assert_eq!(listing("replication=none").role_count(), 1, "there is no leader");
     let names: Vec<&str> = RULES.iter().map(|rule| rule.line).collect();
     let listed = Raft::new(&Raft::params().resolve(&[]).0).algorithm();
     let rules: Vec<&str> =

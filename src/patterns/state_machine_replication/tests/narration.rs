@@ -21,6 +21,7 @@ use crate::patterns::state_machine_replication::state::{Health, Server};
 use crate::patterns::state_machine_replication::story::Now;
 use crate::patterns::state_machine_replication::text::story::{self as text, PARTS};
 use crate::patterns::state_machine_replication::{Raft, Replication};
+use crate::patterns::testing::wording::assert_only_in;
 use crate::sim::{DeliveryStatus, NodeId};
 use std::collections::BTreeSet;
 
@@ -33,6 +34,9 @@ const SCENARIOS: &[&str] = &[
      1s.crash.A~1.2s.reading.S1.energy.70~1.3s.restart.A~1.6s.read.OP",
     "300ms.cut.A-X~320ms.alert.S1~420ms.split.A,S1.X,OP~600ms.read.OP~1.1s.heal~1.5s.read.OP",
 ];
+
+/// Terms that the story may use only if the nodes run Raft.
+const RAFT_TERMS: [&str; 3] = ["the leader.", "majority", "term "];
 
 pub(super) type Premise = fn(&Now<'_>) -> bool;
 
@@ -133,9 +137,9 @@ pub(super) const PREMISES: &[(&str, Premise)] = &[
     (text::REPEATS, |now| now.protocol.is_enabled(Line::ApplyOnce)),
     (text::WITH_SESSIONS, |now| now.protocol.is_enabled(Line::ApplyOnce)),
     (text::RULE_IS_OFF, |now| !now.protocol.algorithm().off.is_empty()),
-    ("the leader.", |now| now.protocol.replication == Replication::Raft),
-    ("majority", |now| now.protocol.replication == Replication::Raft),
-    ("term ", |now| now.protocol.replication == Replication::Raft),
+    (RAFT_TERMS[0], |now| now.protocol.replication == Replication::Raft),
+    (RAFT_TERMS[1], |now| now.protocol.replication == Replication::Raft),
+    (RAFT_TERMS[2], |now| now.protocol.replication == Replication::Raft),
 ];
 
 /// Clauses of the narration that make a promise: no leader will ever lack a committed entry. Once
@@ -282,6 +286,16 @@ fn every_sentence_is_true_when_it_is_shown() {
     assert!(checked > 10_000, "{checked}");
 }
 
+/// A term that the story no longer uses would make its entry in `PREMISES` check nothing.
+#[test]
+fn the_story_uses_every_raft_term() {
+    let parts = super::run("").beats.into_iter().filter(|part| part.at.is_some());
+    let texts: Vec<String> = parts.map(|part| format!("{}. {}", part.title, part.text)).collect();
+    for term in RAFT_TERMS {
+        assert!(texts.iter().any(|text| text.contains(term)), "no part says “{term}”");
+    }
+}
+
 /// Runs the same check on every experiment, also combined with each of the `settings`.
 #[test]
 fn every_sentence_of_an_experiment_is_true() {
@@ -313,10 +327,12 @@ fn only_reachable_parts_are_listed() {
     let ids = |query: &str| -> Vec<&str> {
         super::raft(query).beats().iter().map(|part| part.title).collect()
     };
-    for id in ids("replication=none") {
-        let title = phrase_by_id(id, PARTS).title;
-        let foreign = ["lead", "vote", "term", "majority", "commit", "elect", "snapshot"];
-        assert!(!foreign.iter().any(|word| title.contains(word)), "{title}");
+    let [replicated, alone] = ["", "replication=none"].map(|query| {
+        let titles = ids(query).into_iter().map(|id| phrase_by_id(id, PARTS).title);
+        titles.collect::<Vec<_>>().join("\n")
+    });
+    for word in ["lead", "vote", "term", "majority", "commit", "elect", "snapshot"] {
+        assert_only_in(word, &replicated, &alone);
     }
     let has = |query: &str, id: &str| ids(query).contains(&id);
     assert!(!has("", "apart") && has("replication=none", "apart"));

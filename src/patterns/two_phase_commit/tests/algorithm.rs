@@ -1,7 +1,7 @@
 //! Tests that the pseudocode matches the engine.
 
 use super::run;
-use crate::patterns::testing::listing::Listing;
+use crate::patterns::testing::listing::{Listing, assert_listed_only};
 use crate::patterns::testing::rules;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::algorithm::RULES;
@@ -93,17 +93,24 @@ fn the_listing_follows_the_settings() {
     assert_eq!(listing("off=lock").is_switched_on("lock"), Some(false));
     assert_eq!(listing("mistake=no-locks").is_switched_on("lock"), Some(false));
     assert!(listing("off=never-guess").replacement("never-guess").is_some());
-    assert!(!text("").contains("peer") && !text("").contains("Debit"));
+    let listed_only = assert_listed_only::<TwoPhaseCommit>;
+    listed_only(&["ask-peers", "answer-peers"], "protocol=cooperative", "");
+    listed_only(&["take-over"], "protocol=three-phase", "");
+    listed_only(&["send-debit", "change-once"], "protocol=none", "");
+    listed_only(&["send-step", "do-step"], "protocol=saga", "");
     assert!(text("protocol=presumed-abort").contains("log.append(ABORT)  // no fsync"));
-    assert!(text("protocol=cooperative").contains("if I first asked 300ms ago:"));
-    assert!(text("protocol=cooperative&retry=1s").contains("if I first asked 1s ago:"));
-    let three = text("protocol=three-phase");
-    assert!(three.contains("400ms") && listing("protocol=three-phase").has("refuse-first"));
-    let none = text("protocol=none");
-    assert!(none.starts_with("Coordinator") && !none.contains("Prepare"), "{none}");
-    let saga = text("protocol=saga");
-    assert!(listing("protocol=saga").shows("turn-back", "300ms") && !saga.contains("Prepare"));
-    assert!(saga.contains("for each step that may be done:"), "{saga}");
+    assert!(listing("protocol=cooperative").shows("ask-peers", "300ms"));
+    assert!(listing("protocol=cooperative&retry=1s").shows("ask-peers", " 1s"));
+    let three = listing("protocol=three-phase");
+    assert!(three.shows("take-over", "400ms") && three.has("refuse-first"));
+    let none = listing("protocol=none");
+    assert_eq!(none.role_count(), 2);
+    assert!(none.position("send-debit") < none.position("change-once"), "the coordinator is first");
+    for query in ["protocol=none", "protocol=saga"] {
+        listed_only(&["send-prepare", "on-prepare"], "", query);
+    }
+    assert!(listing("protocol=saga").shows("turn-back", "300ms"));
+    assert!(listing("protocol=saga").shows("send-undo", "for each step that may be done:"));
 }
 
 #[test]

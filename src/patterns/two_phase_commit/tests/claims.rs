@@ -3,7 +3,7 @@
 //! and 14) and `replicas.rs` (15).
 
 use super::{
-    N1, N2, T1, T2, TRANSFER, applied, commit_point, has_note, link, run, time_of, verdicts,
+    N1, N2, T1, T2, TRANSFER, applied, commit_point, has_note, link, run, sent, time_of, verdicts,
 };
 use crate::patterns::testing::{
     assert_holds, assert_no_violations, assert_violated, badges, metric, promised,
@@ -11,12 +11,11 @@ use crate::patterns::testing::{
 use crate::patterns::two_phase_commit::guarantees::{
     AGREEMENT, GROUNDED, MONEY, OVERDRAFT, TERMINATION,
 };
-use crate::patterns::two_phase_commit::message::{Note, Why};
+use crate::patterns::two_phase_commit::message::{Message, Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::Decision::{Abort, Commit};
 use crate::patterns::two_phase_commit::text::{broken, cards, unless};
 use crate::run::Trace;
-use crate::run::trace::Message;
 use crate::sim::End;
 
 /// Returns the participants' final balances, as their badges show them.
@@ -89,9 +88,8 @@ fn claim_4_a_crash_during_prepare_aborts() {
         assert_no_violations(&trace);
     }
     let one_open = Note::Recovered { open: 1 };
-    let between = run(link("vote-never-leaves"));
-    let yes = |message: &&Message| message.label.starts_with("YES") && message.name.from == N2;
-    assert_eq!(between.letters.iter().filter(yes).count(), 0, "Node 2's vote never leaves");
+    let votes = sent(link("vote-never-leaves"), |it| matches!(it, Message::Yes { .. }));
+    assert!(votes.iter().all(|vote| vote.from != N2), "Node 2's vote never leaves");
     assert!(has_note(link("vote-never-leaves"), &one_open), "the record was forced");
     // Whether the disk finishes the write in progress is random. Both outcomes must be safe.
     let (mut empty, mut prepared) = (0, 0);

@@ -1,10 +1,11 @@
 //! Tests of log truncation. Once a transaction's END record is on disk, no participant can still be
 //! waiting for the decision. The coordinator then removes the transaction from its log.
 
-use super::{T1, applied, money::chaos_query, run};
+use super::{T1, applied, money::chaos_query, run, sent};
 use crate::patterns::testing::{assert_holds, metric, moments, property_status};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::guarantees::{AGREEMENT, MONEY, PROGRESS, STABILITY};
+use crate::patterns::two_phase_commit::message::Message;
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::Decision;
 use crate::run::Trace;
@@ -91,8 +92,8 @@ fn a_presumed_abort_for_a_stale_request_is_ignored() {
     let acts = "0.drop.C-N2.2~0.delay.N2-C.2.600ms~400ms.transfer.C.N1.N2.10";
     let query = format!("latency=constant&do={acts}");
     let trace = run(&query);
-    let answer = trace.letters.iter().rfind(|message| message.label == "ABORT T1");
-    assert_eq!(answer.map(|message| message.name.to), Some(NodeId(2)));
+    let answers = sent(&query, |it| *it == Message::Abort { tx: T1 });
+    assert_eq!(answers.last().map(|answer| answer.to), Some(NodeId(2)));
     let aborts = |(_, tx, decision, _): &(_, _, _, _)| (*tx, *decision) == (T1, Decision::Abort);
     assert!(!applied(&query).iter().any(aborts));
     for property in [AGREEMENT, STABILITY, MONEY] {

@@ -1,12 +1,14 @@
 //! Tests which log records survive a crash. Before the crash, the node's card (its state as the
 //! page displays it) must already show which records are durable.
 
-use super::{link, run};
+use super::{N1, N2, link, run};
 use crate::lesson::{Durability, Tone};
-use crate::patterns::testing::{assert_holds, metric};
+use crate::patterns::testing::{assert_holds, metric, moments};
+use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::guarantees::TERMINATION;
+use crate::patterns::two_phase_commit::message::Message;
 use crate::patterns::two_phase_commit::record::{Log, Record, Tx};
-use crate::run::trace::Trace;
+use crate::run::trace::{StretchKind, Trace};
 
 /// Returns the log cells of `node` after event `at`: text, durability and tone.
 fn log_cells(trace: &Trace, at: u32, node: usize) -> Vec<(String, Durability, Tone)> {
@@ -60,12 +62,11 @@ fn a_crash_loses_exactly_the_volatile_cells() {
                 format!("latency=constant&concurrent=2&do={us}us.crash.{node}~1s.restart.{node}");
             let trace = run(&query);
             let node_index = ["C", "N1", "N2"].iter().position(|code| *code == node).expect("one");
-            let crash = trace.records.iter().position(|r| r.text.contains("crashes"));
-            let crash = crash.expect("a crash") as u32;
-            let restart = trace.records.iter().position(|r| r.text.contains("restarts"));
-            let before = log_cells(&trace, crash - 1, node_index);
+            let down = StretchKind::Down(trace.node(node).expect("a node"));
+            let outage = trace.stretches.iter().find(|it| it.kind == down).expect("a crash");
+            let before = log_cells(&trace, outage.from - 1, node_index);
             // A coordinator may write records at boot, so compare only those from before the crash.
-            let after = log_cells(&trace, restart.expect("a restart") as u32, node_index);
+            let after = log_cells(&trace, outage.to.expect("a restart"), node_index);
             for (index, (what, keep, tone)) in before.iter().enumerate() {
                 let kept = after
                     .get(index)
@@ -102,9 +103,15 @@ fn a_forced_write_makes_earlier_records_durable() {
 /// the participants acknowledge again without changing anything.
 #[test]
 fn the_decision_is_resent_if_end_is_lost() {
-    let trace = run("latency=constant&do=80ms.crash.C~200ms.restart.C");
-    let commits = trace.records.iter().filter(|r| r.text.contains("receives COMMIT from")).count();
-    assert_eq!(commits, 4, "twice to each");
+    let query = "latency=constant&do=80ms.crash.C~200ms.restart.C";
+    let mut receivers = Vec::new();
+    moments::<TwoPhaseCommit>(query, |now| {
+        if let Some((_, to, Message::Commit { .. })) = now.arrived() {
+            receivers.push(to);
+        }
+    });
+    assert_eq!(receivers, [N1, N2, N1, N2]);
+    let trace = run(query);
     assert_eq!(metric(&trace, "money"), Some(5_000.0));
     assert_eq!(trace.costs.messages, 12);
     assert_holds(&trace, TERMINATION);

@@ -23,12 +23,13 @@ mod story;
 mod transit;
 
 use super::TwoPhaseCommit;
-use super::message::{Note, Why};
+use super::message::{Message, Note, Why};
 use super::nodes::COORDINATOR;
 use super::record::{Decision, Tx};
-use crate::patterns::testing::{experiment, notes};
+use crate::patterns::testing::{experiment, messages, notes};
 use crate::run::Trace;
 use crate::run::trace::RecordKind;
+use crate::sim::fault::MessageName;
 use crate::sim::{NodeId, Time};
 
 const T1: Tx = Tx(1);
@@ -51,6 +52,12 @@ fn link(id: &str) -> &'static str {
 /// Whether any node reported `wanted` in the run of this query.
 fn has_note(query: &str, wanted: &Note) -> bool {
     notes::<TwoPhaseCommit>(query).iter().any(|(.., note)| note == wanted)
+}
+
+/// Returns the name of each message in the run of this query that satisfies `is_wanted`.
+fn sent(query: &str, is_wanted: impl Fn(&Message) -> bool) -> Vec<MessageName> {
+    let all = messages::<TwoPhaseCommit>(query).into_iter();
+    all.filter(|(_, message)| is_wanted(message)).map(|(name, _)| name).collect()
 }
 
 /// Returns the time, outcome and reason of each decision in the run of this query.

@@ -1,7 +1,7 @@
 //! Tests individual rules of the commit protocols. Where a full run would not isolate a rule, the
 //! test calls a node's handlers directly.
 
-use super::{N1, N2, T1, applied, has_note, run, time_of, verdicts};
+use super::{N1, N2, T1, T2, applied, has_note, run, sent, time_of, verdicts};
 use crate::lesson::{Durability, Lesson};
 use crate::patterns::testing::{assert_no_violations, badges, metric, notes};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
@@ -9,7 +9,7 @@ use crate::patterns::two_phase_commit::message::{Command, Message, Note, Timer, 
 use crate::patterns::two_phase_commit::nodes::{COORDINATOR, Node};
 use crate::patterns::two_phase_commit::record::{Changes, Decision, Task, Tx, signed};
 use crate::patterns::two_phase_commit::text::cards as words;
-use crate::run::trace::{self, Trace};
+use crate::run::trace::Trace;
 use crate::sim::random::Tag;
 use crate::sim::time::LocalTime;
 use crate::sim::{Context, Effect, Input, NodeId, Protocol, Random};
@@ -99,10 +99,9 @@ fn a_commit_of_an_unknown_transfer_is_not_acknowledged() {
         "mistake=vote-early&force=30ms&seed=2&do=20ms.crash.N2~200ms.restart.N2",
     ] {
         let query = format!("latency=constant&{query}");
-        let trace = run(&query);
         assert!(!has_note(&query, &Note::Ended { tx: T1, decision: Decision::Commit }), "{query}");
-        let is_commit = |sent: &&trace::Message| sent.label == "COMMIT T1" && sent.name.to == N2;
-        let commits = trace.letters.iter().filter(is_commit).count();
+        let commits = sent(&query, |it| *it == Message::Commit { tx: T1 });
+        let commits = commits.iter().filter(|commit| commit.to == N2).count();
         assert!(commits > 3, "{query}: sent {commits} times");
     }
 }
@@ -240,12 +239,13 @@ fn a_late_yes_on_a_forgotten_transaction_is_answered() {
 /// votes, so Node 1 must not ask yet.
 #[test]
 fn a_peer_does_not_abort_a_queued_transfer_early() {
-    let trace = run("protocol=cooperative&latency=constant&concurrent=2&vote_timeout=400ms&\
-                     do=40ms.cut.C-N2~290ms.heal");
+    let query = "protocol=cooperative&latency=constant&concurrent=2&vote_timeout=400ms&\
+                 do=40ms.cut.C-N2~290ms.heal";
+    let trace = run(query);
     assert_eq!(metric(&trace, "committed"), Some(2.0));
     assert_eq!(metric(&trace, "aborted"), Some(0.0));
-    let asked = |sent: &&trace::Message| sent.label == "DECISION T2?" && sent.name.to == N2;
-    assert_eq!(trace.letters.iter().filter(asked).count(), 0);
+    let requests = sent(query, |it| *it == Message::Ask { tx: T2 });
+    assert!(requests.iter().all(|request| request.to != N2), "{requests:?}");
 }
 
 /// Returns the start and end of Node 1's bar with this label on the diagram, in microseconds. The

@@ -3,7 +3,7 @@
 //! half done.
 
 use super::money::chaos_query;
-use super::{N1, N2, SECOND, T1, T2, TRANSFER, has_note, link, part_text, run, time_of};
+use super::{N1, N2, SECOND, T1, T2, TRANSFER, has_note, link, part_text, run, sent, time_of};
 use crate::lesson::Picture;
 use crate::patterns::testing::{
     assert_holds, assert_no_violations, assert_violated, badges, metric, moments, promised,
@@ -13,7 +13,7 @@ use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::guarantees::{
     ATOMIC, ISOLATED, MONEY, OVERDRAFT, RESOLVED, TERMINATION,
 };
-use crate::patterns::two_phase_commit::message::{Note, Why};
+use crate::patterns::two_phase_commit::message::{Message, Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Decision, Record};
 use crate::patterns::two_phase_commit::text::saga::SagaEnding;
@@ -225,8 +225,8 @@ fn a_step_that_comes_after_its_compensation_is_not_done() {
                  900ms.deliver.C-N2.1";
     let trace = run(query);
     assert_eq!(balances(&trace), ["$2,500", "$2,500"]);
-    let refused = trace.letters.iter().filter(|message| message.label == "REFUSED T1").count();
-    assert!(refused >= 1, "a late CREDIT is answered");
+    let refusals = sent(query, |it| *it == Message::Refused { tx: T1 });
+    assert!(!refusals.is_empty(), "a late CREDIT is answered");
     assert_no_violations(&trace);
 }
 

@@ -3,11 +3,11 @@
 
 use super::{N1, N2, SECOND, TRANSFER, link, part_text, run};
 use crate::lesson::{AnyLesson, Entry, Lesson};
-use crate::patterns::testing::moments;
 use crate::patterns::testing::support::{
     Rules, link as linked, pick, random_link, seeded_rng, stories, with_random_acts,
 };
-use crate::patterns::testing::wording::{common_prefix, common_suffix};
+use crate::patterns::testing::wording::{assert_only_in, common_prefix, common_suffix};
+use crate::patterns::testing::{moments, notes};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::algorithm::{Line, RULES};
 use crate::patterns::two_phase_commit::message::{Message, Note};
@@ -173,13 +173,28 @@ fn votes_that_were_not_heard_are_not_called_missing() {
 /// With locking disabled, no text mentions taking or releasing a lock.
 #[test]
 fn no_text_speaks_of_locks_that_are_not_there() {
-    let trace = run(link("lock"));
-    let occurred = trace.beats.iter().filter(|part| part.at.is_some());
-    let mut caption: Vec<&str> = occurred.map(|part| part.text.as_str()).collect();
-    caption.extend(trace.records.iter().flat_map(|r| &r.notes).map(|note| note.text.as_str()));
-    for text in caption {
-        assert!(!text.contains("locks the account") && !text.contains("unlocks"), "{text}");
-    }
+    let locks_taken = |query| -> Vec<bool> {
+        let all = notes::<TwoPhaseCommit>(query).into_iter();
+        all.filter_map(|(.., note)| match note {
+            Note::Preparing { locks, .. } => Some(locks),
+            _ => None,
+        })
+        .collect()
+    };
+    assert_eq!(locks_taken(""), [true; 2]);
+    assert_eq!(locks_taken(link("lock")), [false; 4]);
+    let [(story, events), unlocked] = ["", link("lock")].map(|query| {
+        let trace = run(query);
+        let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+        let story: Vec<&str> = occurred.map(|part| part.text.as_str()).collect();
+        let notes = trace.records.iter().flat_map(|record| &record.notes);
+        let events: Vec<&str> = notes.map(|note| note.text.as_str()).collect();
+        (story.join("\n"), events.join("\n"))
+    });
+    let unlocked = format!("{}\n{}", unlocked.0, unlocked.1);
+    assert_only_in("locks the account", &story, &unlocked);
+    assert_only_in("locks the account", &events, &unlocked);
+    assert_only_in("unlocks", &story, &unlocked);
 }
 
 /// Every text stays within the length that fits on the page.

@@ -1,8 +1,9 @@
 //! Checks that the pseudocode listing matches the engine.
 
 use super::{events, run};
-use crate::patterns::testing::listing::Listing;
+use crate::patterns::testing::listing::{Listing, assert_listed_only};
 use crate::patterns::testing::rules;
+use crate::patterns::testing::wording::assert_only_in;
 use crate::patterns::vector_clock::VectorClocks;
 use crate::patterns::vector_clock::algorithm::RULES;
 
@@ -49,8 +50,9 @@ fn the_listing_follows_the_settings() {
     let (text, listing) = (rules::listing::<VectorClocks>, Listing::of::<VectorClocks>);
     assert!(listing("gossip=200ms").shows("send-again", "200ms"));
     assert!(text("merge=set-of-users").contains("show likes.size"));
-    assert!(!text("merge=set-of-users").contains("unlikes"));
-    assert!(!listing("").has("new-entry") && !text("").contains("Restart"));
+    assert_only_in("unlikes", &text(""), &text("merge=set-of-users"));
+    assert_listed_only::<VectorClocks>(&["new-entry"], "disk=lost", "");
+    assert_only_in("Restart", &text("disk=lost"), &text(""));
     assert_eq!(listing("disk=lost").is_switched_on("new-entry"), Some(true));
     assert!(text("merge=add").contains("likes += msg.likes"));
 }

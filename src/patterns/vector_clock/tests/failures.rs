@@ -53,7 +53,7 @@ fn a_lost_disk_is_seen_on_the_card() {
     }
     let down = &trace.stage().cards(trace.last())[0];
     assert_eq!((down.badge.as_str(), down.line.as_str()), ("lost", text::cards::DISK_LOST));
-    assert!(down.cells.is_empty() && down.rows.iter().all(|row| row.name != "likes"));
+    assert!(down.cells.is_empty() && down.rows.iter().all(|row| row.name != text::cards::LIKES));
     let back = run(&format!("{story}~40ms.restart.S1"));
     let card = &back.stage().cards(back.last())[0];
     let clock = card.rows.iter().find(|row| row.name == text::cards::VERSION).expect("a row");

@@ -2,7 +2,8 @@
 
 use super::{VectorClocks, assert_no_violations, badges, events, run, shown};
 use crate::lesson::{Cell, Lesson, Picture};
-use crate::patterns::testing::metric;
+use crate::patterns::testing::{messages, metric};
+use crate::patterns::vector_clock::message::Body;
 use crate::patterns::vector_clock::text;
 use crate::run::trace::Trace;
 use crate::sim::NodeId;
@@ -72,12 +73,17 @@ fn a_prediction_is_settled_by_what_it_asks_about() {
     // Now Server 2 sends the same state again. Server 1 counts a like while that message is in
     // flight. The question must be settled by the message's arrival, not by this like.
     let again = format!("{newer}~90ms.sync.S2~91ms.like.S1.B");
-    let trace = run(&format!("{again}&gossip=off&merge=add"));
+    let query = format!("{again}&gossip=off&merge=add");
+    let trace = run(&query);
     let [(_, Some((0, at)))] = questions_asked(&trace)[..] else {
         panic!("{:?}", questions_asked(&trace))
     };
     let message = trace.record(at).message.expect("a message answers");
-    assert!(trace.letters[message as usize].label.starts_with("STATE [1, 1]"), "{at}");
+    let Body::State { feed, .. } = &messages::<VectorClocks>(&query)[message as usize].1.body
+    else {
+        panic!("event {at} does not deliver a copy of the post")
+    };
+    assert_eq!(feed.post.clock.to_string(), "[1, 1]");
     // Server 3 sends first. The question about which copy is newer is asked only if Server 3's copy
     // has a like, and only the arrival of that copy settles it.
     for (like, questions) in [("", 0), ("~14ms.like.S3.D", 1)] {

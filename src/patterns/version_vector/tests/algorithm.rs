@@ -1,7 +1,7 @@
 //! Checks that the pseudocode listing matches the engine.
 
 use super::{events, run};
-use crate::patterns::testing::listing::Listing;
+use crate::patterns::testing::listing::{Listing, assert_listed_only};
 use crate::patterns::testing::rules;
 use crate::patterns::version_vector::VersionVectors;
 use crate::patterns::version_vector::algorithm::RULES;
@@ -105,11 +105,12 @@ fn the_listing_follows_the_settings() {
     assert_eq!(listing("scheme=last-writer-wins").is_switched_on("keep-both"), Some(false));
     assert!(listing("resolve=priority").has("first-warehouse"));
     assert!(listing("resolve=keep-siblings").has("show-all"));
-    has("clerks=1", &["Clerk"]);
     assert_eq!(listing("clerks=1").is_switched_on("book-once"), Some(true));
-    assert!(!text("").contains("Clerk") && !text("").contains("now()"));
-    assert!(!text("resolve=priority").contains("sum(moves)"));
-    assert!(!text("scheme=last-writer-wins").contains("sum(moves)"));
+    let listed_only = assert_listed_only::<VersionVectors>;
+    listed_only(&["on-look", "on-book"], "clerks=1", "");
+    listed_only(&["stamp-write", "break-ties"], "scheme=last-writer-wins", "");
+    listed_only(&["movements-once"], "", "resolve=priority");
+    listed_only(&["movements-once"], "", "scheme=last-writer-wins");
     // With `movements-once` off, the stocks are summed whatever `resolve` says. So the listing
     // shows that disabled line in place of the line for the chosen resolution rule.
     assert_eq!(

@@ -13,7 +13,10 @@ fn siblings_with_the_same_stock_show_that_stock() {
     assert_eq!(shown(&trace), ["115"; 3]);
     assert_holds(&trace, STOCK);
     for text in texts(&trace) {
-        assert!(!text.contains("115 or 115") && !text.contains("115 and 115"), "{text}");
+        // The stock is not listed twice, whichever word joins the two.
+        let words: Vec<&str> = text.split(' ').collect();
+        let is_repeat = |it: &[&str]| it[0].ends_with("115") && it[2].starts_with("115");
+        assert!(!words.windows(3).any(is_repeat), "{text}");
     }
 }
 

@@ -4,6 +4,7 @@
 
 use super::{events, narration, run, shown};
 use crate::patterns::testing::support::{pick, seeded_rng};
+use crate::patterns::testing::wording::assert_only_in;
 use crate::patterns::testing::{
     assert_holds, assert_no_violations, assert_violated, metric, promised, property_status,
 };
@@ -73,7 +74,9 @@ fn a_rule_that_picks_one_of_two_equal_counts_is_right() {
 fn a_negative_stock_from_counts_is_not_blamed_on_shipments() {
     let trace = run_interventions("10ms.count.A.10~10ms.count.B.10");
     assert_eq!(shown(&trace), ["−80"; 3]);
-    assert!(!assert_violated(&trace, NOT_OVERSOLD).contains("shipped"));
+    let oversold = run_interventions("10ms.ship.A.80~10ms.ship.B.80");
+    let [shipments, counts] = [&oversold, &trace].map(|it| assert_violated(it, NOT_OVERSOLD));
+    assert_only_in("shipped", &shipments, &counts);
     assert!(trace.beats.iter().all(|part| part.name != "oversold" || part.at.is_none()));
 }
 

@@ -6,18 +6,20 @@
 
 use crate::lesson::Lesson;
 use crate::patterns::failure_detector::FailureDetector;
-use crate::patterns::failure_detector::message::Note as DetectorNote;
-use crate::patterns::failure_detector::swim::Note;
+use crate::patterns::failure_detector::message::{
+    Message as DetectorMessage, Note as DetectorNote,
+};
 use crate::patterns::failure_detector::swim::guarantees::{
     FORWARD, LEARN, LIVE, LIVES, OWNER, REFUTES, SUICIDE,
 };
 use crate::patterns::failure_detector::swim::theory::{
     LIMIT, first_probe_random, first_probe_round_robin,
 };
+use crate::patterns::failure_detector::swim::{Message, Note};
 use crate::patterns::failure_detector::tests::count;
 use crate::patterns::testing::{
-    assert_holds, assert_no_violations, assert_violated, badges, experiment, metric, notes,
-    promised, property_status, run,
+    assert_holds, assert_no_violations, assert_violated, badges, experiment, messages, metric,
+    notes, promised, property_status, run,
 };
 use crate::run::trace::{PropertyStatus, Trace};
 
@@ -156,11 +158,15 @@ fn indirect_probes_survive_a_bad_link() {
     assert_holds(&trace, LIVE);
     assert_eq!(metric(&trace, "false_deaths"), Some(0.0));
     assert!(count(&trace, "asks-others") > 0);
-    let ping_reqs = trace.letters.iter().filter(|message| message.label.starts_with("PING-REQ"));
+    let sent = messages::<L>(experiment::<L>("others-reach-it")).into_iter();
+    let ping_reqs =
+        sent.filter(|(_, it)| matches!(it, DetectorMessage::Swim(Message::PingReq { .. })));
     assert!(ping_reqs.count() >= 3);
     let trace = run_claim("nobody-asked");
     let why = assert_violated(&trace, LIVE);
-    assert!(why.contains("Member 1") && why.contains("Member 2"), "{why}");
+    for code in ["M1", "M2"] {
+        assert!(why.contains(trace.name(trace.node(code).expect("a member"))), "{why}");
+    }
     assert!(promised(&trace, LIVE).is_err());
     for seed in 1..=60 {
         let query = format!(

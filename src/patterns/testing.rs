@@ -12,6 +12,7 @@ use crate::link::Link;
 use crate::link::params::Values;
 use crate::run::trace::{PropertyStatus, Trace, Verdict};
 use crate::run::watch;
+use crate::sim::fault::MessageName;
 use crate::sim::{NodeId, Time};
 
 fn link<L: Lesson>(query: &str) -> Link {
@@ -85,6 +86,15 @@ pub(crate) fn notes<L: Lesson>(query: &str) -> Vec<(Time, NodeId, L::Note)> {
     let mut all = Vec::new();
     moments::<L>(query, |now| {
         all.extend(now.notes().map(|(who, note)| (now.step.time, who, note.clone())));
+    });
+    all
+}
+
+/// Returns the name and payload of every message of a run, in the order of [`Trace::letters`].
+pub(crate) fn messages<L: Lesson>(query: &str) -> Vec<(MessageName, L::Message)> {
+    let mut all = Vec::new();
+    moments::<L>(query, |now| {
+        all.extend(now.flights[all.len()..].iter().map(|it| (it.name, it.message.clone())));
     });
     all
 }

@@ -170,8 +170,9 @@ mod tests {
             let all = running(&format!("2pc?latency=constant{query}"));
             assert!(all.iter().any(|it| *it == expected), "{expected:?} in {all:#?}");
         }
-        let aborted = running("2pc?latency=constant&amount=3000");
-        assert!(!aborted.iter().any(|[.., now]| now.contains("COMMIT")), "{aborted:#?}");
+        let commits = |link| running(link).iter().any(|[.., now]| now.contains("COMMIT"));
+        assert!(commits("2pc?latency=constant"));
+        assert!(!commits("2pc?latency=constant&amount=3000"));
     }
 
     #[test]

@@ -432,7 +432,7 @@ mod tests {
             assert_eq!(part_range(&open(link)), range, "{link}");
         }
         let raft = open("state-machine-replication?seed=1");
-        let is_elected = |part: &&NarratedPart| part.title == "A leader is elected";
+        let is_elected = |part: &&NarratedPart| part.name == "leads";
         let elected = raft.trace.beats.iter().find(is_elected).and_then(|part| part.at);
         let elected = elected.expect("an election");
         let session = raft.update(&catalog(), Action::Go(elected));

@@ -2,7 +2,7 @@
 //! on their wording.
 
 use crate::lesson::Lesson;
-use crate::lesson::algorithm::{Algorithm, Line};
+use crate::lesson::algorithm::{Algorithm, Line, Row};
 use crate::link::params::{Params, Values};
 
 /// The pseudocode of a pattern under the settings of one link.
@@ -21,6 +21,11 @@ impl Listing {
     /// Whether the line `id` is listed.
     pub(crate) fn has(&self, id: &str) -> bool {
         self.algorithm.line(id).is_some()
+    }
+
+    /// Returns the number of role headings.
+    pub(crate) fn role_count(&self) -> usize {
+        self.algorithm.rows.iter().filter(|row| matches!(row, Row::Role(..))).count()
     }
 
     /// Whether the rule `id` is switched on. `None` if it is not listed as a rule.
@@ -53,5 +58,15 @@ impl Listing {
 
     fn text(&self, line: &Line) -> String {
         line.text(&self.params, &self.values)
+    }
+}
+
+/// Asserts that the lines `ids` are listed under the settings `with`, but not under `without`.
+#[track_caller]
+pub(crate) fn assert_listed_only<L: Lesson>(ids: &[&str], with: &str, without: &str) {
+    let listings = [with, without].map(Listing::of::<L>);
+    for id in ids {
+        assert!(listings[0].has(id), "“{with}” does not list {id}");
+        assert!(!listings[1].has(id), "“{without}” lists {id}");
     }
 }

@@ -27,6 +27,14 @@ pub(crate) fn difference<'t>(with: &'t str, without: &str) -> &'t str {
     distinctive(&with[..with.len() - matching_bytes(with.chars().rev(), without.chars().rev())])
 }
 
+/// Asserts that `passage` occurs in `with`, but not in `without`. Use it for a literal that must be
+/// absent: a check of `without` alone would keep passing after the passage is reworded.
+#[track_caller]
+pub(crate) fn assert_only_in(passage: &str, with: &str, without: &str) {
+    assert!(with.contains(passage), "“{passage}” may have been reworded. It is not in: {with}");
+    assert!(!without.contains(passage), "“{passage}” must not be in: {without}");
+}
+
 fn matching_bytes(one: impl Iterator<Item = char>, other: impl Iterator<Item = char>) -> usize {
     one.zip(other).take_while(|(a, b)| a == b).map(|(a, _)| a.len_utf8()).sum()
 }

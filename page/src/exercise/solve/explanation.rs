@@ -15,8 +15,9 @@ use patternscope::link::Link;
 use patternscope::session::Action;
 use yew::prelude::*;
 
-/// Why a solution with `used` interventions works, and where to go next.
+/// Why a solution with `used` interventions works, and a button for another variant.
 pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html {
+    let pattern = panel.session.trace.pattern;
     html! {
         <section class="verdict as-said" aria-label="Why it works" data-test="explanation">
             if panel.session.is_borrowed_solution(&progress()) {
@@ -46,7 +47,9 @@ pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html
             if !exercise.known.is_empty() {
                 <p class="reason">{ "Known as: " }<b>{ &exercise.known }</b></p>
             }
-            { next_buttons(panel, exercise) }
+            if exercise::has_practice_variants(exercises_source(pattern), base_name(&exercise.id)) {
+                <p class="onward"><AnotherVariant {pattern} id={exercise.id.clone()} /></p>
+            }
         </section>
     }
 }
@@ -81,22 +84,14 @@ fn violations(panel: &Panel) -> Html {
     html! { <>{ for found.map(item) }</> }
 }
 
-/// Buttons for the next exercise and for another variant.
-fn next_buttons(panel: &Panel, solved: &Exercise) -> Html {
-    let pattern = panel.session.trace.pattern;
-    let (all, name) = (siblings(pattern), base_name(&solved.id));
-    let at = all.iter().position(|it| it.id == name);
-    let next = at.and_then(|at| all.get(at + 1));
-    let link = |id: &str| Link { exercise: Some(id.to_string()), ..Link::of(pattern) };
-    html! {
-        <p class="onward">
-            if let Some(next) = next {
-                <a class="button" data-test="next-exercise" href={href(&link(&next.id))}>
-                    { format!("Next: {}", next.title) }</a>
-            }
-            if exercise::has_practice_variants(exercises_source(pattern), name) {
-                <AnotherVariant {pattern} id={solved.id.clone()} />
-            }
-        </p>
-    }
+/// The link to the exercise after `solved`, if there is one.
+pub(super) fn next_link(pattern: &'static str, solved: &Exercise) -> Option<Html> {
+    let all = siblings(pattern);
+    let next = all.iter().skip_while(|it| it.id != base_name(&solved.id)).nth(1)?;
+    let link = Link { exercise: Some(next.id.clone()), ..Link::of(pattern) };
+    let label = format!("Next: {}", next.title);
+    Some(html! {
+        <a class="button to-next" data-test="next-exercise" href={href(&link)}
+            title={label.clone()} aria-label={label}>{ "Next" }</a>
+    })
 }

@@ -2,7 +2,7 @@
 //!
 //! The column shows the task, the budget of allowed interventions (such as crashes), and the
 //! interventions that the learner has made. It also says whether the exercise is solved, and has
-//! the hand-in button.
+//! the buttons for the hand-in and the next exercise.
 
 mod budget;
 mod explanation;
@@ -16,7 +16,7 @@ use crate::panel::Panel;
 use crate::saved_progress::change;
 use crate::text::capitalize;
 use budget::{budget, settings};
-use explanation::explanation;
+use explanation::{explanation, next_link};
 use hints::{Hints, par_hint};
 use own_interventions::{item, learners_act};
 use patternscope::exercise;
@@ -94,6 +94,10 @@ pub fn Solve(panel: &Panel) -> Html {
                 <button class="button" data-test="start-again" onclick={panel.on(Action::Reset)}>
                     { "Start again" }</button>
                 <HandIn panel={panel.clone()} {solved} />
+                // This row is sticky, so Next is in view however long the explanation is.
+                if solved {
+                    { next_link(pattern, exercise) }
+                }
             </div>
             if !exercise.is_custom() && student_of(&exercise.id).is_none() {
                 <Assign {pattern} exercises={exercises_source(pattern)} id={exercise.id.clone()} />

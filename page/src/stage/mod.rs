@@ -9,6 +9,7 @@ mod clock_form;
 pub mod command_form;
 mod disk_form;
 mod key_settings;
+pub mod menu;
 mod partition_gesture;
 pub mod ring;
 mod scene;
@@ -24,6 +25,7 @@ use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
 use broken_guarantee::VerdictBanner;
 use key_settings::key_settings;
+use menu::Place;
 use partition_gesture::{CutLine, cut_menu, draw_line};
 use patternscope::draw::Room;
 use patternscope::session::{Action, NodeId, Session};
@@ -146,10 +148,12 @@ pub fn Stage(props: &Props) -> Html {
     let size = (menu.0 / zoom, menu.1 / zoom);
     // Place the menu near the selection, where it covers the least.
     let menu_position = match (session.selected, &fitted) {
-        (Some(target), Some(fitted)) => fitted.menu(target, menu),
+        (Some(target), Some(fitted)) => {
+            fitted.bounds(target).map(|bounds| Place::Beside(fitted.clone(), bounds))
+        }
         (Some(Target::Node(node)), None) if measured => ring.map(|ring| {
             let at = (ring.beside)(&session.trace, &options, node, size);
-            (at.x * zoom, at.y * zoom)
+            Place::At(at.x * zoom, at.y * zoom)
         }),
         _ => None,
     };

@@ -8,9 +8,9 @@ use super::animation::Animation;
 use super::scene_patch::Handle;
 use crate::widgets::gesture::{Gestures, Phase, use_handlers};
 use patternscope::draw::text::MIN_SIZE;
-use patternscope::draw::{Point, Progress, Rect, Scene};
+use patternscope::draw::{Capsule, Point, Progress, Rect, Scene};
 use patternscope::session::{Emphasis, NodeId, Session, Status};
-use patternscope::view::stage::{menu_position, sides_of_line};
+use patternscope::view::stage::sides_of_line;
 use patternscope::view::{Target, labels, number};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -47,18 +47,15 @@ impl Fitted {
         sides_of_line(&self.scene, self.frame.at(from.x, from.y), self.frame.at(to.x, to.y))
     }
 
-    /// Returns a position for the menu of `target` that does not cover the target, in CSS pixels.
-    pub fn menu(&self, target: Target, (width, height): (f64, f64)) -> Option<(f64, f64)> {
-        let subject = match target {
-            Target::Node(node) => self.scene.node(node)?.bounds,
+    /// Returns the bounds of `target` in the scene, if it is drawn.
+    pub fn bounds(&self, target: Target) -> Option<Rect> {
+        match target {
+            Target::Node(node) => self.scene.node(node).map(|item| item.bounds),
             Target::Letter(id) => {
-                self.scene.visible_capsules().find(|it| it.flight.id == id)?.bounds()
+                self.scene.visible_capsules().find(|it| it.flight.id == id).map(Capsule::bounds)
             }
-            Target::Event(_) => return None,
-        };
-        let size = (width / self.scale, height / self.scale);
-        let at = menu_position(&self.scene, subject, size, self.frame);
-        Some(((at.x - self.frame.x) * self.scale, (at.y - self.frame.y) * self.scale))
+            Target::Event(_) => None,
+        }
     }
 }
 

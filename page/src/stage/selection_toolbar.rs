@@ -3,6 +3,7 @@
 use super::clock_form::Clock;
 use super::command_form::{Command, Fields};
 use super::disk_form::Disk;
+use super::menu::{Menu, Place};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use patternscope::lesson::CommandSpec;
@@ -16,14 +17,8 @@ use yew::prelude::*;
 /// Number of commands that the menu shows without opening "More". Each is shown as a compact form.
 const QUICK_COMMANDS: usize = 2;
 
-/// The menu for the selected node or message. `place` is its position on the stage, in CSS pixels.
-/// Without a position, the menu is put at the edge `side`.
-pub fn toolbar(
-    panel: &Panel,
-    side: Side,
-    place: Option<(f64, f64)>,
-    inspect: &Callback<()>,
-) -> Html {
+/// The menu for the selected node or message. Without a `place`, it is put at the edge `side`.
+pub fn toolbar(panel: &Panel, side: Side, place: Option<Place>, inspect: &Callback<()>) -> Html {
     let session = &panel.session;
     let trace = &session.trace;
     let Some(target) = session.selected else {
@@ -40,22 +35,19 @@ pub fn toolbar(
             None => return html! {},
         },
     };
-    let style = place.map(|(x, y)| format!("left:{x:.0}px;top:{y:.0}px"));
-    let side = if place.is_some() { "near" } else { side.word() };
     let inspect = inspect.reform(|_: MouseEvent| ());
     html! {
-        <div class="picked" data-test="selected" data-side={side} {style} role="group"
-            aria-label="Selected">
+        <Menu {place} {side}>
             <button class="name" data-test="show-state" title="Show its state"
                 onclick={inspect}>{ name }</button>
             { body }
             <button class="button square small bare close" aria-label="Select nothing" title="Esc"
                 onclick={panel.on(Action::Select(None))}>{ icon("cross") }</button>
-        </div>
+        </Menu>
     }
 }
 
-/// Returns the approximate size of the selected node's menu, in CSS pixels.
+/// Returns the approximate size of the selected node's menu on the ring, in CSS pixels.
 pub fn size(session: &Session) -> Option<(f64, f64)> {
     let Some(Target::Node(node)) = session.selected else { return None };
     let kind = session.trace.cast[node.index()].kind;

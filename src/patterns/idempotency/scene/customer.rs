@@ -73,7 +73,7 @@ fn phone(view: &View<'_>) -> Item {
         let rule = [-0.5, 0.5].map(|side| at(166.0).offset(side * screen.width, 0.0));
         Item::new(format!("key-{key}"), Rect::around(center, screen.width, 20.0))
             .shape(Shape::line(&rule).stroke(Color::Edge, 1.0))
-            .shapes(icons::key(center.offset(-18.0, 0.0), 1.0))
+            .shape(Sign::Key.shape(center.offset(-18.0, 0.0), Color::Ink, 1.0))
             .shape(Shape::label(center, key.to_string(), 14.0).anchor(Anchor::Start))
     });
     Item::new("phone", frame)

@@ -1,5 +1,5 @@
-//! Draws the icons and labeled boxes that several parts of the scene share. The icons are bills,
-//! keys and parcels.
+//! Draws the icons and labeled boxes that several parts of the scene share. The icons are bills
+//! and parcels.
 
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
@@ -9,13 +9,6 @@ pub(super) fn bill(center: Point, color: Color) -> [Shape; 2] {
     let paper = Shape::rect(Rect::around(center, 38.0, 22.0), 3.0).fill(Color::BANKNOTE);
     let width = if color == Color::Ink { 1.2 } else { 2.0 };
     [paper.stroke(color, width), Shape::label(center, "$40", MIN_SIZE)]
-}
-
-/// Returns a gold key, 26 units wide at scale 1.
-pub(super) fn key(center: Point, scale: f64) -> [Shape; 2] {
-    let outline = Shape::path(center, "M-2-2h14v7h-4v-3h-10a6 6 0 1 1 0-4z").scaled(scale);
-    let hole = Shape::circle(center.offset(-8.5 * scale, 0.0), 1.6 * scale).solid(Color::Ink);
-    [outline.fill(Color::GOLD).stroke(Color::Ink, 1.2), hole]
 }
 
 /// Returns a parcel, 30 × 24 units at scale 1.
@@ -121,7 +114,7 @@ impl Entry {
         match self.icon {
             Icon::Blank => Vec::new(),
             Icon::Bill => bill(left.offset(19.0, 0.0), self.color).to_vec(),
-            Icon::Key => key(left.offset(12.5, 0.0), 0.85).to_vec(),
+            Icon::Key => vec![Sign::Key.shape(left.offset(12.5, 0.0), Color::Ink, 0.85)],
             Icon::Sign(sign) => vec![sign.shape(center, self.color, 0.8)],
             Icon::Countdown(share) => vec![
                 Shape::circle(center, 6.0).stroke(Color::Edge, 1.0),

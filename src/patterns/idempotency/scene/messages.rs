@@ -217,10 +217,8 @@ fn add_capsule(
         return;
     };
     if view.settings.keys {
-        content.cells.push((format!("key {}", request.key), Color::Warn));
-        if count == 1 {
-            content.short = format!("${PRICE} key {}", request.key);
-        }
+        content.key = Some(request.key.to_string());
+        content.short = if count == 1 { format!("${PRICE}") } else { format!("{count} ×") };
     }
     content.color = (flight.progress == Progress::Arrived).then_some(Color::Soft);
     scene.send(flight, outward, content);

@@ -8,14 +8,14 @@ use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
 use crate::lesson::Shot;
 use crate::patterns::leader_follower::LeaderFollower;
 use crate::patterns::leader_follower::address::Address;
-use crate::patterns::leader_follower::cast::{ANA, name};
+use crate::patterns::leader_follower::cast::{ANA, BEN, name};
 use crate::patterns::leader_follower::history::PageLoad;
 use crate::patterns::leader_follower::note::Note;
 use crate::patterns::leader_follower::position::Position;
 use crate::patterns::leader_follower::protocol::Node;
 use crate::patterns::leader_follower::settings::Reads;
 use crate::patterns::leader_follower::user::User;
-use crate::sim::NodeId;
+use crate::sim::{NodeId, Status};
 
 /// The width that an address may take in a sentence or on a phone.
 const NAME_WIDTH: f64 = 52.0;
@@ -158,7 +158,36 @@ pub(super) fn items(view: &View<'_>, id: NodeId, user: &User) -> Vec<Item> {
     let session = has_session.then_some(SessionRow { length, epoch });
     let key = format!("phone-{name}");
     let phone = phone(&key, layout.phone, &screen(view, id, user), banner(view, id, user), session);
-    [person.part_of(id), phone.node(id)].into_iter().chain(bubble).collect()
+    let mut items = [person.part_of(id), phone.node(id)];
+    if id == BEN && is_idle(view, id) {
+        items.iter_mut().for_each(dim);
+    }
+    items.into_iter().chain(bubble).collect()
+}
+
+/// Whether a user has made no request yet, and neither the current event nor the story's text is
+/// about them. After a request the user stays in full color, because the phone shows its result.
+fn is_idle(view: &View<'_>, id: NodeId) -> bool {
+    let shot = view.shot;
+    shot.status(id) == Status::Up
+        && notes(view, id).next().is_none()
+        && shot.trace.record(shot.event).node != Some(id)
+        && shot.named().all(|node| node != id)
+}
+
+/// Repaints `item` in pale colors. Lowering its opacity would leave its text too little contrast.
+fn dim(item: &mut Item) {
+    for shape in &mut item.shapes {
+        let is_text = shape.as_text().is_some();
+        shape.stroke = shape.stroke.map(|_| Color::Edge);
+        shape.fill = shape.fill.map(|fill| match fill {
+            _ if is_text => Color::Soft,
+            Color::METAL | Color::SKIN | Color::GOLD => Color::WALL,
+            Color::Material(_) => fill,
+            _ => fill.tint(),
+        });
+    }
+    item.children.iter_mut().for_each(dim);
 }
 
 /// Returns a phone with up to three rows: a banner, the screen's main area, and the session.

@@ -12,6 +12,7 @@ use crate::chunks::{is_loaded, when_loaded};
 use crate::context::AppContext;
 use crate::logs::save::SaveLogProps;
 use crate::panel::Panel;
+use crate::stage::menu::Place;
 use crate::worksheet::View;
 use patternscope::link::Link;
 use patternscope::run::imported;
@@ -63,7 +64,7 @@ pub enum LazyView {
     Measure(Panel),
     /// The menu for the node or message that is selected on the stage. The fields are the arguments
     /// of `stage::selection_toolbar::toolbar`.
-    Toolbar(Panel, Side, Option<(f64, f64)>, Callback<()>),
+    Toolbar(Panel, Side, Option<Place>, Callback<()>),
     /// The analysis of the selected event or the cut.
     Selection(Panel),
     /// The section below the story at the last event.

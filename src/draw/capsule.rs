@@ -13,6 +13,8 @@ use super::track::Track;
 const HEIGHT: f64 = 28.0;
 const DOT: f64 = 12.0;
 const CELL: f64 = 20.0;
+/// Room for the key icon between a label and a key.
+const KEY_ICON: f64 = 29.0;
 /// Room for the arrowhead or the cross in front of a capsule.
 const TIP: f64 = 17.0;
 /// Number of equal steps into which a track is divided when searching for a free position.
@@ -61,6 +63,8 @@ pub struct CapsuleContent {
     pub short: String,
     /// A sign before the label.
     pub sign: Option<Sign>,
+    /// A key that the message carries, drawn with a key icon after either label.
+    pub key: Option<String>,
     /// Small cells after the full label, such as the entries of a vector.
     pub cells: Vec<(String, Color)>,
     /// Replaces the usual color of a request or a reply.
@@ -238,7 +242,9 @@ impl Capsule {
         let sign = if self.content.sign.is_some() { 19.0 } else { 0.0 };
         let cells: f64 = self.cells().map(|(.., width)| width + 2.0).sum();
         let cells = if cells > 0.0 { cells + 3.0 } else { 0.0 };
-        let width = 2.0 * self.padding() + sign + text::width(&self.label(), MIN_SIZE) + cells;
+        let key = self.content.key.as_ref().map_or(0.0, |it| KEY_ICON + text::width(it, MIN_SIZE));
+        let label = text::width(&self.label(), MIN_SIZE);
+        let width = 2.0 * self.padding() + sign + label + key + cells;
         Rect::around(center, width.max(HEIGHT), HEIGHT)
     }
 
@@ -252,7 +258,14 @@ impl Capsule {
         let label = self.label();
         let width = text::width(&label, MIN_SIZE);
         shapes.push(Shape::label(at, label, MIN_SIZE).anchor(Anchor::Start).fill(ink));
-        at.x += width + 5.0;
+        at.x += width;
+        if let Some(key) = &self.content.key {
+            shapes.push(Sign::Key.shape(at.offset(KEY_ICON / 2.0 + 1.0, 0.0), Color::Ink, 0.85));
+            at.x += KEY_ICON;
+            shapes.push(Shape::label(at, key, MIN_SIZE).anchor(Anchor::Start).fill(ink));
+            at.x += text::width(key, MIN_SIZE);
+        }
+        at.x += 5.0;
         for (value, color, width) in self.cells() {
             let cell = Rect::new(at.x, at.y - CELL / 2.0, width, CELL);
             shapes.push(Shape::rect(cell, 5.0).tinted(color));

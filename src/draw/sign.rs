@@ -5,6 +5,9 @@ use super::color::Color;
 use super::geometry::Point;
 use super::shape::Shape;
 
+/// The outline of a key, and its hole.
+const KEY: &str = "M-2-2h14v7h-4v-3h-10a6 6 0 1 1 0-4zM-9.2 0a.7.7 0 0 0 1.4 0a.7.7 0 0 0-1.4 0";
+
 /// A pictogram that accompanies a word, so that color is never the only cue.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Sign {
@@ -26,6 +29,8 @@ pub enum Sign {
     Heart,
     /// A medical cross.
     Plus,
+    /// A gold key, 26 units wide. The color applies to its outline.
+    Key,
 }
 
 impl Sign {
@@ -45,6 +50,7 @@ impl Sign {
             Sign::Bolt => filled("M3-10L-6 2h5l-2 8 9-12H1z"),
             Sign::Heart => filled("M0 8C-13-1-7-11 0-4 7-11 13-1 0 8z"),
             Sign::Plus => line("M0-5v10M-5 0h10", 3.4),
+            Sign::Key => Shape::path(at, KEY).fill(Color::GOLD).stroke(color, 1.2),
         };
         shape.scaled(scale)
     }

@@ -58,7 +58,9 @@ fn render_view(view: &LazyView) -> Html {
         LazyView::State(panel) => inspect(panel),
         LazyView::Tree(panel) => html! { <TreePanel ..panel.clone() /> },
         LazyView::Measure(panel) => html! { <MeasurePanel ..panel.clone() /> },
-        LazyView::Toolbar(panel, side, place, inspect) => toolbar(panel, *side, *place, inspect),
+        LazyView::Toolbar(panel, side, place, inspect) => {
+            toolbar(panel, *side, place.clone(), inspect)
+        }
         LazyView::Selection(panel) => selection(panel),
         LazyView::End(panel) => end(panel),
         LazyView::Experiments(panel) => html! {

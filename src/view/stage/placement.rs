@@ -1,12 +1,16 @@
 //! Places the menu of a clicked node or message in a scene, where it covers the least. Also finds
 //! the nodes on each side of the line that the user draws across a scene to split the network.
 
-use crate::draw::{Point, Rect, Scene, Subject};
+use crate::draw::{Capsule, Item, Point, Rect, Scene, Subject};
 use crate::sim::NodeId;
 use crate::sim::sorted::sort_by_key;
 
 /// The gap between a menu and its subject.
 const GAP: f64 = 8.0;
+/// A menu is tried beside the nodes and messages within this distance of its subject.
+const REACH: f64 = 200.0;
+/// Maximum number of those. The number of positions to try grows with its square.
+const OBSTACLES_MAX: usize = 12;
 
 /// Returns the nodes on the left and on the right of the infinite line from `a` to `b`, as seen
 /// from `a` facing `b`.
@@ -23,23 +27,109 @@ pub fn sides_of_line(scene: &Scene, a: Point, b: Point) -> (Vec<NodeId>, Vec<Nod
     (left, right)
 }
 
-/// Returns the top left corner for the context menu of `subject`: inside `frame`, clear of the
-/// subject, near it, and covering as little else as possible.
-pub fn menu_position(scene: &Scene, subject: Rect, size: (f64, f64), frame: Rect) -> Point {
-    let (width, height) = size;
+/// Chooses a size and a position for the context menu of `subject`. Returns the index into `sizes`
+/// and the top left corner.
+///
+/// The menu is inside `frame`. In order of priority, it stays off the subject, stays off the other
+/// nodes, and is near the subject, covers little else and has few rows.
+pub fn menu_position(
+    scene: &Scene,
+    subject: Rect,
+    sizes: &[(f64, f64)],
+    frame: Rect,
+) -> (usize, Point) {
     let center = subject.center();
-    let columns = [center.x - width / 2.0, subject.right() + GAP, subject.x - width - GAP];
-    let (above, below) = (subject.y - height - GAP, subject.bottom() + GAP);
-    let rows = [below, above, center.y - height / 2.0, frame.y, frame.bottom()];
-    let inside = |x: f64, y: f64| {
-        let x = x.min(frame.right() - width - 4.0).max(frame.x + 4.0);
-        Rect::new(x, y.min(frame.bottom() - height - 4.0).max(frame.y + 4.0), width, height)
+    let is_node = |item: &&Item| matches!(item.subject, Some(Subject::Node(_)));
+    let nodes = scene.items.iter().filter(is_node).map(|item| item.bounds);
+    let messages: Vec<Rect> = scene.visible_capsules().map(Capsule::bounds).collect();
+    let nearby = nodes.chain(messages.iter().copied()).filter(|it| distance(*it, subject) < REACH);
+    let obstacles: Vec<Rect> = [subject].into_iter().chain(nearby).take(OBSTACLES_MAX).collect();
+    let mut best = (f64::INFINITY, 0, frame.at(0.0, 0.0));
+    for (index, &(width, height)) in sizes.iter().enumerate() {
+        let columns = obstacles.iter().flat_map(|it| [it.right() + GAP, it.x - width - GAP]);
+        let rows = obstacles.iter().flat_map(|it| [it.bottom() + GAP, it.y - height - GAP]);
+        for x in columns.chain([center.x - width / 2.0]) {
+            let x = x.min(frame.right() - width - 4.0).max(frame.x + 4.0);
+            for y in rows.clone().chain([center.y - height / 2.0, frame.y, frame.bottom()]) {
+                let y = y.min(frame.bottom() - height - 4.0).max(frame.y + 4.0);
+                let cost = cost(scene, &messages, subject, Rect::new(x, y, width, height));
+                if cost < best.0 {
+                    best = (cost, index, Point::new(x, y));
+                }
+            }
+        }
+    }
+    (best.1, best.2)
+}
+
+/// Returns the cost of a menu with the bounds `menu`, in square units of covered scenery.
+fn cost(scene: &Scene, messages: &[Rect], subject: Rect, menu: Rect) -> f64 {
+    let covered = |item: &Item| match (item.bounds.overlap(menu), item.subject) {
+        // The fixed part makes even a thin strip of a node cost more than a whole panel.
+        (area, Some(Subject::Node(_))) if area > 0.0 => 40_000.0 + 10.0 * area,
+        _ if item.is_backdrop => 0.0,
+        (area, _) => area,
     };
-    let cost = |menu: &Rect| {
-        let solid = scene.items.iter().filter(|item| !item.is_backdrop);
-        let covered: f64 = solid.map(|item| item.bounds.overlap(*menu)).sum();
-        1_000.0 * subject.overlap(*menu) + covered + 8.0 * menu.center().distance(center)
-    };
-    let candidates = columns.into_iter().flat_map(|x| rows.map(|y| inside(x, y)));
-    candidates.min_by(|a, b| cost(a).total_cmp(&cost(b))).unwrap_or_default().at(0.0, 0.0)
+    1_000.0 * subject.overlap(menu)
+        + scene.items.iter().map(covered).sum::<f64>()
+        + 5.0 * messages.iter().map(|message| message.overlap(menu)).sum::<f64>()
+        + 200.0 * distance(menu, subject)
+        + 8.0 * menu.center().distance(subject.center())
+        + 100.0 * menu.height
+}
+
+/// Returns the distance between the nearest edges of two rectangles, or zero if they overlap.
+fn distance(a: Rect, b: Rect) -> f64 {
+    let both = a.union(b);
+    let gap = Point::new(
+        (both.width - a.width - b.width).max(0.0),
+        (both.height - a.height - b.height).max(0.0),
+    );
+    gap.distance(Point::default())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::draw::Room;
+
+    const SUBJECT: Rect = Rect::new(400.0, 160.0, 220.0, 120.0);
+    /// The sizes of a menu in one row and in four rows.
+    const SIZES: [(f64, f64); 2] = [(330.0, 38.0), (190.0, 128.0)];
+
+    /// Returns the menu of the middle one of three stacked nodes, which have `others` around them.
+    fn menu_among(others: &[Item]) -> Rect {
+        let mut scene = Scene::new(Room::Wide);
+        for (id, y) in (0..).zip([20.0, SUBJECT.y, 300.0]) {
+            scene.add(Item::new("node", Rect { y, ..SUBJECT }).node(NodeId(id)));
+        }
+        scene.items.extend_from_slice(others);
+        let (index, at) = menu_position(&scene, SUBJECT, &SIZES, Room::Wide.area());
+        let menu = Rect::new(at.x, at.y, SIZES[index].0, SIZES[index].1);
+        let mut nodes = scene.items.iter().filter(|item| item.subject.is_some());
+        assert!(nodes.all(|node| !node.bounds.overlaps(menu)), "{menu:?}");
+        assert!(Room::Wide.area().contains(menu) && distance(menu, SUBJECT) < 2.0 * GAP);
+        menu
+    }
+
+    fn column(x: f64, width: f64) -> Item {
+        Item::new("column", Rect::new(x, 0.0, width, 440.0))
+    }
+
+    #[test]
+    fn a_menu_keeps_one_row_where_there_is_room() {
+        assert_eq!(menu_among(&[]).height, SIZES[0].1);
+    }
+
+    #[test]
+    fn a_menu_covers_a_panel_rather_than_a_node() {
+        let menu = menu_among(&[column(0.0, 390.0).node(NodeId(3)), column(630.0, 410.0)]);
+        assert!(menu.x >= SUBJECT.right());
+    }
+
+    #[test]
+    fn a_menu_wraps_to_fit_between_nodes() {
+        let walls = [column(0.0, 190.0).node(NodeId(3)), column(700.0, 340.0).node(NodeId(4))];
+        assert_eq!(menu_among(&walls).width, SIZES[1].0);
+    }
 }

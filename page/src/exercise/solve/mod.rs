@@ -18,7 +18,7 @@ use crate::text::capitalize;
 use budget::{budget, settings};
 use explanation::{explanation, next_link};
 use hints::{Hints, par_hint};
-use own_interventions::{item, learners_act};
+use own_interventions::{item, own_intervention};
 use patternscope::exercise;
 use patternscope::exercise::assignment::{base_name, is_assignment, student_of};
 use patternscope::exercise::{Attempt, Exercise};
@@ -50,8 +50,8 @@ pub fn Solve(panel: &Panel) -> Html {
         };
     }
     let pattern = session.trace.pattern;
-    let own_acts: Vec<(u32, &PlannedIntervention)> =
-        session.trace.acts.iter().filter_map(learners_act).collect();
+    let own: Vec<(u32, &PlannedIntervention)> =
+        session.trace.acts.iter().filter_map(own_intervention).collect();
     // The explanation goes below the settings. Above them, it would appear out of view while the
     // learner drags a slider.
     let has_settings = exercise.allows("set");
@@ -64,7 +64,7 @@ pub fn Solve(panel: &Panel) -> Html {
                             altered the exercise's {parts}. It is shown and judged with the \
                             original exercise.") }</span></p>
                     }
-                    { verdict(session, attempt, &own_acts) }
+                    { verdict(session, attempt, &own) }
                     if let Some(why) = &session.refused {
                         <p class="notice warn" role="alert" data-test="refused">
                             <span>{ capitalize(why) }{ ". Nothing was changed." }</span></p>
@@ -75,10 +75,10 @@ pub fn Solve(panel: &Panel) -> Html {
                     { explanation(panel, exercise, attempt.spent.count) }
                 }
                 { budget(panel, exercise, attempt) }
-                if !own_acts.is_empty() {
+                if !own.is_empty() {
                     <h3>{ "What you have done" }</h3>
                     <ul class="done" data-test="done">
-                        { for own_acts.into_iter().map(|(index, act)| item(panel, index, act)) }
+                        { for own.into_iter().map(|(index, act)| item(panel, index, act)) }
                     </ul>
                 }
                 { settings(panel, exercise) }

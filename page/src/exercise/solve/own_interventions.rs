@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// Returns `act` with its index in the link if the learner added it, or `None` if it comes from the
 /// story or the exercise.
-pub(super) fn learners_act(act: &PlannedIntervention) -> Option<(u32, &PlannedIntervention)> {
+pub(super) fn own_intervention(act: &PlannedIntervention) -> Option<(u32, &PlannedIntervention)> {
     match act.source {
         Source::Link(index) => Some((index, act)),
         Source::Script(_) | Source::Given(_) => None,

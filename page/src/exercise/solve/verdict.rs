@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub(super) fn verdict(
     session: &Session,
     attempt: &Attempt,
-    own_acts: &[(u32, &PlannedIntervention)],
+    own: &[(u32, &PlannedIntervention)],
 ) -> Html {
     let used = attempt.spent.count;
     match &attempt.missing {
@@ -20,7 +20,7 @@ pub(super) fn verdict(
                 <b>{ format!("Solved with {}", interventions(used)) }</b>
                     { play_prompt(session) }</p>
         },
-        Some(_) if own_acts.is_empty() && used == 0 => html! {},
+        Some(_) if own.is_empty() && used == 0 => html! {},
         Some(why) => html! {
             <p class="pinned open" data-test="unsolved">
                 <b>{ "Not solved. " }</b>{ prose(&capitalize(why)) }{ "." }</p>

@@ -12,7 +12,7 @@ const SHOWN: &[(&[&str], &[&str])] = &[
     (&["Charge 2", "−$80", "Why $80?"], &["ACK"]),
     (&["At most once", "At least once"], &[]),
     (&["Database", "Keys", "Memory", "erased"], &["7f3a", "Outbox"]),
-    (&["7f3a", "key 7f3a"], &["charge running"]),
+    (&["7f3a", "Charge $40"], &["charge running"]),
     (&["charge running", "“Still running”"], &["Charge 1"]),
     (&["One transaction", "Charge 1", "7f3a → Paid", "Outbox"], &[]),
     (&["Timed out", "0 to 4\u{a0}s"], &["Paid (stored)"]),

@@ -58,8 +58,22 @@ fn the_verdict_names_the_key_ttl_and_changes_when_a_key_expires() {
 
 #[test]
 fn the_narrow_room_names_the_memory_and_the_amount_of_a_request() {
-    let texts = scenes::texts(&scene("", 1, Room::Narrow));
-    for expected in ["Memory", "$40 key 7f3a"] {
-        assert!(texts.iter().any(|text| text == expected), "{texts:?}");
+    let scene = scene("", 1, Room::Narrow);
+    assert!(scenes::texts(&scene).iter().any(|text| text == "Memory"));
+    let request = scene.capsules[0].item();
+    assert_eq!(request.texts().iter().map(|it| &it.content).collect::<Vec<_>>(), ["$40", "7f3a"]);
+}
+
+#[test]
+fn only_a_request_with_a_key_shows_the_gold_key() {
+    let keys = |query, event, room| {
+        let capsules = scene(query, event, room).capsules;
+        let shapes = capsules.iter().flat_map(|capsule| capsule.item().shapes);
+        shapes.filter(|shape| shape.fill == Some(Color::GOLD)).count()
+    };
+    for room in Room::ALL {
+        assert_eq!(keys("", 1, room), 1, "{room:?}");
+        assert_eq!(keys("keys=off", 1, room), 0, "{room:?}");
     }
+    assert_eq!(keys("", END, Room::Wide), 2, "the first attempt and the retry, but no reply");
 }

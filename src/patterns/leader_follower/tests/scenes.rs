@@ -5,6 +5,7 @@ use super::run;
 use crate::draw::{Color, Form, Progress, Room, Scene};
 use crate::lesson::Direction;
 use crate::patterns::leader_follower::LeaderFollower;
+use crate::patterns::leader_follower::cast::{ANA, BEN};
 use crate::patterns::leader_follower::scene::{ELM, OAK};
 use crate::patterns::testing::scenes;
 use crate::view::stage;
@@ -66,4 +67,17 @@ fn a_held_read_stays_in_place_while_another_read_and_its_reply_are_under_way() {
         capsules.iter().find(|it| it.flight.progress == Progress::Waiting).expect("a read").fraction
     };
     assert_eq!([9, 10].map(held), [held(8); 2]);
+}
+
+#[test]
+fn ben_is_dimmed_until_he_acts_or_fails_and_ana_never_is() {
+    for room in Room::ALL {
+        let is_dimmed = |user, query, event| {
+            let scene = scene(query, event, room);
+            scene.node(user).expect("a phone").shapes[0].stroke == Some(Color::Edge)
+        };
+        assert_eq!([0, 4, 12, 17].map(|at| is_dimmed(BEN, "", at)), [true, true, false, false]);
+        assert!(!is_dimmed(BEN, "do=1ms.crash.Ben", 4));
+        assert!(!is_dimmed(ANA, "", 0));
+    }
 }

@@ -244,3 +244,20 @@ fn notes_stop_the_run_and_say_whose_they_are() {
     page.wait_text("[data-test=note]", "Look here");
     page.assert_no_console_errors();
 }
+
+#[test]
+fn next_is_in_view_once_an_exercise_is_solved() {
+    for (width, height) in [(1366, 650), (390, 750)] {
+        for link in [SOLUTION, "#/quorum?exercise=choose-quorum&r=3&w=3"] {
+            let page = Page::open_sized(link, width, height);
+            page.wait_for("[data-test=next-exercise]");
+            let (_, top, _, size) = page.rect("[data-test=next-exercise]");
+            let (_, column_top, _, column_size) = page.rect("[data-test=story]");
+            assert!(column_top <= top && top + size <= column_top + column_size, "{link}, {width}");
+            page.click("[data-test=next-exercise]");
+            page.wait_gone("[data-test=solved]");
+            page.wait_for("[data-test=task]");
+            assert_eq!(page.count("[data-test=next-exercise]"), 0);
+        }
+    }
+}

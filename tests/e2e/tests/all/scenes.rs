@@ -205,3 +205,25 @@ fn every_scene_has_a_sentence_for_screen_readers_and_passes_axe() {
         }
     }
 }
+
+#[test]
+fn the_menu_of_a_node_covers_no_node_if_there_is_room_elsewhere() {
+    let page = Page::open_sized("#/leader-follower", 1440, 790);
+    for (node, name) in [("Ana", "Ana"), ("A", "Node A"), ("Ben", "Ben"), ("B", "Node B")] {
+        page.visit(&format!("#/leader-follower?at=12&select={node}"));
+        page.wait_text("[data-test=show-state]", name);
+        page.wait_still("[data-test=selected]");
+        let covered = page.exec(
+            "const menu = document.querySelector('[data-test=selected]').getBoundingClientRect();
+            const nodes = [...document.querySelectorAll('.scene .node')];
+            return nodes.filter((node) => {
+                const box = node.querySelector(':scope > .halo').getBoundingClientRect();
+                const width = Math.min(box.right, menu.right) - Math.max(box.left, menu.left);
+                const height = Math.min(box.bottom, menu.bottom) - Math.max(box.top, menu.top);
+                // The halo is a few pixels larger than its node.
+                return width > 6 && height > 6;
+            }).map((node) => node.dataset.key)",
+        );
+        assert_eq!(covered, json!([]), "{name}");
+    }
+}

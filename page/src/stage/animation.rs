@@ -1,5 +1,8 @@
-//! Draws a scene (a pattern's picture of one moment of a run), and animates the transition to the
-//! next scene.
+//! Plays the transition from one scene to the next, in reverse when the user steps back. Skips it
+//! if the user prefers reduced motion, and orders the layers so that messages are on top. The
+//! duration is in `scene.rs`, and the easing is in `src/view/stage/motion.rs`.
+//!
+//! A scene is a pattern's picture of one moment of a run.
 
 use super::scene_patch::{Group, Handle, sync};
 use crate::browser::window;

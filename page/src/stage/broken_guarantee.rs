@@ -1,4 +1,6 @@
-//! The banner that reports a broken guarantee. It appears above the picture of the nodes.
+//! The banner above the stage that reports a broken guarantee, with its button "Switch the rule
+//! back on". Hides the banner in an embedded run, and starts the background runs that find the rule
+//! to blame. `src/session/verdict.rs` picks the guarantee.
 
 use crate::algorithm::disabled_lines;
 use crate::panel::{Panel, event_button};

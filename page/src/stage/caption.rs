@@ -1,5 +1,6 @@
-//! The caption that describes the current event. It appears below the stage (the picture of the
-//! nodes), and screen readers announce it.
+//! The caption below the stage, which shows the current event's time, its kind (such as "arrival")
+//! and what happened. Adds the cut connections, a broken guarantee and the tip at the start of a
+//! run, and shrinks a long caption. Also writes what screen readers announce at each event.
 
 use crate::panel::Panel;
 use crate::text;

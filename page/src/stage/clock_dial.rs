@@ -1,5 +1,6 @@
-//! Shows a dial with which the user sets a node's clock. Turning the hand sets the clock's offset,
-//! and turning the ring sets its rate.
+//! Draws the dial whose hand sets a node's clock offset, and whose ring sets the clock's rate.
+//! Handles dragging and the dial's keys, and sets the delay until a key press is applied. The range
+//! of rates and the hand's step are in `src/view/diagram/dial.rs`.
 //!
 //! While the user turns the dial, the new setting is only previewed. It is applied when the pointer
 //! is released, or shortly after the last key press.

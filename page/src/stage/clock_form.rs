@@ -1,4 +1,6 @@
-//! The form that sets a node's clock offset and rate, by dial or by typing.
+//! The form around the dial of a node's clock, under "More" in the node's menu. Has the reading
+//! ("Its clock shows"), the fields for typing an offset and a rate, and the buttons "Set clock" and
+//! "make it true".
 
 use crate::stage::clock_dial::{ClockDial, Setting, format_offset};
 use crate::text;

@@ -1,5 +1,8 @@
-//! Shows the form in which the user sends a command, such as a write, to a node. Its fields are
-//! generated from the command's declaration (`CommandSpec`).
+//! The form in which the user sends a command, such as a write, to a node. Limits the length of
+//! typed text, preselects words and nodes, and decides which fields fit into a node's menu. The
+//! suggested numbers are in `src/session/exercise.rs`.
+//!
+//! The fields are generated from the command's declaration (`CommandSpec`).
 
 use crate::widgets::node_picker::{node_select, nodes};
 use patternscope::lesson::{ArgKind, ArgSpec, CommandSpec, Row};

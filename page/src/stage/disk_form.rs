@@ -1,4 +1,5 @@
-//! The form that sets a node's fsync latency.
+//! The form that slows a node's disk, with the buttons "Set disk" and "As usual". Sets the time of
+//! a forced write (fsync) that the form suggests.
 
 use crate::stage::clock_form::Props;
 use patternscope::session::Action;

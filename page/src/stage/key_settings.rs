@@ -1,7 +1,9 @@
-//! Shows the pattern's most important settings in a row above the picture of the nodes.
+//! Shows the row of settings above the scene, and hides it during an exercise. Decides whether a
+//! number gets − and + buttons, a slider or a text field. Also displays the pattern's live verdict
+//! with its icon, and splits it so that a narrow window can shorten it.
 //!
-//! The row also has a short text, called the verdict, that sums up the effect of the settings. The
-//! verdict updates whenever a setting changes.
+//! The row has the pattern's most important settings. The verdict is a short text that sums up
+//! their effect, and it updates whenever a setting changes.
 
 use crate::panel::Panel;
 use crate::widgets::field::{Editor, STOPS_MAX, choice, off_switch, slider, switch};

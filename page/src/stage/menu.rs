@@ -1,4 +1,6 @@
-//! The box around the selection's menu, and its position on the stage.
+//! The box around the menu of the selected node or message. Lists the widths at which the menu may
+//! wrap, and keeps it from jumping while it still fits. Its buttons are in `selection_toolbar.rs`,
+//! and its position in a scene is chosen in `src/view/stage/placement.rs`.
 //!
 //! The size of a menu depends on its buttons and on the font, so the box measures itself before it
 //! chooses a position. It wraps into more rows if that keeps it off the other nodes.

@@ -1,5 +1,7 @@
-//! The stage, which shows the nodes, their state and the messages in flight. Drawing a line across
-//! it partitions the network.
+//! The stage, which shows the nodes and messages as a scene or else as a ring of cards. Sets the
+//! minimum size of a scene's text, the ring's maximum zoom, and when the ring is compact. Decides
+//! what a click, a second click and a Shift-click select, and where a line that splits the network
+//! may start.
 
 mod animation;
 mod broken_guarantee;

@@ -1,5 +1,6 @@
-//! Lets the user partition the network by drawing a line across the stage (the picture of the
-//! nodes).
+//! Shows the line that the user draws across the stage to partition the network, and the menu that
+//! follows ("Split", "Cut only →"). Limits how many nodes the menu names. The drag itself is
+//! handled in `mod.rs`.
 
 use crate::panel::Panel;
 use crate::widgets::icon::icon;

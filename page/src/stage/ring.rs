@@ -1,4 +1,5 @@
-//! Gives access to the lazily loaded code that draws the nodes as a ring of cards.
+//! Gives access to the lazily loaded code for the ring of cards. The drawing itself is in
+//! `src/view/ring/`.
 //!
 //! Most runs do not need the ring, because they are shown as a scene (the pattern's own picture).
 //! The ring's code is therefore in a separate wasm chunk. The chunk is loaded only if the pattern

@@ -1,8 +1,10 @@
-//! Shows a scene (a pattern's own picture of one moment), scaled to fit the stage. The stage is the
-//! area of the page that shows the nodes.
+//! Scales a scene to fit the stage, and limits how far it is enlarged. Sets how long the animation
+//! between two scenes lasts, for a single step and during playback. Also marks the scene's nodes
+//! and messages as selected or hovered, and attaches their tooltips.
 //!
-//! This file also handles clicks on the scene, and the lines that the user draws across it to
-//! partition the network.
+//! A scene is a pattern's own picture of one moment, and the stage is the area of the page that
+//! shows the nodes. This file passes clicks on the scene, and the lines that the user draws across
+//! it to partition the network, to `mod.rs`.
 
 use super::animation::Animation;
 use super::scene_patch::Handle;

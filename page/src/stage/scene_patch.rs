@@ -1,5 +1,6 @@
 //! Updates the SVG elements in the DOM to match a scene, which is a pattern's picture of one
-//! moment.
+//! moment. Also sizes the outline around a selected node or message, and makes nodes reachable with
+//! Tab.
 //!
 //! This bypasses Yew's virtual DOM. Each frame of an animation changes only a few attributes of a
 //! few shapes. Writing just those is several times cheaper than building and comparing a virtual

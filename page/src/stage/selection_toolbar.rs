@@ -1,4 +1,7 @@
-//! The menu of actions for the selected node or message.
+//! The buttons in the menu of a clicked node ("Crash", "Pause", "Cut off") or message ("Hold",
+//! "Drop", "Duplicate"). Sets how many commands come before "More", and when the clock and disk
+//! forms appear. Also words the hints for an exercise that allows nothing here or has no
+//! interventions left.
 
 use super::clock_form::Clock;
 use super::command_form::{Command, Fields};

@@ -1,5 +1,6 @@
-//! Extracts the facts that the "Compare settings" table shows from one finished run: verdicts,
-//! metrics, costs, final states and interventions that had no effect.
+//! Decides which rows the "Compare settings" table has, and words one run's cells, such as "holds"
+//! or "not judged". The rows cover guarantees, metrics, costs, each node's state "at the end", and
+//! how the run ends. Also explains why an intervention had no effect.
 
 use super::{Cell, Topic};
 use crate::export::json::end_word;

@@ -1,4 +1,6 @@
-//! Chooses the values of a parameter that become the columns of the "Compare settings" table.
+//! Chooses the values of a setting that become the columns of the "Compare settings" table, and
+//! limits their number. A small range is listed in full, and in a large one the current value is
+//! halved and doubled.
 
 use crate::lesson::{Kind, Param, Value, Values};
 

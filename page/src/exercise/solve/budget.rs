@@ -1,5 +1,6 @@
-//! Shows what the learner may use in an exercise: the remaining interventions, and the settings
-//! that can be changed.
+//! The "You may use" section of an exercise, which shows how many of each intervention are left.
+//! Also words the instructions below that list, and shows the settings that the learner may change.
+//! The counting is in `src/exercise/budget.rs`.
 
 use crate::panel::Panel;
 use crate::widgets::field::field;

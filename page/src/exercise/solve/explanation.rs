@@ -1,4 +1,6 @@
-//! Explains why a solution works once the exercise is solved, and offers the next exercise.
+//! Explains a solved exercise: why a guarantee broke ("See where it breaks"), and how the solution
+//! compares with the shortest known one. Says when a solution came with the link and does not
+//! count. Decides when to offer "Can it be done with N?", and which exercise "Next" opens.
 
 use super::hints::par;
 use super::{exercises_source, siblings};

@@ -1,5 +1,6 @@
-//! Shows an exercise's hints one at a time. Also shows how many interventions the shortest known
-//! solution uses.
+//! The "Give me a hint" button, which reveals an exercise's hints one at a time. Also states the
+//! par of an unsolved exercise ("It can be done with 2 interventions"), unless finding it is the
+//! task. The hints themselves are in the pattern's `exercises.txt`.
 
 use super::interventions;
 use crate::exercise::another_variant;

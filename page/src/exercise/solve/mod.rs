@@ -1,7 +1,9 @@
-//! Shows the exercise that the learner is solving, in the column that otherwise holds the story.
+//! Lays out the column of the exercise that the learner is solving, with its heading ("Exercise 2
+//! of 5"), its task and "Start again". Shows the warnings about a refused change, an altered
+//! hand-in and an exercise that cannot be judged. Also saves a solved exercise to the progress.
 //!
-//! The column shows the task, the budget of allowed interventions (such as crashes), and the
-//! interventions that the learner has made. It also says whether the exercise is solved, and has
+//! The column otherwise holds the story. It also shows the verdict, the budget of allowed
+//! interventions (such as crashes), and the interventions that the learner has made. At its end are
 //! the buttons for the hand-in and the next exercise.
 
 mod budget;

@@ -1,5 +1,5 @@
-//! Lists the interventions that the learner has made in an exercise, each with a button that takes
-//! it back.
+//! Shows each of the learner's interventions in an exercise's list "What you have done". A row has
+//! the time, a "Take back" button, and the remark "No effect" if the intervention did nothing.
 
 use crate::panel::Panel;
 use crate::text::{capitalize, time};

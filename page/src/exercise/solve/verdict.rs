@@ -1,4 +1,6 @@
-//! Says whether the exercise is solved, and if not, what happened instead.
+//! Shows an exercise's verdict, "Solved with 2 interventions" or "Not solved", and hides it until
+//! the first try. Also has the prompt "Play on to see it happen." The reason why an attempt fails
+//! is chosen in `src/exercise/attempt.rs`.
 
 use super::interventions;
 use crate::text::{capitalize, prose};

@@ -1,4 +1,6 @@
-//! Message labels for the scene, and message titles for the diagram and the captions.
+//! Words the labels on the scene's messages, such as "all prices" and "Partial result", and the
+//! short names of tables. Also words the messages' titles in the diagram and the captions, such as
+//! "Sub-query" and "Retry".
 
 use super::money;
 use crate::patterns::federated_query::Federation;

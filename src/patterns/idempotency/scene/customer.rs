@@ -1,5 +1,6 @@
-//! Draws the customers: the main customer, Ana, with her phone and payment card, and the crowd of
-//! other customers.
+//! Draws the main customer, Ana, with her speech bubble, her phone and her payment card. Words what
+//! she says ("Did it go through?") and the phone's status ("Timed out"). Also draws the crowd of
+//! other customers, and the picture on the home page.
 
 use super::icons::{self, Entry, Icon};
 use super::{ANA_COLOR, View};

@@ -1,5 +1,6 @@
-//! Draws the icons and labeled boxes that several parts of the scene share. The icons are bills
-//! and parcels.
+//! Draws the icons that several parts of the scene share: a dollar bill, a parcel, and the outline
+//! of a missing parcel. Colors surplus ones red. Also draws the labeled box that shows a database
+//! row or the phone's status, with its countdown.
 
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};

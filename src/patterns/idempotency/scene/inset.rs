@@ -1,7 +1,9 @@
-//! Draws the inset, which is the scene's detail panel. The inset normally shows a tally for Ana,
-//! the main customer: the requests, charges and parcels of her latest purchase. If there are other
-//! customers, the inset shows a chart of all requests over time instead. A chapter can replace the
-//! tally or the chart with a table.
+//! Draws the scene's detail panel (the inset), which tallies the requests, charges and parcels of
+//! Ana's latest purchase and marks wrong totals. With several customers, it draws a chart of
+//! requests over time instead, and sets the number and width of the bars.
+//!
+//! Ana is the main customer. A chapter can replace the tally or the chart with a table from
+//! `tables.rs`.
 
 use super::{View, icons, tables};
 use crate::draw::text::MIN_SIZE;

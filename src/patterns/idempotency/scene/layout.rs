@@ -1,4 +1,6 @@
-//! Computes the position of everything in the scene, for each layout size (`Room`).
+//! Sets the positions and sizes of the scene's items, and the tracks along which messages move.
+//! There is a layout for each `Room`: wide, presenting and narrow. The rows inside the payment
+//! service are placed in `service.rs`.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::idempotency::Idempotency;

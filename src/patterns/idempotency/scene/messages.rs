@@ -1,4 +1,6 @@
-//! Draws the messages and the paths (tracks) along which they move.
+//! Draws the messages and their tracks, with short labels, and merges equal messages into one ("3 ×
+//! Charge"). Chooses which of Ana's attempts are shown, and words their headings, such as "Retry,
+//! same key". Also adds the labels "crash, no reply" and "never told".
 //!
 //! Ana is the main customer. Her first request and her latest request each have their own pair of
 //! tracks: one for the request and one for its reply. These messages stay on their tracks after

@@ -1,6 +1,10 @@
-//! Draws the scene of a card payment. It shows the customer Ana with her phone and card, the
-//! payment service with its database, and the warehouse. A panel shows the tally: the numbers of
-//! requests, charges and parcels for her purchase.
+//! Assembles the scene of a card payment, and words its description for screen readers. Defines the
+//! cues with which a chapter changes the picture. Also decides when a parcel counts as missing, and
+//! how late the retry comes in the example of an expired key.
+//!
+//! The scene shows the customer Ana with her phone and card, the payment service with its database,
+//! and the warehouse. A panel shows the tally: the numbers of requests, charges and parcels for her
+//! purchase.
 //!
 //! Messages move along paths called tracks. Ana's first request has two tracks: one for the request
 //! and one for its reply. Her latest request has another two.

@@ -1,4 +1,6 @@
-//! Draws the payment service: the rows of its database, and its memory below them.
+//! Draws the payment service, and words the rows of its database: charges, keys and the outbox.
+//! Below them it draws the memory, with running requests or busy workers, and what was "lost in the
+//! crash". Also highlights the database as "One transaction".
 
 use super::icons::{Entry, Icon};
 use super::{ONLY_CHARGES, REMEDY, TRANSACTION, View};

@@ -1,5 +1,6 @@
-//! Draws the small tables that illustrate parts of the story, such as "at most once" versus "at
-//! least once". A table replaces the usual totals in the scene's detail panel.
+//! Draws and words the small tables that replace the totals in the detail panel during parts of the
+//! story. Examples are "The phone cannot tell", "At most once" versus "At least once", and the bars
+//! for the backoff and for a key's expiry.
 
 use super::{BACKOFF, CHOICES, EXPIRY, LOOKUP, REMEDY, STORAGE, TWO_WRITES, UNKNOWNS, View, inset};
 use crate::draw::text::MIN_SIZE;

@@ -1,5 +1,6 @@
 //! Draws the scene's small symbols: a building for each address, a numbered coin for a log
-//! position, and a crown for the leader.
+//! position, and a crown for the leader. Also sets each address's color, and shortens a street name
+//! that does not fit.
 
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Point, Rect, Shape};

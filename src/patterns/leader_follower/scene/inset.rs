@@ -1,6 +1,6 @@
-//! Draws the scene's detail panel (the inset). At the top is a timeline of the delivery address
-//! that each replica held. Below it is the *finding*: the most important fact about the current
-//! moment, such as "saved change lost".
+//! Draws the detail panel "Each node over time" (the inset), and chooses and words the finding at
+//! its bottom. The finding is the most important fact right now, such as "stale read", "split
+//! brain" or how far a follower lags. The chart above it is in `timeline.rs`.
 
 use super::icons::{self, coin_width};
 use super::timeline::timeline;

@@ -1,4 +1,6 @@
-//! Draws the connections between nodes, and the messages that travel along them.
+//! Draws the messages, and sets their labels and colors, such as "You lead" or red for a stale
+//! reply. Decides which connections and messages are shown, and keeps a read that must wait in
+//! front of its replica. The paths are in `layout.rs`.
 
 use super::{CAP_CHOICE, FENCING, View, icons};
 use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene};

@@ -1,5 +1,8 @@
-//! Draws the scene: two users with their phones, the replicas with their logs, and the failover
-//! manager. A detail panel (the inset) shows which delivery address each replica held over time.
+//! Assembles the scene, and its description for screen readers. Defines the cues with which a
+//! chapter hides log positions or a lost change, or replaces the detail panel with a sketch.
+//!
+//! The scene shows two users with their phones, the replicas with their logs, and the failover
+//! manager. The detail panel (the inset) shows which delivery address each replica held over time.
 
 mod cap_choice;
 mod icons;

@@ -1,4 +1,6 @@
-//! Draws the servers: each replica with the last entries of its log, and the failover manager.
+//! Draws each replica with its title ("Leader A, epoch 2"), and the failover manager. Decides how
+//! many log entries a replica shows, and marks those that are lost, unconfirmed or missing ("not
+//! yet"). The manager's progress is worded in `../cards.rs`.
 
 use super::icons::{self, BUILDING_HEIGHT};
 use super::{SECOND_COPY, View};

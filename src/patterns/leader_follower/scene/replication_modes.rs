@@ -1,6 +1,6 @@
-//! Draws a comparison of asynchronous, semi-synchronous and synchronous replication. For each, it
-//! shows which nodes must have a change before the leader confirms it. This sketch replaces the
-//! scene's detail panel (the inset).
+//! Draws and words the sketch "Copies before “Saved”", which compares asynchronous,
+//! semi-synchronous and synchronous replication. For each, it shows which nodes must have a change
+//! before the leader confirms it. It replaces the scene's detail panel (the inset).
 
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Rect, Shape, Sign, things};

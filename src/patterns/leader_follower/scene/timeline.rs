@@ -1,5 +1,6 @@
-//! Draws the timeline in the scene's detail panel (the inset). Each replica has a bar that shows
-//! which delivery address it held over time. Marks show the latest save, failover and page reload.
+//! Draws the chart in the panel "Each node over time", and sets the length of its time axis. Each
+//! replica has a bar that shows which delivery address it held, and when it was crashed. Marks show
+//! the latest save, failover and page reload.
 
 use super::{View, icons};
 use crate::draw::text::{self, MIN_SIZE};

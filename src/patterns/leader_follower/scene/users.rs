@@ -1,4 +1,6 @@
-//! Draws the users, their reactions to their latest requests, and the app on their phones.
+//! Draws the users, Ana and Ben, and words their speech bubbles ("But you said it was saved!").
+//! Draws their phones, with the address, notices such as "Loading", and the session. Also sets the
+//! users' colors, dims Ben while he is idle, and draws the picture on the home page.
 
 use super::icons::{self, coin_width};
 use super::{CAP_CHOICE, SECOND_COPY, View};

@@ -1,5 +1,6 @@
-//! Draws a shopping cart, labeled with its number. Where space is short, it is drawn as a small tag
-//! instead of a cart icon.
+//! Draws a numbered shopping cart, or a small tag where space is short, and arranges a node's carts
+//! in rows. Also draws the flame that marks the hot cart. The large cart on the phone is in
+//! `shopper.rs`.
 
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape};

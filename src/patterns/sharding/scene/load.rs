@@ -1,5 +1,6 @@
-//! Draws a bar chart of the requests per second that each storage node receives. A dashed line
-//! marks how many a node can serve.
+//! Draws the bar chart "Requests per second", with a dashed line at a node's limit. Computes each
+//! node's load, decides when it is overloaded, and words the conclusion, such as "Every node keeps
+//! up". The limit itself is in `../shard.rs`.
 
 use super::cart::{Cart, Size, Style, flame};
 use super::{CACHE, EVEN, View, color, fitting_label};

@@ -1,4 +1,6 @@
-//! Draws the messages, and the tracks along which they travel.
+//! Draws the messages and words their labels, such as "No such cart" and "New map". Decides where a
+//! message pauses on its way, and which tracks are shown. The track to an overloaded node is thick
+//! and red.
 
 use super::load::Load;
 use super::{CACHE, EVEN, NO_MOVE, SHOW_ANSWER, View};

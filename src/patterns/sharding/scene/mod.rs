@@ -1,7 +1,10 @@
-//! Draws the scene of the sharding pattern. A shopper, the app server and the coordinator are on
-//! top. Below them is a row of storage nodes with their shopping carts. A detail panel (the inset)
-//! shows one of three things: the hash ring, a table of each cart's owner under hash mod N, or the
-//! load on each node.
+//! Assembles the sharding scene, and its description for screen readers. Sets the color of each
+//! storage node, picks the highlighted cart, and decides when a crowd replaces Ana. Chooses whether
+//! the detail panel shows the ring, the mod N table or the load. Also defines the cues with which a
+//! chapter changes the picture.
+//!
+//! Ana (the shopper), the app server and the coordinator are on top. Below them is a row of storage
+//! nodes with their shopping carts. The code calls the detail panel the inset.
 
 mod cart;
 mod status_line;

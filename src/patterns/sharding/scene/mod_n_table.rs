@@ -1,6 +1,6 @@
-//! Draws a table that shows which node owns each shopping cart. The table is for placement by hash
-//! mod N, where N is the number of nodes. It compares the owners before and after a node last
-//! joined or left.
+//! Draws the table "The owner of each cart" for placement by hash mod N, and limits its rows. It
+//! compares the owners before and after a node last joined or left, and says below how many carts
+//! move. N is the number of nodes.
 
 use super::{View, color};
 use crate::draw::text::MIN_SIZE;

@@ -1,5 +1,8 @@
-//! Draws the hash ring. It shows the nodes' points (virtual nodes), the arc of hashes that each
-//! point owns, and the carts at their hashes. The narrow layout shows the ring as a straight line.
+//! Draws the hash ring with the nodes' points (virtual nodes), their arcs and the carts, and limits
+//! how many of each are drawn. Words its title and captions, such as "The next point after cart 12
+//! is B". The narrow layout shows the ring as a straight line.
+//!
+//! Each point owns an arc of hashes, and each cart is drawn at its hash.
 
 use super::cart::{Cart, Size, Style};
 use super::{TRACE_KEY, View, color, fitting_label};

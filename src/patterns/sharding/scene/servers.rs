@@ -1,5 +1,6 @@
-//! Draws the app server, the coordinator and the storage nodes. Each storage node is drawn with its
-//! carts and its waiting requests.
+//! Draws the app server, the coordinator and the storage nodes, and words the status in each, such
+//! as "old map" or "80% busy". Decides which of a node's carts are filled or dashed, and draws its
+//! queue and its held requests. Also outlines the spare node, and dims the idle coordinator.
 
 use super::cart::{Cart, Size, Style, arrange_in_grid};
 use super::shopper::Outcome;

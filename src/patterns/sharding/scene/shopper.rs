@@ -1,5 +1,6 @@
-//! Draws the people who send requests: either one shopper, Ana, or a crowd. Ana is drawn with a
-//! phone, whose screen shows her latest request and its result.
+//! Draws the shopper Ana and her phone, which shows her cart and a status such as "Cart is empty".
+//! Also draws the crowd (Mia's fans), words its speech bubble, and sets the queue length at which
+//! it complains. The picture on the home page is here too.
 
 use super::{CACHE, View, fitting_label};
 use crate::draw::things::{self, Mood, Outfit, Tail};

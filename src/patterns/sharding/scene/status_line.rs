@@ -1,5 +1,5 @@
-//! Builds the status line above the scene (the verdict). The line says how many carts move when a
-//! node joins.
+//! Builds the status line above the scene (the verdict), such as "Adding a node moves 3 of 12
+//! carts", and chooses its color.
 
 use crate::draw::Color;
 use crate::lesson::pluralize;

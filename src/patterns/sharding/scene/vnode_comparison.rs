@@ -1,6 +1,6 @@
-//! Draws two hash rings, to show that more points (virtual nodes) per node spread the carts more
-//! evenly. On one ring, each node has a single point. On the other, each node has as many points as
-//! in the current run.
+//! Draws the panel "Two possible rings", which shows that more points (virtual nodes) per node
+//! spread the carts more evenly. On one ring, each node has a single point. On the other, each node
+//! has as many points as in the current run.
 
 use super::ring::{RingGeometry, arcs, points};
 use super::{View, color};

@@ -2,7 +2,7 @@
 //! she says ("Did it go through?") and the phone's status ("Timed out"). Also draws the crowd of
 //! other customers, and the picture on the home page.
 
-use super::icons::{self, Entry, Icon};
+use super::icons::{Entry, Icon};
 use super::{ANA_COLOR, View};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, Mood, Outfit, Tail};

@@ -46,11 +46,16 @@ fn overview(root: &Path) -> Result<String> {
     Ok(text)
 }
 
-/// Lists each source file below `paths` with its summary.
+/// Lists each source file below `paths` with its summary, including a folder's own module.
 fn files(root: &Path, paths: &[PathBuf]) -> Result<String> {
     let mut text = String::new();
     for path in paths {
         let mut sources = walk(root, path)?;
+        // The module of a folder `x` may be the file `x.rs` beside it.
+        let module = root.join(path).with_extension("rs");
+        if root.join(path).is_dir() && module.is_file() {
+            sources.insert(0, module);
+        }
         sources.retain(|file| SOURCES.iter().any(|it| file.extension() == Some(it.as_ref())));
         if sources.is_empty() {
             return Err(format!("{} has no Rust, CSS or JavaScript files.", path.display()));
@@ -145,6 +150,19 @@ mod tests {
         let expected = "src/: In src/lib.rs.\nsrc/a/: In src/a.rs.\nsrc/b/: In src/b/mod.rs.\n\
                         page/src/: In page/src/lib.rs.\nxtask/src/: In xtask/src/main.rs.\n";
         assert_eq!(overview(&root).unwrap(), expected);
+        fs::remove_dir_all(root).unwrap();
+    }
+
+    #[test]
+    fn a_folder_is_listed_with_the_module_file_beside_it() {
+        let root = project("module");
+        let list = |path: &str| files(&root, &[path.into()]).unwrap();
+        let (module, child) =
+            ("src/a.rs: In src/a.rs. More.\n", "src/a/z.rs: In src/a/z.rs. More.\n");
+        assert_eq!(list("src/a"), [module, child].concat());
+        assert_eq!(list("src/a/"), [module, child].concat());
+        assert_eq!(list("src/a.rs"), module);
+        assert_eq!(list("src").matches(module).count(), 1);
         fs::remove_dir_all(root).unwrap();
     }
 

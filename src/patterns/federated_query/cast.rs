@@ -82,7 +82,7 @@ impl Protocol for Federation {
     fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
         match before {
             Some(Node::Manager(it)) => Node::Manager(it.after_crash()),
-            Some(Node::Engine(_)) => Node::Engine(Engine::default()),
+            Some(Node::Engine(it)) => Node::Engine(it.after_crash()),
             Some(Node::Source(it)) => Node::Source(it.after_crash()),
             None => match me {
                 MANAGER => Node::Manager(Manager::default()),

@@ -1,6 +1,7 @@
 //! The query engine, which queues queries for its workers and runs sub-queries in parallel or one
-//! by one. It ignores late and duplicate replies (the rule `count-once`). Also decides when the age
-//! of rows starts to count, and how far in the past `moment=common` reads.
+//! by one. It ignores late and duplicate replies (the rule `count-once`), and forgets everything in
+//! a crash. Also decides when the age of rows starts to count, and how far in the past
+//! `moment=common` reads.
 //!
 //! The engine answers a query from data that is held by several sources. A query goes through these
 //! steps:
@@ -47,6 +48,13 @@ pub struct Engine {
     pub finished: SortedMap<u32, u32>,
     /// The most recently finished query, which the page's plan tree shows.
     pub last: Option<Rc<FinishedQuery>>,
+}
+
+impl Engine {
+    /// Returns the state that survives a crash. The engine keeps nothing.
+    pub(super) fn after_crash(&self) -> Engine {
+        Engine::default()
+    }
 }
 
 /// A cache entry.

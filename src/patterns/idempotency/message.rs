@@ -1,15 +1,17 @@
-//! Defines the messages, with their names and sizes in bytes, and the price of a purchase. Formats
-//! an idempotency key as hex digits. Also words the captions of timers and notes, such as "It ships
-//! a parcel".
+//! Defines the messages, with their names and sizes in bytes, and the Pay command, with its label
+//! and price. Formats an idempotency key as hex digits. Also words the captions of timers and
+//! notes, such as "It ships a parcel".
 //!
-//! A note is something that a node reports during a step. The pattern's only command is here too.
+//! A note is something that a node reports during a step.
 
+use super::Idempotency;
 use super::protocol::CROWD;
-use crate::lesson::{MessageRole, Milestone, pluralize};
+use crate::lesson::{CommandSpec, MessageRole, Milestone, pluralize};
 use crate::sim::{OpId, Span};
 use std::fmt::{self, Display};
 
-/// The price of every purchase, in dollars.
+/// The price of every purchase, in dollars. The texts and the scene also spell the amount out, so
+/// search this pattern's folder for it after a change.
 pub const PRICE: u32 = 40;
 
 /// An idempotency key. The service treats it as opaque: only guarantees and the scene read its
@@ -85,6 +87,16 @@ impl Message {
         }
     }
 
+    /// Returns the message's name, followed by the key of a request if keys are switched on.
+    pub(super) fn full_title(&self, settings: &Idempotency) -> String {
+        match self {
+            Message::Charge(request) if settings.keys => {
+                format!("Charge $40 (key {})", request.key)
+            }
+            _ => self.title().to_string(),
+        }
+    }
+
     /// Returns the message's role, which determines how it is drawn.
     pub(super) fn role(&self) -> MessageRole {
         match self {
@@ -154,6 +166,12 @@ impl Display for Timer {
 /// The only command: start a new purchase.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Pay;
+
+impl Pay {
+    /// The command's entry in a phone's menu.
+    pub(super) const SPEC: CommandSpec =
+        CommandSpec { verb: "pay", label: "Pay $40", to: "phone", args: &[] };
+}
 
 impl Display for Pay {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -1,5 +1,5 @@
-//! Connects the pattern of retries and idempotency keys to the lab. Sets the network delay of every
-//! message, the label of the Pay command, and the title of a request that carries a key.
+//! Connects the pattern of retries and idempotency keys to the lab, and sets the network delay of
+//! every message.
 //!
 //! The pattern is illustrated by a card payment.
 //!
@@ -83,7 +83,7 @@ impl Lesson for Idempotency {
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
-        vec![CommandSpec { verb: "pay", label: "Pay $40", to: "phone", args: &[] }]
+        vec![Pay::SPEC]
     }
 
     fn command(&self, verb: &str, _: &[Arg]) -> Result<Pay, String> {
@@ -129,10 +129,7 @@ impl Lesson for Idempotency {
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
-        Some(match message {
-            Message::Charge(request) if self.keys => format!("Charge $40 (key {})", request.key),
-            _ => message.title().to_string(),
-        })
+        Some(message.full_title(self))
     }
 
     fn topics() -> &'static [Phrase] {

@@ -1,8 +1,7 @@
-//! Creates and names the nodes, and decides what survives a crash and when a run ends. Implements
-//! `Protocol`, which passes each input from the simulator to its node.
+//! Creates and names the nodes, and decides when a run ends. Implements `Protocol`, which passes
+//! each input from the simulator to its node.
 
 use super::Idempotency;
-use super::algorithm::Line;
 use super::guarantees::{self, History};
 use super::message::{Message, Note, Pay, Timer};
 use super::phone::Phone;
@@ -92,14 +91,7 @@ impl Protocol for Idempotency {
 
     fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
         match (before, me) {
-            (Some(Node::Service(service)), _) => {
-                let mut service = service.clone();
-                service.running.clear();
-                if !self.is_on(Line::Outbox) {
-                    service.outbox.clear();
-                }
-                Node::Service(service)
-            }
+            (Some(Node::Service(service)), _) => Node::Service(service.restarted(self)),
             (Some(durable), _) => durable.clone(),
             (None, SERVICE) => Node::Service(Service::default()),
             (None, WAREHOUSE) => Node::Warehouse(Warehouse::default()),

@@ -1,7 +1,7 @@
 //! Implements the payment service, which charges once for each idempotency key and deletes expired
 //! keys. It limits how many requests run at once, and answers “Busy” to the rest. It resends each
-//! order in its outbox until the warehouse acknowledges it. Sets that resend interval, and the
-//! delay of a key that is saved separately from its charge.
+//! order in its outbox until the warehouse acknowledges it. Sets that resend interval, the delay of
+//! a key that is saved separately from its charge, and what the service forgets in a crash.
 //!
 //! The simulator can crash a node in the middle of a step, just as the node sends a message. The
 //! step's writes are then kept, but any output after the crash is dropped. That output includes
@@ -47,6 +47,17 @@ pub struct Service {
 }
 
 impl Service {
+    /// Returns the state that survives a crash. The running jobs are lost, and so is the outbox if
+    /// the rule `outbox` is off.
+    pub(super) fn restarted(&self, settings: &Idempotency) -> Service {
+        let mut service = self.clone();
+        service.running.clear();
+        if !settings.is_on(Line::Outbox) {
+            service.outbox.clear();
+        }
+        service
+    }
+
     /// Returns the id and the key of every charge.
     pub fn charges(&self) -> impl Iterator<Item = (ChargeId, Key)> {
         (1..).zip(self.charges.iter().copied())
@@ -118,7 +129,7 @@ impl Service {
         let charge = self.charges.len() as ChargeId;
         job.charge = Some(charge);
         io.note(Note::Charges(job.request.key, charge));
-        // With this rule off, the outbox is only in memory: `Protocol::boot` erases it.
+        // With this rule off, the outbox is only in memory: `restarted` erases it.
         io.line(Line::Outbox);
         if self.outbox.is_empty() {
             io.arm(Timer::Relay, RELAY_INTERVAL);

@@ -1,5 +1,5 @@
-//! Defines the delivery address, which is the replicated value. Names the streets, such as "Oak
-//! St", and parses the street that a user types.
+//! Defines the delivery address, which is the replicated value, and chooses the initial one. Names
+//! the streets, such as "Oak St", and parses the street that a user types.
 
 use std::fmt;
 use std::rc::Rc;
@@ -7,7 +7,6 @@ use std::rc::Rc;
 /// A delivery address. The scene has a building for each of the three named streets.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Address {
-    /// The initial address.
     Oak,
     Elm,
     Pine,
@@ -16,6 +15,9 @@ pub enum Address {
 }
 
 impl Address {
+    /// The address that every node and user has at first.
+    pub(super) const INITIAL: Address = Address::Oak;
+
     /// Reads the argument of a `save` command.
     pub(super) fn parse(text: &str) -> Address {
         match text.to_ascii_lowercase().trim_end_matches(" st") {

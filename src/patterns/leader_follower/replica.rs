@@ -57,7 +57,7 @@ impl Replica {
         Replica {
             epoch: 1,
             is_leader: me == FIRST_LEADER,
-            log: vec![Address::Oak],
+            log: vec![Address::INITIAL],
             end: Position::START,
             visible: Position::START,
             acked: SortedMap::new(),

@@ -37,7 +37,7 @@ impl User {
     pub(super) fn new() -> User {
         User {
             session: Position::START,
-            address: Address::Oak,
+            address: Address::INITIAL,
             leader: FIRST_LEADER,
             epoch: 1,
             requests: 0,

@@ -1,11 +1,9 @@
 //! Defines the messages, with their sizes in bytes, and the timers and commands. Sets the number of
-//! shares per trade, and the range and default of the price in "Set the price". The wording is in
-//! `message_names.rs` and the `text` folder.
+//! shares per trade. The wording is in `message_names.rs` and the `text` folder.
 //!
 //! Also re-exports the notes from `note.rs`.
 
-use super::{Lease, text};
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec, MessageRole};
+use crate::lesson::MessageRole;
 use crate::sim::{LocalTime, NodeId};
 
 pub use super::note::{Loss, Note, Tenure};
@@ -142,32 +140,6 @@ impl Message {
             Message::Reject { .. } | Message::Price { .. } => 8,
             Message::Refuse { .. } | Message::Fetch { .. } => 2,
             Message::Fetched { .. } => 10,
-        }
-    }
-}
-
-impl Command {
-    /// Returns the commands that a user can give under these settings.
-    pub(super) fn specs(lease: &Lease) -> Vec<CommandSpec> {
-        const PRICE: &[ArgSpec] =
-            &[ArgSpec { label: text::PRICE, kind: ArgKind::Number(1, 1_000_000, 95) }];
-        const AT: &[ArgSpec] = &[ArgSpec { label: text::AT, kind: ArgKind::Node("node") }];
-        let spec = |verb, label, to, args| CommandSpec { verb, label, to, args };
-        let mut all =
-            vec![spec("update", text::SET, "node", PRICE), spec("read", text::BUY, "trader", AT)];
-        if lease.is_leased() {
-            all.insert(1, spec("release", text::RELEASE, "node", &[]));
-        }
-        all
-    }
-
-    /// Parses a command from its verb and arguments.
-    pub(super) fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
-        match (verb, args) {
-            ("update", [Arg::Number(price)]) => Ok(Command::Update(*price)),
-            ("release", []) => Ok(Command::Release),
-            ("read", [Arg::Node(at)]) => Ok(Command::Read(*at)),
-            _ => Err(text::no_command(verb)),
         }
     }
 }

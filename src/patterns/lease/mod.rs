@@ -45,7 +45,7 @@
 //!
 //! | Part | Files |
 //! |---|---|
-//! | Vocabulary | `settings`, `message`, `note`, `timing` |
+//! | Vocabulary | `settings`, `message`, `commands`, `note`, `timing` |
 //! | Engine | `roles`, `client`, `price`, `coordinator`, `store`, `trader`, `algorithm` |
 //! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
 //! | Teaching | `about`, `chapters`, `script`, `story`, `story_questions`, `experiments` |
@@ -58,6 +58,7 @@ mod cards;
 mod chapters;
 #[doc(hidden)]
 pub mod client;
+mod commands;
 mod compat;
 #[doc(hidden)]
 pub mod coordinator;

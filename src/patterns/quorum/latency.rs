@@ -1,6 +1,6 @@
 //! Defines the options of the Latency setting, and the distribution of message delays for each.
 //! Some vary around a given mean. The others (LinkedIn, Yammer and WAN) are fitted to published
-//! measurements.
+//! measurements. A clinic's disk time is part of the delay of a write message.
 
 use super::text::LATENCY;
 use crate::lesson::choice;

@@ -1,6 +1,6 @@
 //! The replica role: a clinic's state, and how it stores an incoming copy and replies to each
 //! message. Also sets the number of fallback nodes (stand-ins) in a sloppy quorum. The merge of two
-//! copies is in `record.rs`.
+//! copies is in `record.rs`, and `roles.rs` decides whether a copy survives a crash.
 //!
 //! A clinic is a node that stores a copy of the patient record.
 //!

@@ -1,5 +1,6 @@
 //! Defines and parses the commands to view a cart, add an item, and add or remove a node. Holds
-//! their labels, the default cart number and the suggested items.
+//! their labels, the default cart number and the suggested items. Also picks the node that the
+//! pattern suggests for "Add a node".
 
 use super::Sharding;
 use super::message::{Change, Command};
@@ -7,6 +8,7 @@ use super::placement::{KEY_MAX, Key};
 use super::protocol::{APP_KIND, COORDINATOR_KIND, SHARD_KIND};
 use super::settings::Hashes;
 use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+use crate::sim::NodeId;
 
 /// Returns the argument specs of the `add` command: a cart number in `first..=last`, and an item.
 /// The `view` command takes only the cart number.
@@ -30,6 +32,11 @@ pub(super) fn specs(store: &Sharding) -> Vec<CommandSpec> {
         CommandSpec { verb: "join", label: "Add a node", to: COORDINATOR_KIND, args: NODE },
         CommandSpec { verb: "leave", label: "Remove a node", to: COORDINATOR_KIND, args: NODE },
     ]
+}
+
+/// Returns the node to suggest for the command `verb`. Only `join` has one, the spare node.
+pub(super) fn suggested_node(store: &Sharding, verb: &str) -> Option<NodeId> {
+    store.grown_map().joined().filter(|_| verb == "join")
 }
 
 /// Builds the command for a verb and its arguments.

@@ -118,8 +118,8 @@ impl Lesson for Sharding {
         commands::parse(verb, args)
     }
 
-    fn usual_node(&self, _verb: &str) -> Option<NodeId> {
-        self.grown_map().joined()
+    fn usual_node(&self, verb: &str) -> Option<NodeId> {
+        commands::suggested_node(self, verb)
     }
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {

@@ -1,6 +1,6 @@
-//! Creates the app server, the coordinator and the storage nodes, including the spare one. Sets the
-//! interval for resending maps and handoffs. Decides when a run with a blocked move ends, and
-//! excuses the unfinished move.
+//! Creates and names the app server and the coordinator. Creates the storage nodes, including the
+//! spare one. Sets the interval for resending maps and handoffs. Decides when a run with a blocked
+//! move ends, and excuses the unfinished move.
 //!
 //! This file implements `Protocol`, and dispatches each input to the handler for its role.
 

@@ -1,6 +1,6 @@
 //! Handles AppendEntries and InstallSnapshot on a follower, and rejects those of an earlier term.
-//! Also decides when any node takes a snapshot and compacts its log. The check whether entries fit
-//! the log is in `rules/log_matching.rs`.
+//! `rules/log_matching.rs` checks whether entries fit the log, and decides where a conflict cuts
+//! it.
 //!
 //! See Ongaro 2014, 3.5 and 5.
 
@@ -9,7 +9,7 @@ use super::algorithm::Line;
 use super::log::{Entry, Position};
 use super::message::{Message, Note, Snapshot};
 use super::rules::{self, AppendCheck};
-use super::state::{Role, Server};
+use super::state::Server;
 use crate::sim::{Context, NodeId};
 use std::rc::Rc;
 
@@ -134,20 +134,5 @@ impl Raft {
             self.commit_to(s, last.index, io);
         }
         self.send_when_durable(s, from, Message::Accepted { term, matched, round }, io);
-    }
-
-    /// Takes a snapshot and compacts the log once enough entries have been applied.
-    pub(super) fn take_snapshot(&self, s: &mut Server, io: &mut Context<'_, Self>) {
-        let Some(every) = self.snapshot else { return };
-        if s.applied < s.log.base().index.saturating_add(every) || s.role == Role::Halted {
-            return;
-        }
-        let Some(term) = s.log.term(s.applied) else { return };
-        io.line(Line::Snapshot);
-        let last = Position::new(term, s.applied);
-        s.snapshot = Rc::new(Snapshot { last, machine: s.machine.clone() });
-        s.log.compact(last);
-        s.mark_dirty(None);
-        io.note(Note::Snapshot { last });
     }
 }

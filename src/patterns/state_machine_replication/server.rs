@@ -1,18 +1,20 @@
 //! A server's event loop, which passes each input to its handler. Decides when a server adopts a
 //! newer term, and what happens when it steps down. Applies committed entries to the machine, and
-//! skips requests that were applied before.
+//! skips requests that were applied before. Also decides when to take a snapshot and compact the
+//! log.
 //!
 //! After every step, the loop does the work that has become possible, such as committing and
 //! applying entries.
 
 use super::Raft;
 use super::algorithm::Line;
-use super::log::Payload;
+use super::log::{Payload, Position};
 use super::machine::Occurrence;
-use super::message::{ChangeStatus, Command, Message, Note, Source, Timer, Why};
+use super::message::{ChangeStatus, Command, Message, Note, Snapshot, Source, Timer, Why};
 use super::rules::{Answer, LeaderContact, Round};
 use super::state::{Role, Server};
 use crate::sim::{Context, Input, NodeId};
+use std::rc::Rc;
 
 impl Raft {
     pub(super) fn step_server(
@@ -201,5 +203,20 @@ impl Raft {
             };
             self.reply(s, request, source, io);
         }
+    }
+
+    /// Takes a snapshot and compacts the log once enough entries have been applied.
+    fn take_snapshot(&self, s: &mut Server, io: &mut Context<'_, Self>) {
+        let Some(every) = self.snapshot else { return };
+        if s.applied < s.log.base().index.saturating_add(every) || s.role == Role::Halted {
+            return;
+        }
+        let Some(term) = s.log.term(s.applied) else { return };
+        io.line(Line::Snapshot);
+        let last = Position::new(term, s.applied);
+        s.snapshot = Rc::new(Snapshot { last, machine: s.machine.clone() });
+        s.log.compact(last);
+        s.mark_dirty(None);
+        io.note(Note::Snapshot { last });
     }
 }

@@ -1,8 +1,10 @@
 //! Lists the commands (transfer, share, audit and collect), and the protocols that offer each. It
-//! sets the range and default of a command's amount, and parses the arguments. The labels are in
-//! `text/commands.rs`, and `nodes.rs` splits an amount among the accounts.
+//! sets the range and default of an amount, parses the arguments, and splits the amount among the
+//! accounts. The labels are in `text/commands.rs`. `page/src/stage/command_form.rs` chooses the
+//! accounts that a form preselects.
 
 use super::message::Command;
+use super::record::{Changes, Task};
 use super::{TwoPhaseCommit, Variant, text};
 use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 
@@ -40,5 +42,34 @@ pub(super) fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
             Ok(Command::Collect { to: *to, amount: *amount })
         }
         _ => Err(text::no_command(verb)),
+    }
+}
+
+impl TwoPhaseCommit {
+    /// Returns the kind of transaction that `command` starts, and the balance change at each
+    /// participant.
+    pub fn changes(&self, command: &Command) -> (Task, Changes) {
+        let mut changes = Changes::new();
+        match command {
+            Command::Transfer { from, to, amount } => {
+                *changes.entry(*from).or_insert(0) -= amount;
+                *changes.entry(*to).or_insert(0) += amount;
+            }
+            Command::Share { from: one, amount } | Command::Collect { to: one, amount } => {
+                let sign = if matches!(command, Command::Share { .. }) { 1 } else { -1 };
+                changes.insert(*one, -sign * amount);
+                let others = self.banks().filter(|id| id != one);
+                let parts = i64::from(self.participants) - 1;
+                for (at, other) in (0_i64..).zip(others) {
+                    let rest = i64::from(at < amount % parts);
+                    changes.insert(other, sign * (amount / parts + rest));
+                }
+            }
+            Command::Audit => {
+                changes.extend(self.banks().map(|id| (id, 0)));
+                return (Task::Audit, changes);
+            }
+        }
+        (Task::Transfer, changes)
     }
 }

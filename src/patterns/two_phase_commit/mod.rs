@@ -1,7 +1,7 @@
 //! Two-phase commit, illustrated by transfers between accounts on different nodes. This file
 //! implements `Lesson`, mostly by delegating. It decides how long a run goes on after the last
-//! intervention, builds the network from the settings, and marks where a transaction starts and
-//! ends.
+//! intervention, and marks where a transaction starts and ends. It also makes every forced write
+//! (fsync) take the same time.
 //!
 //! The participants hold the accounts, and a coordinator runs each transfer. To *force* a record
 //! means to append it to the node's log and wait until it is on disk (fsync). A successful transfer

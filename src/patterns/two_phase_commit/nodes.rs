@@ -1,7 +1,6 @@
-//! Implements `Protocol`: creates the nodes, keeps what survives a crash, and passes each input to
-//! the code for the node's role. It decides how share and collect split an amount among the
-//! accounts, and which retries do not keep a run going. It also sets the timeout for a takeover in
-//! three-phase commit.
+//! Implements `Protocol`: creates the nodes with their codes in links, keeps what survives a crash,
+//! and passes each input to the handler for the node's role. It also decides which retries do not
+//! keep a run going.
 //!
 //! A node's state has two parts. The first can be rebuilt by replaying the node's log. The second
 //! exists only in memory, and tracks what the node is waiting for. A crash loses the second part,
@@ -12,14 +11,13 @@ use super::coordinator::Coordinator;
 use super::history::History;
 use super::message::{Command, Message, Note, Timer};
 use super::participant::Bank;
-use super::record::{Changes, Log, Task};
+use super::record::Log;
 use super::replicas::Backup;
 use super::{TwoPhaseCommit, Variant, guarantees, symmetry, text, transit};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{
-    Context, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span, Symmetry, Time,
-    World,
+    Context, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Symmetry, Time, World,
 };
 
 /// The id of the coordinator. The participants have the next ids, followed by the backups.
@@ -231,38 +229,5 @@ impl TwoPhaseCommit {
     /// The participants.
     pub fn banks(&self) -> impl Iterator<Item = NodeId> + use<> {
         (1..=self.participants).map(NodeId)
-    }
-
-    /// Three-phase: how long a participant waits for a silent coordinator before it takes over.
-    /// Longer than the vote timeout, or a slow vote would be mistaken for a crash.
-    pub fn takeover_timeout(&self) -> Span {
-        Span(self.vote_timeout.0.saturating_add(self.retry.0))
-    }
-
-    /// Returns the kind of transaction that `command` starts, and the balance change at each
-    /// participant.
-    pub fn changes(&self, command: &Command) -> (Task, Changes) {
-        let mut changes = Changes::new();
-        match command {
-            Command::Transfer { from, to, amount } => {
-                *changes.entry(*from).or_insert(0) -= amount;
-                *changes.entry(*to).or_insert(0) += amount;
-            }
-            Command::Share { from: one, amount } | Command::Collect { to: one, amount } => {
-                let sign = if matches!(command, Command::Share { .. }) { 1 } else { -1 };
-                changes.insert(*one, -sign * amount);
-                let others = self.banks().filter(|id| id != one);
-                let parts = i64::from(self.participants) - 1;
-                for (at, other) in (0_i64..).zip(others) {
-                    let rest = i64::from(at < amount % parts);
-                    changes.insert(other, sign * (amount / parts + rest));
-                }
-            }
-            Command::Audit => {
-                changes.extend(self.banks().map(|id| (id, 0)));
-                return (Task::Audit, changes);
-            }
-        }
-        (Task::Transfer, changes)
     }
 }

@@ -317,10 +317,7 @@ impl TwoPhaseCommit {
         io.line(Line::SendYes);
         io.note(Note::Voted { tx, vote: Vote::Yes });
         io.send(COORDINATOR, Message::Yes { tx, balance: bank.balance });
-        match self.variant {
-            Variant::ThreePhase => self.arm_silence_timer(bank, tx, io),
-            _ => io.arm(Timer::Ask(tx), self.retry),
-        }
+        self.await_decision(bank, tx, io);
     }
 
     fn vote_no(&self, bank: &Bank, tx: Tx, io: &mut Context<'_, Self>) {

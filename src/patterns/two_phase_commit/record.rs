@@ -1,5 +1,6 @@
 //! The log records with their names, such as PREPARED, and the write-ahead log. The log decides
-//! which records a forced write (fsync) makes durable, and which ones a crash loses.
+//! which records a forced write (fsync) makes durable, and which ones a crash loses. The time that
+//! a write takes is the setting `force`, which `mod.rs` applies.
 //!
 //! The log has a durable part on disk and a tail that is only in memory. A forced write makes its
 //! record and all earlier ones durable.

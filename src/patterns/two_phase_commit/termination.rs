@@ -1,7 +1,7 @@
 //! The termination protocols: when a participant in doubt asks the coordinator, its peers or the
 //! backups for the decision, and how a peer answers. In three-phase commit, this file also decides
-//! how a participant precommits, in which order participants take over, and whether they then
-//! commit.
+//! how a participant precommits, how long each one waits before it takes over, and whether it then
+//! commits.
 //!
 //! A participant is *in doubt* if it has voted yes and has not learned the decision.
 //!
@@ -53,6 +53,14 @@ impl PreparedTx {
 }
 
 impl TwoPhaseCommit {
+    /// Starts the wait for the decision, after a yes vote.
+    pub(super) fn await_decision(&self, bank: &Bank, tx: Tx, io: &mut Context<'_, Self>) {
+        match self.variant {
+            Variant::ThreePhase => self.arm_silence_timer(bank, tx, io),
+            _ => io.arm(Timer::Ask(tx), self.retry),
+        }
+    }
+
     /// Requests the decision and arms a timer to retry. A prepared participant never decides on a
     /// timeout, unless the `never-guess` rule is disabled.
     pub(super) fn request_decision(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
@@ -227,10 +235,16 @@ impl TwoPhaseCommit {
         }
     }
 
+    /// Three-phase: how long a participant waits for a silent coordinator before it takes over.
+    /// Longer than the vote timeout, or a slow vote would be mistaken for a crash.
+    pub fn takeover_timeout(&self) -> Span {
+        Span(self.vote_timeout.0.saturating_add(self.retry.0))
+    }
+
     /// Three-phase: arms the timer after which this participant takes over from a silent
     /// coordinator. Each participant waits longer than the one before it in `PreparedTx::peers`, so
     /// they take over one at a time.
-    pub(super) fn arm_silence_timer(&self, bank: &Bank, tx: Tx, io: &mut Context<'_, Self>) {
+    fn arm_silence_timer(&self, bank: &Bank, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(prepared_tx) = bank.held.get(&tx) else { return };
         let rank = prepared_tx.peers.iter().position(|peer| *peer == io.me()).unwrap_or(0) as u64;
         io.arm(Timer::Silence(tx), Span(self.takeover_timeout().0 + self.retry.0 * 2 * rank));

@@ -6,7 +6,7 @@
 //! held back while the server waits for earlier comments.
 
 use super::crdt::GCounter;
-use super::guarantees::expected_likes;
+use super::history::expected_likes;
 use super::likes::Likes;
 use super::server::Server;
 use super::slot::{PostClock, Slot, code, likes};

@@ -6,6 +6,7 @@
 
 use super::crdt::Dot;
 use super::feed::{Feed, Post};
+use super::history::expected_likes;
 use super::slot::Slot;
 use super::text::{broken, check, unless};
 use super::{Delivery, Disk, Merge, VectorClocks, laws};
@@ -91,15 +92,6 @@ fn can_be_exact(lesson: &VectorClocks) -> Result<(), String> {
     match lesson.disk {
         Disk::Kept => Ok(()),
         Disk::Lost => Err(unless::DISK_LOST.to_string()),
-    }
-}
-
-/// Returns the correct like count: the number of users who like the post if the likes are a set,
-/// and otherwise the number of likes minus the number of unlikes.
-pub(super) fn expected_likes(lesson: &VectorClocks, world: &World<VectorClocks>) -> i128 {
-    match lesson.merge {
-        Merge::SetOfUsers => world.history().users(),
-        _ => world.history().clicks(),
     }
 }
 

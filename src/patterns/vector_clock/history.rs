@@ -1,17 +1,17 @@
 //! Records the facts that guarantees and metrics use, such as the acknowledged likes and the
-//! replies shown too early. Detects a version vector that goes backward, and an event whose vector
-//! clock is not larger than that of its cause.
+//! replies shown too early. Computes the correct like count. Detects a version vector that goes
+//! backward, and an event whose vector clock is not larger than that of its cause.
 //!
 //! The facts include each server's latest version vector and latest vector clock. The version
 //! vector counts likes and unlikes, while the vector clock counts all events.
 
-use super::Disk;
 use super::crdt::Dot;
 use super::message::{Comparison, CountedClick, Early, Note};
 use super::slot::{PostClock, Slot};
+use super::{Disk, Merge, VectorClocks};
 use crate::patterns::kit::history::DisplayOnly;
 use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{NodeId, Time, VectorClock};
+use crate::sim::{NodeId, Time, VectorClock, World};
 use std::cmp::Ordering;
 
 /// A violation of the clock condition, which says that a cause has a smaller clock than its effect.
@@ -183,5 +183,14 @@ impl History {
     /// Returns the time of the last change to any server's version vector.
     pub fn changed(&self) -> Option<Time> {
         self.changed_at
+    }
+}
+
+/// Returns the correct like count: the number of users who like the post if the likes are a set,
+/// and otherwise the number of likes minus the number of unlikes.
+pub(super) fn expected_likes(lesson: &VectorClocks, world: &World<VectorClocks>) -> i128 {
+    match lesson.merge {
+        Merge::SetOfUsers => world.history().users(),
+        _ => world.history().clicks(),
     }
 }

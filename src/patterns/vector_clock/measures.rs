@@ -1,7 +1,7 @@
 //! Computes the metrics of a run, such as the time to converge, the likes lost or counted twice,
 //! and the mean bytes of vectors in a message.
 
-use super::guarantees::expected_likes;
+use super::history::expected_likes;
 use super::{VectorClocks, text};
 use crate::lesson::{Metric, Run};
 

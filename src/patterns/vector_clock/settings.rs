@@ -1,6 +1,6 @@
-//! Declares the settings with their options, ranges and defaults, such as the gossip interval. Also
-//! has the users' names, and the limit on gossip rounds before a run ends. The labels and help
-//! texts are in `text/settings.rs`.
+//! Declares the settings with their options, ranges and defaults, such as the gossip interval.
+//! Names the users. The first user wrote the post. Also limits the gossip rounds before a run ends.
+//! The labels and help texts are in `text/settings.rs`.
 
 use super::algorithm;
 use super::algorithm::Line;

@@ -11,7 +11,7 @@
 use super::algorithm::Line;
 use super::cards::has_lost_disk;
 use super::feed::{Comment, VersionOrder};
-use super::guarantees::expected_likes;
+use super::history::expected_likes;
 use super::message::{Body, Command, Comparison, CountedClick, Early, Note};
 use super::settings::USERS;
 use super::slot::PostClock;

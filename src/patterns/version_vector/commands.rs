@@ -1,10 +1,11 @@
 //! Lists and parses the commands in the menus of warehouses and clerks. Sets the limits and the
-//! suggested amounts for a delivery, a shipment and a stock count. `mod.rs` caps a suggested
-//! shipment at the stock. The labels are in `text/commands.rs`.
+//! suggested amounts for a delivery, a shipment and a stock count. Caps a suggested shipment at the
+//! stock. The labels are in `text/commands.rs`.
 
 use super::message::Command;
 use super::{VersionVectors, text, version};
 use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+use crate::sim::{NodeId, World};
 
 /// Returns the command argument for the number of items in a movement. The command's form offers
 /// `suggested` as the default.
@@ -56,6 +57,18 @@ pub(super) fn specs(lesson: &VersionVectors) -> Vec<CommandSpec> {
         ]);
     }
     all
+}
+
+/// Returns the largest amount that the form for `verb` suggests at `node`. Only a warehouse's
+/// shipment has such a limit, which is the warehouse's stock.
+pub(super) fn largest_number(
+    lesson: &VersionVectors,
+    world: &World<VersionVectors>,
+    node: NodeId,
+    verb: &str,
+) -> Option<i64> {
+    let warehouse = world.node(node).as_warehouse().filter(|_| verb == "ship")?;
+    lesson.value(node, &warehouse.record.versions()).map(|value| value.stock)
 }
 
 /// Builds the command for a verb and its arguments.

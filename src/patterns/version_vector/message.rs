@@ -1,6 +1,6 @@
 //! Defines the types of the messages, timers, user commands and the notes that nodes report.
-//! Decides a message's size in bytes, and the names of notes in exports. The text that learners see
-//! is in `text/events.rs`.
+//! Decides a message's size in bytes, the names of notes in exports, and when a write counts as
+//! complete. The text that learners see is in `text/events.rs`.
 //!
 //! A *movement* is a delivery or a shipment. A *dot* is the id of a write and of the version that
 //! it creates. *Siblings* are conflicting versions that a record holds side by side. A *context* is
@@ -9,7 +9,7 @@
 use super::record::{Record, Tag};
 use super::vectors::CausalOrder;
 use super::version::{Value, Vector, Version, Writer};
-use crate::lesson::MessageRole;
+use crate::lesson::{MessageRole, Milestone};
 use crate::sim::{Dot, NodeId, OpId};
 
 #[doc(hidden)]
@@ -320,6 +320,19 @@ impl Note {
             Note::Sends { .. } => "asks-to-record",
             Note::Confirmed { .. } => "confirmed",
             Note::Forgot => "forgets",
+        }
+    }
+
+    /// A warehouse's own write completes immediately. A clerk's write completes when it is
+    /// acknowledged.
+    pub(super) fn milestone(&self, warehouses: u16) -> Option<Milestone> {
+        match self {
+            Note::Sends { op, .. } => Some(Milestone::Begins(*op)),
+            Note::Confirmed { op, .. } => Some(Milestone::Completes(*op)),
+            Note::Booked(write) if write.op.at.0 < warehouses => {
+                Some(Milestone::Completes(write.op))
+            }
+            _ => None,
         }
     }
 }

@@ -1,6 +1,5 @@
 //! The version vector pattern, illustrated by the stock of one item in several warehouses.
-//! Implements `Lesson`, mostly by delegation. Caps a suggested shipment at the stock, and decides
-//! when a write counts as complete and which runs the model checker covers.
+//! Implements `Lesson`, mostly by delegation, and says which runs the model checker covers.
 //!
 //! Each warehouse keeps a replica of the stock, called a *record*.
 //!
@@ -178,8 +177,7 @@ impl Lesson for VersionVectors {
     }
 
     fn largest_number(&self, world: &World<Self>, node: NodeId, verb: &str) -> Option<i64> {
-        let warehouse = world.node(node).as_warehouse().filter(|_| verb == "ship")?;
-        self.value(node, &warehouse.record.versions()).map(|value| value.stock)
+        commands::largest_number(self, world, node, verb)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
@@ -210,17 +208,8 @@ impl Lesson for VersionVectors {
         writes::delivers_into_deficit(moment) && self.is_enabled(Line::CheckStock)
     }
 
-    /// A warehouse's own write completes immediately. A clerk's write completes when it is
-    /// acknowledged.
     fn milestone(&self, note: &Note) -> Option<Milestone> {
-        match note {
-            Note::Sends { op, .. } => Some(Milestone::Begins(*op)),
-            Note::Confirmed { op, .. } => Some(Milestone::Completes(*op)),
-            Note::Booked(write) if write.op.at.0 < self.warehouses => {
-                Some(Milestone::Completes(write.op))
-            }
-            _ => None,
-        }
+        note.milestone(self.warehouses)
     }
 
     fn fact(&self, note: &Note) -> &'static str {

@@ -1,6 +1,7 @@
 //! The rules of the **On conflict** setting, which derive one stock from conflicting versions. They
 //! count every movement once, prefer Warehouse A over B, keep the highest stock, or wait for a
-//! person. A person's decision is handled in `writes.rs`.
+//! person. Also has the broken rules that add up the stocks or prefer a warehouse's own version. A
+//! person's decision is handled in `writes.rs`.
 //!
 //! A *movement* is a delivery or a shipment. Suppose that the opening stock is 100. Warehouse A
 //! receives 20 and then 10, so its version says 130. Meanwhile, B ships 40, so its version says 60.
@@ -13,13 +14,29 @@
 //!
 //! A rule depends only on the versions, not on which node applies it or on their arrival order. All
 //! nodes that hold the same versions therefore derive the same stock.
-//!
-//! `VersionVectors::value` in `warehouse.rs` applies the chosen rule, or a deliberately broken one.
 
-use super::Resolve;
+use super::algorithm::Line;
 use super::version::{Value, Version};
-use crate::sim::SortedMap;
+use super::{Resolve, VersionVectors};
+use crate::sim::{NodeId, SortedMap};
 use std::cmp::Reverse;
+
+impl VersionVectors {
+    /// Resolves `versions` into the one value that warehouse `me` shows. Returns `None` if they
+    /// need manual resolution.
+    pub fn value(&self, me: NodeId, versions: &[&Version]) -> Option<Value> {
+        if versions.len() > 1 && !self.is_enabled(Line::MovementsOnce) {
+            return Some(sum_stocks(self.opening, versions));
+        }
+        if versions.len() > 1 && !self.is_enabled(Line::SameForAll) {
+            let own: Vec<&Version> =
+                versions.iter().copied().filter(|version| version.dot.who == me).collect();
+            let first = priority(&own).or_else(|| priority(versions));
+            return first.map(|version| version.value.clone());
+        }
+        resolve(self.resolve, self.opening, versions)
+    }
+}
 
 /// Resolves `versions` by `rule`, or returns `None` if they need manual resolution. With no
 /// versions the result is the `opening` stock, and with one version it is that version's value.
@@ -59,7 +76,7 @@ pub fn keep_highest<'v>(versions: &[&'v Version]) -> Option<&'v Version> {
 /// The deliberately broken resolution that applies if the `movements-once` rule is off. It sums the
 /// versions' stocks. Each of those stocks includes the opening stock, so the sum counts the opening
 /// stock once per version.
-pub(super) fn sum_stocks(opening: i64, versions: &[&Version]) -> Value {
+fn sum_stocks(opening: i64, versions: &[&Version]) -> Value {
     let stock = versions.iter().fold(0_i64, |sum, one| sum.saturating_add(one.value.stock));
     Value { stock, ..merge_movements(opening, versions) }
 }

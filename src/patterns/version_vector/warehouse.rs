@@ -1,6 +1,5 @@
 //! The warehouse, a replica that handles each input. Decides the reply to a sync or to a clerk's
-//! read, which ACKs count, and what survives a crash. Also implements the broken rule by which each
-//! warehouse prefers its own version.
+//! read, which ACKs count, and what survives a crash.
 //!
 //! A warehouse sends its record on a `Sync` command. It also sends the record periodically until
 //! every other warehouse has acknowledged it (Parker and others 1983, Demers and others 1987). The
@@ -13,8 +12,7 @@ use super::clerk::Clerk;
 use super::history::History;
 use super::message::{Command, Message, Note, RecordSummary, Revision, ShownStock, Timer};
 use super::record::Record;
-use super::resolve::{priority, resolve, sum_stocks};
-use super::version::{Value, Version, Writer, letter, warehouse};
+use super::version::{Writer, letter, warehouse};
 use super::{Resolve, VersionVectors, guarantees};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
@@ -239,21 +237,6 @@ impl VersionVectors {
             }
             Message::Stock { .. } | Message::Booked { .. } => {}
         }
-    }
-
-    /// Resolves `versions` into the one value that warehouse `me` shows. Returns `None` if they
-    /// need manual resolution.
-    pub fn value(&self, me: NodeId, versions: &[&Version]) -> Option<Value> {
-        if versions.len() > 1 && !self.is_enabled(Line::MovementsOnce) {
-            return Some(sum_stocks(self.opening, versions));
-        }
-        if versions.len() > 1 && !self.is_enabled(Line::SameForAll) {
-            let own: Vec<&Version> =
-                versions.iter().copied().filter(|version| version.dot.who == me).collect();
-            let first = priority(&own).or_else(|| priority(versions));
-            return first.map(|version| version.value.clone());
-        }
-        resolve(self.resolve, self.opening, versions)
     }
 
     /// Returns the stock that the record of warehouse `me` shows.

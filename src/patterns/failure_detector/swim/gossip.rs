@@ -1,5 +1,6 @@
-//! The queue of membership updates that a SWIM member has yet to gossip. Limits how many updates
-//! are piggybacked on one message, and decides how often each is sent and which go first.
+//! Queues membership updates, and chooses those that a SWIM member piggybacks on a message. Limits
+//! their number, and decides how often each is sent and which go first. A suspected member is told
+//! of that suspicion before anything else.
 //!
 //! An update needs no message of its own: it is piggybacked on pings and acks.
 //!
@@ -7,7 +8,9 @@
 //! multiplier and n is the group size. Updates that have been sent least often go first. The
 //! logarithm's base and rounding follow HashiCorp's memberlist library: λ·⌈log10(n + 1)⌉.
 
-use super::member_status::MemberStatus;
+use super::handler::Handler;
+use super::member_status::{MemberStatus, State};
+use crate::patterns::failure_detector::algorithm::Line;
 use crate::sim::NodeId;
 use crate::sim::sorted::{SortedMap, sort_by_key};
 
@@ -73,6 +76,25 @@ impl Gossip {
     /// Returns the queued updates with their transmit counts.
     pub fn queued(&self) -> impl Iterator<Item = (u32, &Update)> {
         self.queue.values().map(|(transmits, update)| (*transmits, update))
+    }
+}
+
+impl Handler<'_, '_> {
+    /// Returns the updates to piggyback on a message to `to`. If this member lists `to` as anything
+    /// other than alive, that entry is the first update. This lets `to` refute the entry
+    /// (Lifeguard's buddy system).
+    pub(super) fn piggyback_for(&mut self, to: NodeId) -> Vec<Update> {
+        let by = self.io.me();
+        let status = self.member.roster.get(&to).copied();
+        let first = status.filter(|status| status.state != State::Alive);
+        let first = first.filter(|_| self.line(Line::TellSuspect));
+        let first = first.map(|status| Update { about: to, standing: status, by });
+        let has_updates = self.member.gossip.queued().next().is_some();
+        let limit = match has_updates && self.line(Line::SpreadNews) {
+            true => retransmit_limit(self.config().gossip, self.member.group_size()),
+            false => 0,
+        };
+        self.member.gossip.take_piggyback(first, limit)
     }
 }
 

@@ -1,6 +1,7 @@
-//! One SWIM protocol period: a member pings a target, and asks others to ping it if no ack comes.
-//! Decides how often a dead member is pinged again, so that a healed partition reconnects. The ping
-//! timeout and the tolerance for a late timer are in `settings.rs`.
+//! One SWIM protocol period: a member pings a target, chosen in turn or at random. If no ack comes,
+//! it asks others to ping the target. Decides how often a dead member is pinged again, so that a
+//! healed partition reconnects. The ping timeout and the tolerance for a late timer are in
+//! `settings.rs`.
 //!
 //! At the start of a period, a member evaluates its previous probe and pings the next target. If
 //! the target has not answered after a third of the period, the member sends a ping-req to k other
@@ -13,7 +14,7 @@
 //! Motivala 2002, section 3.1).
 
 use super::Order;
-use super::gossip::{Update, retransmit_limit};
+use super::gossip::Update;
 use super::handler::Handler;
 use super::member::{IndirectProbe, Phase, Probe, Route};
 use super::member_status::{Incarnation, State};
@@ -147,23 +148,6 @@ impl Handler<'_, '_> {
         let news = self.piggyback_for(to);
         self.send(to, Message::Ping { number, of, news });
         number
-    }
-
-    /// Returns the updates to piggyback on a message to `to`. If this member lists `to` as anything
-    /// other than alive, that entry is the first update. This lets `to` refute the entry
-    /// (Lifeguard's buddy system).
-    pub(super) fn piggyback_for(&mut self, to: NodeId) -> Vec<Update> {
-        let by = self.io.me();
-        let status = self.member.roster.get(&to).copied();
-        let first = status.filter(|status| status.state != State::Alive);
-        let first = first.filter(|_| self.line(Line::TellSuspect));
-        let first = first.map(|status| Update { about: to, standing: status, by });
-        let has_updates = self.member.gossip.queued().next().is_some();
-        let limit = match has_updates && self.line(Line::SpreadNews) {
-            true => retransmit_limit(self.config().gossip, self.member.group_size()),
-            false => 0,
-        };
-        self.member.gossip.take_piggyback(first, limit)
     }
 
     /// Sends ping-reqs to `k` other members after the direct ping has timed out.

@@ -1,5 +1,6 @@
 //! Round-robin selection of probe targets. In each round, a member probes every other member once,
-//! in an order that is reshuffled for every round.
+//! in an order that is reshuffled for every round. The target for `probe=random` is picked in
+//! `probe.rs`.
 //!
 //! In a group of n members, including the prober, two probes of the same member are at most
 //! 2(n − 1) − 1 periods apart. The worst case is a member that comes first in one round and last in

@@ -1,6 +1,5 @@
 //! Assembles the scene of a federated query from the manager, her screen, the engine and the
-//! sources. Assigns each source its color, and decides when a replica counts as having missed an
-//! update. Also defines the cues that chapters give to the scene.
+//! sources. Assigns each source its color. Also defines the cues that chapters give to the scene.
 //!
 //! The engine is drawn with its plan, and the sources with their replicas. A small chart, the
 //! inset, shows either the latency of each sub-query, or a live price next to an older copy of it.
@@ -145,20 +144,6 @@ impl<'s> SceneContext<'s> {
     fn has_jumped(&self, feed: u8, version: u32) -> bool {
         let ticks = self.source(self.lesson.replica(feed, 0)).map(|it| &it.ticks);
         ticks.is_some_and(|all| all.iter().skip(version as usize).any(|tick| tick.jump != 0))
-    }
-
-    /// Returns whether a replica has missed an update: its primary has a newer version, and no
-    /// message in flight carries the next one.
-    fn has_missed_update(&self, replica: NodeId) -> bool {
-        let version = |node| self.source(node).map_or(0, |it| it.ticks.len());
-        let next = version(replica) + 1;
-        let brings_next = |(flight, sent): &(Flight, SentMessage<'s, Federation>)| {
-            let is_next =
-                matches!(sent.message, Message::Replicate { ticks, .. } if ticks.len() == next);
-            is_next && sent.to == replica && flight.is_in_transit()
-        };
-        let primary = self.lesson.replica(self.lesson.source_of(replica), 0);
-        version(primary) >= next && !self.flights.iter().any(brings_next)
     }
 
     /// Returns the inset. In the narrow layout it is a single line of text. That line describes the

@@ -1,9 +1,13 @@
 //! Draws the sources: each primary with its live data, and each replica with the age of its data.
-//! Adds their labels, such as "live", "slow", "queued" and "stale", and the column headings.
+//! Adds their labels, such as "live", "slow" and "queued", and the column headings. Decides when a
+//! replica has missed an update and is drawn as "stale".
 
 use super::shapes::{self, CylinderStyle, Line, plain};
 use super::{SceneContext, format};
-use crate::draw::{Anchor, Color, Item, Point, Shape, Sign, things};
+use crate::draw::{Anchor, Color, Flight, Item, Point, Shape, Sign, things};
+use crate::lesson::SentMessage;
+use crate::patterns::federated_query::Federation;
+use crate::patterns::federated_query::message::Message;
 use crate::patterns::federated_query::relation::Tables;
 use crate::sim::NodeId;
 
@@ -127,4 +131,20 @@ fn replica(ctx: &SceneContext<'_>, source: u8, number: u16) -> Item {
     shapes::cylinder(&format!("replica-{source}-{number}"), frame, tuck, style, &lines)
         .children(is_stale.then(|| shapes::warning(frame)))
         .node(node)
+}
+
+impl<'s> SceneContext<'s> {
+    /// Returns whether a replica has missed an update: its primary has a newer version, and no
+    /// message in flight carries the next one.
+    pub(super) fn has_missed_update(&self, replica: NodeId) -> bool {
+        let version = |node| self.source(node).map_or(0, |it| it.ticks.len());
+        let next = version(replica) + 1;
+        let brings_next = |(flight, sent): &(Flight, SentMessage<'s, Federation>)| {
+            let is_next =
+                matches!(sent.message, Message::Replicate { ticks, .. } if ticks.len() == next);
+            is_next && sent.to == replica && flight.is_in_transit()
+        };
+        let primary = self.lesson.replica(self.lesson.source_of(replica), 0);
+        version(primary) >= next && !self.flights.iter().any(brings_next)
+    }
 }

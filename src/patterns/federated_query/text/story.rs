@@ -1,6 +1,7 @@
 //! Holds the titles, captions and prediction questions of the story that narrates any run. Also
-//! words the portfolio manager's query as a question. The three chapters have their own text in
-//! `chapters.rs`.
+//! words the portfolio manager's query for the story and the **Plan** panel. The title on her
+//! screen is in `../scene/screen.rs`, and the three chapters have their own text in
+//! `../chapters.rs`.
 
 use super::{are, bytes, money, short_duration};
 use crate::lesson::{Phrase, phrase};

@@ -104,7 +104,7 @@ impl Chart<'_> {
     /// in place of an address means that the replica crashed.
     fn changes(&self, id: NodeId) -> Vec<(u32, Option<Address>)> {
         let shot = self.view.shot;
-        let mut changes = vec![(0, Some(Address::Oak))];
+        let mut changes = vec![(0, Some(Address::INITIAL))];
         for (event, _, note) in shot.notes().iter().filter(|(_, node, _)| *node == id) {
             if let Note::Appended { address, .. } | Note::Applied { address, .. } = note {
                 changes.push((*event, Some(address.clone())));

@@ -1,7 +1,7 @@
-//! Acquires and renews the lease at a client, and handles the coordinators' replies. Staggers the
-//! nodes' first requests, and sets the wait before a retry after a rejection or a split vote. A new
-//! holder loads the price from the store. In the crash workload, this file also picks the moment at
-//! which the holder fails.
+//! Acquires and renews the lease at a client. Decides from which moment a holder counts its time.
+//! Staggers the nodes' first requests, and sets the wait before a retry after a rejection or a
+//! split vote. A new holder shows its token to the store and loads the price. In the crash
+//! workload, this file also picks the moment at which the holder fails.
 //!
 //! The coordinators are the servers that grant the lease. In a split vote, they disagree.
 

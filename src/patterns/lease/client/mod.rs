@@ -1,5 +1,6 @@
 //! Holds the state of a client, which is a node that competes for the lease, and dispatches its
 //! inputs. Decides how long a holder uses its lease, and whether the lease is still valid.
+//! `acquire_and_renew.rs` chooses the moment from which that time counts.
 //!
 //! A client serves the stock price to traders. Only the client that holds the lease may set the
 //! price.

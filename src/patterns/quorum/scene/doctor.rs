@@ -1,5 +1,5 @@
-//! Draws the two doctors (the writer and the reader). Decides their positions, their moods and what
-//! their speech bubbles say.
+//! Draws the two doctors (the writer and the reader). Decides their names in the scene, their
+//! positions, their moods and what their speech bubbles say.
 
 use super::coordinator::coordinator;
 use super::labels::{allergies, capitalized, is_blank, version};
@@ -19,10 +19,19 @@ pub(super) struct Speech {
     color: Color,
 }
 
+/// Returns the name of the doctor who writes or reads. `chapters.rs` also spells out both names.
+pub(super) fn name(side: OpKind) -> &'static str {
+    match side {
+        OpKind::Write => "Doctor 1",
+        OpKind::Read => "Doctor 2",
+    }
+}
+
 pub(super) fn items(ctx: &SceneContext<'_>, side: OpKind) -> Vec<Item> {
-    let (key, name, tail) = match side {
-        OpKind::Write => ("writer", "Doctor 1", Tail::Left),
-        OpKind::Read => ("reader", "Doctor 2", Tail::Right),
+    let name = name(side);
+    let (key, tail) = match side {
+        OpKind::Write => ("writer", Tail::Left),
+        OpKind::Read => ("reader", Tail::Right),
     };
     let (feet, slot, lines) = match (ctx.layout.room, side) {
         (Room::Wide, OpKind::Write) => {

@@ -13,13 +13,11 @@ impl SceneContext<'_> {
             let outage = things::outage(self.shot.status(id));
             format!("{}: {}.", clinic(id), outage.map_or(chart, |(word, ..)| word.to_string()))
         };
-        let says = |(side, name): (OpKind, &str)| {
-            Some(format!(
-                "{name} says: {}",
-                doctor::speech(self, side)?.wordings[0].replace('\n', " ")
-            ))
+        let says = |side: OpKind| {
+            let words = doctor::speech(self, side)?.wordings[0].replace('\n', " ");
+            Some(format!("{} says: {words}", doctor::name(side)))
         };
-        let doctors = [(OpKind::Write, "Doctor 1"), (OpKind::Read, "Doctor 2")].into_iter();
+        let doctors = [OpKind::Write, OpKind::Read].into_iter();
         let sentences = self.lesson.replicas().map(state).chain(doctors.filter_map(says));
         sentences.collect::<Vec<_>>().join(" ")
     }

@@ -1,4 +1,5 @@
-//! Names versions and copies, such as "v2 from Clinic A", for badges and other texts.
+//! Names versions and copies, such as "v2 from Clinic A", for badges and other texts. The clinics
+//! are named in `../record.rs`, and the doctors in `../scene/doctor.rs`.
 
 use crate::patterns::kit::words::listed;
 use crate::patterns::quorum::record::{Copy, Item, Version, clinic};

@@ -1,6 +1,6 @@
-//! Decides when the scene shows the machine as overheating, how fast its gears turn, and the word
-//! and color of each state. Also counts a sensor's tries, and decides when the operator's read is
-//! shown as stale.
+//! Decides when the scene shows the machine as overheating, how fast its gears turn, and the color
+//! of each state. Also counts a sensor's tries, and decides when the operator's read is shown as
+//! stale.
 //!
 //! The engine does not model the physical machine, only the nodes' copies of its state. So this
 //! module derives the machine's state, and what the sensors and the operator last sent and
@@ -15,6 +15,7 @@ use crate::lesson::Shot;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::machine::{Action, Occurrence, Status, View};
 use crate::patterns::state_machine_replication::message::{Item, Note};
+use crate::patterns::state_machine_replication::text::names;
 use crate::sim::{Span, Time};
 
 /// The visible state of the machine, or of a node's copy of it.
@@ -39,10 +40,10 @@ impl From<Status> for Condition {
 impl Condition {
     pub fn word(self) -> &'static str {
         match self {
-            Condition::Running => "running",
-            Condition::Slowed => "slowed",
+            Condition::Running => names::status(Status::Running),
+            Condition::Slowed => names::status(Status::Slowed),
             Condition::Overheating => "overheating",
-            Condition::ShutDown => "shut down",
+            Condition::ShutDown => names::status(Status::ShutDown),
         }
     }
 

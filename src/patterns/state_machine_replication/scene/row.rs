@@ -1,6 +1,6 @@
 //! Draws one row of the table of logs: a node's entries as tiles, its snapshot, and its copy of the
 //! machine's state. Uncommitted tiles are dashed. Decides which indexes are in view, and when tiles
-//! shrink to show only their term.
+//! shrink to show only their term. The entries' names are in `../text/names.rs`.
 
 use super::cue::OVERWRITTEN;
 use super::footer_lines::ReplicaCount;

@@ -1,7 +1,7 @@
 //! The words on the nodes' cards in the inspector and the ring view, and on their badges and bars
 //! in the diagram. Also sets the range of the temperature gauge.
 
-use super::{entries, letter, letters, node};
+use super::{entries, letter, letters, names, node};
 use crate::lesson::{Cell, Durability, Picture};
 use crate::patterns::kit::words::pluralize;
 use crate::patterns::state_machine_replication::log::{Entry, Log, Payload, Position};
@@ -55,7 +55,7 @@ pub const NOT_SUBSCRIBED: &str = "not subscribed";
 pub const NO_EVENTS: &str = "no events yet";
 pub const WAITS_FOR_REPAIR: &str = "waits for repair";
 pub const UNREADABLE: &str = "log unreadable";
-pub const SHUT_DOWN: &str = "shut down";
+pub const SHUT_DOWN: &str = names::status(Status::ShutDown);
 pub const ANSWERS_ALONE: &str = "answers reads alone";
 pub const THE_LEASE: &str = "the lease";
 pub const IN_SNAPSHOT: &str = "These entries are in the snapshot.";

@@ -165,11 +165,7 @@ impl fmt::Display for Item {
 
 impl fmt::Display for Status {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Status::Running => "running",
-            Status::Slowed => "slowed",
-            Status::ShutDown => "shut down",
-        })
+        f.write_str(names::status(*self))
     }
 }
 

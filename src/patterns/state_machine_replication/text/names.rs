@@ -1,10 +1,11 @@
-//! Display names of nodes, messages and log entries, such as "Heartbeat" or "ALERT", for the scene,
-//! the diagram and the captions.
+//! The names of messages, log entries and the machine's states, such as "Heartbeat", "ALERT" or
+//! "shut down". The scene, the diagram and the captions use them. Also words how a sentence refers
+//! to a server. The names in the list of a run's nodes are in `../cast.rs`.
 
 use crate::patterns::kit::names as cast;
 use crate::patterns::kit::words::{listed, pluralize};
 use crate::patterns::state_machine_replication::log::{Entry, Payload};
-use crate::patterns::state_machine_replication::machine::Action;
+use crate::patterns::state_machine_replication::machine::{Action, Status};
 use crate::patterns::state_machine_replication::message::{Item, Message};
 use crate::patterns::state_machine_replication::rules::{Answer, Round};
 use crate::patterns::state_machine_replication::state::Subscription;
@@ -29,6 +30,15 @@ pub fn entry(entry: &Entry) -> String {
         Payload::Noop => "no-op".to_string(),
         Payload::Apply(it) => request(it.ask),
         Payload::Voters(_) => "voters".to_string(),
+    }
+}
+
+/// Returns the name of a state of the machine. `chapters.rs` repeats two of them to color them.
+pub const fn status(status: Status) -> &'static str {
+    match status {
+        Status::Running => "running",
+        Status::Slowed => "slowed",
+        Status::ShutDown => "shut down",
     }
 }
 

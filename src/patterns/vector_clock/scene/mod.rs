@@ -27,7 +27,7 @@ mod last_write_panel;
 
 use super::cards::has_lost_disk;
 use super::feed::Post;
-use super::guarantees::expected_likes;
+use super::history::expected_likes;
 use super::message::Note;
 use super::slot::{self, likes};
 use super::{Topology, VectorClocks};

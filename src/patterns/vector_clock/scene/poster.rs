@@ -6,7 +6,7 @@ use super::clicks::heart;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 use crate::lesson::Shot;
 use crate::patterns::vector_clock::VectorClocks;
-use crate::patterns::vector_clock::guarantees::expected_likes;
+use crate::patterns::vector_clock::history::expected_likes;
 use crate::sim::NodeId;
 
 pub(in crate::patterns::vector_clock) fn poster(

@@ -1,4 +1,5 @@
-//! Measures time growth and memory use at ten times the usual size.
+//! Measures time growth and memory use at ten times the usual size, and sets those workloads. The
+//! memory limits are in `tests/e2e/src/bin/bench/engine.rs`.
 
 use super::{Reporter, samples, timed};
 use patternscope::check::STATES_MAX;

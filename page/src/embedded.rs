@@ -1,5 +1,6 @@
 //! Lays out a run that is embedded in another page's iframe: an exercise's task, the stage, and the
-//! diagram, story or algorithm. `share/embed.rs` writes the iframe code.
+//! diagram, story or algorithm. The values of `embed=` are in `src/session/embed.rs`, and
+//! `share/embed.rs` writes the iframe code.
 
 use crate::algorithm::Listing;
 use crate::diagram::Diagram;

@@ -1,6 +1,6 @@
-//! Supplies the home page with its cached pictures, and with the reader's progress and bookmark for
-//! each pattern's card. The page's markup is in `src/guide/home.rs`, and its top bar is in
-//! `guide_pages.rs`.
+//! Shows the home page in the lab, caches its pictures, and passes it the reader's saved progress.
+//! The page's markup is in `src/guide/home.rs`, and its top bar is in `guide_pages.rs`.
+//! `src/session/progress.rs` decides where a story resumes.
 //!
 //! The home page contains pictures of real runs. A release build serves the page as static HTML
 //! before the engine loads. This module saves the pictures from that HTML, and reuses them when the

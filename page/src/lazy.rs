@@ -1,5 +1,6 @@
 //! Lists the views that load on demand, and the chunk that each one needs. Shows "Loading…" in a
-//! view's place, or "This part of the page did not arrive" if loading fails.
+//! view's place, or "This part of the page did not arrive" if loading fails. `static/boot.js`
+//! decides when panels and toolbars are downloaded ahead of use.
 //!
 //! In a release build, these views form a separate wasm file, or chunk (see xtask/split). The chunk
 //! is loaded when one of the views is first needed. static/boot.js loads it earlier if the browser

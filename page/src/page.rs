@@ -1,6 +1,7 @@
-//! Lays out a pattern's page: the story and the code on the left, and the run beside them. Has the
-//! tabs and the running line of code that a phone shows, and the diagram's "Enlarge" and "Hide"
-//! buttons. Decides whether the whole algorithm or only the running handler is shown by default.
+//! Assembles a pattern's page from its regions, which `static/scene.css` sizes, places or hides.
+//! Decides which panel and tab are open, and whether the whole algorithm or only the running
+//! handler is shown. Has the diagram's "Enlarge" and "Hide" buttons. Also has the tabs and the
+//! running line of code that a phone shows.
 //!
 //! On a wide screen, the regions are arranged like this:
 //!

@@ -1,6 +1,7 @@
-//! Presentation mode, for a projector: its layout, its "Leave" button and its text sizes. Shrinks
-//! the story's text to fit. Handles the keys while presenting, including a remote's Page Up and
-//! Page Down, and D for switching between the scene and the diagram.
+//! Presentation mode, for a projector: its buttons, and its keys, such as Page Up, Page Down and D.
+//! Sets the minimum size of the scene's text, and shrinks the story's text to fit. The layout and
+//! the other text sizes are in `static/scene.css`. For a small window or a pattern without a scene,
+//! they are in `static/style.css`.
 //!
 //! The title is on top, the scene (the pattern's own picture of the run) has the full width, and
 //! the story's text is below.

@@ -1,6 +1,7 @@
-//! Picks each student's variant of a built-in exercise from a hash of the student ID. It words the
-//! task that an assignment shows until an ID is entered, and looks up whether an exercise is for
-//! practice only.
+//! Picks each student's variant of a built-in exercise from a hash of the student ID. It parses
+//! `.assigned` and `.id.` in links, and words the task that is shown until an ID is entered. It
+//! also reads the `practice` line in `exercises.txt`, which marks an exercise as practice only.
+//! `tests/docs/copying.rs` decides which exercises need that line.
 //!
 //! In a link, a suffix on the exercise's name marks an assignment:
 //!

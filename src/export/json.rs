@@ -1,5 +1,7 @@
-//! Exports a run as JSON (`--json`), and names its fields. It also has the words that the other
-//! text exports share: for verdicts, for why a run ended, and for why a message was lost.
+//! Exports a run as JSON (`--json`), and names most of its fields. The fields of `cards` come from
+//! `src/lesson/inspect.rs`, and those of `costs` from `src/lesson/metric.rs`. This file also has
+//! the words that all text exports use for verdicts, for why a run ended, and for why a message was
+//! lost.
 //!
 //! docs/command-line.md describes the JSON schema, and tests pin it. Fields may be added, but are
 //! never changed or removed.

@@ -18,6 +18,7 @@
 //! ends. By default, Mermaid rejects a source of more than 50,000 characters: see [`size_warning`].
 
 use super::json::{end_word, loss_word};
+use crate::lesson::with_thousands_separators;
 use crate::link::Link;
 use crate::run::trace::{Ending, Message, MessageRole, PropertyStatus, RecordKind, Trace};
 use crate::sim::time::NodeId;
@@ -79,14 +80,6 @@ pub fn size_warning(text: &str) -> Option<String> {
             with_thousands_separators(length),
         )
     })
-}
-
-/// Formats a number with thousands separators: "1,234,567".
-fn with_thousands_separators(number: usize) -> String {
-    let digits = number.to_string();
-    let comma = |at: usize| at > 0 && (digits.len() - at).is_multiple_of(3);
-    let parts = digits.char_indices().flat_map(|(at, c)| [comma(at).then_some(','), Some(c)]);
-    parts.flatten().collect()
 }
 
 /// Returns the Mermaid source for `trace`, which is the run of `link`.

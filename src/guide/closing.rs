@@ -1,13 +1,13 @@
 //! Renders the sections of the page that closes a story, with their headings: "An interviewer may
-//! ask", "Use it when", "What people get wrong" and "Figures worth knowing". It also renders the
-//! "Next pattern" card. The content is in each pattern's `guide/closing.txt`.
+//! ask", "Use it when", "What people get wrong" and "Figures worth knowing". It also picks the
+//! "Next pattern" from the learning path. The content is in each pattern's `guide/closing.txt`.
 //!
 //! This module renders only the text. The pictures of the run are added by the `page` crate, or by
 //! the command line for a static page.
 
 use super::read::{Item, Section};
 use super::write::{UrlContext, question, run_links, sentences, sources, strip_citations};
-use super::{closing, next};
+use super::{CLOSINGS, closing};
 use crate::lesson::Catalog;
 use maud::{Markup, html};
 
@@ -104,6 +104,12 @@ pub fn when_to_use(catalog: &Catalog, pattern: &str, context: UrlContext) -> Mar
 pub(crate) fn story_url(pattern: &str, context: UrlContext) -> String {
     let entry = super::home::entries().into_iter().find(|entry| entry.pattern == pattern);
     context.run(&entry.map_or_else(|| pattern.to_string(), |entry| entry.start().to_string()))
+}
+
+/// Returns the pattern after `pattern` on the learning path, or `None` for the last one.
+pub fn next(pattern: &str) -> Option<&'static str> {
+    let at = CLOSINGS.iter().position(|(name, _)| *name == pattern)?;
+    CLOSINGS.get(at + 1).map(|(name, _)| *name)
 }
 
 /// Renders the link to the next pattern.

@@ -27,6 +27,7 @@ pub(crate) mod urls;
 pub mod write;
 
 pub use citations::document;
+pub use closing::next;
 pub use page_list::Page;
 
 use read::{Section, sections};
@@ -47,12 +48,6 @@ pub const CLOSINGS: &[(&str, &str)] = assemble::CLOSINGS;
 pub fn closing(pattern: &str) -> Vec<Section<'static>> {
     let text = CLOSINGS.iter().find(|(name, _)| *name == pattern);
     text.map(|(_, text)| sections(text)).unwrap_or_default()
-}
-
-/// Returns the pattern after `pattern` on the learning path, or `None` for the last one.
-pub fn next(pattern: &str) -> Option<&'static str> {
-    let at = CLOSINGS.iter().position(|(name, _)| *name == pattern)?;
-    CLOSINGS.get(at + 1).map(|(name, _)| *name)
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! Lists the guide's pages and comparisons in order, each with its name in links, its title and its
-//! description for search engines. This includes "Mark hand-ins", "Build a worksheet" and "Open
-//! your own log".
+//! description. The list includes "Mark hand-ins", "Build a worksheet" and "Open your own log".
+//! Search engines show the description, and some pages also use it as their introduction.
 
 use super::COMPARISONS;
 use super::read::sections;

@@ -1,5 +1,5 @@
 //! Renders the recap cards on the page that closes a story. Each card sums up one chapter, with one
-//! picture and one takeaway.
+//! picture and one takeaway. The layout of that page is in `page/src/story/closing.rs`.
 //!
 //! A pattern's `guide/recap.txt` has a line for each chapter. The line gives the id of the story
 //! part to show in the picture, a title and a text. A chapter without a line uses the title and

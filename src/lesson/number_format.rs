@@ -34,6 +34,14 @@ pub fn format_rounded(value: f64) -> String {
     format_number(Some((value * scale).round() / scale))
 }
 
+/// Formats a number with commas between thousands: "1,234,567".
+pub(crate) fn with_thousands_separators(number: usize) -> String {
+    let digits = number.to_string();
+    let comma = |at: usize| at > 0 && (digits.len() - at).is_multiple_of(3);
+    let parts = digits.char_indices().flat_map(|(at, c)| [comma(at).then_some(','), Some(c)]);
+    parts.flatten().collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

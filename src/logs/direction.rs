@@ -1,6 +1,6 @@
 //! Decides whether a log event sends or receives a message. Lists the words that say so, such as
-//! "published" and "dequeued", and fields such as `direction`. Also recognizes retries, and phrases
-//! that do not count, such as "failed to send" and "about to send".
+//! "published" and "dequeued", and fields such as `direction`. Also recognizes phrases that do not
+//! count, such as "failed to send" and "about to send". Retries are handled in `mentions.rs`.
 
 use super::columns::leaf;
 use super::entry::Entry;
@@ -78,24 +78,11 @@ pub(super) fn role_of_text(text: &str) -> Role {
 
 /// Whether the two words before a verb say that the action is only planned, as "about to" and "will
 /// be" do. `previous` is the word directly before the verb, and `before` precedes it.
-fn is_planned(before: &str, previous: &str) -> bool {
+pub(super) fn is_planned(before: &str, previous: &str) -> bool {
     let is_modal = |word: &str| is_in(word, "will would shall should must");
     is_modal(previous)
         || (is_modal(before) && is_in(previous, "be now then soon"))
         || (is_in(previous, "to") && is_in(before, PLANS))
-}
-
-/// Whether a text says that something is being tried again.
-pub(super) fn is_retry(text: &str) -> bool {
-    let (mut before, mut previous) = ("", "");
-    for word in words(text) {
-        if is_in(word, "retry retrying retried retries") {
-            let is_over = words(text).any(|it| is_in(it, "exhausted exceeded giving gave gives"));
-            return !is_over && !is_planned(before, previous) && !is_in(previous, "not no never t");
-        }
-        (before, previous) = (previous, word);
-    }
-    false
 }
 
 /// Returns the role that a field's value states. The value counts only if the field's name suggests

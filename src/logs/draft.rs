@@ -8,7 +8,7 @@ use super::EVENTS_MAX;
 use super::edge::Edge;
 use super::entry::{Entry, excerpt};
 use super::notes::Notes;
-use crate::lesson::pluralize;
+use crate::lesson::{pluralize, with_thousands_separators};
 use crate::sim::sorted::{SortedSet, sort_by};
 
 /// An execution as a format's parser produces it, with its entries not yet ordered.
@@ -115,8 +115,9 @@ impl Draft {
             [] => String::new(),
             _ => format!(" Some hosts have no lane at all, such as {}.", missing_hosts.join(", ")),
         };
+        let limit = with_thousands_separators(EVENTS_MAX);
         self.notes.add_general(format!(
-            "The log is too long, so only the first 50,000 events are shown. Left out: \
+            "The log is too long, so only the first {limit} events are shown. Left out: \
              {}.{missing_hosts}",
             pluralize((rest.len() + self.omitted) as u64, "event"),
         ));

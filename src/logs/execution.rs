@@ -13,7 +13,7 @@ use super::times::missing::{fill_gaps, read_times};
 use super::times::skew::{report_skew, sort_lanes};
 use super::trace_builder::TraceBuilder;
 use super::{clocks, message_pairs, message_rows, order, request_ids};
-use crate::lesson::pluralize;
+use crate::lesson::{pluralize, with_thousands_separators};
 use crate::run::Trace;
 use crate::run::imported::ImportedRun;
 use crate::sim::sorted::sort_by_key;
@@ -71,8 +71,9 @@ pub(super) async fn build_all(
     if let Some(extra @ 1..) = drafts.len().checked_sub(EXECUTIONS_MAX) {
         drafts.truncate(EXECUTIONS_MAX);
         let extra = pluralize(extra as u64, "execution");
-        shared
-            .add_general(format!("Only the first 1,000 executions are shown. Left out: {extra}."));
+        let limit = with_thousands_separators(EXECUTIONS_MAX);
+        let note = format!("Only the first {limit} executions are shown. Left out: {extra}.");
+        shared.add_general(note);
     }
     let mut executions = Vec::new();
     for mut draft in drafts {

@@ -16,6 +16,7 @@ use super::notes::Notes;
 use super::time_slices::{block_on, checkpoint};
 use super::times::split_leading;
 use super::{EVENTS_MAX, FIELDS_MAX, Log, execution};
+use crate::lesson::with_thousands_separators;
 use serde::{Deserialize, Serialize};
 
 /// The separator between executions in ShiViz's examples.
@@ -271,8 +272,9 @@ impl Search {
             }
         }
         if found.parts.iter().any(|part| part.more) {
+            let limit = with_thousands_separators(EVENTS_MAX);
             notes.add_general(format!(
-                "The log is too long, so only the first 50,000 events are shown. Lines left out \
+                "The log is too long, so only the first {limit} events are shown. Lines left out \
                  after them: {unread}."
             ));
         }

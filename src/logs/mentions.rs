@@ -6,7 +6,7 @@
 //! arrows.
 
 use super::columns::{RECEIVERS, SENDERS, leaf};
-use super::direction::{Role, is_retry, role, role_of_word};
+use super::direction::{Role, is_planned, role, role_of_word};
 use super::entry::Entry;
 use super::hosts::Hosts;
 use super::words::{is_in, prefix, words};
@@ -164,6 +164,19 @@ fn content(entry: &Entry, (field, peer): (&str, &str)) -> String {
 fn named_sender(entries: &[Entry], hosts: &Hosts, text: &str) -> Option<u32> {
     let name = prefix(text).split_once("sent by ")?.1.split(' ').next()?;
     hosts.find(entries, name.trim_matches(|c: char| !c.is_alphanumeric()))
+}
+
+/// Whether a text says that something is being tried again.
+fn is_retry(text: &str) -> bool {
+    let (mut before, mut previous) = ("", "");
+    for word in words(text) {
+        if is_in(word, "retry retrying retried retries") {
+            let is_over = words(text).any(|it| is_in(it, "exhausted exceeded giving gave gives"));
+            return !is_over && !is_planned(before, previous) && !is_in(previous, "not no never t");
+        }
+        (before, previous) = (previous, word);
+    }
+    false
 }
 
 /// Corrects the roles of retries and of local queue operations. The role of such an event depends

@@ -1,5 +1,6 @@
 //! Implements `--grade LINK FILE`: reads the files, prints the CSV per hand-in or per student, and
-//! saves Gradescope's `results.json`. The grading itself is in `src/exercise/`.
+//! saves Gradescope's `results.json`. The grading itself is in `src/exercise/`, and
+//! `src/encoding.rs` detects a file's character encoding.
 
 use super::cli::Grading;
 use crate::encoding::text_of;

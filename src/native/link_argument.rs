@@ -1,5 +1,6 @@
-//! Reads the link on the command line and finds its pattern. Holds the error messages for a link
-//! that is missing, is too long or names an unknown pattern.
+//! Checks that the command line has exactly one link, and finds its pattern. Holds the error
+//! messages for a link that is missing, is too long or names an unknown pattern.
+//! `src/link/pasted.rs` extracts the link from a full address.
 
 use super::cli::Cli;
 use crate::lesson::{AnyLesson, Catalog};

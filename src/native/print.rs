@@ -1,6 +1,7 @@
-//! Simulates a link's run and prints it in the format that the flags select. Implements `--seeds`,
-//! `--sweep`, `--variants` and `--algorithm`, with their error messages. Sets the width of `--svg`
-//! and the default of `--room`.
+//! Simulates a link's run and prints it in the format that the flags select, with JSON on one line.
+//! Runs `--seeds`, `--sweep` and `--variants`, and words their errors. Sets the width of `--svg`
+//! and the default of `--room`. `src/session/scene.rs` chooses what `--scene` shows, and
+//! `src/lesson/algorithm.rs` formats `--algorithm`.
 
 use super::cli::{Cli, rejected};
 use super::{model_check, threads};

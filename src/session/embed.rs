@@ -1,4 +1,5 @@
 //! The embed modes (`embed=` in a link), which say what part of the page an iframe shows.
+//! `static/boot.js` repeats their keywords, so add a new one there too.
 
 use super::Session;
 

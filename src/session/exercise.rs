@@ -55,14 +55,6 @@ impl Session {
             && self.exercise.as_ref().is_some_and(|it| !it.goals.iter().all(is_past))
     }
 
-    /// Returns the link for the address bar, without anything that the exercise itself defines.
-    pub fn address(&self) -> Link {
-        match &self.exercise {
-            Some(exercise) => exercise.brief(&self.link),
-            None => self.link.clone(),
-        }
-    }
-
     /// Returns the link that a student hands in. It holds only the exercise and the student's
     /// changes.
     pub fn hand_in(&self) -> Link {

@@ -1,7 +1,7 @@
 //! Adds, edits and removes the user's interventions in a session's link, and skips or restores the
-//! story's own. It decides the time of a new intervention, and moves the cursor to its effect.
-//! Dragging a message's arrival again, or resetting a clock at the same moment, replaces the
-//! earlier intervention.
+//! story's own. It decides the time of a new intervention, and moves the cursor to its effect. It
+//! turns a dragged arrowhead into a delay, and limits how early the message can arrive. A second
+//! drag, or resetting a clock at the same moment, replaces the earlier intervention.
 //!
 //! The story's own interventions, called the script, happen by default.
 

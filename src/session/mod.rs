@@ -1,5 +1,6 @@
 //! Defines `Session`, the lab's UI state, as one immutable value. It also decides when two sessions
-//! are equal, and builds the link that **Share** copies for the current moment.
+//! are equal. It builds the link in the address bar, and the link that **Share** copies for the
+//! current moment.
 //!
 //! The reducer, which applies actions to it, is the pure function `Session::update`. A session
 //! holds a link (the parsed URL) and the trace that was simulated from it. One half of the link,
@@ -202,6 +203,14 @@ impl Session {
     /// Returns the complaints about all invalid parts of the link.
     pub fn complaints(&self) -> impl Iterator<Item = &Complaint> {
         self.trace.complaints.iter().chain(&self.complaints)
+    }
+
+    /// Returns the link for the address bar, without anything that the exercise itself defines.
+    pub fn address(&self) -> Link {
+        match &self.exercise {
+            Some(exercise) => exercise.brief(&self.link),
+            None => self.link.clone(),
+        }
     }
 
     /// Returns a link to this moment of the run, with its digest. It can safely be pasted into

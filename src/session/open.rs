@@ -1,6 +1,6 @@
 //! Opens a link: decides whether it leads to a pattern or to the home page, as an unknown pattern
-//! does. It builds the initial session, and decides whether the whole run is revealed from the
-//! start.
+//! does. It also sets the state in which a run opens. That includes whether the run plays, whether
+//! all of it is revealed, and whether the diagram's "Previous run" is switched on.
 
 use super::exercise_progress::Authorship;
 use super::pace::Pace;

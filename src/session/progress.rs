@@ -1,6 +1,6 @@
-//! Defines the learner's saved progress and its JSON format, and decides when a story's part or
-//! chapter counts as read. It also chooses the next question in interview practice, and how soon a
-//! badly answered one returns.
+//! Defines the learner's saved progress and its JSON format. It decides when a part, a chapter or a
+//! whole story counts as read, and where "Continue" on the home page resumes. It also chooses the
+//! next question in interview practice, and how soon a badly answered one returns.
 //!
 //! The progress covers stories, exercises and interview questions. It is stored in the browser as
 //! one JSON string, and is never sent anywhere.

@@ -1,6 +1,7 @@
 //! Assembles the story panel's content at the current event: its parts, its question, and the
-//! graded answers. It chooses the explanation of each answer, whether the answer counts as new or
-//! earlier, and the other run in which a wrong answer is right.
+//! graded answers. It chooses the explanation of each answer, and whether the answer counts as new
+//! or earlier. The runs in which a wrong answer would be right are listed in the pattern's
+//! `ELSEWHERE` table.
 
 use super::predictions::Question;
 use super::{Guess, Session};

@@ -4,7 +4,6 @@
 
 use super::{Action, Session};
 use crate::lesson::Catalog;
-use crate::run::cut::Cut;
 use crate::view::Target;
 use std::rc::Rc;
 
@@ -52,10 +51,7 @@ impl Session {
             Action::ToggleClocks => self.clone().with_clocks(!self.clocks()),
             Action::Escape if self.selected.is_some() => self.clone().with_selection(None),
             Action::Escape => self.clone().with_cut(None),
-            Action::ToggleCut => {
-                let cut = Cut::at(&self.trace, self.cursor);
-                self.clone().with_cut(self.cut.is_none().then_some(cut))
-            }
+            Action::ToggleCut => self.clone().with_cut_toggled(),
             Action::Next(kind) => self.clone().select_next(kind),
             Action::Cut(cut) => self.clone().with_cut(cut),
             Action::Ghost(ghost) => Session { ghost, ..self.clone() },

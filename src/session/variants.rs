@@ -1,6 +1,7 @@
 //! Plans the runs of "Compare settings", and orders the rows of its table. Decides which settings
-//! can be compared, and which one is preselected. Words the findings ("With every value, …") and
-//! the remarks on other settings that change too.
+//! can be compared. Preselects the setting that the pattern's `experiments.rs` suggests, or picks
+//! another if none applies. Words the findings ("With every value, …") and the remarks on other
+//! settings that change too.
 //!
 //! The table repeats the current run with different values of one parameter. Each column is one
 //! run, with the same seed, script and interventions. This example compares the values `off`,

@@ -1,6 +1,7 @@
 //! Reads a session's view settings from its link (`at=`, `select=`, `with=`, …), and words the
-//! warnings about invalid ones or an unknown exercise. It also shows or hides the logical clocks,
-//! and sets the cut.
+//! warnings about invalid ones or an unknown exercise. It records in the link whether the logical
+//! clocks are shown. It also decides where **Check a snapshot** first places its line (the cut),
+//! and records the cut in the link.
 //!
 //! View settings change what is shown, but not the run. The cut is a line that divides the events
 //! into past and future. `selection.rs` changes the selection, and `playback.rs` moves the cursor.
@@ -109,5 +110,11 @@ impl Session {
         self.cut = cut;
         self.complaints.retain(|complaint| !complaint.part.starts_with("cut="));
         self
+    }
+
+    /// Places a cut at the current event, or removes the cut if there is one.
+    pub(super) fn with_cut_toggled(self) -> Session {
+        let cut = self.cut.is_none().then(|| Cut::at(&self.trace, self.cursor));
+        self.with_cut(cut)
     }
 }

@@ -1,5 +1,6 @@
 //! Defines the fields of a hand-in, the link with a student's ID, name and answers to a worksheet.
-//! Decides what counts as answered, and which problems prevent handing in.
+//! Decides what counts as answered. A solution made for another student ID does not count. Also
+//! decides which problems prevent handing in, such as a missing ID.
 //!
 //! A hand-in does not say whether its answers are correct. The grader replays each solution against
 //! the lecturer's copy of the worksheet, so a student gains nothing by editing the link.

@@ -1,5 +1,5 @@
-//! Implements `cargo xtask bench`, which builds and starts the benchmarks. The table of results
-//! comes from `tests/e2e/src/bin/bench/`.
+//! Implements `cargo xtask bench`, which builds and starts the benchmarks. Their workloads,
+//! durations and targets are set in `tests/e2e/src/bin/bench/` and `benches/`.
 //!
 //! It builds the engine benchmarks (native and wasm) and the page. It also builds `peers`, a
 //! program that compares the engine with other tools. The end-to-end test harness then runs them

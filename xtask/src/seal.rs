@@ -1,6 +1,6 @@
 //! `cargo xtask seal`: runs the last steps of a release build, which make the page self-contained
-//! and usable offline. Sets their order, and which are skipped under `trunk serve`. Also generates
-//! the static pages by running the native command with the site's URL.
+//! and usable offline. Sets their order, and which are skipped under `trunk serve`. Also runs the
+//! native command that writes the static pages, with the address in `PATTERNSCOPE_SITE_URL`.
 //!
 //! Trunk calls this command at the end of a build (see Trunk.toml).
 //!

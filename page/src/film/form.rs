@@ -61,8 +61,8 @@ impl Film {
                     { chip(whole_label, "film-whole", with_range(whole)) }
                 </div>
                 <div class="row">
-                    { chip("Chat 640 × 640", "film-chat", with_size(Size::Chat)) }
-                    { chip("Slide 1280 × 720", "film-slide", with_size(Size::Slide)) }
+                    { chip(&Size::Chat.label(), "film-chat", with_size(Size::Chat)) }
+                    { chip(&Size::Slide.label(), "film-slide", with_size(Size::Slide)) }
                 </div>
                 <div class="row">
                     { chip("GIF", "film-gif", with_format(Format::Gif)) }

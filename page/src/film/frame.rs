@@ -1,6 +1,6 @@
-//! Draws one frame of an exported GIF, video or still. Sets the pixel sizes for "Chat" and "Slide",
-//! their layouts, the caption's fonts, and the zoom of the stage and the diagram. Also decides how
-//! many lanes and events the diagram shows.
+//! Draws one frame of an exported GIF, video or still. Sets the pixel sizes and labels of "Chat"
+//! and "Slide", their layouts, the caption's fonts, and the zoom of the stage and the diagram. Also
+//! decides how many lanes and events the diagram shows.
 //!
 //! A frame has a caption, the stage (the picture of the nodes) and the space-time diagram. These
 //! are combined into one SVG, which is then drawn on a canvas.
@@ -80,6 +80,16 @@ impl Size {
             Size::Chat => (640, 640),
             Size::Slide => (1280, 720),
         }
+    }
+
+    /// Returns the text of the button that chooses this size.
+    pub fn label(self) -> String {
+        let name = match self {
+            Size::Chat => "Chat",
+            Size::Slide => "Slide",
+        };
+        let (width, height) = self.pixels();
+        format!("{name} {width} × {height}")
     }
 
     fn layout(self) -> Layout {

@@ -1,5 +1,6 @@
 //! The log viewer, "Your own log": its state, its layout and the handling of its messages. Passes
-//! keys to the pane that was used last, and ignores actions that would change the run.
+//! keys to the pane that was used last, and ignores actions that would change the run. Its heading
+//! and its introduction are in `src/guide/page_list.rs`.
 //!
 //! The viewer shows the user's own logs in the space-time diagram. In a release build it is a
 //! separate wasm chunk, loaded when its page is opened.

@@ -1,5 +1,6 @@
-//! Builds the share dialog's "Link to this moment" and "Link to the start", and decides what the
-//! latter leaves out. Shows the links and the embed code in read-only fields.
+//! Shows the share dialog's links and its embed code in read-only fields. Adds the page's address
+//! to each link, and decides what "Link to the start" leaves out. `src/session/mod.rs` decides what
+//! "Link to this moment" contains.
 
 use super::DialogState;
 use super::embed::embed;

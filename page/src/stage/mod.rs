@@ -1,7 +1,7 @@
 //! The stage, which shows the nodes and messages as a scene or else as a ring of cards. Sets the
 //! minimum size of a scene's text, the ring's maximum zoom, and when the ring is compact. Decides
-//! what a click, a second click and a Shift-click select, and where a line that splits the network
-//! may start.
+//! what a click, a second click and a Shift-click select. Drags are handled in
+//! `partition_gesture.rs`.
 
 mod animation;
 mod broken_guarantee;
@@ -21,14 +21,14 @@ pub mod selection_toolbar;
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
 use crate::widgets::experiment::use_experiment;
-use crate::widgets::gesture::{Drag, Gestures, Phase, Pick};
+use crate::widgets::gesture::{Gestures, Pick};
 use crate::widgets::player::{Layer, Player};
 use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
 use broken_guarantee::VerdictBanner;
 use key_settings::key_settings;
 use menu::Place;
-use partition_gesture::{CutLine, cut_menu, draw_line};
+use partition_gesture::{CutLine, cut_menu, draw_line, on_drag};
 use patternscope::draw::Room;
 use patternscope::session::{Action, NodeId, Session};
 use patternscope::view::ring::overlay::Side;
@@ -125,25 +125,7 @@ pub fn Stage(props: &Props) -> Html {
             send.emit(Action::Select(if target == selected { None } else { target }));
         })
     };
-    let drag = {
-        let (trace, options, line) = (session.trace.clone(), options.clone(), line.setter());
-        let fitted = fitted.clone();
-        Callback::from(move |Drag { phase, target, from, to, .. }: Drag| {
-            // On the ring of cards, a partition line must start on the background. In a scene it
-            // may also start on a node, because a scene has little empty space.
-            if target.is_some() && fitted.is_none() || phase == Phase::Canceled {
-                return line.set(None);
-            }
-            let sides = match (&fitted, ring) {
-                (Some(fitted), _) => fitted.sides(from, to),
-                (None, Some(ring)) => (ring.sides_of_line)(&trace, &options, from, to),
-                (None, None) => return,
-            };
-            let splits = !sides.0.is_empty() && !sides.1.is_empty();
-            let done = phase == Phase::Dropped;
-            line.set((splits || !done).then_some(CutLine { from, to, sides, done }));
-        })
-    };
+    let drag = on_drag(session.trace.clone(), options.clone(), fitted.clone(), ring, line.setter());
     let gestures = Gestures { pick, hover: props.on_hover(), drag, pinch: Callback::from(|_| ()) };
     let panel = props.panel();
     let menu = selection_toolbar::size(session).unwrap_or(TOOLBAR);

@@ -1,13 +1,18 @@
-//! Shows the line that the user draws across the stage to partition the network, and the menu that
-//! follows ("Split", "Cut only →"). Limits how many nodes the menu names. The drag itself is
-//! handled in `mod.rs`.
+//! Turns a drag across the stage into a line that partitions the network, and draws that line.
+//! Decides where the line may start, and when it is discarded. Shows the menu that follows
+//! ("Split", "Cut only →"), and limits how many nodes the menu names.
 
+use super::ring::Ring;
+use super::scene::Fitted;
 use crate::panel::Panel;
+use crate::widgets::gesture::{Drag, Phase};
 use crate::widgets::icon::icon;
 use crate::widgets::svg::number;
+use patternscope::run::Trace;
 use patternscope::session::{Action, NodeId};
-use patternscope::view::Point;
 use patternscope::view::ring::overlay::Side;
+use patternscope::view::{Point, TopologyOptions};
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The drawn line, and the nodes on its left and right.
@@ -18,6 +23,32 @@ pub struct CutLine {
     pub sides: (Vec<NodeId>, Vec<NodeId>),
     /// Whether the drag has ended, so that the menu is shown.
     pub done: bool,
+}
+
+/// Returns the callback that turns a drag across the stage into a partition line. `fitted` is the
+/// scene, if the stage shows one. Otherwise `ring` and `options` locate the nodes.
+pub fn on_drag(
+    trace: Rc<Trace>,
+    options: TopologyOptions,
+    fitted: Option<Fitted>,
+    ring: Option<Ring>,
+    line: UseStateSetter<Option<CutLine>>,
+) -> Callback<Drag> {
+    Callback::from(move |Drag { phase, target, from, to, .. }: Drag| {
+        // On the ring of cards, a partition line must start on the background. In a scene it may
+        // also start on a node, because a scene has little empty space.
+        if target.is_some() && fitted.is_none() || phase == Phase::Canceled {
+            return line.set(None);
+        }
+        let sides = match (&fitted, ring) {
+            (Some(fitted), _) => fitted.sides(from, to),
+            (None, Some(ring)) => (ring.sides_of_line)(&trace, &options, from, to),
+            (None, None) => return,
+        };
+        let splits = !sides.0.is_empty() && !sides.1.is_empty();
+        let done = phase == Phase::Dropped;
+        line.set((splits || !done).then_some(CutLine { from, to, sides, done }));
+    })
 }
 
 /// Draws the partition line on top of the stage.

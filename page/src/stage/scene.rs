@@ -3,8 +3,8 @@
 //! and messages as selected or hovered, and attaches their tooltips.
 //!
 //! A scene is a pattern's own picture of one moment, and the stage is the area of the page that
-//! shows the nodes. This file passes clicks on the scene, and the lines that the user draws across
-//! it to partition the network, to `mod.rs`.
+//! shows the nodes. This file passes clicks on the scene to `mod.rs`, and drags across it to
+//! `partition_gesture.rs`.
 
 use super::animation::Animation;
 use super::scene_patch::Handle;

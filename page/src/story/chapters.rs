@@ -1,5 +1,5 @@
 //! Shows the links to a story's chapters, above its text. Colors the progress bar of another
-//! chapter once the reader has finished it.
+//! chapter once the reader has finished it. The titles are in each pattern's own `chapters.rs`.
 
 use crate::browser::href;
 use crate::saved_progress::saved_text;

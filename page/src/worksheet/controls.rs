@@ -1,5 +1,6 @@
 //! The text fields and helpers that the worksheet views share. It words the warning that the
-//! browser is not saving the work, and cleans up and shortens the names of saved files.
+//! browser is not saving the work. It also cleans up and shortens the names of saved files, which
+//! `builder/hand_out.rs` and `hand_in.rs` choose.
 
 use super::storage;
 use crate::browser::window;

@@ -1,6 +1,6 @@
-//! The "Hand in" section at the end of a student's worksheet. It lists the unanswered items, and
-//! says why the student cannot hand in yet. Its buttons are "Copy hand-in", "Save as a file" and,
-//! for a shared computer, "Delete my answers".
+//! The "Hand in" section at the end of a student's worksheet, with "Copy hand-in" and "Save as a
+//! file". It lists the unanswered items, and says why the student cannot hand in yet. It only shows
+//! the button "Delete my answers": `student.rs` decides what that button removes.
 //!
 //! A hand-in is a link that holds all answers.
 

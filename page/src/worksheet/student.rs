@@ -1,6 +1,7 @@
 //! Shows a worksheet to a student: the fields for ID and name, the progress, and a card for each
-//! item. A card has the options, a text box with a character count, or "Solve in the lab" or "I
-//! have seen it". The section for handing in is in `hand_in.rs`.
+//! item. A card has the options, a text box, "Solve in the lab" or "I have seen it". Sets the ID's
+//! default label, "Student ID". Decides what "Delete my answers" removes. That button and the rest
+//! of the "Hand in" section are in `hand_in.rs`.
 
 use super::controls::{
     focus, on_text_area, pluralize, sentence, storage_warning, text_field, user_text, with_id_label,

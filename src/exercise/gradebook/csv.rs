@@ -1,6 +1,6 @@
 //! Writes the gradebook as CSV, with one row per student: its columns, its shortened headings and
-//! the text of `reasons`. For a single exercise, it also adds the ID and flag columns to the table
-//! with one row per hand-in.
+//! the text of `reasons`. For a single exercise, it also writes the table with one row per hand-in.
+//! There it adds the ID and flag columns, and fills `same_as` for near copies.
 
 use super::{Gradebook, Grader, Status, Student, points_text};
 use crate::exercise::hand_in::{HEAD, Row};

@@ -1,7 +1,7 @@
 //! Grades one row of the class list, by matching each link in it to an exercise or to the
-//! worksheet. It decides which points a worksheet hand-in loses if it was made for another ID. It
-//! also writes the remarks on links to the wrong exercise or worksheet. `points.rs` awards the
-//! points.
+//! worksheet. It decides which points a worksheet hand-in loses if it was made for another ID. That
+//! rule is stricter with `--student`. It also writes the remarks on links to the wrong exercise or
+//! worksheet. `points.rs` awards the points.
 //!
 //! A row is called an entry, and can contain two kinds of link. One kind solves a single exercise,
 //! and the other holds the answers to a whole worksheet.

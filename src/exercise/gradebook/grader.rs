@@ -199,7 +199,7 @@ impl Grader {
     fn identify(&mut self) -> Result<(), String> {
         self.id_column = match &self.ids {
             Ids::Detect => self.list.id_column(&claimed_student_id),
-            Ids::Column(heading) => Some(self.column(heading)?),
+            Ids::Column(heading) => Some(self.list.column_named(heading)?),
             Ids::Student(_) => None,
         };
         self.list.take_ids(self.id_column);
@@ -222,16 +222,6 @@ impl Grader {
             );
         }
         Ok(())
-    }
-
-    fn column(&self, heading: &str) -> Result<usize, String> {
-        let headings: Vec<&str> = self.list.columns.iter().map(|it| it.heading.as_str()).collect();
-        let found =
-            headings.iter().position(|it| it.to_lowercase() == heading.trim().to_lowercase());
-        found.ok_or_else(|| match headings.as_slice() {
-            [] => format!("the list has no header row, so it has no column “{heading}”"),
-            all => format!("the list has no column “{heading}”; it has {}", all.join(", ")),
-        })
     }
 }
 

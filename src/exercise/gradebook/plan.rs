@@ -1,5 +1,7 @@
-//! Parses what the lecturer asks to grade: either a worksheet, or a list of exercises worth one
-//! point each. It rejects a mix of both, a student's hand-in, and too many exercises.
+//! Parses what the lecturer asks to grade: either a worksheet or a list of exercises. It rejects a
+//! mix of both, and a student's hand-in. The limit on links in a row (`hand_in/links.rs`) also
+//! limits the number of exercises. Each listed exercise is worth the default points that
+//! `src/worksheet/item.rs` sets.
 
 use crate::exercise::hand_in::links::{LINKS_MAX, find_all};
 use crate::lesson::Catalog;

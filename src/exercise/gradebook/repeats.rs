@@ -1,5 +1,6 @@
 //! The rules for which of a student's repeated hand-ins counts: the best, the first or the last. It
-//! sets the default rule and breaks ties. `students.rs` applies the rule.
+//! sets the default rule, breaks ties, and words the remark that says which hand-in counts.
+//! `students.rs` applies the rule.
 
 use std::str::FromStr;
 
@@ -24,6 +25,11 @@ impl Repeats {
             Repeats::First => "first",
             Repeats::Last => "last",
         }
+    }
+
+    /// Returns the remark for a student with `count` hand-ins, if there are several.
+    pub(super) fn remark(self, count: usize) -> Option<String> {
+        (count > 1).then(|| format!("Of {count} hand-ins, the {} one counts.", self.name()))
     }
 
     /// Returns the hand-in that counts under this rule. `all` must be in the order of the list of

@@ -1,6 +1,7 @@
-//! Merges each student's hand-ins into one row of the gradebook, and counts a repeated worksheet as
-//! a whole. It adds missing name and ID columns, and names each student's folder for Gradescope.
-//! It warns if the list is empty, or if the IDs in links had to be trusted.
+//! Merges each student's hand-ins into one row of the gradebook, and adds up the points. A repeated
+//! worksheet counts as a whole. This file adds missing name and ID columns, and names each
+//! student's folder for Gradescope. It warns if the list is empty, or if the IDs in links had to be
+//! trusted.
 
 use super::entry::Attempt;
 use super::{Grade, Gradebook, Grader, Repeats, Status};
@@ -112,10 +113,7 @@ impl Grader {
             cells.find(|text| !text.is_empty()).cloned().unwrap_or_default()
         };
         let mut remarks = distinct(entries().flat_map(|entry| &entry.remarks));
-        if count > 1 {
-            let which = repeats.name();
-            remarks.push(format!("Of {count} hand-ins, the {which} one counts."));
-        }
+        remarks.extend(repeats.remark(count));
         let first = &self.list.hand_ins[indexes[0]];
         let claim = entries().find_map(|entry| entry.claim.clone()).filter(|_| !self.checks_ids);
         let derived = self.entries[indexes[0]].identity.id.clone().filter(|_| self.checks_ids);

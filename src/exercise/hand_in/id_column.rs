@@ -1,5 +1,6 @@
-//! Chooses the column of student IDs in the lecturer's list of submitted links (hand-ins).
-//! `id_rank` in `header.rs` has the headings that suggest such a column.
+//! Chooses the column of student IDs in the lecturer's list of submitted links (hand-ins), or finds
+//! the column that the lecturer names. It words the error if there is no such column. `id_rank` in
+//! `header.rs` has the headings that suggest a column of IDs.
 
 use super::header::id_rank;
 use super::identity::{ClaimFn, is_same_id};
@@ -34,6 +35,17 @@ impl List {
         // maximum.
         let best = columns.rev().map(|at| (at, score(at))).max_by_key(|(_, score)| *score);
         best.filter(|(_, score)| *score != (0, None)).map(|(at, _)| at)
+    }
+
+    /// Returns the index of the column with this heading, ignoring case.
+    pub(crate) fn column_named(&self, heading: &str) -> Result<usize, String> {
+        let headings: Vec<&str> = self.columns.iter().map(|it| it.heading.as_str()).collect();
+        let found =
+            headings.iter().position(|it| it.to_lowercase() == heading.trim().to_lowercase());
+        found.ok_or_else(|| match headings.as_slice() {
+            [] => format!("the list has no header row, so it has no column “{heading}”"),
+            all => format!("the list has no column “{heading}”; it has {}", all.join(", ")),
+        })
     }
 
     /// Gives each entry the ID in `column`.

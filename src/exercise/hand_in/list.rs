@@ -1,6 +1,6 @@
 //! Reads a class list (a CSV export, pasted lines or both) into rows, and merges exports that
-//! follow each other. It takes each student's name from the name columns or from the text around
-//! the link. It limits the length of a name, the number of columns, and the lines before the
+//! follow each other. It finds each student's name, and decides which of the list's columns the
+//! gradebook keeps. It limits the length of a name, the number of columns, and the lines before the
 //! header.
 
 use super::header::{DELIMITERS, Header, id_rank, is_name_heading};

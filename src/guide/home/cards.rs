@@ -1,6 +1,6 @@
 //! Renders each pattern's card on the home page, with its minutes and the reader's progress: "Not
-//! started", "Continue chapter" or "Done". The card's teaser and the number of minutes come from
-//! the pattern's `guide/home.txt`.
+//! started", "Continue chapter" or "Done". The card's teaser, its minutes and the question above
+//! its group come from the pattern's `guide/home.txt`.
 
 use super::{CHAPTERS, StoryProgress};
 use crate::guide::HOME;

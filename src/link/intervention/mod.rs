@@ -1,5 +1,6 @@
 //! Describes the syntax of interventions such as `12ms.crash.E`, and brings them into canonical
-//! form. The parsing itself is in `strict.rs`, with `lenient.rs` as the fallback.
+//! form. The parsing itself is in `strict.rs`, with `lenient.rs` as the fallback. A button or
+//! gesture writes its own intervention, and `src/session/interventions.rs` adds it to the link.
 //!
 //! An intervention is a time, a verb and arguments, separated by dots. The examples below show each
 //! verb, without the time. A to E are node codes, and `A-B.3` names the third message from A to B.

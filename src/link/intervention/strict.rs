@@ -1,6 +1,7 @@
 //! Parses an intervention in canonical syntax, and holds the built-in verbs and the error messages.
-//! Limits the time of an intervention, a clock's rate, a message's number and the length of a text
-//! argument.
+//! Decides which connections `split` and `cut` break, and where the nodes that a split does not
+//! name belong. Limits the time of an intervention, a clock's rate and a message's number. Also
+//! limits the length of a command's text, such as an allergy or a comment.
 
 use super::{Arg, ArgKind, ArgSpec, CommandSpec, RawIntervention, Specs};
 use crate::link::actor::Actor;

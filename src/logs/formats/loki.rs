@@ -1,5 +1,8 @@
-//! Reads logs in the JSON format of Grafana Loki: either a query response or a push request. Both
-//! hold a list of streams, and each stream has labels and a list of `[time, line]` values.
+//! Reads logs in the JSON format of Grafana Loki: a query response or a push request. Turns the
+//! labels of each stream into columns, and limits their size. The ranking in `../columns/names.rs`
+//! decides which label becomes the host.
+//!
+//! Both forms hold a list of streams. Each stream has labels and a list of `[time, line]` values.
 
 use super::json_syntax::{LineCounter, Object, elements, text};
 use crate::logs::FIELDS_MAX;

@@ -1,5 +1,7 @@
-//! Converts a log's column of timestamps to nanoseconds on a common scale. These are some of the
-//! formats that it reads:
+//! Converts a log's column of timestamps to nanoseconds on a common scale. The accepted dates and
+//! time zones are in `stamp.rs`, and times that are numbers are read in `numbers.rs`.
+//!
+//! These are some of the formats that it reads:
 //!
 //! - Dates with a time: `2026-12-20T23:44:15.123Z`, `5/27/13 10:53:39 AM`,
 //!   `20/Dec/2026:23:44:15 +0000` and `Dec 20 23:44:15`.

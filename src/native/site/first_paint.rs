@@ -1,5 +1,7 @@
 //! Prerenders the opening of each story chapter as HTML. `static/first-paint.js` shows that HTML
-//! while the engine (the lab's WebAssembly code) loads. The output has two parts:
+//! while the engine (the lab's WebAssembly code) loads.
+//!
+//! The output has two parts:
 //!
 //! - One JSON file for each chapter, such as `first-quorum-1-HASH.json`. It holds the page's
 //!   markup, and the scene in each layout size.

@@ -1,5 +1,5 @@
-//! Lays out the diagram that is saved as SVG or PNG: stacks the run's charts below it on a shared
-//! x-axis, and sets their height.
+//! Stacks a run's charts below the diagram that is saved as SVG or PNG, and sets their height.
+//! `page/src/save/pictures.rs` chooses the diagram's width and which events it shows.
 
 use super::{SpacetimeOptions, spacetime};
 use crate::run::trace::Trace;

@@ -1,6 +1,6 @@
-//! Folds lanes of the space-time diagram into one band labeled "N more", and draws that band. Sets
-//! the limit on lanes, and ranks the nodes that keep theirs. Lanes are folded in a large cluster,
-//! in a low diagram, and for nodes that are idle in a part of the story.
+//! Orders the lanes of the space-time diagram, and folds some into a band labeled "N more". Draws
+//! that band, sets the limit on lanes, and ranks the nodes that keep theirs. Lanes are folded in a
+//! large cluster, in a low diagram, and for nodes that are idle in a part of the story.
 //!
 //! Normally each node has a lane, which is a horizontal line. The band lies below the remaining
 //! lanes.

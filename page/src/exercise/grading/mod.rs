@@ -1,6 +1,6 @@
 //! The grading page, "Mark hand-ins": its state, its layout and the handling of its messages.
 //! Accepts dropped files, recognizes a worksheet among them, and prefills the exercise that the
-//! lecturer came from.
+//! lecturer came from. The title and the introduction are in `src/guide/page_list.rs`.
 //!
 //! The page turns the solutions that students handed in into a gradebook. Grading runs in the
 //! browser, and nothing is uploaded.

@@ -1,4 +1,5 @@
-//! Benchmarks the engine by running the same program alternately natively and in the browser.
+//! Runs `benches/engine` natively and in the browser by turns, and sets the number of rounds. Sets
+//! the targets for the engine's speed, for wasm relative to native code, and for memory use.
 
 use std::path::Path;
 

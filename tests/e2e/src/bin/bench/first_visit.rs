@@ -1,5 +1,6 @@
 //! Measures a first visit on a slow connection: the time until a lesson shows its picture, and
-//! until its run responds. The cache is empty, and the host uses gzip.
+//! until its run responds. Sets the connection's speed and the targets for both times. The cache is
+//! empty, and the host uses gzip.
 
 use std::thread;
 use std::time::Duration;

@@ -1,4 +1,5 @@
-//! Benchmarks the built page and its engine, and prints one table of results and targets.
+//! Runs the benchmarks of the built page and its engine in order, and names the groups of `--only`.
+//! Each benchmark's own file sets its targets and how often it is repeated.
 //!
 //! ```text
 //! bench <engine> <folder> <peers> <command>

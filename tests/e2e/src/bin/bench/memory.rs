@@ -1,4 +1,5 @@
-//! Measures the page's memory use during continuous playback, which should not grow.
+//! Measures the page's memory use during continuous playback, and sets how much it may grow. Reads
+//! the length of the playback from `BENCH_MINUTES`, and sets its default.
 
 use std::env;
 use std::thread;

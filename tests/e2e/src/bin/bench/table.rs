@@ -1,5 +1,5 @@
-//! The results table: each measurement's spread over several runs, its target, and whether the
-//! target is met.
+//! Prints the table of results, and decides whether a measurement meets its target. Each target is
+//! set in the file that reports the measurement, such as `first_visit.rs`.
 //!
 //! A row is printed as soon as it is measured. A failed measurement gets a row with the reason.
 //! Progress goes to stderr, so that stdout contains only the table.

@@ -17,6 +17,7 @@ use crate::session::survey::Survey;
 use crate::session::variants::Variants;
 use crate::session::{self, Session};
 use crate::view::{Sheet, SpacetimeOptions, diagram_with_charts, svg};
+use std::fmt::Display;
 use std::io::{self, Write};
 use std::num::NonZeroUsize;
 use std::ops::Range;
@@ -78,9 +79,7 @@ pub(super) fn print(
         OutputFormat::Algorithm => {
             let params = lesson.params();
             let (values, complaints) = params.resolve(&link.params);
-            for complaint in complaints {
-                eprintln!("patternscope: {complaint}");
-            }
+            warn(complaints);
             let listing = lesson.algorithm(&values);
             if listing.rows.is_empty() {
                 let why = format!("{} has no listing yet", lesson.about().title);
@@ -95,27 +94,23 @@ pub(super) fn print(
             writeln!(out)
         }
         OutputFormat::Mermaid => {
-            let trace = lesson.run(link);
+            let trace = run_and_warn(lesson, link);
             let text = mermaid(&canonical_link(lesson, link, &trace), &trace);
-            if let Some(warning) = size_warning(&text) {
-                eprintln!("patternscope: {warning}");
-            }
+            warn(size_warning(&text));
             write!(out, "{text}")
         }
-        OutputFormat::Shiviz => write!(out, "{}", shiviz(&lesson.run(link))),
+        OutputFormat::Shiviz => write!(out, "{}", shiviz(&run_and_warn(lesson, link))),
         OutputFormat::Svg => {
-            let trace = lesson.run(link);
+            let trace = run_and_warn(lesson, link);
             write!(out, "{}", diagram_svg(&canonical_link(lesson, link, &trace), &trace))
         }
         OutputFormat::Scene(room) => {
             let session = Session::open(&catalog(), link.clone()).expect("the pattern was found");
-            for complaint in session.complaints() {
-                eprintln!("patternscope: {complaint}");
-            }
+            warn(session.complaints());
             write!(out, "{}", session.scene_svg(room, DRAWING_CSS))
         }
         OutputFormat::Variants(name) => {
-            let link = &canonical_link(lesson, link, &lesson.run(link));
+            let link = &canonical_link(lesson, link, &run_and_warn(lesson, link));
             let Some(mut variants) = Variants::new(lesson, link, &name) else {
                 return Err(io::Error::other(unknown_parameter(lesson, link, &name)));
             };
@@ -133,12 +128,14 @@ pub(super) fn print(
             threads::measure(lesson, &mut survey);
             write!(out, "{}", survey.table(sweep))
         }
-        OutputFormat::Check(name, threads) => model_check::run_check(lesson, &name, threads, out),
-        OutputFormat::Seeds(seeds) => {
-            let trace = lesson.run(link);
-            for complaint in &trace.complaints {
-                eprintln!("patternscope: {complaint}");
+        OutputFormat::Check(name, threads) => {
+            if !link.same_experiment(&Link::of(&link.pattern)) {
+                warn(["a check uses its own settings, so the rest of the link is ignored"]);
             }
+            model_check::run_check(lesson, &name, threads, out)
+        }
+        OutputFormat::Seeds(seeds) => {
+            let trace = run_and_warn(lesson, link);
             let link = canonical_link(lesson, link, &trace);
             let line = |seed: u64| {
                 let trace = lesson.run(&link.clone().with_param("seed", Some(&seed.to_string())));
@@ -151,6 +148,20 @@ pub(super) fn print(
                 lines.into_iter().try_for_each(|line| writeln!(out, "{}", line?))
             })
         }
+    }
+}
+
+/// Runs `link`, and reports its invalid parts on standard error. For formats that have no place for
+/// them.
+fn run_and_warn(lesson: &dyn AnyLesson, link: &Link) -> Trace {
+    let trace = lesson.run(link);
+    warn(&trace.complaints);
+    trace
+}
+
+fn warn(warnings: impl IntoIterator<Item = impl Display>) {
+    for warning in warnings {
+        eprintln!("patternscope: {warning}");
     }
 }
 

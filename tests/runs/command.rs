@@ -29,6 +29,24 @@ fn the_command_prints_the_narrated_run() {
 }
 
 #[test]
+fn formats_without_a_place_for_complaints_report_them_on_standard_error() {
+    let formats = "--svg --scene --mermaid --shiviz --algorithm --variants=w --seeds=1..2";
+    for flag in formats.split(' ') {
+        let output = command(&[flag, "quorum?r=9"]);
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.success() && stderr.contains("r=9"), "{flag}: {stderr}");
+        assert!(!stdout(&command(&[flag, "quorum"])).is_empty(), "{flag}");
+    }
+}
+
+#[test]
+fn a_check_warns_that_it_ignores_the_settings_of_a_link() {
+    let output = command(&["--check", "1", "quorum?r=1"]);
+    assert!(output.status.success() && !output.stderr.is_empty());
+    assert!(!stdout(&command(&["--check", "1", "quorum"])).is_empty());
+}
+
+#[test]
 fn the_command_prints_one_json_document() {
     let text = stdout(&command(&["--json", "quorum?r=9&do=1ms.crash.E"]));
     let json: serde_json::Value = serde_json::from_str(&text).expect("one JSON document");

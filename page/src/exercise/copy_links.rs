@@ -62,8 +62,11 @@ pub struct HandInProps {
 /// Copies the hand-in link, which holds only the exercise and the learner's changes.
 #[component]
 pub fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
-    let copy_state = use_copy(&panel.session.hand_in());
-    let is_begun = panel.session.attempt().is_some_and(|attempt| attempt.spent.count > 0);
+    let link = panel.session.hand_in();
+    let copy_state = use_copy(&link);
+    // `spent` does not count the interventions that the budget allows without a limit.
+    let is_begun = !link.acts.is_empty()
+        || panel.session.attempt().is_some_and(|attempt| attempt.spent.count > 0);
     let (label, confirmation) = if is_begun {
         ("Copy hand-in", "Copied. Send this link to your lecturer.")
     } else {

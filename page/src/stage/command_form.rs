@@ -166,16 +166,20 @@ fn choice(label: &'static str, options: &[RowOption], chosen: &str, set: Callbac
 
 fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<Option<String>> {
     let trace = &session.trace;
+    let lesson = patternscope::patterns::catalog().get(trace.pattern);
+    let suggested = lesson.and_then(|it| it.usual_node(&session.declared.values, spec.verb));
+    let suggested = suggested.map(|node| &trace.cast[node.index()]);
     let default = |arg: &ArgSpec| match arg.kind {
         ArgKind::Word(words) => words.first().copied().unwrap_or("").to_string(),
         ArgKind::Number(..) | ArgKind::Row(..) => String::new(),
+        ArgKind::Node(kind) if let Some(actor) = suggested.filter(|it| it.kind == kind) => {
+            actor.code.clone()
+        }
         // The argument is a node of the same kind as the command's receiver. Use the node that the
-        // pattern suggests, or else the node that the user clicked. If there is neither, use the
-        // last node of that kind, because the first is the default receiver.
+        // user clicked, or else the last node of that kind, because the first is the default
+        // receiver.
         ArgKind::Node(kind) if kind == spec.to => {
-            let lesson = patternscope::patterns::catalog().get(trace.pattern);
-            let usual = lesson.and_then(|it| it.usual_node(&session.declared.values, spec.verb));
-            let clicked = usual.or(to).map(|to| &trace.cast[to.index()]);
+            let clicked = to.map(|to| &trace.cast[to.index()]);
             let target = clicked.or_else(|| trace.cast.iter().rfind(|actor| actor.kind == kind));
             target.map_or_else(String::new, |actor| actor.code.clone())
         }

@@ -2,6 +2,7 @@
 //! "See it again". Outside the chapters, it picks the parts to recap. The interview questions and
 //! advice are rendered by `src/guide/closing.rs`.
 
+use crate::browser::href;
 use crate::context::AppContext;
 use crate::exercise::list::next_exercise;
 use crate::panel::{Memo, Panel};
@@ -15,6 +16,7 @@ use patternscope::guide::closing::{
 use patternscope::guide::write::UrlContext;
 use patternscope::guide::{pictures, recap};
 use patternscope::lesson::pluralize;
+use patternscope::link::Link;
 use patternscope::session::{Action, Session};
 use yew::prelude::*;
 
@@ -40,6 +42,23 @@ fn recap_parts(session: &Session) -> Vec<KeyMoment> {
     }
     let all: Vec<KeyMoment> = beats().filter_map(to_moment).collect();
     all[all.len().saturating_sub(RECAP_PARTS)..].to_vec()
+}
+
+/// The control that starts the story over: at its first chapter, or else at this run's start.
+fn replay(panel: &Panel) -> Html {
+    let session = &panel.session;
+    let label = "See it again";
+    match session.chapter().and(session.storyboard()).and_then(|story| story.chapters.first()) {
+        Some(first) => {
+            let link =
+                Link { embed: session.link.embed.clone(), ..first.link(&session.link.pattern) };
+            html! { <a class="button" data-test="again" href={href(&link)}>{ label }</a> }
+        }
+        None => html! {
+            <button class="button" data-test="again" onclick={panel.on(Action::Home)}>
+                { label }</button>
+        },
+    }
 }
 
 /// The closing page.
@@ -89,8 +108,7 @@ pub fn Closing(panel: &Panel) -> Html {
                         { format!(", {right} of {} predictions right", judged.len()) }
                     }
                 </span>
-                <button class="button" data-test="again" onclick={panel.on(Action::Home)}>
-                    { "See it again" }</button>
+                { replay(panel) }
             </div>
             <div class="seen-parts">{ cards }</div>
             <div class="after">

@@ -161,7 +161,8 @@ impl Parser<'_> {
         let mut parts = rest.splitn(3, '.');
         let mut part = || parts.next().unwrap_or("");
         let name = self.message_name(part(), part())?;
-        let us = parse_us(part()).ok_or("the length of the delay is missing, such as 8ms")?;
+        let us =
+            parse_us(part()).ok_or("it does not end with the length of the delay, such as 8ms")?;
         Ok(RawIntervention::MessageFault(name, MessageFault::Delay(Span(us))))
     }
 

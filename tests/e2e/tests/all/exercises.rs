@@ -261,3 +261,12 @@ fn next_is_in_view_once_an_exercise_is_solved() {
         }
     }
 }
+
+#[test]
+fn an_intervention_without_a_limit_turns_the_link_into_a_hand_in() {
+    let exercise = "#/quorum?skip=all&goal=break.fresh&may=read";
+    let page = open(exercise);
+    page.wait_text("[data-test=hand-in]", "Copy link");
+    page.visit(&format!("{exercise}&do=5ms.read.A"));
+    page.wait_text("[data-test=hand-in]", "Copy hand-in");
+}

@@ -175,3 +175,16 @@ fn a_mistyped_intervention_is_fixed_in_the_list() {
     page.wait_gone("[data-test=complaints]");
     page.wait_text("[data-test=acts]", "Clinic B crashes");
 }
+
+#[test]
+fn a_command_offers_the_node_that_its_pattern_suggests() {
+    for (link, verb, expected) in [
+        ("sharding?skip=all&select=K", "join", "join.K.D"),
+        ("leader-follower?skip=all&select=Ana", "reload", "reload.Ana.C"),
+    ] {
+        let page = Page::open(&format!("#/{link}"));
+        page.click("[data-test=more] summary");
+        page.click(&format!("[data-test=selected] [data-test=command-{verb}] button"));
+        page.wait_until(expected, &format!("location.hash.includes('{expected}')"));
+    }
+}

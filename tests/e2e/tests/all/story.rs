@@ -208,6 +208,13 @@ fn a_lecture_ends_with_the_summary() {
     page.assert_no_console_errors();
 }
 
+#[test]
+fn the_closing_page_starts_the_story_over_at_its_first_chapter() {
+    let page = Page::open("#/quorum?at=end");
+    page.click("[data-test=closing] [data-test=again]");
+    page.wait_for("[data-test=chapter-1][aria-current]");
+}
+
 /// The list of parts closes after a choice, and the focus returns to where it was.
 #[test]
 fn the_list_of_parts_closes() {

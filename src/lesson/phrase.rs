@@ -46,8 +46,8 @@ pub struct Phrases {
     pub experiments: &'static [Phrase],
     /// The model checks.
     pub checks: &'static [Phrase],
-    /// Pairs of a guarantee's id and its stable name in exports. If `guarantees` is empty, the
-    /// pattern's properties are named by these exported names instead of by their ids.
+    /// Pairs of a guarantee's id and its stable name in exports. If `guarantees` is empty,
+    /// [`Property`](crate::sim::Property) values must use the exported name instead of the id.
     pub exported: &'static [(&'static str, &'static str)],
     /// Runs in which the prediction questions have other answers than in the story.
     pub elsewhere: &'static [AlternateAnswer],

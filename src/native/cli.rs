@@ -1,5 +1,5 @@
-//! Declares the flags of the command line, with their `--help` texts and conflicts. Parses the
-//! values of `--seeds` and `--room`. `docs/command-line.md` is the manual.
+//! Declares the flags of the command line, with their `--help` texts and conflicts. Decides which
+//! values `--seeds`, `--room` and `--completions` accept. `docs/command-line.md` is the manual.
 
 use super::threads::{default_threads, parse_threads};
 use crate::draw::Room;

@@ -16,7 +16,7 @@ pub(super) fn abbreviations<'n>(names: impl Iterator<Item = &'n str>) -> Vec<[St
     let names: Vec<Vec<char>> = names.map(|it| it.chars().take(LENGTH_MAX).collect()).collect();
     let mut order: Vec<usize> = (0..names.len()).collect();
     sort_by_key(&mut order, |at| &names[*at]);
-    // The positions at which each name branches off from any other: its path in a trie.
+    // For each name, the positions at which it first differs from one of the other names.
     let mut forks = vec![Vec::new(); names.len()];
     for _ in 0..2 {
         let mut open: Vec<usize> = Vec::new();

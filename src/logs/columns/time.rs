@@ -12,7 +12,8 @@ use crate::logs::words::{is_in, words};
 impl Columns {
     /// Chooses the column or columns that hold the time. Prefers a column with a name such as
     /// `time` that holds full timestamps. If that column holds only the time of day, looks for the
-    /// date in the unassigned columns. If there is no such column, looks for the whole time there.
+    /// date in the unassigned columns. If no column has such a name, searches the unassigned
+    /// columns for both the date and the time.
     pub(super) async fn find_time(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
         let named = self.indexes_of(Meaning::Time);
         let formats: Vec<TimeFormat> = named.iter().map(|at| sample.time_format(*at)).collect();

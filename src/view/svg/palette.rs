@@ -1,7 +1,5 @@
-//! Gives an exported diagram or ring the light theme. Replaces each CSS variable in
-//! `static/drawing.css` with its color or font from the light palette. `src/view/stage/markup.rs`
-//! reads that palette for a saved scene, and `page/src/film/frame.rs` reads it for a film's
-//! captions.
+//! Replaces the CSS variables in an exported diagram or ring with colors and fonts. The caller
+//! chooses the theme by supplying the style sheet: see `page/src/save/pictures.rs`.
 
 /// Replaces each `var(--name)` in `css` with its value from the first rule, which defines the
 /// palette, and drops that rule. Many viewers do not support variables.

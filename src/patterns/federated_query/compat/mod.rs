@@ -23,7 +23,7 @@ pub mod protocol {
     pub type Out<'a> = crate::sim::Context<'a, Federation>;
 }
 
-/// The released names of renamed items, by the module that re-exports them.
+/// The released names of renamed items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod guarantees {
         pub use crate::patterns::federated_query::guarantees::{

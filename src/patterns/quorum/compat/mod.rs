@@ -47,7 +47,7 @@ pub mod theory {
 #[deprecated(note = "it never exported anything; remove the import")]
 pub mod inspect {}
 
-/// The released names of renamed items, by the module that re-exports them.
+/// The released names of renamed items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod history {
         pub use crate::patterns::quorum::history::Outcome as Ended;

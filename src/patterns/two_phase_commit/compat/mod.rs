@@ -48,7 +48,7 @@ pub mod protocol {
 #[deprecated(note = "it never exported anything; remove the import")]
 pub mod inspect {}
 
-/// The released names of renamed items, by the module that re-exports them.
+/// The released names of renamed items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod abort_reasons {
         pub use crate::patterns::two_phase_commit::abort_reasons::{

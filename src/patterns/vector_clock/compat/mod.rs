@@ -40,7 +40,7 @@ pub mod presets {
 #[deprecated(note = "it never exported anything; remove the import")]
 pub mod inspect {}
 
-/// The released names of renamed items, by the module that re-exports them.
+/// The released names of renamed items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod feed {
         pub use crate::patterns::vector_clock::feed::VersionOrder as Found;

@@ -48,7 +48,7 @@ pub mod presets {
 #[deprecated(note = "it never exported anything; remove the import")]
 pub mod inspect {}
 
-/// The released names of renamed items, by the module that re-exports them.
+/// The released names of renamed items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod message {
         pub use crate::patterns::version_vector::message::{

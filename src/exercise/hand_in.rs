@@ -1,6 +1,6 @@
-//! Sets the limit on the rows of a list of student submissions (hand-ins). Also has
+//! Limits the number of rows in a list of student submissions (hand-ins). Also defines
 //! `ExerciseGrader`, which grades such a list for one exercise. The page and the command line use
-//! `gradebook` instead.
+//! `gradebook` instead of `ExerciseGrader`.
 //!
 //! The list is a CSV export or pasted lines.
 //!

@@ -1,6 +1,6 @@
-//! Searches for a solution to an exercise, up to a limit on runs. It tries the declared solution,
-//! then each allowed intervention, and finally pairs of interventions. It chooses the moments,
-//! message delays and values of settings to try.
+//! Searches for a solution to an exercise, and limits the number of runs in the search. The search
+//! tries the declared solution, then each allowed intervention, and finally pairs of interventions.
+//! This file chooses which moments, which message delays and which values of settings are tried.
 //!
 //! The search is sound but incomplete: finding no solution does not prove that there is none. It
 //! rarely matters where exactly an intervention falls between two consecutive events, so the search

@@ -1,8 +1,9 @@
-//! The CSV syntax for saved tables and pasted lists. The writer quotes fields, adds the byte order
-//! mark, and puts an apostrophe before a possible formula. The reader tolerates stray quotes.
+//! Writes and reads the CSV syntax of saved tables and pasted lists. The writer quotes fields and
+//! adds the byte order mark. It also puts an apostrophe before any field that a spreadsheet could
+//! take for a formula. The reader tolerates stray quotes.
 //!
-//! The writer uses the `csv` crate. The reader is hand-written, because pasted lists mix
-//! delimiters, and with the crate one stray quote would swallow all following lines.
+//! The writer uses the `csv` crate. The reader is hand-written for two reasons. Pasted lists mix
+//! delimiters, and the crate would let one stray quote swallow all following lines.
 
 use csv::{QuoteStyle, WriterBuilder};
 

@@ -1,5 +1,6 @@
-//! Makes the host names and vector clocks of ShiViz logs, and decides at which hosts an event is
-//! logged. The export of a run and the export of an imported log both use them.
+//! Builds the host names and vector clocks for exports to the log viewer ShiViz. Also chooses the
+//! hosts at which each event is logged. This file is used both to export a run and to export an
+//! imported log.
 
 use crate::run::trace::{Record, RecordKind, Trace};
 use std::ops::Range;

@@ -1,10 +1,10 @@
-//! Exports a run as JSON (`--json`), and names most of its fields. The fields of `cards` come from
-//! `src/lesson/inspect.rs`, and those of `costs` from `src/lesson/metric.rs`. This file also has
-//! the words that all text exports use for verdicts, for why a run ended, and for why a message was
-//! lost.
+//! Exports a run as JSON (`--json`), and names most of the JSON fields. The fields of `cards` come
+//! from `src/lesson/inspect.rs`, and the fields of `costs` come from `src/lesson/metric.rs`. This
+//! file also has the wording that all text exports share. That wording covers verdicts, the reasons
+//! why a run ended, and the reasons why a message was lost.
 //!
-//! docs/command-line.md describes the JSON schema, and tests pin it. Fields may be added, but are
-//! never changed or removed.
+//! docs/command-line.md describes the JSON schema, and tests keep the schema from changing. Fields
+//! may be added, but are never changed or removed.
 
 use crate::lesson::inspect::Card;
 use crate::lesson::metric::{Costs, Metric};

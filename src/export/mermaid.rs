@@ -2,8 +2,8 @@
 //! and notes, escapes text, and warns if the result exceeds Mermaid's size limit.
 //!
 //! Each message becomes an arrow, which is drawn when the message arrives. Other events become
-//! notes. So does anything that a node announces during an event. This sample shows a delivered
-//! message, a lost message and a crash:
+//! notes. Anything that a node announces during an event also becomes a note. This sample shows a
+//! delivered message, a lost message and a crash:
 //!
 //! ```text
 //! A->>B: WRITE v2A (6ms to 12.636ms)

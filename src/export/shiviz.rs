@@ -1,5 +1,5 @@
-//! Exports a run as a log for ShiViz (Beschastnikh et al. 2016), which draws logs with vector
-//! clocks.
+//! Exports a run as a log for ShiViz (Beschastnikh et al. 2016). ShiViz is a viewer for logs that
+//! have vector clocks.
 //!
 //! The log's first line is the regular expression with which ShiViz parses the log. This file uses
 //! ShiViz's default expression. The second line is the delimiter between runs, and is left empty.

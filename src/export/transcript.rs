@@ -1,5 +1,6 @@
 //! Exports a run as a plain-text transcript. The transcript is the default output of the
-//! command-line tool, and the format of the golden files that tests compare against.
+//! command-line tool. It is also the format of the golden files, which hold the output that tests
+//! expect.
 
 use super::json::{end_word, standing_word};
 use crate::lesson::metric::Costs;

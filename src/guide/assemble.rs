@@ -1,5 +1,6 @@
-//! Joins the patterns' guide texts at compile time. It sorts the learning path and the rows of
-//! "Which pattern when?" by their ranks. It also words the tagline below the home page's headline.
+//! Joins the guide texts of all patterns at compile time. Sorts the patterns in the learning path
+//! (the suggested learning order) by rank. Sorts the rows of "Which pattern when?" by rank too.
+//! Also has the text of the tagline below the home page's headline.
 //!
 //! Each pattern contributes text files, which it registers in its `Profile`.
 //!

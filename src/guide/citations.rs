@@ -1,6 +1,6 @@
-//! Handles citations such as `[riak]` in the guide's texts: looks up their sources, removes them
-//! from sentences, and renders the list "Where this is documented". The sources are in
-//! `texts/documents.txt`.
+//! Handles citations such as `[riak]` in the guide's texts. Looks up the source of each citation,
+//! and removes citations from sentences. Renders the list "Where this is documented". The sources
+//! are in `texts/documents.txt`.
 
 use super::read::Section;
 use maud::{Markup, html};

@@ -1,6 +1,7 @@
-//! Renders the sections of the page that closes a story, with their headings: "An interviewer may
-//! ask", "Use it when", "What people get wrong" and "Figures worth knowing". It also picks the
-//! "Next pattern" from the learning path. The content is in each pattern's `guide/closing.txt`.
+//! Renders the sections of the page that closes a story. Their headings are "An interviewer may
+//! ask", "Use it when", "What people get wrong" and "Figures worth knowing". This file also picks
+//! the "Next pattern" from the learning path (the suggested learning order). The content of the
+//! sections is in each pattern's `guide/closing.txt`.
 //!
 //! This module renders only the text. The pictures of the run are added by the `page` crate, or by
 //! the command line for a static page.

@@ -1,5 +1,5 @@
-//! Loads the interview questions of the topic "Whole systems" from `texts/designs.txt`, and names
-//! that topic.
+//! Loads the interview questions of the topic "Whole systems" from `texts/designs.txt`. Also
+//! defines the name of that topic.
 //!
 //! These questions do not name a pattern. Each answer combines several patterns.
 

@@ -1,8 +1,9 @@
-//! Lays out the home page, and has its headline. It also renders the main button ("Start with" or
-//! "Continue with"), and chooses the story that the button opens. The tagline is in `assemble.rs`.
+//! Lays out the home page, and has the text of its headline. Also renders the main button ("Start
+//! with" or "Continue with"), and chooses the story that the button opens. The tagline is in
+//! `assemble.rs`.
 //!
-//! It has an animated scene in which the reader can crash a node, a card for each pattern, and
-//! links to the guide.
+//! The home page has a card for each pattern, links to the guide, and an animated scene in which
+//! the reader can crash a node.
 
 mod cards;
 mod flipbook;

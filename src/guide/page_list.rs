@@ -1,6 +1,7 @@
-//! Lists the guide's pages and comparisons in order, each with its name in links, its title and its
-//! description. The list includes "Mark hand-ins", "Build a worksheet" and "Open your own log".
-//! Search engines show the description, and some pages also use it as their introduction.
+//! Lists the guide's pages and comparisons in order. Each entry has a title, a description, and the
+//! name that identifies the page in a link. The list includes "Mark hand-ins", "Build a worksheet"
+//! and "Open your own log". Search engines show the description, and some pages also use it as
+//! their introduction.
 
 use super::COMPARISONS;
 use super::read::sections;

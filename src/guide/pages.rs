@@ -1,7 +1,7 @@
-//! Lays out "Which pattern when?", the glossary, and the comparisons with their side-by-side runs.
-//! It also renders the static lists of interview questions and exercises. The glossary's terms are
-//! in `texts/glossary.txt`, in display order. A new comparison goes into `texts/comparisons.txt`
-//! and `page_list.rs`.
+//! Lays out the page "Which pattern when?", the glossary, and the comparison pages, which show runs
+//! side by side. Also renders the static lists of interview questions and exercises. The glossary's
+//! terms are in `texts/glossary.txt`, in display order. To add a comparison, edit both
+//! `texts/comparisons.txt` and `page_list.rs`.
 //!
 //! The pages' names, titles and descriptions are in `page_list.rs`.
 

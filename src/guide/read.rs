@@ -1,5 +1,5 @@
-//! Parses the guide's text files. They consist of headings, items, and links to runs that
-//! demonstrate an item.
+//! Parses the guide's text files. A file consists of headings, items and links. Each link opens a
+//! run that demonstrates an item.
 //!
 //! This example has one line of each kind:
 //!

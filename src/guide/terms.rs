@@ -1,5 +1,6 @@
-//! Decides which words in a story's text are underlined as glossary terms: whole words, at their
-//! first occurrence. It also keeps punctuation on the same line as its term.
+//! Decides which words in a story's text are underlined as glossary terms. Only whole words match,
+//! and only the first occurrence of each term is underlined. This file also prevents a line break
+//! between a term and the punctuation next to it.
 
 use super::GLOSSARY;
 use super::read::sections;

@@ -1,7 +1,7 @@
-//! Renders the pieces of HTML that the guide's pages share: the ▷ link ("See it happen"), lists of
-//! sentences, and an interview question with its collapsed answer.
+//! Renders the pieces of HTML that the guide's pages share. These pieces are the ▷ link ("See it
+//! happen"), a list of sentences, and an interview question with its collapsed answer.
 //!
-//! It also exports the helpers from `urls.rs` and `citations.rs`.
+//! This file also re-exports the helpers from `urls.rs` and `citations.rs`.
 
 use super::read::{Item, Section};
 use maud::{Markup, html};

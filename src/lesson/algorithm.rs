@@ -1,6 +1,6 @@
-//! Defines the pseudocode listing that is shown beside a run. It decides which lines of a step are
-//! highlighted, which one is the current line, and which lines count as switched off. It also
-//! formats the listing as plain text for `--algorithm`.
+//! Defines the pseudocode listing that is shown beside a run. Decides which lines are highlighted
+//! for a step, which line is the current line, and which lines count as switched off. Also formats
+//! the listing as plain text for `--algorithm`.
 //!
 //! The lines are grouped by role, such as coordinator. Some lines are rules, which the learner can
 //! switch off.

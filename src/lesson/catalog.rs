@@ -1,5 +1,6 @@
-//! The catalog of patterns. It finds the pattern that a link names, by name or alias, and ignores
-//! case, punctuation and a plural s. It words the error for an unknown pattern ("did you mean …?").
+//! Defines the catalog of patterns. The catalog finds a link's pattern by its name or by an alias.
+//! The lookup ignores case, punctuation and a plural "s". This file also has the text of the error
+//! for an unknown pattern ("did you mean …?").
 
 use super::{About, AnyLesson, Entry, Lesson, Preset};
 use crate::exercise::{self, Exercise};

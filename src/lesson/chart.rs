@@ -1,5 +1,6 @@
-//! The types with which a pattern declares time-series charts and histograms. Also converts a
-//! dragged threshold to the nearest valid value of its setting.
+//! Defines the types with which a pattern declares time-series charts and histograms. When the user
+//! drags a threshold in a chart, this file finds the nearest valid value of the threshold's
+//! setting.
 //!
 //! A chart has three kinds of elements:
 //!

@@ -1,9 +1,9 @@
-//! The types with which a pattern describes a node's state for its card and the inspector: rows,
-//! cells, pictures and tones. It also decides which rows and cells count as changed between two
-//! cards.
+//! Defines the types with which a pattern describes a node's state: rows, cells, pictures and
+//! tones. A tone is a status, such as good or bad, that determines a color. The node's card and the
+//! inspector display the state. This file also decides which rows and cells count as changed
+//! between two cards.
 //!
-//! The state is shown as a card. This file has the types for a card and for its rows, cells and
-//! picture. It also computes the differences between two cards. None of the types contains markup.
+//! None of the types contains markup.
 
 use crate::sim::time::Time;
 use serde::{Deserialize, Serialize};

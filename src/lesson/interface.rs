@@ -1,4 +1,5 @@
-//! The [`Lesson`] trait that each pattern implements, with the defaults of its optional methods.
+//! Defines the [`Lesson`] trait, which each pattern implements. Also has the default
+//! implementations of the trait's optional methods.
 
 use super::about::About;
 use super::algorithm::Algorithm;

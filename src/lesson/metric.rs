@@ -1,5 +1,6 @@
-//! The types for a run's metrics and costs. It labels the costs, such as "messages sent", and
-//! computes the costs per operation. `number_format.rs` formats their values.
+//! Defines the types for a run's metrics and costs. Has the labels of the costs, such as "messages
+//! sent", and computes the costs per operation. `number_format.rs` formats the values of metrics
+//! and costs.
 
 pub use super::number_format::{format_number, format_rounded};
 use crate::run::verdict::Verdict;

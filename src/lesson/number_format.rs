@@ -1,4 +1,5 @@
-//! Formats numbers for display, such as a metric's value: rounding and thousands separators.
+//! Formats numbers for display, such as a metric's value. Rounds the numbers and adds thousands
+//! separators.
 
 /// Formats a number with at most three decimals, and a narrow space between thousands. `None`
 /// becomes a dash.

@@ -1,5 +1,5 @@
-//! Pairs the ids of a pattern's guarantees, story parts, experiments and checks with the text that
-//! is displayed for them.
+//! Pairs a stable id with the text that is displayed for it. A pattern's guarantees, story parts,
+//! experiments and checks each have such an id.
 //!
 //! Links, exports, exercises and tests use ids, which never change. Learners read the wording,
 //! which may change at any time.

@@ -1,6 +1,7 @@
 //! Defines `Shot`, the input from which a pattern draws a scene. A shot gives the state of a
-//! finished run at one event, in the pattern's own types. It decides which messages the scene gets,
-//! and whether each is moving, held, waiting at a paused node, arrived or lost.
+//! finished run at one event, in the pattern's own types. This file decides which messages the
+//! scene shows. It also decides each message's status: moving, held, waiting at a paused node,
+//! arrived or lost.
 
 use super::direction::Direction;
 use super::message_role::MessageRole;

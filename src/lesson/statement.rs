@@ -1,6 +1,6 @@
-//! Defines statements: the sentences with which a pattern says what happened in a run. It picks the
-//! most important broken guarantee, and has the fallback "a guarantee was broken". It also formats
-//! the counts, times and dollars in an exercise's feedback.
+//! Defines statements: the sentences with which a pattern says what happened in a run. This file
+//! picks the most important of the broken guarantees, and has the fallback text "a guarantee was
+//! broken". It also formats the counts, times and dollar amounts in an exercise's feedback.
 //!
 //! For example, if a guarantee is broken, the learner does not see the guarantee's title, but a
 //! statement that says what went wrong. Likewise, a metric's value is shown in a statement instead

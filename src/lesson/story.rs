@@ -1,5 +1,5 @@
-//! Defines the types for a pattern's script, and for the story parts and prediction questions that
-//! are triggered by a condition. The types for chapters are in `storyboard.rs`.
+//! Defines the types for a pattern's script. Also defines the types for story parts and prediction
+//! questions that appear when a condition holds. The types for chapters are in `storyboard.rs`.
 //!
 //! A story has a script and a narration. The script lists the interventions that happen by default.
 //! The narration is divided into parts, each of which is shown once its condition holds in the run.

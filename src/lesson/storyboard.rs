@@ -1,6 +1,7 @@
-//! Defines the types for a story's chapters, their parts and their questions. It decides whether a
-//! link is one of the chapters, and how long a part's highlights and cues last in the scene. It
-//! also parses the colored `[[words]]` in a part's text.
+//! Defines the types for a story's chapters, and for the parts and questions in a chapter. Decides
+//! whether a link opens one of the chapters. Decides how long a part's highlights and cues
+//! (instructions to the scene) stay in effect. Also parses the `[[word]]` markup, which colors a
+//! word in a part's text.
 //!
 //! A part is one step of the narration. Only patterns that draw their own scene use these types.
 //!

@@ -1,6 +1,6 @@
-//! Sentences that all patterns share: default event captions ("B receives …"), descriptions of
-//! faults ("the network splits"), and linearizability verdicts. It also has helpers that form
-//! plurals, capitalize, and keep a vector such as `[1, 0]` on one line.
+//! Has the sentences that all patterns share: default event captions ("B receives …"), descriptions
+//! of faults ("the network splits"), and linearizability verdicts. Also has helpers that form
+//! plurals, capitalize text, and keep a vector such as `[1, 0]` on one line.
 //!
 //! The functions only format the facts that they are given. Text that is specific to a pattern is
 //! in that pattern's `text` module.

@@ -1,5 +1,6 @@
-//! The types with which a pattern describes an operator tree, such as the query plan in **Plan**.
-//! It names an operator's states ("waiting", "left out"), and limits how many operators are drawn.
+//! Defines the types with which a pattern describes an operator tree, such as the query plan in the
+//! **Plan** panel. Has the names of an operator's states, such as "waiting" and "left out". Limits
+//! the number of operators that are drawn.
 //!
 //! The page shows the tree beside the picture of the nodes.
 //!

@@ -1,5 +1,6 @@
-//! Defines `Complaint`, a report that tells the user about an invalid part of a link, and limits
-//! how much of that part is quoted. Each complaint is worded where the problem is found.
+//! Defines `Complaint`, a report that tells the user about an invalid part of a link. Limits how
+//! much of the invalid part a complaint quotes. The text of each complaint is in the file that
+//! finds the problem.
 
 use serde::Serialize;
 use std::fmt;

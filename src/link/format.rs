@@ -1,4 +1,5 @@
-//! Formats a `Link` as text: the order of its parts, and which characters each part escapes.
+//! Formats a `Link` as text. Sets the order of the link's parts, and decides which characters are
+//! escaped in each part.
 
 use super::percent_encoding::{encode, encode_text, encode_value, escape_last};
 use super::{Link, pasted, split};

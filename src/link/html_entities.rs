@@ -1,5 +1,5 @@
-//! Repairs a link that has passed through HTML. Decodes escapes such as `&amp;`, and restores text
-//! that was wrongly decoded as an entity, such as `&cent` turned into `¢`.
+//! Repairs a link that has passed through HTML. Decodes escapes such as `&amp;`. Also restores text
+//! that was wrongly decoded as an entity: for example, `¢` becomes `&cent` again.
 
 /// The HTML entities for characters that occur in links, as (name, decoded text) pairs.
 const ENTITIES: &[(&str, &str)] = &[

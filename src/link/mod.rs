@@ -1,5 +1,5 @@
-//! Defines `Link`, the fragment of a URL that holds the whole input of a run. Sets the maximum
-//! length of a link, and decides which of its parts determine the run.
+//! Defines `Link`, the URL fragment that holds the whole input of a run. Sets the maximum length of
+//! a link, and decides which parts of a link determine the run.
 //!
 //! Parsing never fails, does not depend on any pattern, and preserves the text that the user
 //! entered.

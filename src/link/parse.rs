@@ -1,6 +1,6 @@
-//! Parses text into a `Link`, by storing each part, such as `do` or `at`, in its field. Replaces a
-//! link that is too long with a stand-in. The limit is in `mod.rs`, and the complaint is in
-//! `params/resolve.rs`.
+//! Parses text into a `Link`. Each part of the text, such as `do` or `at`, is stored in the
+//! matching field. A link that is too long is replaced with a short placeholder link. The length
+//! limit is in `mod.rs`, and the complaint about the length is in `params/resolve.rs`.
 
 use super::percent_encoding::{decode, decode_text};
 use super::{LENGTH_MAX, Link, TOO_LONG, length, pasted, split};

@@ -1,6 +1,7 @@
-//! Extracts a link from pasted text, such as a sentence, Markdown or a redirect. Undoes damage from
-//! mail and chats: wrapped lines, quoted-printable, trailing punctuation, and an encoded `?` or
-//! `#`. Lists the tracking parameters that are ignored, such as `utm_source`.
+//! Extracts a link from pasted text, such as a sentence, Markdown or a redirect URL. Repairs the
+//! damage that mail and chat software does: wrapped lines, quoted-printable encoding, trailing
+//! punctuation, and an encoded `?` or `#`. Lists the tracking parameters that are ignored, such as
+//! `utm_source`.
 //!
 //! In this example, the link was percent-encoded, HTML-escaped, put in angle brackets and followed
 //! by a period:

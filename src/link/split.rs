@@ -1,6 +1,6 @@
-//! Splits a link into its parts at `&`, and a list of interventions at `~`. Accepts substitutes for
-//! these separators, such as `;` and `%7E`. Lists the reserved names that are not settings, such as
-//! `do` and `at`.
+//! Splits a link into its parts at each `&`, and splits a list of interventions at each `~`. Also
+//! accepts substitutes for these separators, such as `;` and `%7E`. Lists the reserved names, such
+//! as `do` and `at`, which do not refer to settings.
 //!
 //! Substitutes are accepted because other software may have percent-encoded or replaced the
 //! separators.

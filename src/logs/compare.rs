@@ -1,5 +1,5 @@
-//! Compares two executions (runs of a logged system). Decides which events count as equal, and
-//! flags the others as "only here".
+//! Compares two executions (runs of a logged system). Decides which events count as equal. Flags an
+//! event as "only here" if the other execution has no equal event.
 
 use super::Execution;
 use crate::lesson::inspect::Tone;

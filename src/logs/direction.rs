@@ -1,6 +1,7 @@
-//! Decides whether a log event sends or receives a message. Lists the words that say so, such as
-//! "published" and "dequeued", and fields such as `direction`. Also recognizes phrases that do not
-//! count, such as "failed to send" and "about to send". Retries are handled in `mentions.rs`.
+//! Decides whether a log event sends or receives a message. Lists the words that indicate the
+//! direction, such as "published" and "dequeued". Also lists the fields that indicate it, such as
+//! `direction`. Recognizes phrases that do not count as a send or a receipt, such as "failed to
+//! send" and "about to send". Retries are handled in `mentions.rs`.
 
 use super::columns::leaf;
 use super::entry::Entry;

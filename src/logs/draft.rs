@@ -1,6 +1,6 @@
 //! Defines `Draft`, the parsed but unordered events of one execution. Decides whether several files
-//! are merged into one execution or are different runs. Cuts a log that has too many events, and
-//! words the notes about both.
+//! are merged into one execution or are kept as separate runs. Truncates a log that has too many
+//! events. Has the text of the notes that report the merging and the truncation.
 //!
 //! An execution is one run of the logged system. `merge_files.rs` collects the drafts of the files.
 

@@ -1,6 +1,6 @@
 //! Defines `Entry`, one event as it is written in a log. Limits the length of an event's text and
-//! fields, and of the excerpts that notes quote. Lists the values that count as empty, such as
-//! `null` and `n/a`.
+//! of its fields. Also limits the length of the excerpts that are quoted in notes. Lists the values
+//! that count as empty, such as `null` and `n/a`.
 
 use super::clocks::parse_clock;
 use super::columns::{Meaning, unit_of};

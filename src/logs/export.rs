@@ -1,5 +1,6 @@
-//! Saves an imported log as JSON, as a table (CSV) or for the log viewer ShiViz. Decides the
-//! table's columns, and limits the size and the hosts of an export with vector clocks.
+//! Saves an imported log as JSON, as a table (CSV), or in the format of the log viewer ShiViz.
+//! Chooses the table's columns. If an export includes vector clocks, this file limits the export's
+//! size and its number of hosts.
 //!
 //! An export holds one `Execution`, which is one run of the logged system. For CSV and ShiViz, the
 //! vector clocks are recomputed, because other tools require clocks that count from 1.

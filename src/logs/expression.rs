@@ -1,6 +1,7 @@
-//! Reads a log with a regular expression from the user or from the file's first line. Suggests an
-//! expression for "How to read it", limits its preview, and words the errors for a missing group or
-//! no match. Holds the default separator between executions, `=== name ===`.
+//! Reads a log with a regular expression, which comes from the user or from the file's first line.
+//! Suggests an expression for "How to read it", and limits the number of matches in the preview.
+//! Has the text of the errors for an expression that lacks a required group or matches nothing.
+//! Defines the default separator between executions, `=== name ===`.
 //!
 //! An expression matches one event, as in the log viewer ShiViz.
 //!

@@ -1,5 +1,6 @@
 //! Numbers the hosts of a log in order of first appearance. Warns about host names that are spelled
-//! almost alike, and refuses a log with too many hosts. That limit is in `limits.rs`.
+//! almost alike, and refuses a log with too many hosts. The maximum number of hosts is in
+//! `limits.rs`.
 
 use super::HOSTS_MAX;
 use super::entry::{Entry, excerpt};

@@ -1,6 +1,6 @@
-//! The limits on a log's size and on its events, executions, hosts and field names. Also holds the
-//! host limit for showing clocks, and the message for a file that is too large. The limit on a
-//! text's length is in `entry.rs`.
+//! Limits a log's size, and the number of its events, executions, hosts and field names. Also sets
+//! the maximum number of hosts for which vector clocks are shown. Has the error message for a file
+//! that is too large. The limit on the length of an event's text is in `entry.rs`.
 
 /// Maximum size of a log, in bytes.
 pub const BYTES_MAX: u64 = 20 * 1024 * 1024;

@@ -1,9 +1,10 @@
-//! Extracts what one log event says about a message: the host at the other end, its content, and
-//! its kind, such as an ack or a reply. Decides whether a retry or a local enqueue counts as a
-//! send. The words for sending and receiving are in `direction.rs`.
+//! Extracts what one log event says about a message. That includes the host at the other end, the
+//! message's content, and the message's kind, such as an ack or a reply. Decides whether a retry
+//! counts as a send, and whether adding a message to a local queue counts as a send. The words for
+//! sending and receiving are in `direction.rs`.
 //!
-//! Such a statement is called a mention. `message_pairs.rs` pairs the mentions into the diagram's
-//! arrows.
+//! The extracted information is called a mention. `message_pairs.rs` pairs the mentions to form the
+//! diagram's arrows.
 
 use super::columns::{RECEIVERS, SENDERS, leaf};
 use super::direction::{Role, is_planned, role, role_of_word};

@@ -1,6 +1,7 @@
-//! Collects the tables, spans and events of several files into one log, and joins tables whose main
-//! columns agree. Decides whether a row without a host goes to its file's lane. `draft.rs` decides
-//! whether the files are one execution or different runs.
+//! Collects the tables, spans and events of several files into one log. Concatenates tables that
+//! have the same host, event and time columns. Decides whether a row without a host is put in a
+//! lane that is named after the row's file. `draft.rs` decides whether the files are one execution
+//! or separate runs.
 
 use super::columns::host::{self, HOST_IS_FILE, Origin};
 use super::columns::{Columns, Meaning, meanings};

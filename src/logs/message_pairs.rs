@@ -1,5 +1,6 @@
-//! Pairs each send in a log with its receipts, by message ID or by content. Words the notes about
-//! guessed arrows, and about messages that are ambiguous, never received or without a sender.
+//! Pairs each event that sends a message with the events that receive the message. Events are
+//! matched by message ID or by content. This file has the text of the notes about guessed arrows.
+//! It also has the notes about messages that are ambiguous, are never received, or have no sender.
 //! Request IDs are handled in `request_ids.rs`.
 //!
 //! Each pair becomes an arrow in the diagram. A wrong arrow is worse than none. So if a receive

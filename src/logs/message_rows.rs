@@ -1,5 +1,6 @@
-//! Turns a table row with `from` and `to` into a send, a receipt for each listed receiver, and the
-//! arrows between them. Draws no arrow to `*` or `all`, or if the row's status says that the
+//! Handles a table row that describes a whole message, with the columns `from` and `to`. The row
+//! becomes one send event, plus a receive event and an arrow for each listed receiver. No arrow is
+//! drawn to the receiver `*` or `all`. There is also no arrow if the row's status says that the
 //! message was dropped or lost.
 
 use super::EVENTS_MAX;

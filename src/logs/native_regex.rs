@@ -1,6 +1,6 @@
-//! Runs a regular expression ([`Search`]) for `--log`, by translating its JavaScript syntax for the
-//! `regex` crate. Lookaround and backreferences are errors. In the browser, a worker runs the same
-//! search in JavaScript.
+//! Runs a regular expression ([`Search`]) for `--log`. The expression is translated from JavaScript
+//! syntax to the syntax of the `regex` crate. An expression that uses lookaround or backreferences
+//! causes an error. In the browser, a worker runs the same search in JavaScript.
 
 use super::{Found, Match, Part, Search};
 use regex::{Regex, RegexBuilder};

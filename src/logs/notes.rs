@@ -1,5 +1,6 @@
-//! Collects the notes of "About this log", orders them, and limits how many contradictions and
-//! similar remarks are listed. Most notes are worded in the file that finds the problem.
+//! Collects and orders the notes that "About this log" shows. Limits the number of contradictions
+//! that are listed, and the number of remarks of the same kind. The text of most notes is in the
+//! file that finds the problem.
 //!
 //! A note reports a contradiction in the log, or something that the parser guessed, dropped or
 //! truncated.

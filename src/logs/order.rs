@@ -1,5 +1,5 @@
 //! Sorts a log's events so that every cause comes before its effects, and breaks ties between
-//! concurrent events. If arrows form a cycle, drops one and reports it.
+//! concurrent events. If arrows form a cycle, one of the arrows is dropped and reported.
 //!
 //! This is a topological sort with Kahn's algorithm.
 //!

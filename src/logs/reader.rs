@@ -1,5 +1,5 @@
-//! Reads one or more files into a log, in steps short enough for a browser's main thread. If one of
-//! several files cannot be read, leaves it out with a note.
+//! Reads one or more files into a log, in steps that are short enough for a browser's main thread.
+//! If one of several files cannot be read, that file is left out and a note says so.
 //!
 //! The files are combined in `merge_files.rs`.
 

@@ -1,4 +1,4 @@
-//! Searches the events of a log, in their text, host, time and fields. Steps to the next or
+//! Searches the text, host, time and fields of each event in a log. Also moves to the next or
 //! previous match.
 
 use super::Execution;

@@ -1,6 +1,7 @@
-//! Defines `Table`, the rows and columns that most log formats are parsed into, and limits its rows
-//! and the length of its column names. Converts rows to events, and reports those without a host.
-//! Decides whether a row with a receiver is a whole message or only one end of it.
+//! Defines `Table`, the rows and columns into which most log formats are parsed. Limits the number
+//! of rows and the length of column names. Converts rows to events, and reports rows that have no
+//! host. Decides whether a row that names a receiver stands for a whole message, or only for the
+//! send or the receipt.
 
 use super::columns::{AMBIGUOUS_NAMES, Columns, Meaning, leaf};
 use super::direction::{Role, role};

@@ -1,5 +1,6 @@
-//! Converts a log's ordered events into a `Trace`, the type that the lab's diagram draws. Words the
-//! first event, "The log begins.", and the labels of the arrows, such as "a call".
+//! Converts a log's ordered events into a `Trace`, the type that the lab's diagram draws. Has the
+//! text of the first event ("The log begins."). Also has the labels of the arrows, such as "a
+//! call".
 //!
 //! The events become the trace's records. The arrows (edges) between events become its messages.
 

@@ -1,5 +1,6 @@
-//! Splits the text of a log event into words, also within `camelCase`, and looks words up in lists.
-//! Limits how much of a text is searched for words such as "sends" or "error".
+//! Splits the text of a log event into words, and also splits `camelCase` names. Checks whether a
+//! word is in a given list. Limits how much of a text is searched for words such as "sends" or
+//! "error".
 
 /// Number of bytes at the start of a text that are searched for words.
 const PREFIX: usize = 300;

@@ -1,5 +1,6 @@
-//! Declares the flags of the command line, with their `--help` texts and conflicts. Decides which
-//! values `--seeds`, `--room` and `--completions` accept. `docs/command-line.md` is the manual.
+//! Declares the command-line flags and their `--help` texts. Also declares which flags conflict
+//! with each other. Defines the valid values of `--seeds`, `--room` and `--completions`.
+//! `docs/command-line.md` is the manual.
 
 use super::threads::{default_threads, parse_threads};
 use crate::draw::Room;

@@ -1,6 +1,6 @@
 //! Implements `--log`, which prints the user's own log as a list of events or in an export format.
-//! Sets the width of its SVG, and prints the columns and notes to standard error. The parsing is in
-//! `src/logs/`.
+//! Sets the width of the SVG export. Prints the meanings of the log's columns and the notes about
+//! the log to standard error. The parsing is in `src/logs/`.
 
 use super::cli::Cli;
 use super::print::DRAWING_CSS;

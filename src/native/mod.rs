@@ -1,5 +1,5 @@
-//! Runs the `patternscope` command: passes each mode to its module, prints errors, and sets the
-//! exit status. The flags and their allowed values are in `cli.rs`.
+//! Runs the `patternscope` command. Calls the module that implements the selected mode, prints
+//! errors, and sets the exit status. The flags and their allowed values are in `cli.rs`.
 
 mod cli;
 mod grade;

@@ -1,6 +1,6 @@
 //! Implements `--check`, which runs a pattern's bounded model checks from the command line. Sets
-//! its limit on states, which is higher than the browser's, and words its report. Decides the order
-//! in which `--check all` starts the checks.
+//! the limit on states, which is higher than the browser's limit. Has the text of the printed
+//! report. Decides the order in which `--check all` starts the checks.
 
 use super::cli::rejected;
 use super::threads::in_given_order;

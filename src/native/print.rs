@@ -1,7 +1,8 @@
-//! Simulates a link's run and prints it in the format that the flags select, with JSON on one line.
-//! Runs `--seeds`, `--sweep` and `--variants`, and words their errors. Sets the width of `--svg`
-//! and the default of `--room`. `src/session/scene.rs` chooses what `--scene` shows, and
-//! `src/lesson/algorithm.rs` formats `--algorithm`.
+//! Simulates a link's run, and prints the run in the format that the flags select. JSON is printed
+//! on one line. This file also implements `--seeds`, `--sweep` and `--variants`, and has the text
+//! of their errors. It sets the width of the `--svg` image and the default value of `--room`.
+//! `src/session/scene.rs` chooses what `--scene` shows, and `src/lesson/algorithm.rs` formats the
+//! output of `--algorithm`.
 
 use super::cli::{Cli, rejected};
 use super::{model_check, threads};

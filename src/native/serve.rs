@@ -1,6 +1,6 @@
-//! Starts `--serve`, the web server that hosts the lab, for example in an offline classroom. Parses
-//! its address, and sets the default port and the length of the listen queue. It listens on
-//! loopback unless it is given another address.
+//! Implements `--serve`, which starts a web server that hosts the lab, for example in an offline
+//! classroom. Parses the server's address, and sets the default port and the length of the listen
+//! queue. The server listens on the loopback interface unless the user gives another address.
 
 mod build_page;
 mod connections;

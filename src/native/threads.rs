@@ -1,5 +1,5 @@
-//! Sets the default and the limit of `--threads`. Runs the command line's seeds, sweeps and checks
-//! in parallel, and delivers their results in order.
+//! Sets the default value and the maximum value of `--threads`. Runs seeds, sweeps and model checks
+//! in parallel for the command line, and delivers the results in order.
 
 use crate::lesson::{AnyLesson, SortedMap};
 use crate::session::survey::{Batch, Survey, Tally};

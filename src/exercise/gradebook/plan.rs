@@ -1,7 +1,7 @@
-//! Parses what the lecturer asks to grade: either a worksheet or a list of exercises. It rejects a
-//! mix of both, and a student's hand-in. The limit on links in a row (`hand_in/links.rs`) also
-//! limits the number of exercises. Each listed exercise is worth the default points that
-//! `src/worksheet/item.rs` sets.
+//! Parses what the lecturer asks to grade: either a worksheet or a list of exercises. Rejects a mix
+//! of the two, and also rejects a link that is a student's hand-in. The number of exercises is
+//! limited by the maximum number of links per row, which `hand_in/links.rs` sets. Each listed
+//! exercise is worth the default number of points, which `src/worksheet/item.rs` sets.
 
 use crate::exercise::hand_in::links::{LINKS_MAX, find_all};
 use crate::lesson::Catalog;

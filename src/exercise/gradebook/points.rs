@@ -1,6 +1,7 @@
-//! Awards all points or none for one answer, or leaves a written answer to the lecturer. It words
-//! the reason, such as "Solved with 2 interventions" or "Nothing was handed in". It also applies
-//! points that were changed by hand, and rounds points for display.
+//! Awards either full points or no points for one answer. A written answer is left for the lecturer
+//! to grade. This file has the text of the reasons, such as "Solved with 2 interventions" or
+//! "Nothing was handed in". It also applies the lecturer's manual changes to points, and rounds
+//! points for display.
 
 use super::entry::Task;
 use crate::exercise::hand_in::{HandIn, Judgment};

@@ -1,6 +1,6 @@
-//! The rules for which of a student's repeated hand-ins counts: the best, the first or the last. It
-//! sets the default rule, breaks ties, and words the remark that says which hand-in counts.
-//! `students.rs` applies the rule.
+//! Defines the rules that choose among a student's repeated hand-ins: the best, the first or the
+//! last hand-in counts. This file sets the default rule and breaks ties. It also has the text of
+//! the remark that names the chosen hand-in. `students.rs` applies the rule.
 
 use std::str::FromStr;
 

@@ -1,7 +1,8 @@
-//! Merges each student's hand-ins into one row of the gradebook, and adds up the points. A repeated
-//! worksheet counts as a whole. This file adds missing name and ID columns, and names each
-//! student's folder for Gradescope. It warns if the list is empty, or if the IDs in links had to be
-//! trusted.
+//! Merges each student's hand-ins into one row of the gradebook, and adds up the points. If a
+//! student hands in a worksheet several times, all answers are taken from a single hand-in. This
+//! file adds columns for the name and the ID if they are missing. It also names each student's
+//! folder for Gradescope. It warns if the class list is empty, or if the IDs in the students' links
+//! had to be trusted.
 
 use super::entry::Attempt;
 use super::{Grade, Gradebook, Grader, Repeats, Status};

@@ -1,6 +1,6 @@
-//! Recognizes the header row and the delimiter of a class list in CSV. It has the known column
-//! headings in several languages, and ranks those for IDs: student number, email address, user
-//! name.
+//! Recognizes the header row and the delimiter of a class list in CSV. Lists the known column
+//! headings in several languages. Ranks the headings that suggest a column of IDs, in this order:
+//! student number, email address, user name.
 //!
 //! A hand-in is a link, and a header has no link. But the row of a student who submitted nothing
 //! has no link either. If that row were taken for a header, the student would be missing from the

@@ -1,6 +1,7 @@
-//! Chooses the column of student IDs in the lecturer's list of submitted links (hand-ins), or finds
-//! the column that the lecturer names. It words the error if there is no such column. `id_rank` in
-//! `header.rs` has the headings that suggest a column of IDs.
+//! Chooses the column of student IDs in the lecturer's list of submitted links (hand-ins). If the
+//! lecturer names a column, this file finds that column instead. It has the text of the error for a
+//! column that does not exist. `id_rank` in `header.rs` has the headings that suggest a column of
+//! IDs.
 
 use super::header::id_rank;
 use super::identity::{ClaimFn, is_same_id};

@@ -1,6 +1,6 @@
-//! Decides which student a row of the class list belongs to, and ignores leading zeros when
-//! comparing IDs. Without a column of IDs, it looks for the ID in the text beside the link, and
-//! skips timestamps.
+//! Decides which student a row of the class list belongs to. Ignores leading zeros when comparing
+//! IDs. If the list has no column of IDs, this file looks for the ID in the text beside the link.
+//! That search skips timestamps.
 //!
 //! A row is also called an entry, and holds the links that a student submitted (hand-ins).
 //!

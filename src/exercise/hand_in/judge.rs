@@ -1,6 +1,8 @@
-//! Replays a submitted link against the lecturer's exercise, and decides which variants count. It
-//! picks the solution among a row's links, and finds identical solutions (`same_as`). It words
-//! rejections such as "no link found", "another exercise" and "made for the practice exercise".
+//! Replays a submitted link against the lecturer's exercise, and decides which variants of the
+//! exercise are accepted. If a row of the class list has several links, this file picks the link
+//! that counts as the solution. It also finds identical solutions (`same_as`). It has the text of
+//! the reasons for a rejection, such as "no link found", "another exercise" and "made for the
+//! practice exercise".
 //!
 //! If the student has their own variant of the exercise, the link is judged against that variant.
 

@@ -1,5 +1,5 @@
-//! Finds links in the text of a student's submission (hand-in), and sets the limit on links per
-//! row. It also rejoins a link that was split at its own commas or semicolons.
+//! Finds links in the text of a student's submission (hand-in), and limits the number of links per
+//! row. Also rejoins a link that was split at its own commas or semicolons.
 //!
 //! A link can contain commas and semicolons. If the link is not quoted, the CSV reader may
 //! therefore split it into several fields. This module joins those fields again.

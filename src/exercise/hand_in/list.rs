@@ -1,7 +1,7 @@
-//! Reads a class list (a CSV export, pasted lines or both) into rows, and merges exports that
-//! follow each other. It finds each student's name, and decides which of the list's columns the
-//! gradebook keeps. It limits the length of a name, the number of columns, and the lines before the
-//! header.
+//! Parses a class list into rows. The list can be a CSV export, pasted lines, or a mix of the two.
+//! Consecutive exports are merged. This file finds each student's name, and decides which of the
+//! list's columns the gradebook keeps. It limits the length of a name, the number of columns, and
+//! the number of lines before the header.
 
 use super::header::{DELIMITERS, Header, id_rank, is_name_heading};
 use super::links::{self, LINKS_MAX};

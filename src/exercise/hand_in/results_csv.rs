@@ -1,5 +1,6 @@
-//! Defines the result for one submission (hand-in), and the basic columns of the CSV with one row
-//! per hand-in, such as `solved`. The CSV with one row per student is in `gradebook/csv.rs`.
+//! Defines the result of grading one submission (hand-in). Also defines the basic columns, such as
+//! `solved`, of the CSV file that has one row per hand-in. The CSV file that has one row per
+//! student is written by `gradebook/csv.rs`.
 
 use crate::export::csv::{escape, table};
 

@@ -1,6 +1,7 @@
-//! Reduces a hand-in to the choices that are compared to detect copying, up to a limit on
-//! interventions. It decides which times count as offered by the page, as round numbers, or as
-//! arbitrary. The scoring is in `gradebook/copied_solutions.rs`.
+//! Reduces a hand-in to the student's choices, so that hand-ins can be compared to detect copying.
+//! Limits the number of interventions that are compared. Classifies each time value as a round
+//! number, an arbitrary number, or a time that the page offers. The scoring is in
+//! `gradebook/copied_solutions.rs`.
 //!
 //! The result ignores how interventions are spelled and ordered, and omits those that have no
 //! effect. Each number is stored with its likely [`Origin`]: for example, it may be the time of an

@@ -1,6 +1,6 @@
-//! Uses the model checker to prove that an exercise cannot be solved with n or fewer interventions,
-//! and limits the number of checks. The exercise must ask the student to break a guarantee, with
-//! only commands and message faults.
+//! Uses the model checker to prove that an exercise cannot be solved with n or fewer interventions.
+//! Limits the number of model checks in a proof. The exercise must ask the student to break a
+//! guarantee, and must allow only commands and message faults.
 //!
 //! The proof runs one model check for each possible sequence of commands. A sequence interleaves
 //! the exercise's own commands with commands that the student could add, with any arguments.

@@ -1,5 +1,6 @@
-//! Proves that an exercise cannot be solved within a given number of changes, if the student may
-//! only change settings. It limits the number of runs in such a proof.
+//! Proves that an exercise cannot be solved within a given number of changes to its settings. The
+//! proof applies only if the student may change nothing but settings. This file also limits the
+//! number of runs in such a proof.
 //!
 //! The proof grades every combination of the allowed changes.
 

@@ -1,6 +1,7 @@
-//! Renders each pattern's card on the home page, with its minutes and the reader's progress: "Not
-//! started", "Continue chapter" or "Done". The card's teaser, its minutes and the question above
-//! its group come from the pattern's `guide/home.txt`.
+//! Renders each pattern's card on the home page. A card shows the story's length in minutes, and
+//! the reader's progress: "Not started", "Continue chapter" or "Done". Cards are grouped under
+//! questions. Each pattern's `guide/home.txt` supplies the card's teaser, the story's length and
+//! the group's question.
 
 use super::{CHAPTERS, StoryProgress};
 use crate::guide::HOME;

@@ -1,7 +1,7 @@
 //! Renders the links at the bottom of the home page, with their icons and descriptions: "Which
 //! pattern when?", "Interview", "Exercises" and "For teachers".
 //!
-//! They lead to three featured pages, to the pages for teachers, and to the rest of the guide.
+//! The links lead to three featured pages, to the pages for teachers, and to the rest of the guide.
 
 use crate::exercise::declared;
 use crate::guide::read::sections;

@@ -1,5 +1,5 @@
-//! Syntax highlighting for pseudocode: decides which words are keywords, and where a comment
-//! begins.
+//! Highlights the syntax of pseudocode. Decides which words are keywords, and finds the start of a
+//! comment.
 
 use super::{Line, Part};
 

@@ -1,6 +1,7 @@
-//! Describes the syntax of interventions such as `12ms.crash.E`, and brings them into canonical
-//! form. The parsing itself is in `strict.rs`, with `lenient.rs` as the fallback. A button or
-//! gesture writes its own intervention, and `src/session/interventions.rs` adds it to the link.
+//! Describes the syntax of interventions such as `12ms.crash.E`, and converts interventions to
+//! their canonical form. The parser is in `strict.rs`, and `lenient.rs` is its fallback. The code
+//! for each button or gesture writes the text of its own intervention.
+//! `src/session/interventions.rs` then adds that text to the link.
 //!
 //! An intervention is a time, a verb and arguments, separated by dots. The examples below show each
 //! verb, without the time. A to E are node codes, and `A-B.3` names the third message from A to B.

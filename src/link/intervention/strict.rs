@@ -1,7 +1,8 @@
-//! Parses an intervention in canonical syntax, and holds the built-in verbs and the error messages.
-//! Decides which connections `split` and `cut` break, and where the nodes that a split does not
-//! name belong. Limits the time of an intervention, a clock's rate and a message's number. Also
-//! limits the length of a command's text, such as an allergy or a comment.
+//! Parses an intervention that is written in canonical syntax. Has the built-in verbs and the error
+//! messages. Decides which connections are broken by `split` and by `cut`. Also decides which group
+//! a node joins if a `split` does not name that node. Sets the limits for an intervention's time, a
+//! clock's rate and a message's number. Also limits the length of a command's text argument, such
+//! as a patient's allergy or a comment.
 
 use super::{Arg, ArgKind, ArgSpec, CommandSpec, RawIntervention, Specs};
 use crate::link::actor::Actor;

@@ -1,6 +1,7 @@
-//! Declares the settings that most patterns share, with their ranges and defaults: the seed, and
-//! the delay, loss and duplication of messages. Defines the latency distributions. Also declares
-//! the settings that switch off or break a rule. The labels are in `text.rs`.
+//! Declares the settings that most patterns share, with their ranges and defaults. These settings
+//! are the seed, message delay, message loss and message duplication. Also declares the settings
+//! that switch off a rule or break a rule, and defines the latency distributions. The labels of the
+//! settings are in `text.rs`.
 
 use super::{Group, Kind, Param, Params, Value, Values, text};
 use crate::lesson::phrase::phrase_by_id;

@@ -1,5 +1,5 @@
-//! Formats a setting's value as links and forms show it, such as `12.5%`, `off` or `none`.
-//! `parse.rs` reads it back.
+//! Formats a setting's value as text for links and forms, such as `12.5%`, `off` or `none`.
+//! `parse.rs` converts that text back to a value.
 
 use super::{Kind, Param, Value};
 

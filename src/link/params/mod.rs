@@ -1,5 +1,6 @@
-//! Defines the types with which a pattern declares its parameters (settings): their kinds, their
-//! section of the form, and when they apply.
+//! Defines the types with which a pattern declares its parameters (settings). A declaration gives
+//! the parameter's kind, its section in the settings form, and the condition under which it
+//! applies.
 //!
 //! Forms, link parsing, defaults, validation and random tests are all derived from these
 //! declarations.

@@ -1,6 +1,6 @@
-//! Parses the value of one setting, strictly first and then leniently. Words the complaints about a
-//! value that is out of range, ambiguous or not one of the options, and limits how many options
-//! they list.
+//! Parses the value of one setting, first strictly and then leniently. Has the text of the
+//! complaints about a value that is out of range, is ambiguous, or is not one of the options.
+//! Limits the number of options that a complaint lists.
 
 use super::format::EMPTY_SET;
 use super::{Kind, Param, Value, Values};

@@ -1,6 +1,7 @@
-//! Matches the names in a link to a pattern's settings, and lists their synonyms, such as `nodes`
-//! for `n`. Decides which of two repeated settings wins, and uses the default for an invalid value.
-//! Words the complaints about an unknown setting and about a link that is too long.
+//! Matches the names in a link to a pattern's settings. Lists the synonyms of the settings' names,
+//! such as `nodes` for `n`. Decides which value wins if a link repeats a setting. Replaces an
+//! invalid value with the default. Has the text of the complaints about an unknown setting and
+//! about a link that is too long.
 
 use super::{Param, Params, Value, Values};
 use crate::link::complaint::Complaint;

@@ -1,5 +1,5 @@
-//! Classifies and normalizes the characters in typed or pasted text: invisible and full-width
-//! characters, brackets, quotes and trailing punctuation.
+//! Classifies and normalizes the characters in typed or pasted text. Handles invisible characters,
+//! full-width characters, brackets, quotes and trailing punctuation.
 
 /// Whether `c` is an invisible character that chat programs and word processors insert into links.
 pub fn is_invisible(c: char) -> bool {

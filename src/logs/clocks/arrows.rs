@@ -1,6 +1,7 @@
-//! Uses the vector clocks in a log to find the causal arrows between events. Leaves out redundant
-//! arrows, up to a limit on the work that this takes. Reports a clock that decreases, contradicts a
-//! sender's clock, or counts events past the end of a host's log.
+//! Uses the vector clocks in a log to find the causal arrows between events. Removes redundant
+//! arrows, and limits the work that is spent on removing them. Reports a clock that decreases or
+//! that contradicts a sender's clock. Also reports a clock that refers to an event beyond the end
+//! of a host's log.
 
 use super::EdgeFinder;
 use crate::lesson::pluralize;

@@ -1,4 +1,4 @@
-//! Works out which host each position of a list clock belongs to. A list clock is a vector clock
+//! Finds the host that belongs to each position in a list clock. A list clock is a vector clock
 //! that is written without host names, such as `[1, 0]`.
 
 use crate::logs::entry::{Entry, excerpt};

@@ -1,6 +1,6 @@
-//! Runs the steps that derive a log's arrows from its vector clocks. Orders each host's events by
-//! its own count, and reports a clock that lacks this count. The arrows themselves are found in
-//! `arrows.rs`.
+//! Runs the steps that derive a log's arrows from its vector clocks. Each host counts its own
+//! events in its clock. This file orders a host's events by that count, and reports any clock that
+//! lacks the count. The arrows themselves are found in `arrows.rs`.
 //!
 //! In this example, each line is an event, with its host and its vector clock:
 //!

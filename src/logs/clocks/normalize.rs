@@ -1,6 +1,6 @@
-//! Brings a log's vector clocks into one form. Shifts the counts of a host that starts at 0, and
-//! replaces host names with numbers. Drops and reports hosts that occur in clocks but have no
-//! events.
+//! Converts a log's vector clocks to a standard form. If a host counts from 0, its counts are
+//! shifted to start at 1. Host names are replaced with numbers. If a host occurs in clocks but has
+//! no events, it is dropped from the clocks and reported.
 
 use crate::logs::entry::{Entry, excerpt};
 use crate::logs::hosts::Hosts;

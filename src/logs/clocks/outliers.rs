@@ -1,5 +1,6 @@
-//! Lowers a count in a log's vector clock that is too high, as the host's next clock shows, and
-//! reports it as a contradiction.
+//! Repairs a count that is too high in one of a log's vector clocks. A count is suspect if the same
+//! host's next clock has a lower count. This file lowers a wrong count, and reports the error as a
+//! contradiction.
 
 use super::arrows::WORK_MAX;
 use super::{EdgeFinder, count_of};

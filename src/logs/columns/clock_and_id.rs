@@ -1,6 +1,6 @@
 //! Checks that a column of a log really holds vector clocks or message IDs, before arrows are
-//! derived from it. Rejects Lamport clocks, free text in a `message` column, and the `MESSAGE_ID`
-//! of systemd's journal.
+//! derived from that column. Rejects Lamport clocks, free text in a `message` column, and the
+//! `MESSAGE_ID` field of systemd's journal.
 
 use super::infer::Sample;
 use super::{Columns, Meaning};

@@ -1,6 +1,6 @@
 //! Chooses a log's host column, whose values become the lanes of the diagram. Distrusts a field
-//! that most events lack, and a nested field that may name another machine. If no column is
-//! suitable, names the lane after the file.
+//! that is missing from most events. Also distrusts a nested field, which may name another machine.
+//! If no column is suitable, the lane is named after the log file.
 //!
 //! `names.rs` lists the column names that suggest a host. If no column has such a name,
 //! `unnamed.rs` guesses the host column from the table's contents.

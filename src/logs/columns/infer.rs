@@ -1,6 +1,6 @@
-//! Runs the steps that infer the meanings of a log's columns, and sets how many rows they sample.
-//! Decides which column gives the arrows if a log has several kinds, such as clocks and request
-//! IDs.
+//! Runs the steps that infer the meanings of a log's columns, and sets the number of rows that
+//! these steps sample. A log may have several columns from which arrows could be derived, such as
+//! clocks and request IDs. This file decides which of those columns is used.
 
 use super::names::{AMBIGUOUS_NAMES, SENDERS, meanings};
 use super::{Columns, Meaning};

@@ -1,5 +1,5 @@
 //! Defines the meanings that a column of a log can have, such as the host, the time or the event's
-//! text. `Columns` holds the meaning of each column, and `infer.rs` chooses them.
+//! text. `Columns` holds the meaning of each column, and `infer.rs` chooses the meanings.
 //!
 //! JSON fields and the capture groups of a regular expression count as columns too. The meaning is
 //! inferred from a column's name if possible, and otherwise from its contents. The user can

@@ -1,5 +1,6 @@
-//! Lists the column names that are recognized in a log, such as `pod`, `timestamp` and `trace_id`,
-//! and ranks those with the same meaning. Also reads the unit in a name such as `time_ms`.
+//! Lists the column names that are recognized in a log, such as `pod`, `timestamp` and `trace_id`.
+//! Ranks the names that have the same meaning. Also extracts the unit from a name such as
+//! `time_ms`.
 
 use super::Meaning;
 use crate::logs::words::{is_in, prefix};

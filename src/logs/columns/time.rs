@@ -1,5 +1,6 @@
-//! Chooses the column that holds the time of each event, or a date column and a time column
-//! together. Passes over columns whose names suggest a deadline or a duration.
+//! Finds the column that holds the time of each event in a log. The result can also be a pair of
+//! columns, one for the date and one for the time of day. A column is skipped if its name suggests
+//! a deadline or a duration.
 
 use super::infer::Sample;
 use super::{Columns, Meaning};

@@ -1,6 +1,6 @@
-//! Reads logs that are tables with one event per row, separated by commas, semicolons, tabs or `|`.
-//! Finds the header, and skips a limited number of lines above it. Handles repeated headers, stray
-//! quotes and rows with too many cells.
+//! Reads logs that are tables with one event per row. The cells can be separated by commas,
+//! semicolons, tabs or `|`. This file finds the header, and skips a limited number of lines above
+//! the header. It handles repeated headers, stray quotes, and rows that have too many cells.
 
 use super::sample;
 use crate::export::csv::{BOM, Reader as LenientReader, unescape_formula};

@@ -1,5 +1,5 @@
-//! Detects the format of a log by trying the parsers in a fixed order. Sets how much of the text is
-//! sampled, and how many of its lines must fit a format.
+//! Detects the format of a log by trying the parsers in a fixed order. Sets the size of the text
+//! sample that is examined, and the number of sampled lines that must fit a format.
 
 use super::errors::{check, diagnose};
 use super::{Guess, Parsed, csv, embedded, jepsen, json_events, lines, shiviz};

@@ -1,5 +1,6 @@
-//! Extracts the fields that a log event has embedded in its text, as JSON or as logfmt (`key=value`
-//! pairs). Also fills in the placeholders of a message template, such as `Order {Id} shipped`.
+//! Extracts the fields that are embedded in a log event's text, either as JSON or as logfmt
+//! (`key=value` pairs). Also fills in the placeholders of a message template, such as
+//! `Order {Id} shipped`.
 
 use super::json_syntax::{Object, validate};
 use super::lines::pairs;

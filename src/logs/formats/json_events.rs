@@ -1,5 +1,6 @@
-//! Reads logs that have one JSON object per event, and finds the array of events inside a larger
-//! object. Skips damaged lines, and words the errors for JSON that is invalid or cut off.
+//! Reads logs that have one JSON object per event. If the array of events is nested in a larger
+//! object, this file finds the array. It skips damaged lines, and has the text of the errors for
+//! invalid or truncated JSON.
 //!
 //! The objects may follow one another, form an array, or form an array inside another object.
 

@@ -1,10 +1,10 @@
 //! Splits a JSON array or object into the source text of its elements or members. Flattens nested
-//! objects into fields such as `body.type`, up to a maximum depth. Keeps an object whole if it is a
-//! vector clock or a time in seconds and nanos.
+//! objects into fields such as `body.type`, up to a maximum depth. An object is not flattened if it
+//! is a vector clock, or if it gives a time in seconds and nanoseconds.
 //!
-//! A large document can then be parsed one record at a time, so that the page stays responsive and
-//! each record has a line number. Fields keep their order, and numbers keep all their digits.
-//! `serde_json` validates each record.
+//! Splitting lets a large document be parsed one record at a time. The page therefore stays
+//! responsive, and each record has a line number. Fields keep their order, and numbers keep all
+//! their digits. `serde_json` validates each record.
 
 use crate::logs::columns::{Meaning, rank};
 use crate::logs::times::{TimeFormat, time_format};

@@ -1,6 +1,6 @@
-//! Reads logs in the JSON format of Grafana Loki: a query response or a push request. Turns the
-//! labels of each stream into columns, and limits their size. The ranking in `../columns/names.rs`
-//! decides which label becomes the host.
+//! Reads logs in the JSON format of Grafana Loki, either as a query response or as a push request.
+//! Turns the labels of each stream into columns, and limits the total size of those labels. The
+//! ranking in `../columns/names.rs` decides which label becomes the host.
 //!
 //! Both forms hold a list of streams. Each stream has labels and a list of `[time, line]` values.
 

@@ -1,6 +1,6 @@
-//! The parsers for log formats. `detect` chooses one, and `errors` explains why none fits.
-//! `json_syntax` splits JSON for the parsers that read it. Each other submodule handles one family
-//! of formats.
+//! The parsers for log formats. `detect` chooses a parser. If no parser fits, `errors` explains
+//! why. `json_syntax` splits JSON text for the parsers of JSON formats. Each remaining submodule
+//! handles one family of formats.
 
 mod csv;
 mod detect;

@@ -1,6 +1,6 @@
 //! Parses the JSON formats of distributed tracing: OpenTelemetry (OTLP), Jaeger and Zipkin v2. Also
-//! reads OpenTelemetry logs, and refuses metrics and Zipkin v1. `spans.rs` turns the spans into
-//! events and arrows.
+//! reads OpenTelemetry logs. Refuses OpenTelemetry metrics and the Zipkin v1 format. `spans.rs`
+//! turns the spans into events and arrows.
 
 use super::json_syntax::{LineCounter, Object, elements, text};
 use super::spans::{Kind, Span};

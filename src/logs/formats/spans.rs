@@ -1,6 +1,7 @@
 //! Turns the spans of a distributed trace into events and arrows, with a lane for each service.
-//! Decides when a call, a return or a consumer's link gets an arrow. Words the events, such as
-//! "starts" and "ends", and the notes about duplicate spans and missing parents.
+//! Decides which calls and returns get an arrow. Also decides whether a link from a consumer span
+//! to a producer span gets an arrow. Has the text of the events, such as "starts" and "ends". Also
+//! has the text of the notes about duplicate spans and missing parents.
 //!
 //! A span becomes a start event and an end event. If the span's parent is in another service, the
 //! span also gets two arrows: a call that arrives at its start, and a return that leaves from its

@@ -1,4 +1,4 @@
-//! Tests structured JSON logs, as the logging libraries of many languages write them.
+//! Tests the structured JSON logs that the logging libraries of many languages write.
 
 use super::helpers::{log, only_execution};
 use super::{arrows, assert_consistent, notes};

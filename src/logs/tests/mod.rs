@@ -1,4 +1,4 @@
-//! Tests of the log readers, and their shared helpers.
+//! Declares the tests of the log readers, and the helpers that the tests share.
 
 mod columns;
 mod directions;

@@ -1,5 +1,5 @@
-//! Tests logs with vector clocks. The arrows between their events must be the same as in the log
-//! viewer ShiViz.
+//! Tests logs that have vector clocks. The arrows between the events must match the arrows that the
+//! log viewer ShiViz draws.
 
 use super::helpers::{log, only_execution};
 use super::{arrows, assert_consistent, notes};

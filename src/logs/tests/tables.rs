@@ -1,4 +1,4 @@
-//! Tests tables of events, as spreadsheets and log search tools export them.
+//! Tests the tables of events that are exported by spreadsheets and log search tools.
 
 use super::helpers::{log, only_execution};
 use super::{arrows, assert_consistent, notes};

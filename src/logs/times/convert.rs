@@ -1,5 +1,5 @@
-//! Converts a column of timestamps to one scale. Handles logs that run past midnight or New Year,
-//! and reports times that may not be comparable, such as those without a time zone.
+//! Converts a column of timestamps to a common time scale. Handles logs that run past midnight or
+//! New Year. Reports times that may not be comparable, such as times without a time zone.
 
 use super::Value;
 use super::date_order::date_order;

@@ -1,5 +1,5 @@
-//! Recognizes whether a cell holds a timestamp, and splits a leading timestamp off a line. The date
-//! formats are in `stamp.rs`.
+//! Decides whether a table cell holds a timestamp. Also separates a leading timestamp from the rest
+//! of a line. The date formats are in `stamp.rs`.
 
 use super::Value;
 use super::numbers::epoch_unit;

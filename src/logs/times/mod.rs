@@ -1,7 +1,7 @@
 //! Converts a log's column of timestamps to nanoseconds on a common scale. The accepted dates and
-//! time zones are in `stamp.rs`, and times that are numbers are read in `numbers.rs`.
+//! time zones are in `stamp.rs`. Times that are written as numbers are parsed in `numbers.rs`.
 //!
-//! These are some of the formats that it reads:
+//! These are some of the accepted formats:
 //!
 //! - Dates with a time: `2026-12-20T23:44:15.123Z`, `5/27/13 10:53:39 AM`,
 //!   `20/Dec/2026:23:44:15 +0000` and `Dec 20 23:44:15`.
@@ -9,9 +9,9 @@
 //! - Plain numbers: `1766274255.123` and `1766274255123`.
 //! - Numbers with a unit: `12ms` and `1.5 s`.
 //!
-//! A single timestamp is often ambiguous, so the whole column is used to decide three things: the
-//! unit of plain numbers, the order of day and month, and whether the log runs past midnight or New
-//! Year.
+//! A single timestamp is often ambiguous, so the whole column is used to interpret it. The column
+//! determines the unit of plain numbers, and the order of day and month. It also shows whether the
+//! log runs past midnight or New Year.
 //!
 //! | File | Job |
 //! |---|---|

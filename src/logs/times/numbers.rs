@@ -1,5 +1,5 @@
-//! Reads times in a log that are numbers: Unix times, a spreadsheet's day numbers, and durations
-//! such as `12ms`. Guesses the unit if none is written.
+//! Parses a log's numeric times: Unix times, a spreadsheet's day numbers, and durations such as
+//! `12ms`. Guesses the unit if the log does not state it.
 
 use super::Value;
 use super::stamp::{DAY, HOUR, SECOND, fraction};

@@ -1,5 +1,6 @@
-//! Answers the requests of `--serve` with the files of a folder. Chooses Brotli or gzip, sets the
-//! `Cache-Control` and `ETag` headers, and limits the cache in memory.
+//! Answers HTTP requests for `--serve` with the files in a folder. Chooses between Brotli and gzip
+//! compression, and sets the `Cache-Control` and `ETag` headers. Limits the size of the in-memory
+//! cache.
 //!
 //! A slow client must never keep a file open. So each file is read completely into memory, and only
 //! one file is read at a time. Every request reads its file again, so the files of a new build are

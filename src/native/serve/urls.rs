@@ -1,5 +1,5 @@
-//! The URLs and sentences that `--serve` prints when it starts. Chooses the address that students
-//! most likely reach, and ranks Docker and VPN interfaces last.
+//! Builds the URLs and sentences that `--serve` prints when it starts. Chooses the address that
+//! students are most likely to be able to reach. Docker and VPN interfaces are ranked last.
 //!
 //! The URLs are derived from the list of network interfaces, without any network traffic.
 

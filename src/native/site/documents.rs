@@ -1,6 +1,6 @@
-//! Renders the static HTML document for each pattern and each page of the guide, with its title,
-//! its sections and its Content Security Policy. Also renders the home page's list "Read as plain
-//! pages".
+//! Renders a static HTML document for each pattern and for each page of the guide. Sets each
+//! document's title, sections and Content Security Policy. Also renders the list "Read as plain
+//! pages" on the home page.
 
 use super::metadata::{PREVIEW, SiteUrl, open_graph};
 use crate::guide::closing::{

@@ -1,6 +1,7 @@
-//! The story's three chapters, with their runs, texts and questions: a fixed timeout restarts a
-//! healthy service, φ adapts to the network, and a pause looks like a crash. Also chooses the
-//! settings above the scene, the colored words and the suggested experiments.
+//! Defines the story's three chapters, with their runs, texts and questions. In the first chapter,
+//! a fixed timeout restarts a healthy service. In the second, φ adapts to the network. In the
+//! third, a pause looks like a crash. This file also chooses the suggested experiments, the colored
+//! words in the text, and the settings that are shown above the scene.
 //!
 //! φ is the suspicion level that the monitor computes instead of using a fixed timeout. No
 //! threshold for φ can tell a pause from a crash.

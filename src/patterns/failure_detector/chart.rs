@@ -1,6 +1,6 @@
-//! Defines the chart of each service's suspicion level φ over time, with its axis limit and
-//! threshold lines. Also defines the chart's plot of the gaps between heartbeats, from which φ is
-//! computed. The curve inside the scene is in `scene/curve.rs`.
+//! Defines the chart of each service's suspicion level φ over time. Sets the chart's threshold
+//! lines and the upper limit of its φ axis. Also defines a plot of the gaps between heartbeats,
+//! from which φ is computed. The curve inside the scene is drawn by `scene/curve.rs`.
 
 use super::gaps::Gaps;
 use super::message::{FIRST, MONITOR, Message, name};

@@ -1,6 +1,6 @@
-//! Lists and parses the commands that a user can give to a service or the monitor, such as slowing
-//! a connection. Sets the range and default of a garbage collection pause. The labels are in
-//! `text/events.rs`.
+//! Lists and parses the commands that a user can give to a service or to the monitor. One such
+//! command slows a connection. This file also sets the allowed range and the default length of a
+//! garbage collection pause. The commands' labels are in `text/events.rs`.
 
 use super::message::{Command, LinkQuality};
 use super::{Detector, FailureDetector, swim, text};

@@ -1,6 +1,6 @@
-//! Implements the dispatcher, the part of the monitor that orders a failover, a restart and later a
-//! failback for a suspected service. Sets the interval at which it and the orchestrator resend
-//! their orders.
+//! Implements the dispatcher, the part of the monitor that responds when a service is suspected.
+//! The dispatcher orders a failover and a restart, and later orders a failback. This file also sets
+//! the interval at which the dispatcher and the orchestrator resend their orders.
 //!
 //! The dispatcher directs three other nodes. The gateway routes client traffic, the standby is a
 //! spare machine, and the orchestrator starts processes.

@@ -1,6 +1,6 @@
-//! A sliding window of one service's most recent gaps, with their mean, variance and percentiles.
-//! Sets the two guessed gaps with which the window starts. A gap is the time between the arrivals
-//! of two consecutive heartbeats.
+//! Keeps a sliding window of one service's most recent gaps. A gap is the time between the arrivals
+//! of two consecutive heartbeats. This file computes the mean, variance and percentiles of the
+//! gaps. It also sets the two estimated gaps that a new window starts with.
 
 use crate::sim::Span;
 use std::collections::VecDeque;

@@ -1,6 +1,6 @@
-//! Decides when each guarantee of the heartbeat monitor and its failovers holds, breaks or is not
-//! judged, including completeness and accuracy. Also defines their model checks. The wording is in
-//! `text/guarantees.rs` and `verdicts.rs`.
+//! Judges the guarantees of the heartbeat monitor and its failovers, including completeness and
+//! accuracy. In a run, each guarantee holds, breaks, or is not judged. This file also defines the
+//! model checks for these guarantees. The wording is in `text/guarantees.rs` and `verdicts.rs`.
 //!
 //! The model checker tries every interleaving of messages, timers and crashes. It does not model
 //! time, so a timer may fire after any silence. Guarantees that depend on durations, such as when

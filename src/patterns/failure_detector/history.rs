@@ -1,5 +1,6 @@
-//! Records the ground truth of a run with a monitor, for the guarantees and metrics. Decides what
-//! counts as a false alarm, a needless restart, or downtime for clients.
+//! Records what really happened (the ground truth) in a run that has a monitor. The guarantees and
+//! metrics are computed from this record. This file decides what counts as a false alarm, as a
+//! needless restart, and as downtime for clients.
 //!
 //! A monitor cannot know whether it is right to suspect a service. The history defined here can
 //! tell, because it sees all nodes. It records process states, machine faults, routes and the

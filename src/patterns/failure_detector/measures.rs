@@ -1,6 +1,6 @@
-//! Computes the monitor's metrics, such as detection time, false alarms and availability, and the
-//! theoretical detection time. Sets the request rate from which failed requests are counted. The
-//! labels are in `text/metrics.rs`.
+//! Computes the monitor's metrics, such as detection time, false alarms and availability. Also
+//! computes the theoretical detection time. Sets the rate of client requests, which is used to
+//! derive the number of failed requests from the downtime. The labels are in `text/metrics.rs`.
 //!
 //! The metrics cover the detector's quality of service (Chen, Toueg, Aguilera 2002) and the
 //! detector's effect on clients.

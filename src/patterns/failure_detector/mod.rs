@@ -1,6 +1,7 @@
 //! Two failure detectors for cloud services. With φ accrual, services send heartbeats to a monitor.
-//! With SWIM, the members of a group probe each other. This file implements `Lesson`. For a
-//! monitor's run, it sets how long the run continues and which nodes appear only later.
+//! With SWIM, the members of a group probe each other. This file implements `Lesson`. It sets how
+//! long a run with a monitor continues after the last intervention. It also decides which nodes
+//! stay hidden until they are first involved.
 //!
 //! A *gap* is the time between two heartbeats, and the *silence* is the time since the last one.
 //! The monitor turns the silence into a suspicion level, φ = −log10 P(gap > silence). For example,

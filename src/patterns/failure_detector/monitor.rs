@@ -1,6 +1,7 @@
-//! The monitor, which alerts the on-call team or suspects a service when the suspicion level
-//! reaches a threshold. Decides when a service's first heartbeat is due, and how late a timer may
-//! fire before that counts as a pause. Queues messages during its own garbage collection.
+//! Implements the monitor. When a service's suspicion level reaches a threshold, the monitor alerts
+//! the on-call team or suspects the service. This file decides when a service's first heartbeat is
+//! due. It also sets how late a timer may fire before the monitor concludes that it was paused.
+//! While the monitor is collecting garbage, it queues incoming messages.
 //!
 //! A service's *silence* is the time since its last heartbeat. The monitor compares the silence
 //! with the gaps between earlier heartbeats, and computes a suspicion level. At the alert threshold

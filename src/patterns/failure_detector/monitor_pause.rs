@@ -1,5 +1,6 @@
-//! Detects that the monitor itself was paused or its clock was changed, and leaves that time out of
-//! every service's silence. The tolerance for a late timer is in `monitor.rs`.
+//! Detects that the monitor itself was paused, or that the monitor's clock was changed. The pause
+//! or clock jump is then not counted in any service's silence (the time since its last heartbeat).
+//! The tolerance for a late timer is in `monitor.rs`.
 //!
 //! Without this correction, the monitor could conclude that the services had stopped sending
 //! heartbeats.

@@ -1,8 +1,8 @@
-//! The orchestrator, which starts a new process for a service when the monitor orders a
-//! replacement. It repeats the request until a new instance reports. The resend interval is in
-//! `dispatcher.rs`.
+//! Implements the orchestrator, which starts a new process for a service when the monitor orders a
+//! replacement. The orchestrator repeats its START message until a new process answers. The resend
+//! interval is in `dispatcher.rs`.
 //!
-//! The order comes from the part of the monitor called the dispatcher.
+//! The replacement order comes from the dispatcher, which is a part of the monitor.
 
 use super::FailureDetector;
 use super::algorithm::Line;

@@ -1,5 +1,6 @@
-//! The formulas for the suspicion level φ and their inverses, in the normal, logistic (Akka) and
-//! exponential (Cassandra) models. φ measures how unlikely a silence is for a live process.
+//! Has the formulas for the suspicion level φ, and the inverses of those formulas. There are three
+//! models: normal, logistic (Akka) and exponential (Cassandra). φ measures how unlikely it is that
+//! a live process stays silent for a given time.
 //!
 //! A *gap* is the time between two heartbeats, and the *silence* is the time since the last one.
 //!

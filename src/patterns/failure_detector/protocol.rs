@@ -1,6 +1,6 @@
-//! The `Protocol` implementation for both failure detectors, which passes each input to the node's
-//! handler. Names the monitor, gateway, orchestrator and standby, and decides what they keep after
-//! a crash. Also decides which timers keep a run from ending.
+//! Implements `Protocol` for both failure detectors, by passing each input to the handler for its
+//! node. Sets the names of the monitor, gateway, orchestrator and standby. Decides what these nodes
+//! remember after a crash. Also decides which timers prevent a run from ending.
 
 use super::algorithm::{Line, switched_off};
 use super::dispatcher::{self, Gateway, Orchestrator};

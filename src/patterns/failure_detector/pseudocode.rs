@@ -1,5 +1,5 @@
-//! The pseudocode that the page shows for each detector, and the code that adapts it to the
-//! settings.
+//! Has the pseudocode that the page shows for each detector. Also adapts the pseudocode to the
+//! run's settings.
 
 use super::algorithm::{Line, RULES, switched_off};
 use super::swim::Order;

@@ -1,5 +1,6 @@
-//! Renders the story column of the static page that is shown while the engine loads: the chapters,
-//! the first part, its question and the Next button. The markup mirrors that of `page/src/story`.
+//! Renders the story column of the static page that is shown while the engine loads. The column has
+//! the list of chapters, the chapter's first part, that part's question, and the Next button. The
+//! markup mirrors that of `page/src/story`.
 
 use super::{icon, live_selector};
 use crate::draw::Color;

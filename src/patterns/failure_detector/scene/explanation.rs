@@ -1,6 +1,6 @@
-//! Draws and words the explanation panels below the gateway, such as "The monitor’s helpers" and
-//! "Two ways to plan for false alarms". Sets the long timeout that the first chapter shows for
-//! comparison.
+//! Draws the explanation panels below the gateway, and has their text. Examples are "The monitor’s
+//! helpers" and "Two ways to plan for false alarms". Also sets the long timeout that the first
+//! chapter shows for comparison.
 //!
 //! A chapter of the story requests a panel with a cue, which is an instruction to the scene (see
 //! the `cue` module).

@@ -1,5 +1,6 @@
 //! Assembles the scene of the φ accrual detector: the services (the fleet), their clients and their
-//! monitor. Chooses which service the inset shows, and which tracks are drawn.
+//! monitor. Chooses which service the inset (detail panel) shows. Also chooses which message paths
+//! (tracks) are drawn.
 
 use super::layout::Layout;
 use super::row::Row;

@@ -1,6 +1,7 @@
-//! Draws the inset (detail panel) about one service's silence, and words its conclusion, such as
-//! "Timed out, declared dead". Draws the bars that grow toward a timeout. Also sets and draws the
-//! thresholds for φ that the last chapter compares. The bell curve is in `curve.rs`.
+//! Draws the inset (detail panel) about one service's silence. Has the text of the inset's
+//! conclusion, such as "Timed out, declared dead". Draws the bars that grow toward a timeout. Also
+//! sets and draws the φ thresholds that are compared in the last chapter. The bell curve is in
+//! `curve.rs`.
 //!
 //! The silence is the time since the last heartbeat. For a φ accrual detector, the inset shows the
 //! distribution of the gaps between heartbeats. For a timeout detector, it shows the bars. A

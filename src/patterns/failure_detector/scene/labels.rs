@@ -1,4 +1,5 @@
-//! Builds the small labels and captions that both scenes use, and formats the durations in them.
+//! Builds the small labels and captions that are used in both the monitor's scene and the SWIM
+//! scene. Also formats the durations in those texts.
 
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Point, Shape};

@@ -1,6 +1,6 @@
 //! Computes the positions of the services and their monitor, and the paths (tracks) that messages
-//! follow. Sets how many services get a scene in each layout (`Room`), and from how many the inset
-//! loses its plot.
+//! follow. For each layout (`Room`), this file sets the maximum number of services that the scene
+//! can show. It also sets the number of services above which the inset (detail panel) has no plot.
 //!
 //! Positions and tracks depend on the available space and the number of services.
 //!

@@ -1,5 +1,6 @@
-//! Draws the inset "Who thinks Member N is", which sorts the other SWIM members into three lanes by
-//! their opinion: alive, suspect and dead. Also draws the countdown of the time left to refute.
+//! Draws the inset "Who thinks Member N is". The inset sorts the other SWIM members into three
+//! lanes, by what they believe about member N: alive, suspect or dead. This file also draws a
+//! countdown of the time that member N has left to refute the suspicion.
 //!
 //! The inset is a detail panel, and the member that it is about is called the subject.
 

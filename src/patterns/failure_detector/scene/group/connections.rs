@@ -1,5 +1,6 @@
-//! Draws lines between SWIM members, for connections that were used in the last protocol period or
-//! that a network fault has cut. Limits how many cuts get a cross of their own.
+//! Draws the connections between SWIM members as lines. A connection is drawn if it was used in the
+//! last protocol period, or if a network fault has cut it. This file also limits the number of cut
+//! connections that are marked with a cross.
 
 use super::{Group, add_chip, swim_note};
 use crate::draw::{Color, Dash, Item, Point, Scene, Shape, Sign};

@@ -1,5 +1,5 @@
-//! Assembles the scene of a SWIM group, and draws each member as a numbered disc. Chooses which
-//! member the inset is about, and which messages get a label.
+//! Assembles the scene of a SWIM group, and draws each member as a numbered disc. Chooses the
+//! member that the inset describes. Also chooses which messages get a label.
 //!
 //! The members monitor each other, with SWIM or with all-to-all heartbeats, and sit on an ellipse.
 //! The inset (detail panel) shows what the others believe about one member. If a ping to that

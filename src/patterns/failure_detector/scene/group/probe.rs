@@ -1,6 +1,6 @@
-//! Draws an indirect probe as a trail of arrows. When a ping gets no ack, a SWIM member asks other
-//! members (relays) to ping the target for it. One arrow stands for the unanswered ping, and one
-//! for each later message to or from a relay.
+//! Draws an indirect probe as a trail of arrows. When a SWIM member's ping gets no ack, the member
+//! asks other members (relays) to ping the target. One arrow stands for the unanswered ping. Each
+//! later message to or from a relay gets another arrow.
 
 use super::{Group, swim_note};
 use crate::draw::{Color, Dash, Item, Point, Scene, Shape, Sign, Track};

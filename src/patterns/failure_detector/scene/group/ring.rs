@@ -1,5 +1,6 @@
-//! Places the SWIM members on an ellipse, and shapes the paths (tracks) of the messages between
-//! them. Sets the size of their discs, and the largest group that gets a scene in each layout.
+//! Places the SWIM members on an ellipse, and computes the paths (tracks) of the messages between
+//! members. Sets the size of the members' discs. Also sets the maximum number of members that the
+//! scene can show in each layout.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::sim::NodeId;

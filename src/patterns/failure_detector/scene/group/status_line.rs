@@ -1,6 +1,6 @@
 //! Builds two texts for the scene of a SWIM group: the status line above the scene, and a summary
-//! for screen readers. The status line says how many messages the group sends per period. If any
-//! live members have been declared dead, the line shows their number instead.
+//! for screen readers. The status line says how many messages the group sends per protocol period.
+//! If any live members have been declared dead, the line shows the number of those members instead.
 
 use super::{Group, beliefs};
 use crate::draw::Color;

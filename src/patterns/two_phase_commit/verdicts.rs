@@ -1,6 +1,6 @@
-//! The short sentences in a run's verdict and in exercise goals, such as "money was lost or
-//! created". Each says whether a guarantee was violated, or what value a metric had. The guarantees
-//! are ordered by how directly a user would notice a violation.
+//! Has the short sentences that appear in a run's verdict and in the goals of exercises, such as
+//! "money was lost or created". Each sentence says whether a guarantee was violated, or what value
+//! a metric had. The guarantees are ordered by how directly a user would notice a violation.
 
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

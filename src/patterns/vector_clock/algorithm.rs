@@ -1,6 +1,7 @@
-//! Holds the pseudocode that the page shows, and the rules: the lines that the learner can switch
-//! off. Each rule names the guarantee that it protects, and a run that breaks without it. Also
-//! decides which line a setting such as `mistake` switches off.
+//! Holds the pseudocode that the page shows, and declares the rules. A rule is a line of pseudocode
+//! that the learner can switch off. Each rule names the guarantee that it protects, and gives a run
+//! that breaks without the rule. This file also decides which line is switched off by a setting
+//! such as `mistake`.
 
 use super::guarantees::{CAUSAL, COMPLETE, CONVERGED, GROWS, ORDERED, OWNER, SAME};
 use super::{Delivery, Disk, Merge, Mistake, Topology, VectorClocks, text};

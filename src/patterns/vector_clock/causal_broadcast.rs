@@ -1,5 +1,6 @@
-//! Implements causal delivery: posts, broadcasts and forwards users' comments, and holds back a
-//! reply that arrives before its comment. `feed.rs` picks the comment that a reply answers.
+//! Implements causal delivery of users' comments. A server posts, broadcasts and forwards comments.
+//! If a reply arrives before the comment that it answers, the server holds the reply back.
+//! `feed.rs` picks the comment that a reply answers.
 //!
 //! Each comment carries a vector clock, which records the comments that came before it. For
 //! example:

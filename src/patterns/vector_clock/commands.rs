@@ -1,5 +1,5 @@
-//! Lists the commands in a server's menu, such as Like and Comment, and parses their arguments. The
-//! labels and the suggested comments are in `text/commands.rs`.
+//! Lists the commands in a server's menu, such as **Like** and **Comment**, and parses their
+//! arguments. The labels and the suggested comments are in `text/commands.rs`.
 
 use super::message::Command;
 use super::settings::USERS;

@@ -1,13 +1,14 @@
-//! Implements how a count per server or a set of users is updated and merged. These are the CRDTs:
-//! the grow-only counter (G-Counter), the counter with decrements (PN-Counter) and the
-//! observed-remove set (OR-Set). In the set, a like wins over a concurrent unlike.
+//! Implements the three CRDTs that store likes, with their updates and merges. The grow-only
+//! counter (G-Counter) and the counter with decrements (PN-Counter) keep one count per server. The
+//! observed-remove set (OR-Set) keeps a set of users. In that set, a like wins over a concurrent
+//! unlike.
 //!
-//! CRDT stands for conflict-free replicated data type. All three are state-based.
+//! CRDT stands for conflict-free replicated data type. All three CRDTs here are state-based.
 //!
-//! Each replica updates its own copy and merges in the copies of other replicas. The merge, written
-//! ⊔, is the least upper bound of two states (Shapiro and others 2011). In a counter, a *slot*
-//! holds one replica's count. In the set, a *dot* is the unique id of one update, made of a replica
-//! and a sequence number.
+//! Each replica updates its own copy, and merges that copy with the copies of other replicas. The
+//! merge, written ⊔, is the least upper bound of two states (Shapiro and others 2011). In a
+//! counter, a *slot* holds one replica's count. In the set, a *dot* is the unique id of one update.
+//! A dot consists of a replica id and a sequence number.
 //!
 //! - A G-Counter has one slot per replica. A merge keeps the larger count of each slot, so with
 //!   replicas S1 and S2, `{S1:7, S2:6} ⊔ {S1:4, S2:10} = {S1:7, S2:10}`.

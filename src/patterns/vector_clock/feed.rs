@@ -1,6 +1,7 @@
-//! One server's copy of the post, with its likes and comments. Decides whether a received copy is
-//! newer, older or concurrent, and whether it is merged or ignored. Also decides which comment a
-//! new one replies to, which earlier comments it needs, and its size in bytes.
+//! Defines one server's copy of the post, with its likes and comments. Decides whether a received
+//! copy is newer, older or concurrent, and whether that copy is merged or ignored. Also decides
+//! which comment a new comment replies to, and which earlier comments must be shown first. Computes
+//! the size of a comment in bytes.
 //!
 //! All servers replicate the same social media post. A copy holds the post's likes, the version
 //! vector of those likes, and the comments under the post.

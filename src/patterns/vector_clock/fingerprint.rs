@@ -1,8 +1,9 @@
-//! Lists the fields of node state that go into a run's digest. The digest is a hash of the run. A
-//! shared link carries it, so that the lab can verify that the link still produces the same run.
+//! Lists the fields of a node's state that go into a run's digest. The digest is a hash of the run.
+//! A shared link carries the digest, so that the lab can verify that the link still produces the
+//! same run.
 //!
-//! Changing these lists can invalidate the digests in links that are already shared. So do not add
-//! a new field here, and add a new enum variant only at the end of its list.
+//! Changing these lists can invalidate the digests in links that are already shared. If you add a
+//! field to a struct, do not list it here. If you add an enum variant, list it last.
 
 use super::crdt::{GCounter, OrSet, PNCounter};
 use super::feed::{Comment, Feed, Post, Thread};

@@ -1,6 +1,7 @@
-//! Sends a server's copy to its neighbors, and resends it until they acknowledge it. Decides who
-//! the neighbors are in each topology, the random jitter of the gossip timer, and which ACKs count.
-//! A received copy is handled here, but `feed.rs` compares and merges it.
+//! Sends a server's copy of the post to its neighbors, and resends the copy until they acknowledge
+//! it. Decides which servers are neighbors in each topology, and which ACKs are accepted. Sets the
+//! random jitter of the gossip timer. This file also handles a received copy, but `feed.rs`
+//! compares and merges the copies.
 
 use super::algorithm::Line;
 use super::feed::{Feed, VersionOrder};

@@ -1,6 +1,6 @@
-//! Checks the pattern's guarantees, such as "no like is lost", and decides under which settings
-//! each is promised. Also defines the model checks of **All orderings**, with their commands and
-//! fault limits. The wording is in `text/guarantees.rs`.
+//! Checks the pattern's guarantees, such as "no like is lost". Decides under which settings each
+//! guarantee is promised. Also defines the model checks of **All orderings**, with the commands and
+//! the limits on faults for each check. The text of the guarantees is in `text/guarantees.rs`.
 //!
 //! A model check tests a guarantee in every order of events.
 

@@ -1,6 +1,7 @@
-//! Records the facts that guarantees and metrics use, such as the acknowledged likes and the
-//! replies shown too early. Computes the correct like count. Detects a version vector that goes
-//! backward, and an event whose vector clock is not larger than that of its cause.
+//! Records the facts that the guarantees and metrics need, such as which likes were acknowledged
+//! and which replies were shown too early. Computes the correct like count. Detects a version
+//! vector that goes backward. Also detects an event whose vector clock is not larger than the clock
+//! of an event that caused it.
 //!
 //! The facts include each server's latest version vector and latest vector clock. The version
 //! vector counts likes and unlikes, while the vector clock counts all events.

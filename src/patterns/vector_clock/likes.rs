@@ -1,6 +1,7 @@
 //! Stores the likes in the form that the `merge` setting chooses, and computes their size in bytes.
-//! Implements two of the merge rules: adding the totals, and last writer wins with its tie-break.
-//! The merges of the count per server and of the set of users are in `crdt.rs`.
+//! Implements two of the four merge rules. One rule adds the totals. The other is last-writer-wins,
+//! which includes a tie-break. The remaining two rules are in `crdt.rs`. They store the likes as
+//! one count per server, or as a set of users.
 //!
 //! For example, user B likes the post at server S1, and user C likes it at server S2. Each server
 //! has counted one like, and the correct count is 2. S2 merges the state of S1 and sends the result

@@ -1,5 +1,5 @@
-//! Computes the metrics of a run, such as the time to converge, the likes lost or counted twice,
-//! and the mean bytes of vectors in a message.
+//! Computes the metrics of a run. Examples are the time to converge, the number of likes that were
+//! lost or counted twice, and the mean size of a message's vectors in bytes.
 
 use super::history::expected_likes;
 use super::{VectorClocks, text};

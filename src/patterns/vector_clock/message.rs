@@ -1,6 +1,6 @@
-//! Defines the types of the messages, timers, user commands and notes. Decides a message's size in
-//! bytes, and the names by which chapters and exercises refer to notes. The text that learners see
-//! is in `text/events.rs`.
+//! Defines the types for messages, timers, user commands and notes. Computes a message's size in
+//! bytes. Also gives each note the name that chapters and exercises use for it. The text that
+//! learners see is in `text/events.rs`.
 //!
 //! A note is something that a server reports during a step.
 //!

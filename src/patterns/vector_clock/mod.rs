@@ -1,5 +1,6 @@
-//! The vector clock pattern, illustrated by the likes of a post that several servers replicate.
-//! Implements `Lesson`, mostly by delegation, and says which runs the model checker covers.
+//! The vector clock pattern. Its example counts the likes of a post that is replicated on several
+//! servers. This file implements `Lesson`, mostly by calling the other modules. It also decides
+//! which runs the model checker covers.
 //!
 //! Users can like the social media post at any server, and the servers must agree on the number of
 //! likes.

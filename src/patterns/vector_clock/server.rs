@@ -1,6 +1,7 @@
-//! The server, which handles each input and counts a like, an unlike or a double click in its own
-//! entry. Advances the vector clock on every event. Also decides what survives a crash, and moves
-//! to a new entry after a lost disk.
+//! Implements the server, which handles each input. The server counts a like, an unlike or a double
+//! click in its own entry of the version vector. It advances its vector clock on every event. After
+//! losing its disk, the server switches to a new entry. This file also decides which state survives
+//! a crash.
 //!
 //! A server counts a like immediately and without coordination, in its own entry of the post's
 //! version vector.

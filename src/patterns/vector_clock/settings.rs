@@ -1,6 +1,7 @@
-//! Declares the settings with their options, ranges and defaults, such as the gossip interval.
-//! Names the users. The first user wrote the post. Also limits the gossip rounds before a run ends.
-//! The labels and help texts are in `text/settings.rs`.
+//! Declares the settings, such as the gossip interval, with their options, ranges and defaults.
+//! Lists the names of the users. The first user is the author of the post. This file also limits
+//! the number of gossip rounds before a run ends. The labels and help texts are in
+//! `text/settings.rs`.
 
 use super::algorithm;
 use super::algorithm::Line;

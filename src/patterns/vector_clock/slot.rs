@@ -1,14 +1,14 @@
-//! The post's version vector and its slots (entries), with the vector's size in bytes. Formats a
-//! vector in full or in short, the names of servers and entries ("Server 1", "S1#2"), and a like
-//! count ("2 likes").
+//! Defines the post's version vector and its slots (entries), and computes the vector's size in
+//! bytes. Formats a vector in full or in short form. Also formats the name of a server
+//! ("Server 1"), the name of an entry ("S1#2"), and a like count ("2 likes").
 //!
 //! A server increments only its own slot. If it loses its disk, it no longer knows that slot's
 //! count, so it continues in a new slot: S1, then S1#2.
 //!
-//! The simulation does not model how a server finds an unused name for its new slot. It numbers a
-//! server's slots by how many disks the server has lost, and lets that number survive every crash.
-//! A real server cannot know that number after losing its disk. It would generate a fresh random
-//! name, or ask the other servers which names it has used before.
+//! The simulation does not model how a server finds an unused name for its new slot. Instead, it
+//! numbers a server's slots by how many disks the server has lost. That number survives every
+//! simulated crash. A real server cannot know the number after losing its disk. It would generate a
+//! fresh random name, or ask the other servers for the names that it used before.
 
 use crate::sim::vector::{row, short_row};
 use crate::sim::{NodeId, OrderedClock, VectorClock};

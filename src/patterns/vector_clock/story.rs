@@ -1,12 +1,12 @@
 //! Schedules the likes and syncs of the default run. Also decides when each part of the story
-//! appears outside the chapters, and which answer to each question is right. The wording is in
-//! `text/story.rs`.
+//! appears in a run that does not belong to a chapter. Determines the right answer to each
+//! question. The story's text is in `text/story.rs`.
 //!
-//! In the default run, users like a post at different servers. Some parts ask the learner to
-//! predict what happens next.
+//! In the default run, users like a post at different servers. Some parts of the story ask the
+//! learner to predict what happens next.
 //!
-//! Each part is a function that returns its text if it applies to the current step. A part depends
-//! only on the events of the run, so it can narrate any run.
+//! Each part is a function. If the part applies to the current step, the function returns the
+//! part's text. A part depends only on the events of the run, so it can narrate any run.
 
 use super::algorithm::Line;
 use super::cards::has_lost_disk;

@@ -1,5 +1,5 @@
-//! Plain-language sentences that report the outcome of each guarantee and the value of each metric.
-//! Run summaries and exercises use them.
+//! Has plain-language sentences that report the outcome of each guarantee and the value of each
+//! metric. These sentences appear in the summary of a run and in exercises.
 
 use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

@@ -1,10 +1,12 @@
-//! Declares the rules: the pseudocode lines that the learner can switch off. Each rule names the
-//! guarantee that it protects, and a run that breaks without it. Also decides which lines a setting
-//! switches off, and which are minor when one is highlighted. The text is in `pseudocode.rs`.
+//! Declares the rules, which are the lines of pseudocode that the learner can switch off. Each rule
+//! names the guarantee that it protects, and gives a run that breaks without the rule. This file
+//! also decides which lines are switched off by a setting, and lists the minor lines. The page
+//! highlights a minor line only if a step ran nothing but minor lines. The text of the lines is in
+//! `pseudocode.rs`.
 //!
 //! The settings choose a versioning scheme and a way to resolve conflicts. Each of these choices
-//! has its own lines. A line that does not apply under the current settings is left out of the
-//! listing and cannot be switched off. The text of the lines is in `pseudocode.rs`.
+//! has its own lines. If a line does not apply under the current settings, the listing leaves it
+//! out, and the learner cannot switch it off.
 
 use super::guarantees::{CONVERGED, COUNTED, KEEPS, NOT_OVERSOLD, SAME, TRUE_CONFLICTS, prunes};
 use super::text;

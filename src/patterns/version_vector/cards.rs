@@ -1,10 +1,10 @@
-//! Chooses the rows on the card of a warehouse or a clerk in **Inspect**, and when its stock is
-//! colored as right or wrong. Also builds each node's badge, and the diagram's bar for conflicting
-//! versions. The labels of the rows are in `text/cards.rs`.
+//! Chooses the rows on the card of a warehouse or a clerk in **Inspect**. Decides when the stock on
+//! a card is colored as right or wrong. Also builds each node's badge, and the diagram's bar for
+//! conflicting versions. The labels of the rows are in `text/cards.rs`.
 //!
-//! Each node gets a short badge, and a card for the main view and the inspector. While a warehouse
-//! holds conflicting versions, it also gets a bar in the diagram. A clerk is a client of the
-//! warehouses.
+//! Each node has a short badge and a card. The card appears in the main view and in the inspector.
+//! While a warehouse holds conflicting versions, it also has a bar in the diagram. A clerk is a
+//! client of the warehouses.
 
 use super::algorithm::Line;
 use super::clerk::{Clerk, Reading};

@@ -1,7 +1,7 @@
-//! Holds the runs, text and questions of the three chapters: last-writer-wins loses a shipment,
-//! version vectors preserve it, and two warehouses still sell the same last item. Also lists the
-//! settings above the scene with their short names, the story's colored words, and the suggested
-//! experiments.
+//! Holds the runs, text and questions of the three chapters. In these chapters, last-writer-wins
+//! loses a shipment, version vectors preserve the shipment, and two warehouses still sell the same
+//! last item. This file also lists the settings that appear above the scene, and gives them short
+//! names. It also lists the story's colored words and the suggested experiments.
 
 use super::scene::cue::{
     ABSORBED, CHANGES, COPIES, CUSTOMERS, ENTRIES, LEADER, MERGED, NO_ACKS, NO_REPLY, RESOLVED,

@@ -1,11 +1,12 @@
-//! The clerk, a client that reads the stock record at one warehouse and writes a delivery or a
-//! shipment through any warehouse. Caches the read, ignores late replies, and decides whether a
-//! write carries the vector that was read.
+//! Implements the clerk, which is a client of the warehouses. A clerk reads the stock record at one
+//! warehouse, and writes a delivery or a shipment through any warehouse. The clerk caches what it
+//! has read, and ignores late replies. This file also decides whether a write carries the version
+//! vector that the clerk has read.
 //!
 //! A write replaces only the versions that its clerk had read. To identify those versions, the
-//! write carries the version vector that the read returned, called the causal context. If the clerk
-//! has read nothing or omits the context, the write is *blind*: it applies the movement to the
-//! opening stock.
+//! write carries the version vector that the clerk had read. That vector is called the causal
+//! context. If the clerk has read nothing or omits the context, the write is *blind*. A blind write
+//! applies the delivery or shipment to the opening stock.
 
 use super::VersionVectors;
 use super::algorithm::Line;

@@ -1,6 +1,6 @@
 //! Lists and parses the commands in the menus of warehouses and clerks. Sets the limits and the
-//! suggested amounts for a delivery, a shipment and a stock count. Caps a suggested shipment at the
-//! stock. The labels are in `text/commands.rs`.
+//! suggested amounts for a delivery, a shipment and a stock count. The amount that is suggested for
+//! a shipment never exceeds the warehouse's stock. The labels are in `text/commands.rs`.
 
 use super::message::Command;
 use super::{VersionVectors, text, version};

@@ -1,5 +1,6 @@
-//! Dotted version vector sets (DVVSets), which keep all concurrent values of a record under one
-//! version vector. Decides which values survive a write or a merge under the dotted scheme.
+//! Implements dotted version vector sets (DVVSets). A DVVSet keeps all concurrent values of a
+//! record under one version vector. This file decides which values survive a write or a merge when
+//! the versioning scheme is `dotted`.
 //!
 //! The design is by Almeida, Baquero, Gonçalves, Preguiça and Fonte (2012, 2014).
 //!

@@ -1,5 +1,5 @@
-//! Defines the run behind each experiment, and each sweep's values, plots and number of seeds. Also
-//! sets the defaults of **Compare settings** and **Many runs**.
+//! Defines the run behind each experiment. For each sweep, defines the values, the plots and the
+//! number of seeds. Also sets the defaults of **Compare settings** and **Many runs**.
 //!
 //! An experiment is a prepared run. A sweep is a series of runs over the values of one setting. The
 //! `Study` holds the two defaults: a setting whose values are worth comparing, and a workload to

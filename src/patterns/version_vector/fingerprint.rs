@@ -1,5 +1,5 @@
-//! Lists the fields of a node's state that are hashed into a run's digest, the checksum that shared
-//! links carry.
+//! Lists the fields of a node's state that are hashed into a run's digest. The digest is the
+//! checksum that a shared link carries.
 //!
 //! Changing these lists would invalidate the digests in existing links. If you add a field to one
 //! of the structs, do not list it here. If you add an enum variant, list it last.

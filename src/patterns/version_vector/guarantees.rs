@@ -1,6 +1,7 @@
-//! Checks the pattern's guarantees, and decides when each is not promised, because of the settings
-//! or after a stock count that missed a write. Also defines the model checks of **All orderings**,
-//! with their commands and fault limits. `history.rs` detects lost writes and false conflicts.
+//! Checks the pattern's guarantees, and decides when a guarantee is not promised. The reason can be
+//! the settings, or a stock count at a warehouse that had missed a write. This file also defines
+//! the model checks of **All orderings**, with the commands and the limits on faults for each
+//! check. `history.rs` detects lost writes and false conflicts.
 //!
 //! A *movement* is a delivery or a shipment. *Siblings* are conflicting versions that a warehouse's
 //! record holds side by side.

@@ -1,6 +1,6 @@
-//! Tracks what the writer of each version had really read, as the ground truth for guarantees and
-//! metrics. Computes the true stock and counts the conflicts. Detects lost writes, false conflicts
-//! and vectors that go backward.
+//! Tracks what the writer of each version had really read. This history is the ground truth for the
+//! guarantees and metrics. This file also computes the true stock and counts the conflicts. It
+//! detects lost writes, false conflicts, and any version vector that goes backward.
 //!
 //! The history uses plain sets of write ids, and no version vectors.
 //!
@@ -12,9 +12,9 @@
 //! A warehouse has *seen* every version that was in its own stock record or in a record that it
 //! received. The warehouse has also seen the past of each such version.
 //!
-//! The same condition is checked under every versioning scheme. Take the versions that a warehouse
-//! has seen, and remove each one that is in the past of another. The warehouse's record must hold
-//! exactly the remaining versions.
+//! The history checks the same condition under every versioning scheme. Take the versions that a
+//! warehouse has seen, and remove each version that is in the past of another version. The
+//! warehouse's record must hold exactly the remaining versions.
 
 use super::message::{Comparison, Note, Read, RecordSummary, StoredWrite, WriteKind};
 use super::stock_counts::{ExpectedStock, StockCount, items_counted};

@@ -1,5 +1,5 @@
-//! Checks that merging the warehouses' current records (`Record::sync`) is commutative, associative
-//! and idempotent.
+//! Checks that merging two records (`Record::sync`) is commutative, associative and idempotent. The
+//! check uses the records that the warehouses currently hold.
 
 use super::VersionVectors;
 use super::algorithm::Line;

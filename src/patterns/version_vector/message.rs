@@ -1,10 +1,11 @@
-//! Defines the types of the messages, timers, user commands and the notes that nodes report.
-//! Decides a message's size in bytes, the names of notes in exports, and when a write counts as
-//! complete. The text that learners see is in `text/events.rs`.
+//! Defines the types for messages, timers, user commands and notes. A note is something that a node
+//! reports during a step. This file also computes a message's size in bytes, and gives each note
+//! its name in exports. It decides when a write counts as complete. The text that learners see is
+//! in `text/events.rs`.
 //!
-//! A *movement* is a delivery or a shipment. A *dot* is the id of a write and of the version that
-//! it creates. *Siblings* are conflicting versions that a record holds side by side. A *context* is
-//! the version vector that a writer had read.
+//! A *movement* is a delivery or a shipment. A *dot* is an id that identifies both a write and the
+//! version that the write creates. *Siblings* are conflicting versions that a record holds side by
+//! side. A *context* is the version vector that a writer had read.
 
 use super::record::{Record, Tag};
 use super::vectors::CausalOrder;

@@ -1,5 +1,6 @@
-//! The version vector pattern, illustrated by the stock of one item in several warehouses.
-//! Implements `Lesson`, mostly by delegation, and says which runs the model checker covers.
+//! The version vector pattern. Its example tracks the stock of one item in several warehouses. This
+//! file implements `Lesson`, mostly by calling the other modules. It also decides which runs the
+//! model checker covers.
 //!
 //! Each warehouse keeps a replica of the stock, called a *record*.
 //!
@@ -14,17 +15,18 @@
 //!    vector, `[2, 1, 0]`, descends from both earlier vectors, which means that it includes all
 //!    their writes.
 //!
-//! A version vector has an entry for each replica that accepts writes to the record. Unlike a
-//! vector clock, it counts only those writes and not every event (Parker and others 1983).
+//! A version vector has an entry for each replica that accepts writes to the record. A version
+//! vector counts only those writes, while a vector clock counts every event (Parker and others
+//! 1983).
 //!
 //! Conflicting versions stay in the record side by side, as *siblings*. A later write replaces the
 //! siblings only if the writer had read them. While a record has siblings, a resolution rule
 //! derives a stock from them. Dotted version vectors (Almeida and others 2014) also distinguish
 //! concurrent writes that two clients make through the same replica.
 //!
-//! The core logic is public and pure: [`vectors`] compares, merges and prunes plain version
-//! vectors, [`dvvset`] implements dotted version vectors, and [`resolve`](mod@resolve) has the
-//! resolution rules. Their tests include the published test vectors.
+//! The core logic is public and consists of pure functions. [`vectors`] compares, merges and prunes
+//! plain version vectors. [`dvvset`] implements dotted version vectors. [`resolve`](mod@resolve)
+//! has the resolution rules. The tests of these modules include the published test cases.
 //!
 //! Not modeled: multiple items, membership changes, and the compaction of old movements.
 

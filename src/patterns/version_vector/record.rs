@@ -1,6 +1,6 @@
-//! A warehouse's stock record under each of the three versioning schemes, and its size in bytes.
-//! Implements last-writer-wins, including the tie-break between equal timestamps. The other two
-//! schemes write and merge in `vectors.rs` and `dvvset.rs`.
+//! Defines a warehouse's stock record under each of the three versioning schemes, and computes the
+//! record's size in bytes. Implements last-writer-wins, including the tie-break between equal
+//! timestamps. The writes and merges of the other two schemes are in `vectors.rs` and `dvvset.rs`.
 //!
 //! Suppose that warehouse A's second write sets the stock to 130. Concurrently, warehouse B's first
 //! write sets it to 60. A record that has received both writes holds the following:

@@ -1,7 +1,8 @@
-//! The rules of the **On conflict** setting, which derive one stock from conflicting versions. They
-//! count every movement once, prefer Warehouse A over B, keep the highest stock, or wait for a
-//! person. Also has the broken rules that add up the stocks or prefer a warehouse's own version. A
-//! person's decision is handled in `writes.rs`.
+//! Implements the rules of the **On conflict** setting. Each rule derives one stock from
+//! conflicting versions. A rule either counts every delivery and shipment once, prefers Warehouse A
+//! over B, keeps the highest stock, or waits for a person to decide. This file also has two broken
+//! rules: one adds up the stocks, and the other prefers a warehouse's own version. `writes.rs`
+//! handles a person's decision.
 //!
 //! A *movement* is a delivery or a shipment. Suppose that the opening stock is 100. Warehouse A
 //! receives 20 and then 10, so its version says 130. Meanwhile, B ships 40, so its version says 60.
@@ -12,8 +13,9 @@
 //! - `keep-highest` takes the higher stock, which is also 130.
 //! - `keep-siblings` keeps both 130 and 60, for manual resolution.
 //!
-//! A rule depends only on the versions, not on which node applies it or on their arrival order. All
-//! nodes that hold the same versions therefore derive the same stock.
+//! A rule's result depends only on the versions. It does not depend on which node applies the rule,
+//! or on the order in which the versions arrived. All nodes that hold the same versions therefore
+//! derive the same stock.
 
 use super::algorithm::Line;
 use super::version::{Value, Version};

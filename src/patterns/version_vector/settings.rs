@@ -1,6 +1,7 @@
-//! Declares the settings with their options, ranges and defaults, such as the sync interval.
-//! Decides when a setting or a `mistake` option is offered, and the limit on sync rounds before a
-//! run ends. The labels and help texts are in `text/settings.rs`.
+//! Declares the settings, such as the sync interval, with their options, ranges and defaults.
+//! Decides when the page offers each setting, and each option of the `mistake` setting. Also limits
+//! the number of sync rounds before a run ends. The labels and help texts are in
+//! `text/settings.rs`.
 
 use super::algorithm;
 use super::algorithm::Line;

@@ -1,5 +1,6 @@
-//! Defines what the guarantees know about a count of the shelves, and whether the writes that it
-//! missed explain a wrong stock. The command that enters a count is handled in `writes.rs`.
+//! Defines the facts that the guarantees need about a stock count. The warehouse that makes the
+//! count may have missed some earlier writes. This file decides whether those missed writes explain
+//! a wrong stock. `writes.rs` handles the command that enters a count.
 //!
 //! In a stock count, a person counts the items on the shelves. The guarantees assume that a count
 //! gives the true stock at that moment.

@@ -1,12 +1,13 @@
-//! Decides when each part of the story appears outside the chapters, and which answer to each
-//! question is right. Also picks the cause that the story gives for a lost write. The default run
-//! is scheduled in `script.rs`, and the wording is in `text/story.rs`.
+//! Decides when each part of the story appears in a run that does not belong to a chapter.
+//! Determines the right answer to each question. Also picks the cause that the story gives for a
+//! lost write. The default run is scheduled in `script.rs`, and the story's text is in
+//! `text/story.rs`.
 //!
-//! In the default story, two warehouses write concurrently. Some parts ask the learner to predict
-//! what happens next.
+//! In the default story, two warehouses write concurrently. Some parts of the story ask the learner
+//! to predict what happens next.
 //!
-//! Each part is a function that returns its text if it applies to the current step. A part depends
-//! only on the events of the run, so it can narrate any run.
+//! Each part is a function. If the part applies to the current step, the function returns the
+//! part's text. A part depends only on the events of the run, so it can narrate any run.
 
 use super::algorithm::Line;
 use super::clerk::Reading;

@@ -1,6 +1,6 @@
-//! Sends a warehouse's record to its peers, and resends it until they acknowledge it. Decides the
-//! random jitter of the sync timer, and whether ACKs are sent. A received record is handled here,
-//! but `record.rs` merges it and `warehouse.rs` picks the reply.
+//! Sends a warehouse's record to its peers, and resends the record until they acknowledge it. Sets
+//! the random jitter of the sync timer, and decides whether ACKs are sent. This file also handles a
+//! received record, but `record.rs` merges the records and `warehouse.rs` picks the reply.
 
 use super::algorithm::Line;
 use super::message::{CompareBy, Comparison, Message, Note, Revision, Timer};

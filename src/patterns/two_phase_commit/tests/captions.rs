@@ -1,6 +1,7 @@
 //! Regression tests for the story's narration. For example, the narration must report the commit
-//! point of a replicated coordinator at the right event, and must give the right reason for a
-//! refusal. `tests/runs/story_oracles` checks the narration of random runs in the same way.
+//! point of a replicated coordinator at the right event. It must also give the right reason why a
+//! node refuses a transfer. `tests/runs/story_oracles` checks the narration of random runs in the
+//! same way.
 
 use super::{N1, N2, SECOND, TRANSFER, part_text, run};
 use crate::patterns::testing::{metric, property_status};

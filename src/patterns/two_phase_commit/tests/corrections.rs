@@ -1,8 +1,8 @@
 //! Regression tests for engine bugs in the released version. Each test checks that the affected run
 //! is correct now.
 //!
-//! A link that was shared before the fix contains a digest (a hash) of the old, incorrect run. Each
-//! test also checks that such a link is reported as coming from an earlier version, not as a
+//! A link that was shared before a fix contains a digest (a hash) of the old, incorrect run. Each
+//! test also checks that the lab reports such a link as coming from an earlier version, not as a
 //! mismatch.
 
 use super::{N1, N2, T1, applied, run, time_of};

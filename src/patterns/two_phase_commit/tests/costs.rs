@@ -1,5 +1,5 @@
-//! Tests of the cost of a transfer (the pattern's claim 11). They measure it in runs and compare it
-//! with the literature.
+//! Tests of the cost of a transfer (the pattern's claim 11). The tests measure the cost in
+//! simulated runs, and compare the results with the published numbers.
 //!
 //! The expected costs are those of Mohan, Lindsay and Obermarck (1986). A commit with n writing
 //! participants takes 4n messages. It takes one forced write (fsync) at the coordinator, and two at

@@ -1,5 +1,5 @@
 //! Tests what the lab shows for a crashed node. The lab must show exactly the state that the node
-//! will find on its disk when it restarts.
+//! will find on its disk after a restart.
 
 use super::run;
 use crate::lesson::{Card, Durability, Tone};

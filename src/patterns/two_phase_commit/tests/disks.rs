@@ -1,6 +1,6 @@
-//! Tests of the `disk` intervention, which changes how long a node's forced writes (fsyncs) take.
-//! The tests calculate independently when each write should complete, and compare that with the
-//! run.
+//! Tests of the `disk` intervention, which changes the duration of a node's forced writes (fsyncs).
+//! The tests calculate independently when each write should complete, and compare that time with
+//! the time in the run.
 
 use super::run;
 use crate::run::Trace;

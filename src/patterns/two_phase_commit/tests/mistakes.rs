@@ -1,5 +1,6 @@
-//! Tests the `mistake` setting, which selects a deliberately broken variant of the protocol. Each
-//! mistake must violate a guarantee, and the same run without the mistake must not.
+//! Tests the `mistake` setting, which selects a deliberately broken variant of the protocol. A run
+//! with a mistake must violate a guarantee. The same run without the mistake must keep that
+//! guarantee.
 
 use super::{link, run};
 use crate::lesson::{Choice, Lesson};

@@ -1,6 +1,6 @@
 //! The pattern's tests and their shared helpers.
 //!
-//! The pattern makes numbered claims about two-phase commit, and demonstrates each with an
+//! The pattern makes numbered claims about two-phase commit, and demonstrates each claim with an
 //! experiment (a prepared link). For each claim, a test runs the experiment and asserts the result.
 //! Statistical claims are asserted over many seeds.
 

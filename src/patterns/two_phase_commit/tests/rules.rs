@@ -1,5 +1,5 @@
-//! Tests individual rules of the commit protocols. Where a full run would not isolate a rule, the
-//! test calls a node's handlers directly.
+//! Tests individual rules of the commit protocols. If a full run cannot isolate a rule, the test
+//! for that rule calls a node's handlers directly.
 
 use super::{N1, N2, T1, T2, applied, has_note, run, sent, time_of, verdicts};
 use crate::lesson::{Durability, Lesson};

@@ -1,6 +1,6 @@
-//! Tests of the saga protocol (the pattern's claims 13 and 14). A saga takes no locks, and ends
-//! with either all of its steps done or none. It gives up isolation: other transactions can see it
-//! half done.
+//! Tests of the saga protocol (the pattern's claims 13 and 14). A saga takes no locks. In the end,
+//! either all of its steps are done or none of them are. A saga is not isolated: other transactions
+//! can see it while it is half done.
 
 use super::money::chaos_query;
 use super::{N1, N2, SECOND, T1, T2, TRANSFER, has_note, link, part_text, run, sent, time_of};

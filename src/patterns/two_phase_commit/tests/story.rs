@@ -1,5 +1,5 @@
-//! Tests that the story's narration is true to the run. It must stay true even when a rule is
-//! disabled, or when both sides of a network partition make a decision.
+//! Tests that the story's narration matches the run. The narration must stay true even when a rule
+//! is disabled, or when both sides of a network partition make a decision.
 
 use super::{N1, N2, SECOND, TRANSFER, link, part_text, run};
 use crate::lesson::{AnyLesson, Entry, Lesson};

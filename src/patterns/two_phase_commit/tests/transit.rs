@@ -1,4 +1,4 @@
-//! Tests that money in an undelivered message still counts toward the bank's total, and goes
+//! Tests that money in an undelivered message still counts toward the bank's total. The money goes
 //! missing only if the message is lost.
 
 use super::{TRANSFER, part_text, run};

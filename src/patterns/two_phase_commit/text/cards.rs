@@ -1,5 +1,6 @@
-//! The wording of a node's state in the inspector and on its card, such as "voted yes, in doubt".
-//! The words on the diagram's badges and bars are here too.
+//! Has the text that describes a node's state, such as "voted yes, in doubt". This text appears in
+//! the inspector and on the node's card. This file also has the text of the diagram's badges and
+//! bars.
 
 use super::names::{account as letter_of, node, signed};
 use crate::patterns::kit::words::pluralize;

@@ -1,6 +1,6 @@
-//! The labels of the commands in the coordinator's menu, such as "Add up all balances", and of
-//! their arguments. A command's caption ("A customer orders a transfer…") and its error are here
-//! too.
+//! Has the labels of the commands in the coordinator's menu, such as "Add up all balances", and the
+//! labels of their arguments. Also has each command's caption ("A customer orders a transfer…"),
+//! and the error for a command that is not understood.
 
 use super::names::account;
 use crate::patterns::two_phase_commit::message::Command;

@@ -1,5 +1,5 @@
-//! Text for experiments and sweeps: their titles, what to watch for, and the topics that group
-//! them.
+//! Has the text of the experiments and sweeps: their titles, their hints on what to watch for, and
+//! the topics under which they are grouped.
 
 use crate::lesson::{Phrase, phrase};
 

@@ -1,5 +1,6 @@
-//! The titles and explanations of the guarantees, on the page and in exports. It also words why a
-//! guarantee is not promised, why it is still undetermined, and how it was violated.
+//! Has the titles and explanations of the guarantees, for the page and for exports. Also has the
+//! sentences that say why a guarantee is not promised, why it is still undetermined, or how it was
+//! violated.
 
 use super::names::{account, node};
 use crate::lesson::{Phrase, phrase};

@@ -1,4 +1,4 @@
-//! Text for the metrics: their labels, and the descriptions of the formulas that predict them.
+//! Has the labels of the metrics, and describes the formulas that predict the metrics' values.
 
 /// The metrics of a run, as pairs of the name in exports and the label on the page.
 pub const METRICS: &[(&str, &str)] = &[

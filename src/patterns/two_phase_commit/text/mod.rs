@@ -1,5 +1,5 @@
-//! Gathers the pattern's text, with one file for each topic. The chapters, **About**, the verdicts
-//! and the scene keep their text in their own files.
+//! Gathers the pattern's text, with one file for each topic. Some text is outside this folder: the
+//! chapters, **About**, the verdicts and the scene each keep their text in their own files.
 //!
 //! Fixed text is kept in tables, where each entry has an id. The id never changes, but the wording
 //! may. Text that depends on a run comes from functions, which take the relevant facts as

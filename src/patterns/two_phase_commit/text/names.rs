@@ -1,6 +1,7 @@
-//! The names that the page displays for nodes, accounts and transactions, such as "Node 1" and
-//! "Transfer 2". It also words the labels of messages in the scene and the diagram, and refers to
-//! log records in sentences. The records' own names are in `record.rs`.
+//! Has the names that the page displays for nodes, accounts and transactions, such as "Node 1" and
+//! "Transfer 2". Also has the labels of messages in the scene and the diagram, and the phrases that
+//! refer to a log record within a sentence. The names of the log records themselves are in
+//! `record.rs`.
 
 use crate::lesson::text::capitalize;
 use crate::patterns::kit::names::letter;

@@ -1,4 +1,4 @@
-//! The sentences with which the story narrates a run that has a replicated coordinator.
+//! Has the story's sentences about a run with a replicated coordinator.
 
 use super::names::node;
 use super::story::{CommittedAt, commit_conflict};

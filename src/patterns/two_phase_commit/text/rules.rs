@@ -1,4 +1,4 @@
-//! Text about the rules of the algorithm: why each one is needed.
+//! Has the text that explains why each rule of the algorithm is needed.
 
 pub const RULES: &[(&str, &str)] = &[
     (

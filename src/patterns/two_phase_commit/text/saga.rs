@@ -1,4 +1,4 @@
-//! The sentences with which the story narrates a saga.
+//! Has the story's sentences about a saga.
 
 use super::names::{account, node, signed};
 use super::story::{refusal_clause, total_sentence};

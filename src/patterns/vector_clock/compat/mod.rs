@@ -1,5 +1,5 @@
-//! Keeps old paths and names from earlier releases working. The project itself uses only the new
-//! ones.
+//! Keeps the paths and names of earlier releases available. The project itself uses only the new
+//! paths and names.
 
 mod methods;
 

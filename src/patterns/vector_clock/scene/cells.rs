@@ -1,5 +1,6 @@
-//! Draws a version vector as a row of cells, with column labels and a "+3" for entries that do not
-//! fit. Also abbreviates large like counts anywhere in the scene, as in "12k".
+//! Draws a version vector as a row of cells with column labels. A label such as "+3" stands for the
+//! entries that do not fit. This file also abbreviates large like counts anywhere in the scene, as
+//! in "12k".
 //!
 //! A version vector is a `PostClock`, and has one cell per entry.
 

@@ -1,6 +1,6 @@
-//! Draws the heart of a like with the user's initial, and the dashed heart of an unlike. Sets the
-//! minimum size of the hearts in a row. Also collects a run's likes and unlikes, called clicks. The
-//! heart's outline is in `src/draw/sign.rs`.
+//! Draws a like as a heart that contains the user's initial, and an unlike as a dashed heart. Sets
+//! the minimum size of the hearts in a row. Also collects a run's likes and unlikes, which the code
+//! calls clicks. The heart's outline is in `src/draw/sign.rs`.
 
 use super::{SceneContext, color};
 use crate::draw::text::{self, MIN_SIZE};

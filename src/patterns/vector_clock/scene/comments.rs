@@ -1,5 +1,6 @@
-//! Draws a server's comments, beside the phone and in the inset panel, where they are marked as
-//! shown, waiting or too early. Decides their order and how many are listed.
+//! Draws a server's comments beside the phone and in the inset (the scene's explanatory panel). The
+//! inset marks each comment as shown, waiting or too early. This file also decides the order of the
+//! comments, and limits the number that are listed.
 //!
 //! Some comments are visible to users. The server holds back the others until an earlier comment
 //! arrives.

@@ -1,6 +1,7 @@
-//! Draws how a server compares a received vector with its own, entry by entry, and the verdict,
-//! such as "newer" or "concurrent". This is the title and upper half of the inset (the scene's
-//! explanatory panel). `merge.rs` draws the lower half, which shows the result of the merge.
+//! Draws how a server compares a received vector with its own vector, entry by entry. Also draws
+//! the verdict, such as "newer" or "concurrent". These drawings form the title and the upper half
+//! of the inset (the scene's explanatory panel). `merge.rs` draws the lower half, which shows the
+//! result of the merge.
 
 use super::cells::{Columns, caption, divider, slots};
 use super::{Accuracy, INSET, SceneContext, color, cue, merge};

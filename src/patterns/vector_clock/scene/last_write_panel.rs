@@ -1,5 +1,6 @@
-//! Draws the inset panel of the first chapter, "The later write wins". It shows each server's most
-//! recent write as kept or overwritten, and the likes given beside the likes shown.
+//! Draws the first chapter's inset (the scene's explanatory panel), titled "The later write wins".
+//! The inset marks each server's most recent write as kept or overwritten. It also compares the
+//! number of likes that users gave with the number that the phones show.
 //!
 //! The panel appears in chapters that hide the version vectors (`cue::NO_CLOCKS`) and merge by
 //! last-writer-wins.

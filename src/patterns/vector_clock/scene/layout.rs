@@ -1,6 +1,7 @@
-//! Chooses how the servers are arranged for each server count and screen size. Places the inset
-//! panel or leaves it out, and routes the tracks on which messages travel. Positions servers and
-//! phones in the arrangements that `server_layout.rs` does not cover.
+//! Chooses how the servers are arranged, depending on the number of servers and the screen size.
+//! Places the inset (the scene's explanatory panel), or leaves it out. Routes the tracks on which
+//! messages travel. Also positions the servers and phones in the arrangements that
+//! `server_layout.rs` does not cover.
 //!
 //! The layout depends only on the settings and on the room. A room is one of the scene's three
 //! sizes: wide, presenting or narrow.

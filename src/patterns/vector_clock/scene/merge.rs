@@ -1,9 +1,10 @@
-//! Draws the result of a merge in the lower half of the inset (the scene's explanatory panel). It
-//! shows the "Max of each" row, the added totals with the like that counts twice, or a sentence
-//! such as "No new likes". `compare.rs` draws the upper half.
+//! Draws the result of a merge in the lower half of the inset (the scene's explanatory panel). The
+//! result can be the "Max of each" row, or a sentence such as "No new likes". It can also be the
+//! sum of two totals, with a mark on the like that is counted twice. `compare.rs` draws the upper
+//! half.
 //!
-//! The merge combines a received copy of the post with the server's own copy. The upper half
-//! compares their two version vectors.
+//! The merge combines a received copy of the post with the server's own copy. The upper half of the
+//! inset compares the version vectors of the two copies.
 
 use super::cells::{caption, fit_likes, fit_number};
 use super::clicks::{Click, HEART_MIN, heart_row, hidden};

@@ -1,5 +1,6 @@
-//! Builds the label of a message in flight: a copy's like count and vector, a quoted comment, or
-//! "ACK". Decides when an ACK has no label, and how wide a quote may be.
+//! Builds the label of a message in flight. For a copy of the post, the label shows the like count
+//! and the vector. Other labels quote a comment or say "ACK". This file also decides when an ACK
+//! has no label, and limits the width of a quoted comment.
 //!
 //! The label is the message's `CapsuleContent`.
 

@@ -1,6 +1,7 @@
 //! Assembles the vector clock scene, and writes its description for screen readers. Chooses which
-//! explanatory panel (the inset) appears, which connections are drawn, and when an ACK is hidden.
-//! Also sets the colors of servers and of the like icon, and when a count is marked as wrong.
+//! explanatory panel (the inset) appears, and which connections are drawn. Sets the colors of the
+//! servers and of the heart icon for likes. Also decides when an ACK is hidden, and when a like
+//! count is marked as wrong.
 //!
 //! The scene shows the servers with their version vectors, and the users with their phones. The
 //! inset shows, for example, what each server has seen, or how two copies of the post are compared

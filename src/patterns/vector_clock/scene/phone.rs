@@ -1,5 +1,6 @@
-//! Draws a user's phone, with the post's text and photo, and its server's like count or "no
-//! connection". Also draws the heart that travels from the phone to that server.
+//! Draws a user's phone, which shows the post's text and photo. The phone also shows either its
+//! server's like count or "no connection". This file also draws the heart that travels from the
+//! phone to the server.
 
 use super::cells::{caption, fit_likes, fit_number};
 use super::clicks::{heart, hidden};

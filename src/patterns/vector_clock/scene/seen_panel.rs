@@ -1,5 +1,6 @@
-//! Draws the inset panel that shows what each server has seen. A server's version vector is drawn
-//! as a row of cells, one per entry. An entry counts likes, and its cell shows one heart per like.
+//! Draws the inset (the scene's explanatory panel) that shows what each server has seen. A server's
+//! version vector is drawn as a row of cells, one per entry. Each entry is a number of likes, and
+//! its cell shows one heart per like.
 
 use super::cells::{Columns, caption};
 use super::clicks::{Click, heart_row};

@@ -1,5 +1,6 @@
-//! Draws a server with its like count, and its version vector or the time of its last write.
-//! Highlights the entries that have just grown, and shows the "disk lost" label.
+//! Draws a server with its like count. The server also shows either its version vector or the time
+//! of its last write. This file highlights the vector entries that have just grown, and draws the
+//! "disk lost" label.
 
 use super::cells::{Columns, caption, fit_number};
 use super::{HEART, SceneContext, color};

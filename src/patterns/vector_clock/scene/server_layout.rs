@@ -1,6 +1,6 @@
-//! Positions a server with its phone, users, speech bubble and comments. Covers two servers on a
-//! wide screen, every arrangement while presenting, and the two columns of many servers on a narrow
-//! screen. The other arrangements are in `layout.rs`.
+//! Positions a server with its phone, users, speech bubble and comments. This file covers two
+//! servers on a wide screen, and many servers in two columns on a narrow screen. It also covers
+//! every arrangement that is used for presenting. The other arrangements are in `layout.rs`.
 
 use crate::draw::{Point, Rect, Track};
 

@@ -1,5 +1,6 @@
-//! Builds the status line above the scene (the verdict): the likes given, and the count that each
-//! running server shows. Decides its color and its maximum length.
+//! Builds the status line that appears above the scene. The code calls this line the verdict. The
+//! line shows how many likes the users gave, and the like count of each running server. This file
+//! also sets the line's color and maximum length.
 
 use super::{Accuracy, SceneContext, cells};
 use crate::draw::Color;

@@ -1,6 +1,6 @@
-//! Draws the users with their names and speech bubbles, such as "We both liked it!". Each stands at
-//! the server that they used last, and looks glad or sad depending on whether that server's like
-//! count is right.
+//! Draws the users with their names and speech bubbles, such as "We both liked it!". Users stand at
+//! the server that they used last. They look glad if that server's like count is right, and sad if
+//! the count is wrong.
 
 use super::{Accuracy, SceneContext, color};
 use crate::draw::text::{MIN_SIZE, first_fitting};

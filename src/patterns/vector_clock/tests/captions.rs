@@ -1,4 +1,5 @@
-//! Regression tests for narration and event descriptions that were wrong in particular runs.
+//! Regression tests for the story's narration and the descriptions of events. Each tested text was
+//! once wrong in a particular run.
 
 use super::run;
 use crate::patterns::testing::support::grammar::texts;

@@ -1,5 +1,6 @@
-//! Tests the conflict-free replicated data types (CRDTs), such as counters and sets. They are
-//! checked against published test cases, the merge laws and a reference implementation.
+//! Tests the conflict-free replicated data types (CRDTs), such as counters and sets. The tests
+//! check these types against published test cases, the laws that a merge must obey, and a reference
+//! implementation.
 
 use crate::patterns::vector_clock::crdt::{Dot, GCounter, OrSet, PNCounter};
 use crate::property_test::check;

@@ -1,4 +1,5 @@
-//! Tests which state survives a crash, which is lost, and how a node's card shows each kind.
+//! Tests which state survives a crash and which state is lost. Also tests how a node's card shows
+//! these two kinds of state.
 
 use super::{events, run, shown};
 use crate::lesson::{Durability, Lesson};

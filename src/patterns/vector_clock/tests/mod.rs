@@ -1,6 +1,6 @@
-//! Tests the pattern's claims: the numbered statements about it that its experiments demonstrate.
-//! Each test runs the experiment for one claim and asserts the expected outcome. Statistical claims
-//! are asserted over many seeds.
+//! Tests the pattern's claims. A claim is a numbered statement that the pattern's experiments
+//! demonstrate. Each test runs the experiment for one claim and asserts the expected outcome.
+//! Statistical claims are asserted over many seeds.
 
 mod algorithm;
 mod captions;

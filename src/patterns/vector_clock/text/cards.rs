@@ -1,5 +1,6 @@
-//! Labels and values of the rows on a server's card in **Inspect**. Also describes each vector
-//! entry, and labels the diagram's bar for a waiting comment.
+//! Has the labels and values of the rows on a server's card in **Inspect**. Also has the
+//! description of each vector entry, and the label of the diagram's bar for a comment that is held
+//! back.
 
 use super::formatting::{dotted, named};
 use crate::patterns::kit::words::pluralize;

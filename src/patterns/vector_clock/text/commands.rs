@@ -1,5 +1,5 @@
-//! Labels of the commands and their arguments, the suggested comments (such as "Where to?"), and
-//! the error for a command that is not understood.
+//! Has the labels of the commands and of their arguments. Also has the suggested comments (such as
+//! "Where to?"), and the error for a command that is not understood.
 
 pub const USER: &str = "user";
 pub const COMMENT: &str = "comment";

@@ -1,6 +1,6 @@
-//! Sentences that describe each event of a run, and the names of the messages. Also decides the
-//! diagram's flags (short labels such as "concurrent" or "too early"), when a flag spells out the
-//! vectors, and which symbols the legend explains.
+//! Has the sentences that describe each event of a run, and the names of the messages. Also chooses
+//! the diagram's flags, which are short labels such as "concurrent" or "too early". Decides when a
+//! flag includes the vectors. Lists the symbols that the legend explains.
 //!
 //! The events are messages, commands and notes. A note is something that a node reports during a
 //! step.

@@ -1,6 +1,7 @@
-//! Wording for the guarantees: their titles and explanations, the details of a violation, and the
-//! reasons why one is not promised. Also explains why each rule of the algorithm is needed, and has
-//! the titles of the model checks. The sentences in a run's summary are in `../verdicts.rs`.
+//! Has the titles and explanations of the guarantees. Also has the sentences that say how a
+//! guarantee was violated, or why it is not promised. This file also explains why each rule of the
+//! algorithm is needed, and has the titles of the model checks. The sentences in a run's summary
+//! are in `../verdicts.rs`.
 
 use super::formatting::{named, with_comments};
 use crate::lesson::phrase::phrase_by_id;

@@ -1,7 +1,9 @@
-//! Re-exports the text that this pattern shows to learners, and collects its tables of phrases.
+//! Re-exports the text that this pattern shows to learners, and collects the pattern's tables of
+//! phrases.
 //!
 //! Fixed text is stored in tables under stable ids, so its wording can change. Text that depends on
-//! a run is a function of the run's facts. Nothing here decides when a text is shown.
+//! a run comes from functions, which take the run's facts as arguments. Nothing here decides when a
+//! text is shown.
 
 pub(super) mod cards;
 mod commands;

@@ -1,6 +1,6 @@
-//! Wording of the story for any run outside the chapters: each part's title and text, the hint on
-//! how to trigger it, and the questions with their options. The chapters' text is in
-//! `../chapters.rs`.
+//! Has the story's text for runs that do not belong to a chapter. Each part of the story has a
+//! title, a text, and a hint on how to trigger the part. This file also has the questions and their
+//! answer options. The chapters' text is in `../chapters.rs`.
 
 use super::formatting::{copy_summary, missing_comments, named, servers};
 use crate::lesson::{Phrase, phrase};

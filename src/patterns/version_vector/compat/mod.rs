@@ -1,4 +1,5 @@
-//! Keeps released paths and names working after they have changed. The project does not use them.
+//! Keeps the paths and names of earlier releases available. The project itself uses only the new
+//! paths and names.
 
 mod methods;
 

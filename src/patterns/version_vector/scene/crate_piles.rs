@@ -1,5 +1,6 @@
-//! Draws the piles of crates, with dashed outlines for items that do not exist, and the legend "1
-//! crate = … items". Decides the items per crate and the most crates in a pile.
+//! Draws the piles of crates, and the legend "1 crate = … items". Items that do not really exist
+//! are drawn as dashed outlines. This file also sets the number of items per crate, and the maximum
+//! number of crates in a pile.
 
 use super::SceneContext;
 use super::labels::caption;

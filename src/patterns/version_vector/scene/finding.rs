@@ -1,6 +1,7 @@
-//! Decides and words what the inset (the scene's explanatory panel) reports about the latest write
-//! or sync. This covers the verdict, such as "newer" or "false conflict", its reason, and the
-//! resolution rule. Also builds the sum that gives the merged stock, and the note on a wrong stock.
+//! Decides what the inset (the scene's explanatory panel) reports about the latest write or sync.
+//! Has the text of that report: a verdict, its reason, and the rule that resolves a conflict.
+//! Examples of verdicts are "newer" and "false conflict". This file also builds the sum that gives
+//! the merged stock, and the note that appears if a stock is wrong.
 //!
 //! The result is a `Finding`, which reports one of four things:
 //!

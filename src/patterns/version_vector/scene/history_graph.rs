@@ -1,6 +1,7 @@
-//! Arranges the record's version history as a graph, and draws a version's card and the arrows
-//! between cards. Decides which side a branch takes, and which cards are dropped if they do not
-//! fit. The limits on rows and columns are in `inset.rs` and `narrow_inset.rs`.
+//! Arranges the record's version history as a graph. Draws a card for each version, and the arrows
+//! between the cards. Decides on which side of the graph a branch is drawn, and which cards are
+//! dropped if there is not enough space. The limits on the number of rows and columns are in
+//! `inset.rs` and `narrow_inset.rs`.
 //!
 //! A version's *parents* are the versions that its writer had read, and an arrow leads from each
 //! parent to the version.

@@ -1,6 +1,7 @@
-//! Draws the inset, the panel "History of the record" beside the warehouses. Limits the history's
-//! rows and columns, and labels versions as kept or overwritten. Below them it draws a conflict,
-//! two compared vectors, or the record beside the true stock. Narrow screens use `narrow_inset.rs`.
+//! Draws the inset, which is the panel "History of the record" beside the warehouses. Limits the
+//! number of rows and columns in the history, and labels versions as kept or overwritten. Below the
+//! history, the inset shows a conflict, a comparison of two vectors, or the recorded stock beside
+//! the true stock. Narrow screens use `narrow_inset.rs` instead.
 //!
 //! The version history runs from top to bottom. The lower part shows the outcome of the latest
 //! write or sync (a `Finding`).

@@ -1,5 +1,6 @@
-//! Words the notes that chapters add to the inset, the scene's explanatory panel. They introduce
-//! the record and its version vector, and list the changes that another warehouse also sent.
+//! Has the text of the notes that chapters add to the inset (the scene's explanatory panel). Two
+//! notes introduce the record and its version vector. A third note lists the deliveries and
+//! shipments that another warehouse sent along with its version.
 //!
 //! A note appears only if the current part of the story requests it with a cue (an instruction to
 //! the scene).

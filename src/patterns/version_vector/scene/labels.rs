@@ -1,5 +1,5 @@
-//! Draws a version vector as colored cells, and abbreviates large stocks, as in "12k". Also draws
-//! the scene's captions, multicolored lines of text and arrowheads.
+//! Draws a version vector as colored cells, and abbreviates large stock numbers, as in "12k". Also
+//! draws the scene's captions, arrowheads and multicolored lines of text.
 //!
 //! Numbers, vectors and lines of text are each fitted to an available width.
 

@@ -1,6 +1,7 @@
-//! Computes the positions and sizes of the warehouses, clerks, trucks and inset panel, and the
-//! tracks on which messages travel. Decides when there are too many nodes for the scene, so that
-//! the page shows the ring of cards instead.
+//! Computes the positions and sizes of the warehouses, the clerks, the trucks and the inset (the
+//! scene's explanatory panel). Routes the tracks on which messages travel. Also decides whether
+//! there are too many nodes for the scene. In that case, the page shows the nodes as a ring of
+//! cards instead.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::version_vector::VersionVectors;

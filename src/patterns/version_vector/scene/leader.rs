@@ -1,5 +1,6 @@
-//! Draws the inset panel that ends the third chapter: a single leader warehouse handles every
-//! order, which prevents overselling. The version for narrow screens is in `narrow_inset.rs`.
+//! Draws the inset (the scene's explanatory panel) at the end of the third chapter. The inset shows
+//! that overselling is prevented if one warehouse, the leader, handles every order.
+//! `narrow_inset.rs` draws this inset for narrow screens.
 
 use super::crate_piles::crate_shapes;
 use super::labels::{arrowhead, caption};

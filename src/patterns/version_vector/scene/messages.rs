@@ -1,5 +1,5 @@
-//! Builds the label and the vector entries of a message in flight, such as "Sync 130" or "2
-//! siblings". Leaves an ACK without a label.
+//! Builds the label of a message in flight, such as "Sync 130" or "2 siblings". Also builds the
+//! vector entries that the message shows. An ACK has no label.
 //!
 //! The result is the message's `CapsuleContent`.
 

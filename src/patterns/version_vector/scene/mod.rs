@@ -1,6 +1,6 @@
-//! Assembles the version vector scene, and writes its description for screen readers. Decides the
-//! warehouses' colors, and when a stock is marked as right or wrong. Also lists the cues by which a
-//! chapter changes the scene.
+//! Assembles the version vector scene, and writes its description for screen readers. Sets the
+//! colors of the warehouses. Decides when a stock is marked as right or wrong. Also lists the cues,
+//! which are the instructions that a chapter can give to the scene.
 //!
 //! The scene shows the warehouses with their stock records, and the people and trucks around the
 //! warehouses. An explanatory panel, called the inset, shows the record's version history.

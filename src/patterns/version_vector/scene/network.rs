@@ -1,6 +1,6 @@
-//! Draws the connections between nodes, and the label and jagged crack of a network partition.
-//! Hides idle connections above a limit on nodes. Also places the messages in flight, and stops
-//! them at a cut.
+//! Draws the connections between nodes. Draws a network partition as a jagged crack with a label.
+//! Hides idle connections if the number of nodes exceeds a limit. Also places the messages in
+//! flight, and stops a message at the point where its connection is cut.
 
 use super::layout::Arrangement;
 use super::messages::capsule_content;

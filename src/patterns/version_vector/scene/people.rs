@@ -1,5 +1,6 @@
 //! Draws the workers and customers with their speech bubbles, such as "But I paid for it!". Also
-//! draws the clerks with what they have read, and the trucks that deliver and collect items.
+//! draws the clerks, and shows what each clerk has read. Draws the trucks that deliver and collect
+//! items.
 
 use super::crate_piles::Pile;
 use super::labels::{amount, arrowhead, caption, cells};

@@ -1,5 +1,6 @@
-//! Builds the status line above the scene (the verdict), which compares the true stock with each
-//! warehouse's record. Decides its color and its maximum length.
+//! Builds the status line that appears above the scene. The code calls this line the verdict. The
+//! line compares the true stock with each warehouse's record. This file also sets the line's color
+//! and maximum length.
 
 use super::{Accuracy, SceneContext, labels};
 use crate::draw::Color;

@@ -1,4 +1,4 @@
-//! Checks that the runs and scenes of the chapters show what the chapters' text says.
+//! Checks that the run and the scenes of each chapter match that chapter's text.
 
 use crate::draw::{Color, Geometry, Item, Room, Scene};
 use crate::lesson::{AnyLesson, ArgKind, Catalog, CatalogEntry, Direction, Entry};

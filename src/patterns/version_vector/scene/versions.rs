@@ -1,5 +1,6 @@
-//! Selects the versions that the record's history graph shows, up to a limit on recent writes.
-//! Decides which count as overwritten, and the label of each arrow, such as "+20" or "merge".
+//! Selects the versions that appear in the graph of the record's history, and limits the number of
+//! recent writes in that graph. Decides which versions count as overwritten. Also chooses the label
+//! of each arrow, such as "+20" or "merge".
 //!
 //! Each version becomes a `VersionCard`. The card also lists the version's parents, which are the
 //! earlier versions that the writer had read.

@@ -1,6 +1,6 @@
-//! Tests the pattern's claims, the numbered statements that it makes about version vectors. Most
-//! tests run the experiment that demonstrates a claim. `TRADE_OFFS` in `about.rs` lists the
-//! claims by number.
+//! Tests the pattern's claims. A claim is a numbered statement about version vectors. Most tests
+//! run the experiment that demonstrates a claim. `TRADE_OFFS` in `about.rs` lists the claims by
+//! number.
 
 use super::{
     A, B, C, comparison_row, comparisons, dot, events, expected_stock, link, mean, narration, run,

@@ -1,7 +1,7 @@
 //! Tests the pattern's data types without the simulator. A `DvvSet` (dotted version vector set)
-//! must keep the same values as a reference model that stores whole causal histories. Its `sync`
-//! must be commutative, associative and idempotent. The conflict resolution rules must not depend
-//! on the order of the versions.
+//! must keep the same values as a reference model that stores whole causal histories.
+//! `DvvSet::sync` must be commutative, associative and idempotent. The rules that resolve conflicts
+//! must not depend on the order of the versions.
 
 use crate::patterns::version_vector::Resolve;
 use crate::patterns::version_vector::dvvset::DvvSet;

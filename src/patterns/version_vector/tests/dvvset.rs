@@ -1,5 +1,5 @@
-//! The tests of the reference implementation of dotted version vector sets (`dvvset.erl`,
-//! Gonçalves), ported one by one.
+//! Tests dotted version vector sets. The tests are ported one by one from the reference
+//! implementation, `dvvset.erl` by Gonçalves.
 //!
 //! A set is written as a list of `(replica, write count, values newest first)`. A second list, if
 //! present, has the anonymous values, which belong to no replica.

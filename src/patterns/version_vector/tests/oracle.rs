@@ -2,8 +2,9 @@
 //! explicit set of writes. After every step, the oracle says which versions each warehouse must
 //! hold.
 //!
-//! To stay independent of the engine, the oracle ignores the engine's vectors, the notes that nodes
-//! report, and the stock records inside sync messages. It applies only two rules:
+//! To stay independent of the engine, the oracle ignores three things: the engine's vectors, the
+//! notes that nodes report, and the stock records inside sync messages. The oracle applies only two
+//! rules:
 //!
 //! - A warehouse has seen its own writes. Once it receives a record, it has also seen everything
 //!   that the sender had seen at the time of sending.

@@ -1,6 +1,6 @@
-//! Tests stock counts, in which a person counts the items on the shelves. A count changes which
-//! stock the guarantees treat as correct. The correct stock becomes the counted number, plus later
-//! deliveries and minus later shipments.
+//! Tests stock counts, in which a person counts the items on the shelves. After a count, the
+//! guarantees calculate the correct stock differently. The correct stock is then the counted
+//! number, plus later deliveries and minus later shipments.
 
 use super::{events, narration, run, shown};
 use crate::patterns::testing::support::{pick, seeded_rng};

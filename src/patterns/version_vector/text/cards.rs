@@ -1,5 +1,6 @@
-//! Labels and values for the card of a warehouse or a clerk in **Inspect**, and the card's summary
-//! line. Also words the siblings in a badge ("130 | 60") and on a lane of the diagram.
+//! Has the labels, the values and the summary line for the card of a warehouse or a clerk in
+//! **Inspect**. Also has the text that represents siblings (conflicting versions). Siblings appear
+//! in a badge, as in "130 | 60", and on a warehouse's lane in the diagram.
 
 use super::VERSION;
 use crate::patterns::kit::words::pluralize;

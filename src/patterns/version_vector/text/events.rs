@@ -1,6 +1,6 @@
-//! Sentences that describe each event of a run, and the names of the messages. Also decides the
-//! diagram's flags (short labels such as "conflict" or "pruned"), when a flag spells out the
-//! vector, and which symbols the legend explains.
+//! Has the sentences that describe each event of a run, and the names of the messages. Also chooses
+//! the diagram's flags, which are short labels such as "conflict" or "pruned". Decides when a flag
+//! includes the vector. Lists the symbols that the legend explains.
 //!
 //! The events are messages, commands and notes. A note is something that a node reports during a
 //! step.

@@ -1,6 +1,6 @@
-//! The story's sentences about crashes and restarts, nodes in doubt, a takeover in three-phase
-//! commit, and transfers that wait for a lock. It also limits how many log records the sentence
-//! about a restart lists.
+//! Has the story's sentences about crashes and restarts. Other sentences describe nodes that are in
+//! doubt, a takeover in three-phase commit, and transfers that wait for a lock. This file also
+//! limits the number of log records that are listed in the sentence about a restart.
 
 use crate::patterns::kit::words::{capitalize, listed};
 use crate::patterns::two_phase_commit::record::Decision;

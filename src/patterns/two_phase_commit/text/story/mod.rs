@@ -1,5 +1,5 @@
-//! Gathers the text of the story for runs outside the chapters. The story is divided into parts.
-//! Each part has a title and a narration, and some ask the learner a question.
+//! Gathers the story's text for runs that do not belong to a chapter. The story is divided into
+//! parts. Each part has a title and a narration. Some parts also ask the learner a question.
 
 mod failures;
 mod parts;

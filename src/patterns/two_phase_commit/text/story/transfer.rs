@@ -1,6 +1,6 @@
-//! The story's sentences about the course of a transfer outside the chapters: the request, the
-//! votes, the commit or abort, the end and an audit. They include the reason that is given for a no
-//! vote.
+//! Has the story's sentences about the steps of a transfer, for runs that do not belong to a
+//! chapter. The sentences cover the request, the votes, the decision to commit or abort, and the
+//! end of the transfer. They also describe an audit, and give the reason why a node votes no.
 
 use crate::patterns::kit::words::capitalize;
 use crate::patterns::two_phase_commit::message::{Command, Why};

@@ -1,9 +1,10 @@
-//! Builds a `Federation`, this pattern's main type, from the settings, and keeps the last generated
-//! tables for reuse. Maps the setting `query` to a predefined query, and sets the time window of
-//! `movers`. Also sets the latencies that the planner assumes for the simulated sources.
+//! Builds this pattern's main type, `Federation`, from the settings. Keeps the most recently
+//! generated tables for reuse. Maps the `query` setting to a predefined query, and sets the time
+//! window of the `movers` query (the largest price changes). Also sets the latencies that the
+//! planner assumes for the simulated sources.
 //!
-//! The tables and the catalog come from `data.rs`, and `planner_options.rs` calls the query
-//! planner.
+//! The tables and the catalog come from `data.rs`. The call to the query planner is in
+//! `planner_options.rs`.
 
 use super::data::{Data, Generator, SECTORS, Setup};
 use super::plan::Catalog;

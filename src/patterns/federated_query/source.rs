@@ -1,6 +1,8 @@
-//! Implements a source's primary and replicas, which serve sub-queries and reject them if their
-//! data is too old. Sets the service time, with its slow tail and the bandwidth. Schedules and
-//! replicates price updates, up to a limit per feed. Also executes each sell order once.
+//! Implements the primary and the replicas of a data source. These nodes serve sub-queries, but a
+//! node rejects a sub-query if the node's data is too old. This file sets the bandwidth and the
+//! service time, including the rare slow replies (the tail). It schedules and replicates price
+//! updates, and limits the number of updates per price feed. It also executes each sell order
+//! exactly once.
 //!
 //! The primary produces updates and sends them to the replicas.
 //!

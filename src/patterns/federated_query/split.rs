@@ -1,8 +1,9 @@
 //! Turns a finished plan into the sub-queries that the engine sends, and combines their rows into
-//! the result. Fills in the keys that a bind join sends to each source, and lists the sub-queries
-//! that make the central copy. The planning itself is in `plan/`.
+//! the result. Fills in the keys that a bind join sends to each source. (A bind join fetches only
+//! the rows that match those keys.) Also lists the sub-queries that copy the sources' tables to the
+//! engine (the central copy). The planning itself is in `plan/`.
 //!
-//! The engine executes a query in a form that consists of the sub-queries (called *parts*), their
+//! The engine needs three things to execute a query: the sub-queries (called *parts*), their
 //! dependencies, and a final step that combines their rows. This module does three conversions:
 //!
 //! 1. `SplitQuery::new` turns a physical plan (`Federated`) into a `SplitQuery`, which lists the

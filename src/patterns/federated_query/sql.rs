@@ -1,6 +1,6 @@
-//! Writes the SQL that the **Plan** panel shows: any query plan as a single SELECT statement that
-//! SQLite accepts. Decides the line breaks, the nesting of subqueries, and which names are quoted.
-//! Expressions are formatted in `relation/display.rs`.
+//! Writes the SQL that the **Plan** panel shows. Turns any query plan into a single SELECT
+//! statement that SQLite accepts. Decides where lines break, how subqueries are nested, and which
+//! names are quoted. Expressions are formatted in `relation/display.rs`.
 //!
 //! ```
 //! use patternscope::patterns::federated_query::plan::Query;
@@ -19,7 +19,8 @@
 //! in the FROM clause of a new block.
 //!
 //! In SQLite, decimals are REAL, booleans are 0 and 1, and times are integer microseconds. An
-//! output column is named by its unqualified label, or `table_column` if that is not unique.
+//! output column is named by its unqualified label. If that label is not unique, the name has the
+//! form `table_column`.
 
 use super::plan::{Join, JoinKind, Plan, Scan, Window};
 use super::relation::{Aggregate, Expr, Name, Named, Schema, unqualified};

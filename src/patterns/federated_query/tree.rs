@@ -1,6 +1,7 @@
-//! Builds the **Plan** panel's tree of operators, each with its progress, node, output size, time
-//! and age. Decides which operators and planner remarks are hidden, and which operators are marked
-//! as stale. Also prepares the estimates that are shown for the other plans.
+//! Builds the tree of operators in the **Plan** panel. For each operator, the tree shows its
+//! progress, its node, the size of its output, its time, and the age of its data. This file decides
+//! which operators are hidden or marked as stale, and which of the planner's remarks are hidden. It
+//! also prepares the estimates that are shown for the alternative plans.
 
 mod detail;
 mod memo;

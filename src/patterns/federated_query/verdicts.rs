@@ -1,6 +1,7 @@
-//! Holds the sentences with which verdicts and exercise goals report a guarantee or a metric, such
-//! as "a query returned a wrong result". Also ranks the guarantees by how directly a user notices a
-//! violation. The verdict above the scene is in `scene/status_line.rs`.
+//! Holds the sentences that describe a guarantee or a metric in verdicts and in the goals of
+//! exercises. An example is "a query returned a wrong result". This file also ranks the guarantees
+//! by how directly a user notices a violation. The verdict above the scene is in
+//! `scene/status_line.rs`.
 
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

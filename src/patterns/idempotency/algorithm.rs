@@ -1,6 +1,6 @@
-//! Holds the pseudocode that is shown beside a run, and the rules that the learner can switch off.
-//! Each rule has its explanation, an example run, and a check for the shortest run that breaks a
-//! guarantee without it.
+//! Holds the pseudocode that is shown beside a run. Defines the rules, which are the lines that the
+//! learner can switch off. Each rule has an explanation, an example run and a model check. The
+//! check finds the shortest run that breaks a guarantee when the rule is off.
 
 use super::Idempotency;
 use super::guarantees::{LOSS_AND_CRASH, ONCE, ONE_PARCEL, PAID, PAY, SHIPPED, with_timers};

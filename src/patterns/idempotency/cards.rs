@@ -1,6 +1,6 @@
-//! Writes each node's badge and its rows in the inspector, and limits how many entries a row lists.
-//! Also labels the diagram's bars, such as "waits to retry", and its flags beside events, such as
-//! "key expired".
+//! Writes each node's badge and the node's rows in the inspector. Limits the number of entries in a
+//! row. Also has the text of the diagram's bars, such as "waits to retry", and of the flags beside
+//! events, such as "key expired".
 
 use super::Idempotency;
 use super::algorithm::Line;

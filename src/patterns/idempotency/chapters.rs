@@ -1,6 +1,7 @@
-//! Holds the text, questions and runs of the story's three chapters: a customer is charged twice,
-//! the service recognizes a retry, and a parcel is never shipped. Also chooses the settings above
-//! the scene, the colored words, and the suggested experiments.
+//! Holds the text, questions and runs of the story's three chapters. In these chapters, a customer
+//! is charged twice, the service recognizes a retry, and a parcel is never shipped. This file also
+//! chooses which settings appear above the scene, which words in the text are colored, and which
+//! experiments are suggested.
 
 use super::scene::{
     ANA_COLOR, BACKOFF, CHOICES, EXPIRY, LOOKUP, ONLY_CHARGES, REMEDY, STORAGE, TRANSACTION,

@@ -1,9 +1,11 @@
 //! Defines the experiments, such as the retry storm, with their titles, hints and topics. Also
-//! defines the sweeps of **Many runs**, and the study, which holds the defaults of **Measure**.
+//! defines the parameter sweeps of **Many runs**. Sets the defaults of **Measure**, which the code
+//! calls the study.
 //!
 //! An experiment is a prepared run. It demonstrates a numbered claim about the pattern, or shows
 //! what breaks when one rule is switched off. A sweep is a series of runs over the values of one
-//! setting. The study names the setting to compare and the workload to measure by default.
+//! setting. The study holds two defaults: the setting whose values are compared, and the workload
+//! that is measured.
 
 use crate::lesson::{Phrase, Plot, Preset, Setting, Spacing, Study, Sweep, phrase};
 use crate::patterns::kit::tables::Experiments;

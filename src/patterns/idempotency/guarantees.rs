@@ -1,6 +1,7 @@
-//! Defines and words the guarantees, such as "No purchase is charged twice", and their verdicts.
-//! Decides which settings and faults excuse a violation, such as keys that expire too soon. Also
-//! defines the model checks of **All orderings**, with their bounds.
+//! Defines the guarantees, such as "No purchase is charged twice", and has the text of the
+//! guarantees and their verdicts. Decides which settings and faults excuse a violation. For
+//! example, a violation can be excused because keys expire too soon. This file also defines the
+//! model checks of **All orderings**, with their bounds.
 
 use super::Idempotency;
 use super::message::{ChargeId, Key, Note, Timer};

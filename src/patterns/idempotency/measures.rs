@@ -1,5 +1,6 @@
-//! Computes and labels the metrics of a run, such as the requests sent, and their theoretical
-//! values. Also holds the sentences with which exercises report a metric.
+//! Computes and labels the metrics of a run, such as the number of requests sent. Computes the
+//! values that theory predicts for the metrics. Also holds the sentences that exercises use to
+//! report a metric.
 
 use super::message::{Answer, Message};
 use super::protocol::{phones, service, warehouse};

@@ -1,6 +1,6 @@
-//! Defines the messages, with their names and sizes in bytes, and the Pay command, with its label
-//! and price. Formats an idempotency key as hex digits. Also words the captions of timers and
-//! notes, such as "It ships a parcel".
+//! Defines the messages, with their names and their sizes in bytes. Defines the Pay command, with
+//! its label and price. Formats an idempotency key as hex digits. Also has the captions of timers
+//! and notes, such as "It ships a parcel".
 //!
 //! A note is something that a node reports during a step.
 

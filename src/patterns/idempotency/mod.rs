@@ -1,17 +1,18 @@
-//! Connects the pattern of retries and idempotency keys to the lab, and sets the network delay of
-//! every message.
+//! Connects the "Retries and idempotency" pattern to the lab. Also sets the network delay of every
+//! message.
 //!
 //! The pattern is illustrated by a card payment.
 //!
 //! A sender cannot tell a lost request from a lost reply, so it repeats the request. Every attempt
 //! carries the same unique id, the idempotency key, by which the receiver recognizes a repeat.
 //!
-//! This happens in two places:
+//! Requests are repeated in two places:
 //!
 //! - A customer's phone sends `Charge` with a key to the payment service, and retries until it
 //!   receives `Paid`. The service stores its reply under that key.
-//! - The service sends `OrderPaid` with an id to the warehouse. It keeps each order in an outbox,
-//!   and resends it until the warehouse replies with `Ack`. The warehouse ships once for each id.
+//! - The service sends `OrderPaid` with an id to the warehouse. The service keeps each order in an
+//!   outbox, and resends the order until the warehouse replies with `Ack`. The warehouse ships once
+//!   for each id.
 //!
 //! A charge is a row in the service's own database. A database transaction runs within one
 //! simulation step, and it is durable before that step sends any message.

@@ -1,7 +1,7 @@
-//! Implements the client, which is the app on a customer's phone. It creates a key, sends a payment
-//! request, and retries after each timeout until it hears “Paid” or gives up. Computes the
-//! exponential backoff, with its cap and jitter, and sets the time at which scripted purchases
-//! start.
+//! Implements the client, which is the app on a customer's phone. The app creates an idempotency
+//! key and sends a payment request. It retries after each timeout until it receives “Paid” or gives
+//! up. This file also computes the exponential backoff, including the cap and the jitter, and sets
+//! the time at which scripted purchases start.
 
 use super::Idempotency;
 use super::algorithm::Line;

@@ -1,5 +1,5 @@
 //! Creates and names the nodes, and decides when a run ends. Implements `Protocol`, which passes
-//! each input from the simulator to its node.
+//! each input from the simulator to the node that handles it.
 
 use super::Idempotency;
 use super::guarantees::{self, History};

@@ -1,7 +1,9 @@
 //! Implements the payment service, which charges once for each idempotency key and deletes expired
-//! keys. It limits how many requests run at once, and answers “Busy” to the rest. It resends each
-//! order in its outbox until the warehouse acknowledges it. Sets that resend interval, the delay of
-//! a key that is saved separately from its charge, and what the service forgets in a crash.
+//! keys. The service limits how many requests run at once, and answers “Busy” to any further
+//! request. It resends each order in its outbox until the warehouse acknowledges that order. This
+//! file sets the interval between those resends. It sets the delay between saving a charge and
+//! saving its key, if the two are saved separately. It also decides what the service forgets in a
+//! crash.
 //!
 //! The simulator can crash a node in the middle of a step, just as the node sends a message. The
 //! step's writes are then kept, but any output after the crash is dropped. That output includes

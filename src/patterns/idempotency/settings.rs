@@ -1,6 +1,7 @@
 //! Declares the pattern's settings, with their options, ranges, defaults and help texts. Also
-//! computes the retry window (how long retries can go on), and whether keys expire within it. The
-//! backoff, which is the wait before a retry, is computed in `phone.rs`.
+//! computes the retry window (how long retries can go on), and checks whether idempotency keys
+//! expire within that window. The backoff, which is the wait before a retry, is computed in
+//! `phone.rs`.
 
 use super::algorithm;
 use super::algorithm::Line;

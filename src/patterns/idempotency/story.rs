@@ -1,5 +1,6 @@
-//! Defines the default script, in which Ana pays and the first “Paid” is lost. Also words the story
-//! parts that narrate a run outside the chapters, and decides when each one appears.
+//! Defines the default script, in which Ana pays and the first “Paid” reply is lost. Also has the
+//! text of the story parts that narrate any run other than a chapter's run. Decides when each of
+//! these parts appears.
 //!
 //! The script lists the commands and faults that happen without any action by the learner.
 

@@ -1,5 +1,5 @@
-//! Adapts the inspector card of a crashed node: marks it as bad, and hides the rows that were only
-//! in memory.
+//! Adapts the card that the inspector shows for a crashed node. Marks the card as bad
+//! (`Tone::Bad`), and hides the rows whose data was only in memory.
 
 use crate::lesson::{Card, Durability, Tone};
 use crate::sim::Status;

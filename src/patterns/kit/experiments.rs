@@ -1,8 +1,8 @@
 //! Constructors for a pattern's experiments (its prepared runs).
 //!
-//! This example declares one experiment, which demonstrates the pattern's claim number 1. Its id,
-//! `two-down`, selects its wording from the phrases in `EXPERIMENTS`. The last argument is its
-//! link, which skips the story's own interventions and crashes node D at 1 ms.
+//! This example declares one experiment, which demonstrates the pattern's claim number 1. The id
+//! `two-down` selects the experiment's wording from the phrases in `EXPERIMENTS`. The last argument
+//! is the experiment's link, which skips the story's own interventions and crashes node D at 1 ms.
 //!
 //! ```text
 //! const EXPERIMENT: Experiments = Experiments(EXPERIMENTS);

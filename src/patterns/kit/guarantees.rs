@@ -1,9 +1,10 @@
 //! A builder for a pattern's guarantees. The function `guarantee` creates a guarantee with default
 //! options. Chained methods override those options.
 //!
-//! This example declares a guarantee with the id `FRESH`. It requires that the function `fresh`
-//! always returns `Ok`. `of_history` says that the guarantee depends only on the run's history.
-//! `given` limits the guarantee to the settings that the function `quorums_overlap` accepts.
+//! This example declares a guarantee with the id `FRESH`. The guarantee requires that the function
+//! `fresh` always returns `Ok`. `of_history` says that the guarantee depends only on the run's
+//! history. `given` limits the guarantee to the settings that the function `quorums_overlap`
+//! accepts.
 //!
 //! ```text
 //! guarantee(FRESH, Always, fresh).of_history().given(quorums_overlap)

@@ -1,6 +1,6 @@
-//! Limits the linearizability check of a pattern's history: the number of operations, and the
-//! number of search steps. The search itself is in `src/sim/`. Also defines `DisplayOnly`, for data
-//! that comparisons of histories ignore.
+//! Sets two limits on the linearizability check of a pattern's history: the number of operations
+//! and the number of search steps. The search itself is in `src/sim/`. This file also defines
+//! `DisplayOnly`, a wrapper for data that is ignored when two histories are compared.
 
 use crate::lesson::text;
 use crate::sim::linearizable::{History, Model, Verdict, check_linearizable};

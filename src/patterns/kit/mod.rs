@@ -1,4 +1,4 @@
-//! Helpers shared by all patterns, which keep boilerplate out of each pattern.
+//! Helpers that all patterns share. These helpers keep boilerplate out of each pattern.
 
 pub(crate) mod cards;
 mod experiments;

@@ -1,6 +1,6 @@
-//! Constructors for a pattern's model checks, and the common fault bounds for a loss, a duplicate
-//! and a crash. Also holds the title "The shortest run that breaks it", for a rule that is switched
-//! off.
+//! Provides constructors for a pattern's model checks. Defines the common fault bounds, which allow
+//! one lost message, one duplicated message or one crash. Also holds the title
+//! "The shortest run that breaks it". A check has this title if it runs with a rule switched off.
 
 use crate::lesson::{Bounds, Check, Expected};
 

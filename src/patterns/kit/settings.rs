@@ -1,6 +1,7 @@
-//! The `settings!` macro, which declares a pattern's settings. For each setting, it generates three
-//! things: a struct field, a `Param` that describes the setting for links and forms, and code that
-//! fills the field from a link's parsed values.
+//! Defines the `settings!` macro, which declares a pattern's settings. The macro generates three
+//! things for each setting. The first is a struct field. The second is a `Param`, which describes
+//! the setting for links and forms. The third is code that fills the field from a link's parsed
+//! values.
 //!
 //! This example declares the struct `Quorum` with two settings. `n` ranges from 1 to 9 and defaults
 //! to 5, and `read_repair` is on by default.

@@ -1,5 +1,5 @@
-//! Defines the delivery address, which is the replicated value, and chooses the initial one. Names
-//! the streets, such as "Oak St", and parses the street that a user types.
+//! Defines the delivery address, which is the replicated value, and chooses the initial address.
+//! Names the streets, such as "Oak St", and parses a street name that a user has typed.
 
 use std::fmt;
 use std::rc::Rc;

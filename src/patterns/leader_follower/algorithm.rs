@@ -1,6 +1,7 @@
-//! Holds the pseudocode that is shown beside a run, and the rules that the learner can switch off.
-//! Each rule has its explanation, and an example run that breaks a guarantee without it. Also
-//! decides which rules the Replication and Reads settings switch off.
+//! Holds the pseudocode that is shown beside a run. Defines the rules, which are the lines that the
+//! learner can switch off. Each rule has an explanation and an example run, in which a guarantee
+//! breaks because the rule is off. This file also decides which rules are switched off by the
+//! settings **Replication** and **Reads**.
 
 use super::LeaderFollower;
 use super::guarantees::{CONVERGED, DURABLE, MONOTONIC, OWN_WRITES};

@@ -1,6 +1,6 @@
-//! Writes each node's badge and its rows in the inspector, and limits how many log entries are
-//! listed. Also words the failover manager's progress, and the diagram's bars, such as "leads". The
-//! flags beside events are in `note.rs`.
+//! Writes each node's badge and the node's rows in the inspector. Limits the number of log entries
+//! that are listed. Also has the text of the failover manager's progress, and the text of the
+//! diagram's bars, such as "leads". The flags beside events are in `note.rs`.
 
 use super::LeaderFollower;
 use super::address::Address;

@@ -1,5 +1,5 @@
-//! Names the nodes, such as Ana, Ben and the failover manager, and assigns their ids and their
-//! codes in links. Also chooses the first leader.
+//! Names the nodes, such as Ana, Ben and the failover manager. Gives each node an id, and a short
+//! code that links use. Also chooses the first leader.
 //!
 //! The two users have the first ids, followed by the replicas (the leader and its followers), and
 //! then the failover manager.

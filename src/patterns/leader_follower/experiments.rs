@@ -1,5 +1,6 @@
 //! Defines the experiments (prepared runs), with their titles, hints and topics. Also defines the
-//! sweeps of **Many runs**, and the study, which holds the defaults of **Measure**.
+//! parameter sweeps of **Many runs**. Sets the defaults of **Measure**, which the code calls the
+//! study.
 //!
 //! An experiment demonstrates one behavior of the pattern. A sweep is a series of runs over the
 //! values of one setting. The study holds two defaults: the setting whose values are compared, and

@@ -1,6 +1,6 @@
-//! Defines and words the guarantees, such as read-your-writes, and their verdicts. Decides under
-//! which settings each one is promised, and when a failover excuses a violation. Also defines the
-//! model checks of **All orderings**, with their bounds.
+//! Defines the guarantees, such as read-your-writes, and has the text of the guarantees and their
+//! verdicts. Decides under which settings each guarantee is promised. Decides whether a failover
+//! excuses a violation. Also defines the model checks of **All orderings**, with their bounds.
 
 use super::LeaderFollower;
 use super::cast::name;

@@ -1,6 +1,6 @@
-//! Records the replies that users received. Decides whether a reload was stale or went back in
-//! time, and which saved changes a log has lost. Guarantees and metrics read this record, but nodes
-//! cannot.
+//! Records the replies that users received. Decides whether a page reload was stale or went back in
+//! time. Also finds the saved changes that are missing from a log. The guarantees and the metrics
+//! read the recorded replies, but the nodes cannot.
 //!
 //! The replies are recorded as an outside observer would see them.
 

@@ -1,6 +1,6 @@
-//! Implements the failover manager, which replaces the leader when a person commands it. It starts
-//! a new epoch and waits for enough nodes to report their positions. It then picks the new leader,
-//! breaks ties, and tells the users.
+//! Implements the failover manager, which replaces the leader when a person gives the command. The
+//! manager starts a new epoch, and waits for enough nodes to report their log positions. It then
+//! picks the new leader, breaking any tie, and tells the users which node now leads.
 //!
 //! An epoch is a numbered period with at most one leader.
 

@@ -1,5 +1,6 @@
-//! Computes and labels the metrics of a run, such as the saved changes lost, and their theoretical
-//! values. Also holds the sentences with which exercises report a metric.
+//! Computes and labels the metrics of a run, such as the number of saved changes that were lost.
+//! Computes the values that theory predicts for the metrics. Also holds the sentences that
+//! exercises use to report a metric.
 
 use super::history::Reply;
 use super::protocol::{Cluster, newest_leader};

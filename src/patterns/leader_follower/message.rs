@@ -1,6 +1,6 @@
-//! Defines the messages, with their names and sizes in bytes, and the timers, with their captions.
-//! Also defines the commands (Save, Reload and Start a failover), with their labels and suggested
-//! streets.
+//! Defines the messages, with their names and their sizes in bytes. Defines the timers, with their
+//! captions. Also defines the commands "Save", "Reload" and "Start a failover", with their labels
+//! and the street names that they suggest.
 
 use super::address::Address;
 use super::cast::name;

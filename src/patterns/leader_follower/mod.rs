@@ -1,5 +1,6 @@
 //! Connects leader-follower replication to the lab. Sets the network delay of every message except
-//! the copies of the log, and the node that the Reload command suggests.
+//! `Replicate`, which carries a copy of the log. Also chooses the node that the Reload command
+//! suggests.
 //!
 //! The example data is a delivery address that two users share.
 //!
@@ -17,7 +18,7 @@
 //!
 //! In this example, Ana is a user, A is the leader, and B and C are followers:
 //!
-//! 1. Ana sends `Write` to A. A appends it to its log, and sends `Replicate` to B and C.
+//! 1. Ana sends `Write` to A. A appends the write to its log, and sends `Replicate` to B and C.
 //! 2. A replies `Saved` once enough followers have acknowledged the write: none, one or all,
 //!    depending on the settings.
 //! 3. Ana sends `Read` to C, with her session. C answers once it has reached that position.

@@ -1,8 +1,8 @@
-//! Defines the notes, which are facts that a node reports during a step. Words their sentences in
-//! an event's caption, such as "It discards Elm St", and their flags in the diagram, such as "no
-//! answer".
+//! Defines the notes, which are facts that a node reports during a step. Has the sentence that each
+//! note adds to an event's caption, such as "It discards Elm St". Also has the text of the notes'
+//! flags in the diagram, such as "no answer".
 //!
-//! The run's history, its narration and its scene are built from the notes.
+//! The history, the narration and the scene of a run are built from the notes.
 
 use super::address::Address;
 use super::cast::name;

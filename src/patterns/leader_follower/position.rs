@@ -1,5 +1,5 @@
-//! Defines a position in the replicated log, how two positions compare, and how one is written
-//! ("position 2 of epoch 3").
+//! Defines a position in the replicated log, and the order of positions. Also formats a position as
+//! text, such as "position 2 of epoch 3".
 
 use std::fmt;
 

@@ -1,4 +1,4 @@
-//! Decides when a run ends, and which messages are delayed by the replication lag. Implements
+//! Decides when a run ends. Chooses which messages are delayed by the replication lag. Implements
 //! `Protocol`, which passes each input from the simulator to a user, a replica or the failover
 //! manager.
 

@@ -1,7 +1,8 @@
-//! Implements the leader and the followers. The leader appends writes, sends its log, and confirms
-//! a write after enough acknowledgments. Every node holds a read until it reaches the user's
-//! session, and rejects the log of an old leader (fencing). The resend interval and the number of
-//! acknowledgments are in `settings.rs`.
+//! Implements the leader and the followers. The leader appends writes to its log, sends the log to
+//! the followers, and confirms a write after enough acknowledgments. Every node delays a read until
+//! the node's log reaches the user's session (the highest position that the user has written or
+//! read). Every node also rejects the log of an old leader (fencing). The resend interval and the
+//! required number of acknowledgments are in `settings.rs`.
 //!
 //! A replica is a node that stores a copy of the log, as either the leader or a follower.
 //!

@@ -1,6 +1,6 @@
-//! Declares the pattern's settings, with their options, ranges, defaults and help texts. Also
-//! computes the leader's resend interval, and how many followers must acknowledge a write in each
-//! replication mode.
+//! Declares the pattern's settings, with their options, ranges, defaults and help texts. Computes
+//! the interval at which the leader resends its log. Also computes how many followers must
+//! acknowledge a write in each replication mode.
 
 use super::algorithm;
 use super::algorithm::Line;

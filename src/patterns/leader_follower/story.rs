@@ -1,6 +1,7 @@
-//! Scripts each workload: the times of its saves, reloads and faults, and the delay of the slow
-//! follower. Also words the captions of commands, and the story parts that narrate a run outside
-//! the chapters.
+//! Defines the script for each value of the **Workload** setting. A script sets the times of the
+//! saves, reloads and faults. This file also sets the delay of the slow follower, and has the
+//! captions of commands. It has the text of the story parts that narrate any run other than a
+//! chapter's run.
 
 use super::address::Address;
 use super::cast::{ANA, BEN, FIRST_LEADER, name, replica};

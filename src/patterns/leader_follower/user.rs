@@ -1,6 +1,6 @@
-//! Implements a user's app. It sends each write to the leader, chooses the node for each reload,
-//! and gives up on a request after the timeout. It keeps a session: the highest log position that
-//! the user has written or seen.
+//! Implements a user's app. The app sends each write to the leader, and chooses which node to ask
+//! for each page reload. It gives up on a request after the timeout. It also keeps a session, which
+//! is the highest log position that the user has written or seen.
 
 use super::LeaderFollower;
 use super::address::Address;

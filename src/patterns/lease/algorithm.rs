@@ -1,10 +1,11 @@
-//! Defines the rules, which are the lines of the algorithm that the user can switch off. Each has
-//! the guarantee that breaks without it, an example run, and usually a check for the shortest such
-//! run. Also maps the `mistake` setting to rules. The pseudocode is in `pseudocode.rs`, and the
-//! rules' explanations are in `text/rules.rs`.
+//! Defines the rules, which are the lines of the algorithm that the user can switch off. Each rule
+//! has an example run, and names the guarantee that breaks when the rule is off. Most rules also
+//! have a model check, which finds the shortest run that breaks that guarantee. This file also maps
+//! the `mistake` setting to rules. The pseudocode is in `pseudocode.rs`, and the rules'
+//! explanations are in `text/rules.rs`.
 //!
-//! The ids of all pseudocode lines are defined here too. The protocol reports a line's id whenever
-//! it executes that line.
+//! The ids of all pseudocode lines are defined here too. Whenever the protocol executes a line, it
+//! reports that line's id.
 
 use super::guarantees::{FRESH, HIGHEST, HOLDER, ONE, TOKENS};
 use super::model_checks::{BASE_PACE, CRASH_RESTART, CRASHING, LATE, PAUSED, SLOW, ticking, timed};

@@ -1,6 +1,7 @@
-//! Chooses the content and colors of each node's badge, its inspector card, and its lease bar in
-//! the diagram. Also decides whether a late write did harm, which the scene and the story use too.
-//! The wording of the cards is in `text/cards.rs`.
+//! Chooses the content and colors of three things for each node: its badge, its card in the
+//! inspector, and its lease bar in the diagram. Also decides whether a late write (a write from a
+//! former lease holder) did harm. The scene and the story use that decision too. The wording of the
+//! cards is in `text/cards.rs`.
 //!
 //! A badge is a short summary. The holder and the coordinators get a bar, which shows how long the
 //! lease lasts.

@@ -1,16 +1,18 @@
-//! Implements the coordinator, the server that grants, renews and expires the lease. It issues the
-//! next fencing token, rejects competing requests and late renewals, and tells waiting nodes when
-//! the lease is free. After a restart, it waits out old leases or reads the holder from disk.
+//! Implements the coordinator, the server that grants, renews and expires the lease. The
+//! coordinator issues the next fencing token, and tells waiting nodes when the lease is free. It
+//! rejects competing requests and late renewals. After a restart, it either waits until any old
+//! lease has expired, or reads the current holder's id from disk.
 //!
 //! When a lease expires, the coordinator sends `Free` to the nodes that it rejected, so that they
 //! ask again.
 //!
-//! A crash can erase the coordinator's record of the lease while the holder is still using it.
-//! After such a crash, the coordinator waits one full lease duration before it grants a new lease.
+//! A crash can erase the coordinator's record of the lease while the holder is still using the
+//! lease. After such a crash, the coordinator waits one full lease duration before it grants a new
+//! lease.
 //!
-//! The coordinator and the holder each time the lease. The coordinator reserves the lease for a
-//! longer duration than the holder uses. The coordinator's time also starts later: it starts at the
-//! grant, while the holder's time starts at the request. So the reservation ends after the holder
+//! The coordinator and the holder each keep their own timer for the lease. The coordinator's timer
+//! runs longer than the holder's. It also starts later: the coordinator counts from the grant,
+//! while the holder counts from the request. So the coordinator's reservation ends after the holder
 //! has stopped using the lease.
 
 use super::algorithm::Line;

@@ -1,11 +1,12 @@
-//! Defines the run of each experiment, and the values and seeds of the sweep in **Many runs**. Also
-//! sets the defaults of **Measure**. Titles and hints are in `text/experiments.rs`, and the
-//! suggested experiments are in `chapters.rs`.
+//! Defines the run of each experiment. Chooses the values and seeds of the parameter sweep in
+//! **Many runs**. Also sets the defaults of **Measure**, which the code calls the study. Titles and
+//! hints are in `text/experiments.rs`, and the suggested experiments are in `chapters.rs`.
 //!
-//! An experiment is a prepared run that demonstrates one behavior. A sweep varies one setting over
-//! many seeds.
+//! An experiment is a prepared run that demonstrates one behavior. A sweep varies one setting, and
+//! runs each value with many seeds.
 //!
-//! The study says which setting to compare and which run to measure by default.
+//! The study holds two defaults: the setting whose values are compared, and the run that is
+//! measured.
 
 use super::text::{self, EXPERIMENTS};
 use crate::lesson::phrase::phrase_by_id;

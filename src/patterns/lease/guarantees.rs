@@ -1,6 +1,7 @@
 //! Checks the guarantees, such as "Never two lease holders at the same time". Decides under which
-//! settings each one applies, and which ones too much clock drift excuses. Their wording is in
-//! `text/guarantees.rs`, and the model checks are in `model_checks.rs`.
+//! settings each guarantee applies. Also decides which guarantees are waived when the clocks drift
+//! too much. The wording of the guarantees is in `text/guarantees.rs`, and the model checks are in
+//! `model_checks.rs`.
 
 use super::client::Holding;
 use super::coordinator::{Coordinator, LeaseRecord};

@@ -1,6 +1,7 @@
-//! Records the history that guarantees and metrics read: lease holders, tokens, prices, trades and
-//! clock rates. Decides which trades count as stale, which writes as late, and what counts as a
-//! takeover. Also measures the time without a holder after a crash.
+//! Records the history of lease holders, tokens, prices, trades and clock rates. The guarantees and
+//! the metrics read this history. This file decides which trades count as stale, which writes count
+//! as late, and what counts as a takeover of the lease. It also measures how long the lease has no
+//! holder after a crash.
 //!
 //! The history is built from faults and from the notes that nodes report. All timestamps are in the
 //! simulator's true time, not on a node's clock.

@@ -1,5 +1,6 @@
-//! Computes the metrics of a run, and the theoretical values for the time without a holder and the
-//! renewal rate. The labels are in `text/metrics.rs`.
+//! Computes the metrics of a run. Also computes the values that theory predicts for two metrics:
+//! the renewal rate, and the time during which the lease has no holder. The labels are in
+//! `text/metrics.rs`.
 
 use super::roles::Node;
 use super::timing::margin_us;

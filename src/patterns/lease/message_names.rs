@@ -1,5 +1,5 @@
-//! Names the messages as the scene, the diagram and the captions show them, such as "Denied" and
-//! "Renew (token 33)". The uppercase names in exports are in `text/events.rs`.
+//! Holds the names of the messages, such as "Denied" and "Renew (token 33)". The scene, the diagram
+//! and the captions show these names. Exports use uppercase names, which are in `text/events.rs`.
 
 use super::message::Message;
 use super::text::price;

@@ -1,5 +1,6 @@
 //! Connects the lease pattern to the lab. Sets how long a run continues after the last
-//! intervention, which nodes are drawn as connected, and whose clocks matter.
+//! intervention. Decides which nodes are drawn as connected, and which nodes depend on their own
+//! clocks.
 //!
 //! In this pattern, only one node at a time may set the price of a stock.
 //!

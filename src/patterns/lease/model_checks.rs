@@ -1,5 +1,5 @@
-//! Defines the model checks of **All orderings** and their bounds: ticks, clock rates, delays,
-//! pauses and crashes. Their titles are in `text/guarantees.rs`.
+//! Defines the model checks of **All orderings**. Sets their bounds on time steps (ticks), clock
+//! rates, delays, pauses and crashes. The titles of the checks are in `text/guarantees.rs`.
 //!
 //! A model check tests a guarantee in every order of events within its bounds.
 //!

@@ -1,5 +1,6 @@
-//! Defines the notes, which are facts that a node reports during a step. Gives each its stable id
-//! and the color of its flag in the diagram. Their wording is in `text/events.rs`.
+//! Defines the notes, which are facts that a node reports during a step. Gives each note a stable
+//! id, and sets the color of the note's flag in the diagram. The wording of the notes is in
+//! `text/events.rs`.
 
 use super::message::Why;
 use crate::lesson::{Milestone, Tone};

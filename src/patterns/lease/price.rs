@@ -1,6 +1,7 @@
 //! Handles updates and reads of the stock price at a client node. The node checks its lease before
-//! an update, and resends a write that the store has not answered. It answers a trader from its own
-//! copy or asks the store. The timeout for a write is in `settings.rs`.
+//! an update, and resends a write that the store has not answered. When a trader asks for the
+//! price, the node either uses its own copy or asks the store. The timeout for a write is in
+//! `settings.rs`.
 //!
 //! A client is a node that serves the price to traders.
 //!

@@ -1,5 +1,5 @@
-//! The lease pattern's pseudocode, which is shown beside a run. It covers the nodes, the
-//! coordinators and the store, and changes with the settings.
+//! Holds the lease pattern's pseudocode, which is shown beside a run. The pseudocode covers the
+//! nodes, the coordinators and the store. It depends on the settings.
 
 use super::algorithm::{Line, RULES, switched_off};
 use super::{Keeping, Lease};

@@ -1,9 +1,10 @@
-//! Creates the clients, coordinators, store and traders, and decides what each keeps after a crash.
-//! Sets the stock's initial price, the first fencing token, the number of coordinators, and their
-//! majority. Also applies the drift and offset settings to Node A's clock.
+//! Creates the clients, the coordinators, the store and the traders. Decides what each node keeps
+//! after a crash. Sets the stock's initial price, the first fencing token, the number of
+//! coordinators, and the size of a majority. Also applies the settings for clock drift and clock
+//! offset to Node A.
 //!
-//! There are one or three coordinators and two traders. This file dispatches each input to the
-//! handler for its role.
+//! A run has two traders, and either one or three coordinators. This file dispatches each input to
+//! the handler for the receiving node's role.
 
 use super::algorithm::{Line, switched_off};
 use super::client::{CachedPrice, Client};

@@ -1,6 +1,7 @@
 //! Draws the messages in their colors, and decides which paths (tracks) between nodes are visible.
-//! Also draws the countdown to the next central copy, and the outcome labels "too old", "no reply"
-//! and "fresh". The words on the messages are in `text/messages.rs`.
+//! Also draws the countdown to the next central copy, which is the engine's own copy of the
+//! sources' tables. Adds the outcome labels "too old", "no reply" and "fresh". The text on the
+//! messages is in `text/messages.rs`.
 //!
 //! The outcome labels stay until the next query.
 

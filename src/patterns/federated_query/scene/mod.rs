@@ -1,8 +1,10 @@
-//! Assembles the scene of a federated query from the manager, her screen, the engine and the
-//! sources. Assigns each source its color. Also defines the cues that chapters give to the scene.
+//! Assembles the scene of a federated query. The scene shows the portfolio manager, her screen, the
+//! query engine and the data sources. This file assigns a color to each source. It also defines the
+//! cues, which are flags that a chapter sets to change the scene.
 //!
-//! The engine is drawn with its plan, and the sources with their replicas. A small chart, the
-//! inset, shows either the latency of each sub-query, or a live price next to an older copy of it.
+//! The engine is drawn with its plan, and the sources are drawn with their replicas. The scene also
+//! has a small chart, called the inset. This chart either shows the latency of each sub-query, or
+//! compares a live price with an older copy.
 
 mod engine;
 mod format;

@@ -1,5 +1,6 @@
-//! Draws the chart in the scene's inset that compares a stock's live price with an older copy of
-//! it. Decides when this chart replaces the latency bars, and how many price changes it shows.
+//! Draws the chart that compares a stock's live price with an older copy of that price. The chart
+//! appears in the scene's detail panel (the inset). This file decides when the chart replaces the
+//! latency bars, and limits the number of price changes in the chart.
 //!
 //! A replica or the central database holds the copy.
 

@@ -1,5 +1,6 @@
-//! Writes the status line above the scene, which is the live verdict on the result, such as
-//! "Complete" or "Partial". Also writes the summary of the scene for screen readers.
+//! Writes the status line above the scene. This line gives the current verdict on the query's
+//! result, such as "Complete" or "Partial". This file also writes the summary of the scene for
+//! screen readers.
 
 use super::result::ShownResult;
 use super::{SceneContext, format, price_chart};

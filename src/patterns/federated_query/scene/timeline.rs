@@ -1,6 +1,6 @@
 //! Reconstructs the timeline of the query that the scene shows. The query is split into
-//! sub-queries, and each sub-query may take several attempts. The timeline records when each
-//! attempt started, when it ended, and with what outcome.
+//! sub-queries, and each sub-query may take several attempts. The timeline records the start, the
+//! end and the outcome of each attempt.
 
 use crate::lesson::Shot;
 use crate::patterns::federated_query::Federation;

@@ -1,5 +1,6 @@
 //! Decides when the story narrates a cache hit, a rejected sub-query, a hedged request, a failover
-//! or a missing source. Also covers replies that arrive late or are counted twice.
+//! or a missing source. Also decides when the story narrates a reply that arrives late or is
+//! counted twice.
 
 use super::{Now, note};
 use crate::patterns::federated_query::algorithm::Line;

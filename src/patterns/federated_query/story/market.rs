@@ -1,5 +1,6 @@
-//! Triggers the story parts about price jumps, old prices, a replica's lost updates and the
-//! manager's sale. Also computes the freshness bound that the story suggests after a costly sale.
+//! Decides when to show the story parts about these topics: price jumps, old prices, updates that a
+//! replica has missed, and the portfolio manager's sale. Also computes the freshness bound (the
+//! maximum age of data) that the story suggests after a costly sale.
 
 use super::results::result_caption;
 use super::{Now, note, received_result};

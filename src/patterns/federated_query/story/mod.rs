@@ -1,6 +1,6 @@
-//! Lists the story's parts in order, and decides which parts and prediction questions apply under
-//! which settings. The triggers are in the other files of this folder, and the wording is in
-//! `text/story.rs`.
+//! Lists the story's parts in order. Decides which parts and which prediction questions apply under
+//! the current settings. The other files in this folder decide when each part appears, and the
+//! wording is in `text/story.rs`.
 //!
 //! The story accompanies a run, and consists of short captions, called story parts.
 //!

@@ -1,6 +1,6 @@
-//! Triggers the story parts about a result, a violated guarantee, and the end of a measured
-//! workload. Collects the facts for their captions, such as how long the sub-queries would take one
-//! by one.
+//! Decides when to show the story parts about these topics: a result, a violated guarantee, and the
+//! end of a measured series of queries (a workload). Collects the facts for the captions of these
+//! parts. One such fact is how long the sub-queries would take if they ran one by one.
 
 use super::questions::has_several_sub_queries;
 use super::{Now, received_result};

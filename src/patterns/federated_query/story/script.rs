@@ -1,5 +1,6 @@
-//! The default script, which lists what happens without the learner's help. Sets when the manager
-//! sends queries and sells, when a replica is cut off and reconnected, and how far prices fall.
+//! Defines the default script, which lists what happens without the learner's help. Sets the times
+//! at which the portfolio manager sends queries and sells shares. Also sets the times at which a
+//! replica is cut off and reconnected, and the size of the fall in prices.
 
 use crate::lesson::Cue;
 use crate::patterns::federated_query::cast::MANAGER;

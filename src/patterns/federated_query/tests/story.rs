@@ -1,4 +1,4 @@
-//! Tests of the story, its questions, and the effects of switching off a rule.
+//! Tests the story and its questions. Also tests the effects of switching off a rule.
 
 use super::{metric, narrated, part_event, run, run_experiment};
 use crate::lesson::text::command_issued;

@@ -1,4 +1,5 @@
-//! Labels and values for the nodes' badges and inspector cards.
+//! Holds the text of the labels and values that describe a node. They appear on the node's badge
+//! and on the node's card in the inspector.
 
 use super::{money, short_duration};
 use crate::lesson::Picture;

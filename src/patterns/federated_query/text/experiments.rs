@@ -1,5 +1,5 @@
-//! The titles of the experiments and the parameter sweeps, with hints on what to watch. Also has
-//! the headings under which the experiments are grouped.
+//! Holds the titles of the experiments and of the parameter sweeps, with hints on what to watch.
+//! Also holds the headings under which the experiments are grouped.
 
 use crate::lesson::{Phrase, phrase};
 

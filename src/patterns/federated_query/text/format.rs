@@ -1,5 +1,5 @@
-//! Formats amounts of money, durations and sizes for sentences and cards. The scene's compact
-//! formats are in `scene/format.rs`, and the planner's estimates are formatted in `text/plan.rs`.
+//! Formats money, durations and sizes for use in sentences and on cards. The scene's compact
+//! formats are in `scene/format.rs`. The planner's estimates are formatted in `text/plan.rs`.
 
 use crate::patterns::kit::words::dollars;
 use crate::sim::Span;

@@ -1,6 +1,6 @@
-//! Holds each guarantee's statement and explanation, the message for a violation, and the reasons
-//! why a guarantee does not apply. Also has the guarantees' names in exports, and the titles of the
-//! model checks.
+//! Holds the text of each guarantee: its statement, its explanation, and the message that reports a
+//! violation. Also holds the reasons why a guarantee does not apply, the names that exports use for
+//! the guarantees, and the titles of the model checks.
 
 use super::{money, short_duration};
 use crate::lesson::phrase::phrase_by_id;

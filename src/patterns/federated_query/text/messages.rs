@@ -1,6 +1,6 @@
-//! Words the labels on the scene's messages, such as "all prices" and "Partial result", and the
-//! short names of tables. Also words the messages' titles in the diagram and the captions, such as
-//! "Sub-query" and "Retry".
+//! Holds the labels of the messages in the scene, such as "all prices" and "Partial result". Holds
+//! the short names of tables. Also holds the titles that the diagram and the captions use for
+//! messages, such as "Sub-query" and "Retry".
 
 use super::money;
 use crate::patterns::federated_query::Federation;

@@ -1,5 +1,5 @@
-//! The labels of the metrics. Also the formulas that predict some metrics, which are shown beside
-//! the predicted values.
+//! Holds the labels of the metrics. Also holds the text of the formulas that predict some of the
+//! metrics. Each formula is shown beside its predicted value.
 
 /// The metrics of a run: export name and label.
 pub const METRICS: &[(&str, &str)] = &[

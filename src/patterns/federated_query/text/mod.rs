@@ -5,9 +5,13 @@
 //! is free to change. Text that depends on a run is built by pure functions. Nothing here decides
 //! when text is shown.
 //!
-//! The submodule `story` has the text for story parts, `events` for commands and the event list,
-//! `messages` for message labels, `cards` for badges and inspector cards, and `plan` for the plan
-//! tree.
+//! The submodules include:
+//!
+//! - `story`, for story parts
+//! - `events`, for commands and the event list
+//! - `messages`, for message labels
+//! - `cards`, for badges and inspector cards
+//! - `plan`, for the plan tree
 
 pub mod cards;
 mod events;

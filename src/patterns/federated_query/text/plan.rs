@@ -1,6 +1,6 @@
 //! Holds the text of the **Plan** panel: operator names, column headings, the status of a
-//! sub-query, and the labels of other plans. Also words the remarks that explain the planner's
-//! decisions, with their estimated times and sizes.
+//! sub-query, and the labels of alternative plans. Also has the text of the remarks that explain
+//! the planner's decisions, and formats the estimated times and sizes in those remarks.
 
 use super::{are, money};
 use crate::lesson::Switch;

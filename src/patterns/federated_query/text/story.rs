@@ -1,6 +1,6 @@
-//! Holds the titles, captions and prediction questions of the story that narrates any run. Also
-//! words the portfolio manager's query for the story and the **Plan** panel. The title on her
-//! screen is in `../scene/screen.rs`, and the three chapters have their own text in
+//! Holds the titles, captions and prediction questions of the story that narrates any run. Also has
+//! the text of the portfolio manager's query, as the story and the **Plan** panel show it. The
+//! title on her screen is in `../scene/screen.rs`. The three chapters have their own text in
 //! `../chapters.rs`.
 
 use super::{are, bytes, money, short_duration};

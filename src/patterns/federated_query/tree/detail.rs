@@ -1,6 +1,6 @@
-//! Builds the view that opens when the user clicks an operator in the **Plan** panel. It shows the
-//! operator's SQL, its status and its output rows, up to a limit. Each row comes with its sources
-//! and the age of its data.
+//! Builds the view that opens when the user clicks an operator in the **Plan** panel. The view
+//! shows the operator's SQL, the operator's status, and a limited number of output rows. Each row
+//! comes with its sources and the age of its data.
 
 use super::{FlatOperator, View, memo};
 use crate::lesson::Switch;

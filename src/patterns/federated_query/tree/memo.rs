@@ -1,8 +1,8 @@
-//! Memoizes the **Plan** panel's tree and its operators' output, up to a limit on remembered
-//! replies.
+//! Memoizes the tree in the **Plan** panel and the output of the tree's operators. Limits the
+//! number of sub-query replies that the cache remembers.
 //!
-//! The page redraws the tree at every event, and most of it is unchanged. Each cached value depends
-//! only on its key, so the cache never changes a result.
+//! The page redraws the tree at every event, although most of the tree is unchanged. Each cached
+//! value depends only on its key, so the cache never changes a result.
 
 use super::{FlatOperator, alternatives, flatten};
 use crate::lesson::tree::Alternative;

@@ -1,6 +1,7 @@
-//! Draws the scene's detail panel (the inset), which tallies the requests, charges and parcels of
-//! Ana's latest purchase and marks wrong totals. With several customers, it draws a chart of
-//! requests over time instead, and sets the number and width of the bars.
+//! Draws the scene's detail panel (the inset). The panel shows a tally of the requests, charges and
+//! parcels for Ana's latest purchase, and marks wrong totals. With several customers, the panel
+//! shows a bar chart of requests over time instead. This file sets the number and the width of the
+//! bars.
 //!
 //! Ana is the main customer. A chapter can replace the tally or the chart with a table from
 //! `tables.rs`.

@@ -1,6 +1,6 @@
-//! Sets the positions and sizes of the scene's items, and the tracks along which messages move.
-//! There is a layout for each `Room`: wide, presenting and narrow. The rows inside the payment
-//! service are placed in `service.rs`.
+//! Sets the positions and sizes of the scene's items. Also sets the paths (tracks) along which
+//! messages move. There is a layout for each size of the scene (`Room`): wide, presenting and
+//! narrow. The positions of the rows inside the payment service are set in `service.rs`.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::idempotency::Idempotency;

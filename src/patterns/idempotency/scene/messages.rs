@@ -1,6 +1,7 @@
-//! Draws the messages and their tracks, with short labels, and merges equal messages into one ("3 ×
-//! Charge"). Chooses which of Ana's attempts are shown, and words their headings, such as "Retry,
-//! same key". Also adds the labels "crash, no reply" and "never told".
+//! Draws the messages, their short labels and their paths (tracks). Merges identical messages into
+//! one message, as in "3 × Charge". Chooses which of Ana's payment attempts are shown, and has the
+//! text of their headings, such as "Retry, same key". Also adds the labels "crash, no reply" and
+//! "never told".
 //!
 //! Ana is the main customer. Her first request and her latest request each have their own pair of
 //! tracks: one for the request and one for its reply. These messages stay on their tracks after

@@ -1,6 +1,6 @@
-//! Assembles the scene of a card payment, and words its description for screen readers. Defines the
-//! cues with which a chapter changes the picture. Also decides when a parcel counts as missing, and
-//! how late the retry comes in the example of an expired key.
+//! Assembles the scene of a card payment, and writes the scene's description for screen readers.
+//! Defines the cues, which are flags that a chapter sets to change the scene. Decides when a parcel
+//! counts as missing. Also sets how late the retry arrives in the example of an expired key.
 //!
 //! The scene shows the customer Ana with her phone and card, the payment service with its database,
 //! and the warehouse. A panel shows the tally: the numbers of requests, charges and parcels for her

@@ -1,6 +1,7 @@
-//! Draws the payment service, and words the rows of its database: charges, keys and the outbox.
-//! Below them it draws the memory, with running requests or busy workers, and what was "lost in the
-//! crash". Also highlights the database as "One transaction".
+//! Draws the payment service, and has the text of the rows in the service's database: charges, keys
+//! and the outbox. Draws the service's memory below those rows. The memory shows the running
+//! requests, the busy workers, or the orders that were "lost in the crash". This file also
+//! highlights the database with the title "One transaction".
 
 use super::icons::{Entry, Icon};
 use super::{ONLY_CHARGES, REMEDY, TRANSACTION, View};

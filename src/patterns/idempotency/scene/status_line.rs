@@ -1,6 +1,6 @@
-//! Builds the status line above the scene. The code calls this line the verdict. It says how the
-//! settings affect the payment that the customer, Ana, makes. For example, it warns that she can be
-//! charged twice.
+//! Builds the status line above the scene. The code calls this line the verdict. The line says how
+//! the settings affect the payment of the main customer, Ana. For example, the line warns that she
+//! can be charged twice.
 
 use super::View;
 use crate::draw::Color;

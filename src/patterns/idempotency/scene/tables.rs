@@ -1,6 +1,7 @@
-//! Draws and words the small tables that replace the totals in the detail panel during parts of the
-//! story. Examples are "The phone cannot tell", "At most once" versus "At least once", and the bars
-//! for the backoff and for a key's expiry.
+//! Draws the small tables that some parts of the story show in the detail panel, in place of the
+//! totals. Also has the text of these tables. One table is "The phone cannot tell", and another
+//! compares "At most once" with "At least once". Other tables use bars to show the backoff and the
+//! expiry of a key.
 
 use super::{BACKOFF, CHOICES, EXPIRY, LOOKUP, REMEDY, STORAGE, TWO_WRITES, UNKNOWNS, View, inset};
 use crate::draw::text::MIN_SIZE;

@@ -1,5 +1,5 @@
-//! Draws the warehouse and its shipped parcels, and limits how many parcels are drawn. Words its
-//! status, such as "No order yet" or "Already shipped".
+//! Draws the warehouse and its shipped parcels, and limits how many parcels are drawn. Has the text
+//! of the warehouse's status, such as "No order yet" or "Already shipped".
 
 use super::{View, icons};
 use crate::draw::text::{self, MIN_SIZE};

@@ -1,5 +1,5 @@
-//! Tests the protocol's rules, its guarantees under random faults, the experiments, and the
-//! formulas that predict the metrics.
+//! Tests the protocol's rules, the experiments, and the formulas that predict the metrics. Also
+//! tests the guarantees under random faults.
 
 mod chapters;
 mod experiments;

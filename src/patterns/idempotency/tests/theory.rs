@@ -1,4 +1,5 @@
-//! Tests that metrics averaged over many runs agree with the formulas that predict them.
+//! Tests that the formulas predict the metrics correctly. The tests compare each prediction with
+//! the average over many runs.
 
 use super::Idempotency;
 use crate::lesson::{Entry, Lesson};

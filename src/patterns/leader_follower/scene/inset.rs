@@ -1,6 +1,7 @@
-//! Draws the detail panel "Each node over time" (the inset), and chooses and words the finding at
-//! its bottom. The finding is the most important fact right now, such as "stale read", "split
-//! brain" or how far a follower lags. The chart above it is in `timeline.rs`.
+//! Draws the detail panel "Each node over time" (the inset). Chooses the finding at the bottom of
+//! the panel, and has the text of each finding. The finding is the most important fact at the
+//! current moment, such as "stale read", "split brain" or a follower's lag. The chart above the
+//! finding is in `timeline.rs`.
 
 use super::icons::{self, coin_width};
 use super::timeline::timeline;

@@ -1,9 +1,9 @@
-//! Computes the positions of the scene's items and message paths (tracks). They depend only on the
-//! layout size (`Room`) and the number of replicas.
+//! Computes the positions of the scene's items, and the paths (tracks) along which messages move.
+//! The positions and paths depend only on the layout size (`Room`) and the number of replicas.
 //!
-//! The wide and presenting layouts have three columns: the users, the replicas, and the failover
-//! manager with the detail panel (the inset) below it. The narrow layout, which is for small
-//! screens, has the same three groups as rows.
+//! The wide and presenting layouts have three columns: the users, the replicas and the failover
+//! manager. The detail panel (the inset) is below the manager. The narrow layout, which is for
+//! small screens, arranges the same three groups in rows.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::leader_follower::LeaderFollower;

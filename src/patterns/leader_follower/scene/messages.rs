@@ -1,6 +1,6 @@
-//! Draws the messages, and sets their labels and colors, such as "You lead" or red for a stale
-//! reply. Decides which connections and messages are shown, and keeps a read that must wait in
-//! front of its replica. The paths are in `layout.rs`.
+//! Draws the messages. Sets their labels, such as "You lead", and their colors, such as red for a
+//! stale reply. Decides which connections and messages are shown. If a read must wait, its message
+//! stays in front of the replica. The paths of the messages are in `layout.rs`.
 
 use super::{CAP_CHOICE, FENCING, View, icons};
 use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene};

@@ -1,5 +1,6 @@
-//! Assembles the scene, and its description for screen readers. Defines the cues with which a
-//! chapter hides log positions or a lost change, or replaces the detail panel with a sketch.
+//! Assembles the scene, and writes the scene's description for screen readers. Defines the cues,
+//! which are flags that a chapter sets to change the scene. A cue can hide the log positions, hide
+//! the loss of a change, or replace the detail panel with a sketch.
 //!
 //! The scene shows two users with their phones, the replicas with their logs, and the failover
 //! manager. The detail panel (the inset) shows which delivery address each replica held over time.

@@ -1,6 +1,7 @@
-//! Draws each replica with its title ("Leader A, epoch 2"), and the failover manager. Decides how
-//! many log entries a replica shows, and marks those that are lost, unconfirmed or missing ("not
-//! yet"). The manager's progress is worded in `../cards.rs`.
+//! Draws the failover manager and the replicas. Gives each replica a title, such as
+//! "Leader A, epoch 2". Decides how many log entries a replica shows, and marks the entries that
+//! are lost, unconfirmed or missing ("not yet"). The text of the manager's progress is in
+//! `../cards.rs`.
 
 use super::icons::{self, BUILDING_HEIGHT};
 use super::{SECOND_COPY, View};

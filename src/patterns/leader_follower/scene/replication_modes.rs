@@ -1,6 +1,7 @@
-//! Draws and words the sketch "Copies before “Saved”", which compares asynchronous,
-//! semi-synchronous and synchronous replication. For each, it shows which nodes must have a change
-//! before the leader confirms it. It replaces the scene's detail panel (the inset).
+//! Draws the sketch "Copies before “Saved”", and has the text of that sketch. The sketch compares
+//! asynchronous, semi-synchronous and synchronous replication. For each mode, it shows which nodes
+//! must have a change before the leader confirms that change. The sketch replaces the scene's
+//! detail panel (the inset).
 
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Rect, Shape, Sign, things};

@@ -1,6 +1,7 @@
-//! Draws the chart in the panel "Each node over time", and sets the length of its time axis. Each
-//! replica has a bar that shows which delivery address it held, and when it was crashed. Marks show
-//! the latest save, failover and page reload.
+//! Draws the chart in the panel "Each node over time", and sets the length of the time axis. Each
+//! replica has a bar. The bar shows which delivery addresses the replica held. It also shows the
+//! periods in which the replica was down. Marks on the chart show the latest save, the latest
+//! failover and the latest page reload.
 
 use super::{View, icons};
 use crate::draw::text::{self, MIN_SIZE};

@@ -1,6 +1,7 @@
-//! Draws the users, Ana and Ben, and words their speech bubbles ("But you said it was saved!").
-//! Draws their phones, with the address, notices such as "Loading", and the session. Also sets the
-//! users' colors, dims Ben while he is idle, and draws the picture on the home page.
+//! Draws the users, Ana and Ben, and has the text of their speech bubbles
+//! ("But you said it was saved!"). Draws their phones, which show the delivery address, the user's
+//! session, and notices such as "Loading". Also sets the users' colors, dims Ben while he is idle,
+//! and draws the pattern's picture on the home page.
 
 use super::icons::{self, coin_width};
 use super::{CAP_CHOICE, SECOND_COPY, View};

@@ -1,9 +1,11 @@
-//! Acquires and renews the lease at a client. Decides from which moment a holder counts its time.
-//! Staggers the nodes' first requests, and sets the wait before a retry after a rejection or a
-//! split vote. A new holder shows its token to the store and loads the price. In the crash
-//! workload, this file also picks the moment at which the holder fails.
+//! Implements how a client acquires and renews the lease. Chooses the moment from which the holder
+//! counts the lease's duration. Staggers the nodes' first requests. Sets how long a client waits to
+//! retry after a rejection or a split vote. Makes a new holder show its fencing token to the store
+//! and load the price. With the setting `workload=crash`, this file also picks the moment at which
+//! the holder fails.
 //!
-//! The coordinators are the servers that grant the lease. In a split vote, they disagree.
+//! The coordinators are the servers that grant the lease. In a split vote, some coordinators accept
+//! a request and others reject it.
 
 use super::{Client, Holding, Leaving, PendingRequest, Stage};
 use crate::patterns::lease::algorithm::Line;

@@ -1,6 +1,7 @@
-//! Holds the state of a client, which is a node that competes for the lease, and dispatches its
-//! inputs. Decides how long a holder uses its lease, and whether the lease is still valid.
-//! `acquire_and_renew.rs` chooses the moment from which that time counts.
+//! Holds the state of a client, which is a node that competes for the lease. Dispatches the
+//! client's inputs. Decides how long a holder may use its lease, and checks whether the lease is
+//! still valid. `acquire_and_renew.rs` chooses the moment from which the holder counts the lease's
+//! duration.
 //!
 //! A client serves the stock price to traders. Only the client that holds the lease may set the
 //! price.

@@ -1,6 +1,7 @@
-//! Ends a client's use of the lease, whether the client releases the lease or loses it. A release
-//! waits for pending writes, and a loss drops the unsent ones. Also sets how long the client waits
-//! before it asks for the lease again.
+//! Ends a client's use of the lease, whether the client releases the lease or loses it. Before a
+//! client releases the lease, it waits for its pending writes. When a client loses the lease, it
+//! drops its unsent writes. This file also sets how long the client waits before it asks for the
+//! lease again.
 
 use super::{Client, Holding, Leaving, Stage};
 use crate::patterns::lease::Lease;

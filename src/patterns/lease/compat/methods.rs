@@ -1,4 +1,5 @@
-//! Keeps the released names of renamed methods. Each forwards to the method that replaced it.
+//! Keeps the old, released names of methods that have been renamed. Each old method forwards to the
+//! method that replaced it.
 
 mod roles {
     use crate::patterns::lease::Lease;

@@ -1,4 +1,5 @@
-//! Keeps released paths and names working after they have changed. The project does not use them.
+//! Provides aliases for released paths and names that have since changed, so that existing code
+//! still compiles. The project itself does not use these aliases.
 
 mod methods;
 

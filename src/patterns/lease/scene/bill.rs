@@ -1,5 +1,5 @@
-//! Draws the bill, a panel with bars that compare what the traders paid for their shares, and
-//! decides when it appears.
+//! Draws the bill, a panel with bars that compare what the traders paid for their shares. Also
+//! decides when the bill appears.
 
 use super::SceneContext;
 use super::labels::{amount, bold};

@@ -1,5 +1,6 @@
-//! Words and draws the callout, a panel with the main point of a story part, such as "Lease: a lock
-//! with a time limit". On small screens, the callout is a single line.
+//! Draws the callout, and has the callout's text. The callout is a panel that states the main point
+//! of a story part, such as "Lease: a lock with a time limit". On small screens, the callout is a
+//! single line.
 
 use super::labels::seconds;
 use super::{SceneContext, cue};

@@ -1,6 +1,7 @@
-//! Draws a coordinator, the server that grants the lease. Words its record, such as "The lease is
-//! free" or "Waits out old leases", and its label about the disk. A bar counts down the lease on
-//! the coordinator's own clock.
+//! Draws a coordinator, the server that grants the lease. Has the text that describes the
+//! coordinator's record of the lease, such as "The lease is free" or "Waits out old leases". Also
+//! has the text of the label about the coordinator's disk. A bar shows the lease's remaining time,
+//! as measured on the coordinator's own clock.
 
 use super::key::Key;
 use super::labels::{Remark, bold, fitting, seconds};

@@ -1,4 +1,4 @@
-//! Defines the scene's cues. A cue is a flag that a part of the story can set. It adds an
+//! Defines the scene's cues. A cue is a flag that a part of the story can set. A cue either adds an
 //! explanation to the scene, or hides something that would distract from that part.
 
 /// Hides two elements until the story introduces them. The timeline panel appears once the store

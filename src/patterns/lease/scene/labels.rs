@@ -1,5 +1,5 @@
-//! Rounds the scene's durations and dollar amounts, and picks the longest wording of a label that
-//! fits. Also words the label for a wrong clock, such as "Clock runs at 60%".
+//! Rounds the durations and dollar amounts in the scene. For each label, picks the longest wording
+//! that fits. Also has the text of the label for an inaccurate clock, such as "Clock runs at 60%".
 
 use crate::draw::text::{MIN_SIZE, first_fitting, width};
 use crate::draw::{Anchor, Color, Item, Point, Shape, Sign, things};

@@ -1,6 +1,6 @@
-//! Draws the messages, with their short labels, colors and tokens, and decides which ones are
-//! hidden. Chooses which paths (tracks) are shown, and highlights the path of a trade's price or a
-//! late write. The messages' full names are in `message_names.rs`.
+//! Draws the messages, with their short labels, colors and fencing tokens. Decides which messages
+//! are hidden and which paths (tracks) are shown. Highlights the path that a trade's price took, or
+//! the path of a late write. The messages' full names are in `message_names.rs`.
 
 use super::{SceneContext, cue};
 use crate::draw::{CapsuleContent, Color, Progress, Room, Scene};

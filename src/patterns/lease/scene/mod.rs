@@ -1,9 +1,9 @@
 //! Assembles the scene of the lease pattern from its parts, and gives each node its color.
 //!
-//! Draws the scene of the lease pattern. At the top is the coordinator, which grants the lease. In
-//! the middle are the nodes that compete for the lease, and the traders who ask those nodes for a
-//! stock's price. At the bottom is the store, which keeps the price. The store checks the fencing
-//! token (the lease's number) of each write. This check is drawn as a gate in front of the store.
+//! At the top of the scene is the coordinator, which grants the lease. In the middle are the nodes
+//! that compete for the lease, and the traders who ask those nodes for a stock's price. At the
+//! bottom is the store, which keeps the price. The store checks the fencing token (the lease's
+//! number) of each write. This check is drawn as a gate in front of the store.
 
 mod bill;
 mod callout;

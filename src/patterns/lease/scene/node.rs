@@ -1,6 +1,7 @@
-//! Draws one of the nodes that compete for the lease, with its key and its copy of the price. Words
-//! the state inside its box, such as "no lease", "expired" or "thinks it is valid". Outlines the
-//! sender of a harmful late write in red.
+//! Draws one of the nodes that compete for the lease. The node is drawn with its copy of the price,
+//! and with the key that stands for its lease. This file has the text of the state inside the
+//! node's box, such as "no lease", "expired" or "thinks it is valid". It also draws a red outline
+//! around a node whose late write did harm.
 
 use super::key::Key;
 use super::labels::{amount, bold, fitting, seconds};

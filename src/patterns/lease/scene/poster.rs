@@ -1,5 +1,5 @@
-//! Draws the picture for the pattern's card on the home page (its poster): a sad trader who asks
-//! "Why do I pay $100?".
+//! Draws the poster, which is the picture on the pattern's card on the home page. The poster shows
+//! a sad trader who asks "Why do I pay $100?".
 
 use super::trader::appearance;
 use super::trades::Trade;

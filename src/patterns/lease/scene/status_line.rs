@@ -1,7 +1,8 @@
-//! Writes the status line above the scene. The line names a current problem, such as an overpaid
-//! trade or two holders. Otherwise it shows the safety margin, as in "Holder stops 1.7 s early".
+//! Writes the status line above the scene. The line names a current problem, such as a trader who
+//! paid too much, or two nodes that both hold the lease. If there is no problem, the line shows the
+//! safety margin, as in "Holder stops 1.7 s early".
 //!
-//! The margin says how long before the lease expires its holder stops using it.
+//! The margin is the time that remains on the lease when its holder stops using it.
 
 use super::SceneContext;
 use super::labels::{amount, seconds};

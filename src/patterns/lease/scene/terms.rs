@@ -1,13 +1,14 @@
-//! Computes when each bar (term) of the timeline panel starts and ends, and where two holders
-//! overlap. Also limits how far back to look for terms. The drawing is in `timeline.rs`.
+//! Computes the start and end of each term. A term is one bar in the timeline panel,
+//! "The lease over time". This file also finds the periods in which two holders overlap, and limits
+//! how far back it looks for terms. The drawing code is in `timeline.rs`.
 //!
 //! For a lease holder, a term is the period in which it uses the lease. For a coordinator, a term
 //! is the period in which it reserves the lease. Each node measures its terms on its own clock, and
-//! this module converts them to true (simulated) time.
+//! this module converts the terms to true (simulated) time.
 //!
 //! The terms are rebuilt from the notes that the nodes have reported up to the current event. The
-//! trace also has lease intervals, called bars. The bars cannot be used here, because they cover
-//! the whole run and so include renewals that are still in the future.
+//! trace also has lease intervals, which the diagram shows as bars. Those intervals cannot be used
+//! here, because they cover the whole run and so include renewals that are still in the future.
 
 use crate::lesson::Shot;
 use crate::patterns::lease::Lease;

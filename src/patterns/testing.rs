@@ -1,4 +1,4 @@
-//! Test helpers for all patterns: run a link or an experiment, and inspect the result.
+//! Test helpers for all patterns. They run a link or an experiment, and inspect the result.
 
 pub(crate) mod listing;
 pub(crate) mod rules;

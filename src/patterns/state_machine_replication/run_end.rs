@@ -1,14 +1,15 @@
-//! Decides when a run ends, although Raft's heartbeats never stop. Sets the usual and the longest
-//! wait after the last intervention, and decides which unfinished work keeps a run going.
+//! Decides when a run ends, although Raft's heartbeats never stop. Sets how long a run usually
+//! continues after the last intervention, and how long it may continue at most. Also decides which
+//! unfinished work keeps a run going.
 //!
 //! Because of the heartbeats, the simulator cannot simply wait until it has nothing left to
 //! process.
 //!
 //! The simulator therefore treats some messages as background activity, which does not keep a run
-//! going. Examples are the messages that replicate log entries or publish to the event stream. But
-//! a run must not end while replication or publishing can still finish. The run also must not wait
-//! for work that is blocked by a crash or a partition. This module inspects the nodes' state to
-//! decide whether the remaining work can finish or is blocked.
+//! going. Examples are the messages that replicate log entries or that publish events to the event
+//! stream. But a run must not end while replication or publishing can still finish. The run also
+//! must not wait for work that is blocked by a crash or a partition. This module inspects the
+//! nodes' state to decide whether the remaining work can finish or is blocked.
 
 use super::algorithm::Line;
 use super::state::{Node, Role, Server, Stream, Subscription};

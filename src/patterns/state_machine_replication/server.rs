@@ -1,7 +1,7 @@
-//! A server's event loop, which passes each input to its handler. Decides when a server adopts a
-//! newer term, and what happens when it steps down. Applies committed entries to the machine, and
-//! skips requests that were applied before. Also decides when to take a snapshot and compact the
-//! log.
+//! A server's event loop, which passes each input to the matching handler. Decides when a server
+//! adopts a newer term, and what happens when a server steps down. Applies committed entries to the
+//! state machine, and skips requests that were already applied. Also decides when to take a
+//! snapshot and compact the log.
 //!
 //! After every step, the loop does the work that has become possible, such as committing and
 //! applying entries.

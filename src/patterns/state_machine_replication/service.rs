@@ -1,6 +1,7 @@
-//! Handles a client's request on a server: redirects it to the leader, recognizes a retry, or
-//! appends it. Without replication, applies it at once. Also publishes the machine's status changes
-//! (transitions) from the leader to the event stream.
+//! Handles a client's request on a server. The server redirects the client to the leader,
+//! recognizes the request as a retry, or appends the request to the log. Without replication, the
+//! server applies the request at once. This file also makes the leader publish each transition (a
+//! change of the machine's status) to the event stream.
 //!
 //! The steps that keep a read from being stale are in `read_index.rs` and `lease.rs`.
 

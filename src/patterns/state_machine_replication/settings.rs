@@ -1,6 +1,6 @@
-//! Declares the settings, with their options, ranges and defaults. Derives the default heartbeat
-//! interval, longest election timeout and client retry from the shortest election timeout. The
-//! labels and help texts are in `text/settings.rs`.
+//! Declares the settings, with their options, ranges and defaults. Derives three defaults from the
+//! shortest election timeout: the heartbeat interval, the longest election timeout, and a client's
+//! retry interval. The labels and help texts are in `text/settings.rs`.
 
 use super::algorithm::{self, Line};
 use super::text::{MISTAKE, READS, REPLICATION, SETTINGS, WORKLOAD};

@@ -1,5 +1,5 @@
-//! Defines the state of each kind of node: servers, clients, the event stream and subscribers. A
-//! server's state includes its disk and its role.
+//! Defines the state of each kind of node: servers, clients, the event stream, and the stream's
+//! subscribers. A server's state includes the server's role and the contents of its disk.
 
 use super::lease::Lease;
 use super::log::{Log, Position};

@@ -1,13 +1,14 @@
-//! Decides which story parts can occur outside the chapters under given settings, and their order.
-//! Also lists the runs in which a question has another right answer. The triggers are in `story/`,
-//! and the wording is in `text/story/`.
+//! Lists, in order, the story parts that can occur outside the chapters. The list depends on the
+//! settings. This file also lists runs in which the right answer to a question differs from the
+//! answer in the default run. The conditions that trigger the parts are in `story/`, and the
+//! wording is in `text/story/`.
 //!
-//! The story narrates a run of the Raft pattern, set in a factory. The script supplies the run's
-//! requests and faults. Each story part is a short text that appears when a certain event occurs.
-//! Some parts also ask the learner to predict what happens next.
+//! The story narrates a run of the Raft pattern, and takes place in a factory. A script supplies
+//! the run's requests and faults. Each story part is a short text that appears when a certain event
+//! occurs. Some parts also ask the learner to predict what happens next.
 //!
-//! A story part is triggered by what happens in the run, not by the script, so it can narrate any
-//! run. The learner can switch off rules of the algorithm, so a part credits an outcome to a rule
+//! Story parts depend on the events of the run, not on the script. The parts can therefore narrate
+//! any run. The learner can switch off rules of the algorithm, so a part names a rule as a cause
 //! only if that rule was on.
 
 mod captions;

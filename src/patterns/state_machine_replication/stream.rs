@@ -1,14 +1,15 @@
-//! Implements the event stream and its two subscribers, the database and the operators. Handles
-//! subscribing, drops duplicates, and resends each event until it is acknowledged. The leader's
-//! side of publishing is in `service.rs`.
+//! Implements the event stream and its two subscribers: the database and the operators. The stream
+//! accepts subscriptions, drops duplicate events, and resends each event until the subscriber
+//! acknowledges it. The code with which the leader publishes events is in `service.rs`.
 //!
-//! The stream is a node that forwards the factory machine's status changes (transitions) to its
-//! subscribers.
+//! The stream is a node that forwards transitions to its subscribers. A transition is a change of
+//! the factory machine's status.
 //!
-//! Leaders publish the transitions with sequence numbers, so the stream stores each once and in
-//! order, even across leader changes. The stream sends a subscriber one event at a time and waits
-//! for its acknowledgment. A subscriber accepts only the event with the next number. Each
-//! subscriber therefore consumes every event exactly once, despite crashes, losses and duplicates.
+//! Leaders publish the transitions with sequence numbers. The stream can therefore store each
+//! transition once and in order, even when the leader changes. The stream sends one event at a time
+//! to a subscriber, and waits for the subscriber's acknowledgment. A subscriber accepts only the
+//! event with the next number. Each subscriber therefore consumes every event exactly once, despite
+//! crashes, losses and duplicates.
 
 use super::Raft;
 use super::machine::Transition;

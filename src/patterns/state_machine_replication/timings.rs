@@ -1,5 +1,5 @@
-//! Records how long the cluster is without a leader and how long commits take, for the metrics.
-//! Decides which elections count as split votes.
+//! Records two kinds of duration for the metrics: how long the cluster has no leader, and how long
+//! each commit takes. Also decides which elections count as split votes.
 
 use super::message::Note;
 use super::rules::Round;

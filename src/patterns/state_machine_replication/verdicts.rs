@@ -1,5 +1,6 @@
-//! The short sentences that report a run's outcome in its verdict and in exercises, such as "two
-//! nodes led the same term". Also decides which broken guarantee comes first.
+//! The short sentences that report a run's outcome, such as "two nodes led the same term". They
+//! appear in the run's verdict and in exercises. This file also decides which broken guarantee is
+//! reported first.
 //!
 //! A sentence says whether a guarantee was violated, or gives the value of a metric.
 

@@ -1,9 +1,9 @@
-//! Defines the data for cluster membership: the set of voters (a configuration), and a leader's
-//! queue of pending changes. The last voter cannot be removed. The steps of a change are in
-//! `membership.rs`.
+//! Defines the data for cluster membership: the set of voters (called a configuration), and a
+//! leader's queue of pending membership changes. The only remaining voter cannot be removed. The
+//! steps of a membership change are in `membership.rs`.
 //!
 //! A new configuration is stored as a log entry. Each node uses the latest configuration in its
-//! log, whether or not that entry is committed. If the entry is truncated, the previous
+//! log, whether or not that entry is committed. If the entry is removed from the log, the previous
 //! configuration takes effect again.
 
 use super::rules::majority;

@@ -1,5 +1,5 @@
-//! A test helper that looks up lines of a pattern's pseudocode by id, so that tests do not depend
-//! on their wording.
+//! A test helper that finds a line of a pattern's pseudocode by the line's id. Tests therefore do
+//! not depend on the wording of the pseudocode.
 
 use crate::lesson::Lesson;
 use crate::lesson::algorithm::{Algorithm, Line, Row};

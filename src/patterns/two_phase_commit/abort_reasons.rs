@@ -1,10 +1,10 @@
-//! Decides which reasons for an abort are valid, for the guarantee that a transfer is aborted only
-//! for a reason (non-triviality).
+//! Decides which reasons for an abort are valid. The non-triviality guarantee says that a transfer
+//! is aborted only for one of these reasons.
 //!
-//! The reason that the aborting node gives is verified against the events recorded before the
-//! abort. The valid reasons are:
+//! A node that aborts gives a reason. This file verifies that reason against the events that were
+//! recorded before the abort. The valid reasons are:
 //!
-//! - a no vote
+//! - a participant's NO vote
 //! - a vote that is missing at the timeout
 //! - a crash of the coordinator before it decided
 //! - a message from a node that has aborted

@@ -1,7 +1,8 @@
-//! Lists the rules, which are the lines of the pseudocode that the learner can switch off. Each
-//! rule names the guarantee that it protects, an example run, and often a search for the shortest
-//! counterexample. This file also defines the ids of the lines, and the rule that each `mistake`
-//! switches off. The pseudocode itself is in `pseudocode.rs`.
+//! Lists the rules, which are the pseudocode lines that the learner can switch off. Each rule names
+//! the guarantee that it protects, and has an example run. Many rules also have a search for the
+//! shortest counterexample. This file also defines the ids of the lines, and maps each value of the
+//! `mistake` setting to the rule that the value switches off. The pseudocode itself is in
+//! `pseudocode.rs`.
 
 use super::guarantees::{AGREEMENT, ATOMIC, MONEY, OVERDRAFT, TERMINATION};
 use super::text;

@@ -1,6 +1,7 @@
-//! Computes the bank's initial and current total: the accounts' balances, plus the changes that a
-//! transfer has yet to apply. That includes the money that an open saga has debited but not
-//! credited. Money that exists only in a message in flight is counted in `transit.rs`.
+//! Computes the total money in the bank, both at the start of the run and at the current moment.
+//! The total is the sum of the accounts' balances and of the changes that a transfer has not
+//! applied yet. Those changes include money that an unfinished saga has debited but not credited.
+//! `transit.rs` counts the money that exists only in a message in flight.
 
 use super::nodes::COORDINATOR;
 use super::participant::Bank;

@@ -1,9 +1,10 @@
-//! Chooses the rows that the inspector shows for a node, and a node's badge and bars in the
-//! diagram, such as "in doubt". It also fills the cards that replace a scene that does not fit, and
-//! limits their log records. The wording is in `text/cards.rs`.
+//! Chooses the rows that the inspector shows for a node. Also chooses the node's badge and bars in
+//! the diagram, such as "in doubt". When the scene does not fit on the screen, the page shows a
+//! card for each node instead. This file fills those cards, and limits the number of log records on
+//! each card. The wording is in `text/cards.rs`.
 //!
-//! The cards cover balances, locks, log records, and states that last for a while. A node is "in
-//! doubt" if it has voted yes and does not know the decision yet.
+//! The cards show balances, locks, log records, and states that last for a while, such as
+//! "in doubt". A node is in doubt if it has voted yes and does not know the decision yet.
 
 use super::TwoPhaseCommit;
 use super::balances::{bank_state, money_in_transit};

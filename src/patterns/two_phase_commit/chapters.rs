@@ -1,6 +1,7 @@
-//! The story's three chapters, with their runs, text and questions: a transfer loses money,
-//! two-phase commit prevents that, and a crash of the coordinator blocks it. This file also chooses
-//! the settings above the scene, the colors of words in the story, and the suggested experiments.
+//! Defines the story's three chapters, with their runs, text and questions. In the first chapter, a
+//! transfer loses money. In the second, two-phase commit prevents that loss. In the third, a crash
+//! of the coordinator blocks the transfer. This file also chooses the settings that appear above
+//! the scene, the colors of words in the story, and the suggested experiments.
 
 use super::scene::step_card::{
     ALL_VOTES, CHECK, COMMIT_POINT, LOCK_TIME, PHASE_ONE, PHASE_TWO, PROMISE,

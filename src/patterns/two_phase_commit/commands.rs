@@ -1,7 +1,8 @@
-//! Lists the commands (transfer, share, audit and collect), and the protocols that offer each. It
-//! sets the range and default of an amount, parses the arguments, and splits the amount among the
-//! accounts. The labels are in `text/commands.rs`. `page/src/stage/command_form.rs` chooses the
-//! accounts that a form preselects.
+//! Lists the commands (`transfer`, `share`, `audit` and `collect`), and says which protocols offer
+//! each command. Sets the range and the default value of a command's amount. Also parses a
+//! command's arguments, and splits the amount among the accounts. The labels are in
+//! `text/commands.rs`. The accounts that a command's form preselects are chosen in
+//! `page/src/stage/command_form.rs`.
 
 use super::message::Command;
 use super::record::{Changes, Task};

@@ -1,9 +1,10 @@
-//! The coordinator: starts a transfer (unless both accounts are the same), collects votes, and
-//! aborts on a no or a timeout. It logs its decision, resends it until it is acknowledged, answers
-//! nodes in doubt, and forgets finished transfers. Its side of presumed abort and of the precommit
-//! round of three-phase commit is here too.
+//! Implements the coordinator. It starts a transfer (unless both accounts are the same) and
+//! collects the votes. It aborts the transfer if a participant votes no or a timeout expires. The
+//! coordinator logs its decision, and resends the decision until the participants acknowledge it.
+//! The coordinator also answers nodes that are in doubt, and forgets finished transfers. This file
+//! includes the coordinator's role in presumed abort and in three-phase commit's precommit round.
 //!
-//! To "force" a log record is to write and fsync it.
+//! To *force* a log record means to write the record and wait for an fsync.
 //!
 //! Recovery after a crash is in `recovery.rs`.
 

@@ -1,9 +1,10 @@
-//! Detects the simulation steps whose behavior was changed by a bug fix after an earlier release
-//! (commit 158ba08). This keeps the fixes from making old links look broken.
+//! Detects the simulation steps that a bug fix has changed since an earlier release (commit
+//! 158ba08). Without this file, the bug fixes would make old links look broken.
 //!
 //! A shared link contains a digest (a hash) of its run. The page computes the run again and
-//! compares it with that digest. If the first difference is at a step that a fix changed, the page
-//! does not report a mismatch. It reports that the link is from an earlier version.
+//! compares the result with that digest. If the first difference is at a step that a fix changed,
+//! the page does not report a mismatch. The page reports instead that the link is from an earlier
+//! version.
 
 use super::algorithm::Line;
 use super::message::Message;

@@ -1,6 +1,6 @@
-//! Defines the run of each experiment, and the sweeps, which plot a transfer's cost and time over
-//! the number of participants. It also chooses the defaults of **Compare settings** and **Many
-//! runs**. Titles and descriptions are in `text/experiments.rs`.
+//! Defines the run of each experiment. Also defines the sweeps, which plot a transfer's cost and
+//! duration against the number of participants. Chooses the defaults of **Compare settings** and
+//! **Many runs**. The titles and descriptions are in `text/experiments.rs`.
 
 use super::text::EXPERIMENTS;
 use super::{algorithm, text};

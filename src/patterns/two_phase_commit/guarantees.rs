@@ -1,6 +1,6 @@
-//! Checks the guarantees, such as agreement, termination and no overdraft, and says which protocols
-//! promise each one. It also defines when a transfer counts as committed. The valid reasons for an
-//! abort are in `abort_reasons.rs`, and the wording is in `text/guarantees.rs`.
+//! Checks the guarantees, such as agreement, termination and the absence of overdrafts. Says which
+//! protocols promise each guarantee. Also defines when a transfer counts as committed. The valid
+//! reasons for an abort are in `abort_reasons.rs`. The wording is in `text/guarantees.rs`.
 //!
 //! Agreement, unanimity, non-triviality, stability and termination are the conditions AC1 to AC5 of
 //! Bernstein, Hadzilacos and Goodman (1987, chapter 7).

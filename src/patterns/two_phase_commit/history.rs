@@ -1,6 +1,8 @@
-//! Records each transaction's votes and decisions across all nodes, for the guarantees and metrics.
-//! It decides when a participant's time in doubt, or its wait for a lock, starts and ends. It also
-//! detects a changed vote or decision, and keeps the audits' totals and the lowest balance.
+//! Records the votes and decisions of all nodes for each transaction. The guarantees and the
+//! metrics use this history. This file defines the start and end of two periods: a participant's
+//! time in doubt, and a participant's wait for a lock. The file also detects when a node changes
+//! its vote or decision. The history keeps the lowest balance of the run, and the total that each
+//! audit found.
 
 use super::abort_reasons::UnjustifiedAbort;
 use super::message::{Note, Vote};

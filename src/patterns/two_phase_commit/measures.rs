@@ -1,6 +1,7 @@
-//! Computes the metrics of a run, such as the time in doubt. It also has the formulas that predict
-//! a transfer's messages, forced writes and time to commit, and decides when they apply. The labels
-//! are in `text/metrics.rs`, and the sweeps are in `experiments.rs`.
+//! Computes the metrics of a run, such as the time that participants spend in doubt. Also has the
+//! formulas that predict a transfer's number of messages, its number of forced writes, and its time
+//! to commit. Decides when each formula applies. The labels are in `text/metrics.rs`. The sweeps,
+//! which plot a metric against a setting, are in `experiments.rs`.
 //!
 //! The time to commit has two parts:
 //!

@@ -1,6 +1,6 @@
-//! Defines the messages, timers, commands and notes of all nodes. It sets each message's size in
-//! bytes, and whether it is drawn as a request, an answer or a question. The text that learners see
-//! for these types is in `text/events.rs` and `text/names.rs`.
+//! Defines the messages, timers, commands and notes of all nodes. Sets each message's size in
+//! bytes. Also decides whether a message is drawn as a request, an answer or a question. The text
+//! that learners see for these types is in `text/events.rs` and `text/names.rs`.
 //!
 //! A note is something that a node reports during a step. Each kind of note has a stable id.
 //!

@@ -1,7 +1,7 @@
 //! Two-phase commit, illustrated by transfers between accounts on different nodes. This file
-//! implements `Lesson`, mostly by delegating. It decides how long a run goes on after the last
-//! intervention, and marks where a transaction starts and ends. It also makes every forced write
-//! (fsync) take the same time.
+//! implements `Lesson`, mostly by calling the other files. It decides how long a run continues
+//! after the last intervention. It marks the events at which a transaction starts and ends. It also
+//! gives every forced write (fsync) the same duration.
 //!
 //! The participants hold the accounts, and a coordinator runs each transfer. To *force* a record
 //! means to append it to the node's log and wait until it is on disk (fsync). A successful transfer
@@ -21,20 +21,20 @@
 //! goes down then, the participant has to wait with its account locked.
 //!
 //! There are three variants of the basic protocol. Presumed abort saves messages and forced writes
-//! (Mohan, Lindsay and Obermarck 1986). Cooperative termination unblocks some participants by
-//! asking their peers (Bernstein, Hadzilacos and Goodman 1987). Three-phase commit never blocks,
-//! but nodes can disagree when a partition looks like a crash (Skeen 1981).
+//! (Mohan, Lindsay and Obermarck 1986). In cooperative termination, blocked participants ask their
+//! peers, and sometimes learn the decision (Bernstein, Hadzilacos and Goodman 1987). Three-phase
+//! commit never blocks, but nodes can disagree when a partition looks like a crash (Skeen 1981).
 //!
 //! This pattern also models two other ways to avoid blocking. A saga (Garcia-Molina and Salem 1987)
 //! has neither votes nor locks, and gives up isolation: see `saga`. A replicated coordinator copies
-//! its decision to backups. One of them can then take over, so the participants need not wait for
-//! the coordinator: see [`replicas`].
+//! its decision to backups. A backup can then take over, so the participants need not wait for the
+//! coordinator: see [`replicas`].
 //!
 //! The model is simplified. Each participant has one account, which is locked as a whole. There is
 //! no read-only optimization, so an audit (which adds up all balances) runs as a full transaction,
 //! although it changes nothing. Participants never truncate their logs. Deadlocks are resolved only
-//! by the coordinator's timeout for votes. A saga has one coordinator, and each of its steps can be
-//! undone.
+//! by the coordinator's timeout for votes. A saga has one coordinator, and every step of the saga
+//! can be undone.
 //!
 //! This file connects the other files to the lab:
 //!

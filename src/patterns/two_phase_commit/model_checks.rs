@@ -1,6 +1,7 @@
-//! Lists the model checks of **All orderings**, each with its bounds on crashes, losses and
-//! timeouts and its expected result. Their titles are in `text/checks.rs`. The searches for a
-//! single rule's shortest counterexample are in `algorithm.rs`.
+//! Lists the model checks that the lab offers under **All orderings**. Each check has an expected
+//! result. Each check also limits the number of crashes, lost messages and timeouts. The titles of
+//! the checks are in `text/checks.rs`. The searches for the shortest counterexample when one rule
+//! is switched off are in `algorithm.rs`.
 //!
 //! A model check tests a guarantee in every order of events. Larger model checks would take too
 //! long in the browser, so they run as tests in `tests/runs/checker`.

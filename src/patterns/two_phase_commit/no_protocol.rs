@@ -1,12 +1,13 @@
-//! Transfers without a commit protocol (`protocol=none`): the coordinator sends the debits, waits
-//! for the replies, and then sends the credits. This file also decides how a node applies a debit
-//! or credit, or rejects it for lack of money. A saga's steps and audits use the same code.
+//! Runs transfers without a commit protocol (`protocol=none`). The coordinator sends the debits,
+//! waits for the replies, and then sends the credits. This file also decides how a node applies a
+//! debit or a credit, and when the node rejects a debit for lack of money. Audits and the steps of
+//! a saga use the same code.
 //!
-//! Without a protocol, the coordinator logs nothing, so a crash between the two steps loses the
-//! money in transit.
+//! Without a protocol, the coordinator logs nothing. A crash between the debits and the credits
+//! therefore loses the money in transit.
 //!
-//! Audits under the saga protocol use this code too. They only read balances, so losing one in a
-//! crash does no harm.
+//! Under the saga protocol, audits also use this code. An audit only reads balances, so a crash
+//! that loses an audit does no harm.
 
 use super::algorithm::Line;
 use super::coordinator::{Coordinator, Phase};

@@ -1,10 +1,11 @@
-//! Implements `Protocol`: creates the nodes with their codes in links, keeps what survives a crash,
-//! and passes each input to the handler for the node's role. It also decides which retries do not
-//! keep a run going.
+//! Implements `Protocol`. Creates the nodes, and gives each node the short code that identifies it
+//! in links, such as `N1`. Restores the state that survives a crash. Passes each input to the
+//! handler for the node's role. Also decides which retries count as background activity, which does
+//! not keep a run going.
 //!
-//! A node's state has two parts. The first can be rebuilt by replaying the node's log. The second
-//! exists only in memory, and tracks what the node is waiting for. A crash loses the second part,
-//! and also any log records that were not on disk yet.
+//! A node's state has two parts. The first part can be rebuilt by replaying the node's log. The
+//! second part exists only in memory, and tracks what the node is waiting for. A crash loses the
+//! second part, and also any log records that were not on disk yet.
 
 use super::algorithm::{Line, switched_off};
 use super::coordinator::Coordinator;

@@ -1,13 +1,14 @@
-//! A participant, which holds one account. It checks the balance, locks the account, logs PREPARED
-//! and votes, and then applies and acknowledges the decision exactly once. It also queues the
-//! transfers that wait for the lock. What it does while in doubt is in `termination.rs`.
+//! Implements a participant, which holds one account. The participant checks the balance, locks the
+//! account, logs a PREPARED record, and sends its vote. Later, it applies and acknowledges the
+//! decision exactly once. It also queues the transfers that wait for the lock. `termination.rs`
+//! decides what a participant does while it is in doubt.
 //!
 //! To *force* a record means to append it to the log and wait for an fsync.
 //!
-//! A participant applies a decision and releases the lock as soon as it appends the decision to its
-//! log. It acknowledges the decision only once that record is on disk. Releasing the lock this
-//! early is safe: the next transaction forces a record of its own in the same log, and that also
-//! makes the earlier decision durable.
+//! As soon as a participant appends a decision to its log, it applies the decision and releases the
+//! lock. The participant acknowledges the decision only after that log record is on disk. Releasing
+//! the lock this early is safe, because the next transaction forces a record of its own in the same
+//! log. That forced write also makes the earlier decision durable.
 //!
 //! Recovery after a crash is in `recovery.rs`.
 

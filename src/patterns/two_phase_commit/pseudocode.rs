@@ -1,6 +1,6 @@
 //! The pseudocode that the page shows for each commit protocol. The pseudocode describes only a
-//! single transfer. The engine can run several at once, and keeps separate votes, acknowledgments
-//! and timers for each.
+//! single transfer. The engine can run several transfers at once, and keeps separate votes,
+//! acknowledgments and timers for each transfer.
 
 use super::algorithm::{Line, RULES, switched_off};
 use super::{TwoPhaseCommit, Variant};

@@ -1,9 +1,10 @@
-//! The log records with their names, such as PREPARED, and the write-ahead log. The log decides
-//! which records a forced write (fsync) makes durable, and which ones a crash loses. The time that
-//! a write takes is the setting `force`, which `mod.rs` applies.
+//! Defines the write-ahead log, its records, and the records' names, such as PREPARED. Decides
+//! which records become durable after a forced write (fsync), and which records are lost in a
+//! crash. The `force` setting gives the duration of a forced write, and `mod.rs` applies that
+//! setting.
 //!
-//! The log has a durable part on disk and a tail that is only in memory. A forced write makes its
-//! record and all earlier ones durable.
+//! The log has a durable part on disk and a tail that is only in memory. A forced write makes the
+//! written record and all earlier records durable.
 //!
 //! For example, this log holds three records of transaction T1:
 //!
@@ -12,11 +13,12 @@
 //!   BEGIN T1, COMMIT T1 │ END T1
 //! ```
 //!
-//! A crash loses everything to the right of the bar. A forced write moves the bar past its record.
+//! A crash loses everything to the right of the vertical bar. A forced write moves the bar past the
+//! written record.
 //!
-//! Once the coordinator has finished a transaction and its END record is durable, the coordinator
-//! removes all records of that transaction. Participants keep all their records, because they
-//! derive their balance from them.
+//! The coordinator removes all records of a transaction once the transaction is finished and the
+//! END record is durable. A participant keeps all its records, because it derives its balance from
+//! them.
 
 use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 use crate::sim::{Context, NodeId, Protocol};

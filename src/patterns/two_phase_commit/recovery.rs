@@ -1,6 +1,7 @@
-//! Crash recovery: what the coordinator and a participant do with their logs after a restart. The
-//! coordinator resends a logged decision, or aborts a transfer that has none. A participant
-//! rebuilds its balance and its lock, and asks for the decision if it is in doubt.
+//! Crash recovery: what the coordinator and a participant do with their logs after a restart. If
+//! the coordinator's log has the decision for a transfer, the coordinator resends that decision.
+//! Otherwise, the coordinator aborts the transfer. A participant rebuilds its balance and its lock.
+//! If the participant is in doubt, it asks for the decision.
 
 use super::algorithm::Line;
 use super::coordinator::{Coordinator, Phase, Transaction};

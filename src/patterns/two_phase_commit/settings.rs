@@ -1,6 +1,7 @@
-//! Declares the settings, with their options, ranges and defaults. It derives the default vote
-//! timeout and retry interval from the delays, and says which protocols can have backup
-//! coordinators. Labels and help texts are in `text/settings.rs`.
+//! Declares the settings, with their options, ranges and defaults. Derives two defaults: the vote
+//! timeout and the retry interval. Both depend on how long messages and forced writes take. This
+//! file also says which protocols can have backup coordinators. The labels and help texts are in
+//! `text/settings.rs`.
 
 use super::algorithm::{self, Line};
 use super::text::{MISTAKE, PROTOCOL, SETTINGS};

@@ -1,13 +1,15 @@
-//! Defines the transfers that every run starts with, and their time. For runs outside the chapters,
-//! it lists the story's parts for each protocol, and the runs in which a wrong answer would be
-//! right. It also chooses which events get a caption of their own.
+//! Defines the transfers that start every run, and the time at which they are requested. Lists the
+//! story parts that each protocol can show outside the chapters. Lists runs in which the right
+//! answer to a question differs from the answer in the default run. Also chooses which events get a
+//! custom caption.
 //!
 //! The story narrates a run as a series of short parts. The submodules decide when each part is
-//! shown. If a part asks the learner a question, they also determine the right answers.
+//! shown. If a part asks the learner a question, the submodules also determine the right answer.
 //!
-//! Each part is a function of the current step. It returns its narration if it applies to that
-//! step, and `None` if it does not. Parts depend only on the events of the run, so they can narrate
-//! any run. Their wording is in the `text` module.
+//! Each part is a function that examines the current step. The function returns the part's
+//! narration if the part applies to that step, and `None` otherwise. Parts depend only on the
+//! events of the run, so they can narrate any run. The wording of the parts is in the `text`
+//! module.
 
 mod failures;
 mod transfer;

@@ -1,7 +1,8 @@
-//! The termination protocols: when a participant in doubt asks the coordinator, its peers or the
-//! backups for the decision, and how a peer answers. In three-phase commit, this file also decides
-//! how a participant precommits, how long each one waits before it takes over, and whether it then
-//! commits.
+//! Implements the termination protocols, by which a participant in doubt learns the decision.
+//! Decides when the participant asks the coordinator, the other participants or the backup
+//! coordinators. Also decides how another participant answers. For three-phase commit, this file
+//! decides how a participant precommits, and how long each participant waits before it takes over
+//! from the coordinator. The file also decides whether the participant commits after taking over.
 //!
 //! A participant is *in doubt* if it has voted yes and has not learned the decision.
 //!
@@ -18,9 +19,9 @@
 //! - In three-phase commit, if the participant or a peer is precommitted, the participant tells the
 //!   remaining peers to precommit. The participant then commits.
 //!
-//! The two three-phase rules above assume that a node that does not reply has crashed. If the node
-//! is merely cut off by a partition, the two sides may decide differently (Skeen 1981; the
-//! termination protocol of Bernstein, Hadzilacos and Goodman 1987).
+//! The two rules for three-phase commit assume that a silent node has crashed. If a partition has
+//! merely cut off the node, the two sides of the partition may decide differently. See Skeen
+//! (1981), and the termination protocol of Bernstein, Hadzilacos and Goodman (1987).
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Why};

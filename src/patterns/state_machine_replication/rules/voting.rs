@@ -1,5 +1,6 @@
-//! Decides whether a node grants its vote or PreVote, including whether the candidate's log is up
-//! to date. Also counts the votes to decide whether a candidate has won or lost.
+//! Decides whether a node grants its vote or PreVote to a candidate. That includes checking whether
+//! the candidate's log is up to date. This file also counts the votes to decide whether a candidate
+//! has won or lost.
 
 use super::majority;
 use crate::patterns::state_machine_replication::log::Position;

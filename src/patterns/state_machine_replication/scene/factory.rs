@@ -1,5 +1,6 @@
-//! Draws the factory machine with its gears and the icon for each state. Also draws the sensors,
-//! each with its last request, its number of tries and an hourglass while it waits.
+//! Draws the factory machine, its gears, and the icon for each of the machine's states. Also draws
+//! the sensors. Each sensor shows its last request and how many times it has sent that request. An
+//! hourglass marks a sensor that is waiting for a reply.
 
 use super::SceneContext;
 use super::plant::{Condition, Plant};

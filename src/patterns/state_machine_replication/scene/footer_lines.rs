@@ -1,8 +1,9 @@
-//! Chooses, orders and words the lines below the table of logs. They count a candidate's votes, the
-//! copies of an entry, the confirmations of a read, and the nodes that are up. Others report the
-//! time left on a lease, a removed entry or a missing leader.
+//! Builds the lines of text below the table of logs, and decides which lines appear in which order.
+//! Some lines show a count: a candidate's votes, the copies of an entry, the confirmations for a
+//! read, or the running nodes. Other lines report a removed entry, a missing leader, or the time
+//! that remains on a lease.
 //!
-//! A confirmation says that the leader is still in charge. `table.rs` draws the lines.
+//! A confirmation tells the leader that it is still in charge. `table.rs` draws the lines.
 
 use super::SceneContext;
 use super::cue::OVERWRITTEN;

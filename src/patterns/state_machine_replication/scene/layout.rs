@@ -1,6 +1,6 @@
-//! Computes the positions and sizes of the scene's elements, and bends the tracks (the paths of
-//! messages) around obstacles. Sets the number of columns in the table of logs, and how many nodes
-//! and sensors fit on a phone.
+//! Computes the positions and sizes of the scene's elements. Bends the tracks (the paths of
+//! messages) around obstacles. Sets the number of columns in the table of logs. Also limits the
+//! number of nodes and sensors that the scene can show on a phone.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::state_machine_replication::{Raft, Replication};

@@ -1,6 +1,6 @@
-//! Draws important messages as labeled capsules, and routine traffic as dots. Decides their labels,
-//! which ones a chapter hides, and how long a lost message stays in view. Limits how many messages
-//! are drawn at once.
+//! Draws important messages as labeled capsules, and routine messages as dots. Chooses the label of
+//! each capsule. Decides which messages are hidden in a chapter, and how long a lost message stays
+//! in view. Also limits the number of messages that are drawn at once.
 
 use super::footer_lines::{self, ReplicaCount};
 use super::network::PartitionLine;

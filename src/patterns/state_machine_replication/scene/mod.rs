@@ -1,6 +1,6 @@
-//! Assembles the Raft scene from the machine, the ring of nodes and the table of logs. Sets the
-//! colors of terms, writes the summary for screen readers, and draws the picture for the pattern's
-//! card on the home page.
+//! Assembles the Raft scene from the factory machine, the ring of nodes and the table of logs.
+//! Gives each Raft term a color. Writes the scene's summary for screen readers. Also draws the
+//! picture for the pattern's card on the home page.
 
 mod factory;
 mod footer_lines;

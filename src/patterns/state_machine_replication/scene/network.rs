@@ -1,6 +1,7 @@
-//! Draws the connections between participants, with a cross on a cut one and a check mark when a
-//! follower has stored an entry. Also draws the jagged line of a partition, and labels its sides as
-//! majority or minority.
+//! Draws the connections between the participants in the scene. A cross marks a connection that is
+//! cut. A check mark on a follower's connection shows that the follower has stored an entry. This
+//! file also draws a partition as a jagged line, and labels each side as the majority or the
+//! minority.
 
 use super::footer_lines::ReplicaCount;
 use super::{BACKGROUND, SceneContext, cue, observers};

@@ -1,6 +1,7 @@
-//! Draws a node in the ring: its letter, term, crown, and the word for its role, such as "timed
-//! out". Also draws the arc that counts down its election timer or lease, the dots for its votes,
-//! and its clock rate.
+//! Draws a node in the ring, with its letter, its term and a label for its role, such as
+//! "timed out". A leader gets a crown. An arc around the node counts down the node's election timer
+//! or lease. This file also draws the node's clock rate, and the dots that count the votes for the
+//! node.
 
 use super::layout::SMALL;
 use super::plant::Condition;

@@ -1,9 +1,9 @@
-//! Draws the event stream, the database and the operator, and decides when chapters hide them.
-//! Words the operator's card, such as "stale read", and the speech bubble after two different
-//! answers.
+//! Draws the event stream, the database and the operator, and decides when a chapter hides them.
+//! Has the text of the card beside the operator, such as "stale read". Also has the text of the
+//! speech bubble that appears when the operator gets two different answers.
 //!
-//! These three participants observe the cluster. The stream carries the factory machine's status
-//! changes. The database and the operator subscribe to the stream.
+//! The stream, the database and the operator observe the cluster. The stream carries the changes of
+//! the factory machine's status. The database and the operator subscribe to the stream.
 
 use super::plant::{Condition, OperatorUpdate};
 use super::{GUIDED, SceneContext, factory};

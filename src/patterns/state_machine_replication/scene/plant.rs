@@ -1,10 +1,10 @@
-//! Decides when the scene shows the machine as overheating, how fast its gears turn, and the color
-//! of each state. Also counts a sensor's tries, and decides when the operator's read is shown as
-//! stale.
+//! Decides when the scene shows the factory machine as overheating, and how fast the machine's
+//! gears turn. Chooses the color for each state of the machine. Counts how many times a sensor has
+//! sent its request. Also decides when the answer to the operator's read is shown as stale.
 //!
-//! The engine does not model the physical machine, only the nodes' copies of its state. So this
-//! module derives the machine's state, and what the sensors and the operator last sent and
-//! received.
+//! The engine does not model the physical machine. It models only each node's copy of the machine's
+//! state. This module therefore derives the state of the physical machine. The module also finds
+//! the last messages that the sensors and the operator sent and received.
 //!
 //! A request, such as a sensor's alert, takes effect on the machine as soon as any node applies the
 //! request. The machine overheats from the moment a sensor sends an alert until that alert takes

@@ -1,6 +1,7 @@
-//! Draws one row of the table of logs: a node's entries as tiles, its snapshot, and its copy of the
-//! machine's state. Uncommitted tiles are dashed. Decides which indexes are in view, and when tiles
-//! shrink to show only their term. The entries' names are in `../text/names.rs`.
+//! Draws one node's row in the table of logs. The row shows the node's log entries, its snapshot,
+//! and its copy of the machine's state. Each entry is a tile, which has a dashed outline until the
+//! entry is committed. This file also decides which log indexes are in view, and when tiles shrink
+//! to show only their term. The names of the entries are in `../text/names.rs`.
 
 use super::cue::OVERWRITTEN;
 use super::footer_lines::ReplicaCount;

@@ -1,6 +1,6 @@
-//! Builds the status line above the scene. The line says whether a majority can still commit, and
-//! how many failures the cluster tolerates. The scene has more status lines below its table of the
-//! nodes' logs. `footer_lines.rs` builds those.
+//! Builds the status line above the scene. The line says whether a majority of the nodes can still
+//! commit entries, and how many failures the cluster tolerates. `footer_lines.rs` builds the other
+//! status lines, which appear below the table of logs.
 
 use super::SceneContext;
 use crate::draw::Color;

@@ -1,6 +1,6 @@
-//! Draws the frame of the table of logs: its title, headings, highlighted column, and the line
-//! where the committed entries end. Limits how many lines appear below it. The entries are in
-//! `row.rs`, and the text of those lines is in `footer_lines.rs`.
+//! Draws the frame of the table of logs: the title, the headings and the highlighted column. Also
+//! draws the vertical line after the last committed entry. Limits the number of status lines below
+//! the table. `footer_lines.rs` has the text of those status lines, and `row.rs` draws the entries.
 
 use super::cue::OVERWRITTEN;
 use super::footer_lines::{self, ReplicaCount, StatusLine};

@@ -1,5 +1,6 @@
-//! Tests that each scene shows what the text of its chapter says. Also tests that the scenes show
-//! the state that is specific to a variant of the protocol, such as a snapshot or a lease.
+//! Tests that each scene agrees with the text of its chapter. Some variants of the protocol have
+//! extra state, such as a snapshot or a lease. Other tests check that the scenes show this extra
+//! state.
 
 use crate::draw::{Color, Item, Room, Scene};
 use crate::lesson::{Direction, Lesson};

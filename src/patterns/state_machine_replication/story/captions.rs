@@ -1,8 +1,9 @@
-//! Decides which steps get a custom caption: a command, the reply to an alert, or a crash that
-//! makes a node forget requests. The wording is in `text/events.rs` and `text/commands.rs`.
+//! Decides which steps of a run get a custom caption. These steps are commands, replies to alerts,
+//! and crashes that make a node forget requests. The wording is in `text/events.rs` and
+//! `text/commands.rs`.
 //!
-//! A caption is the sentence that describes a step. Most steps get a generic one. The captions here
-//! need the state of the cluster.
+//! A caption is the sentence that describes a step. Most steps get a generic caption. The custom
+//! captions depend on the state of the cluster.
 
 use super::requests::applied_by;
 use super::{Now, name};

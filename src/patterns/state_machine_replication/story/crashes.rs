@@ -1,9 +1,11 @@
-//! Decides when the story tells of crashes and failovers, restarts, lost logs, duplicate requests
-//! and broken rules. Also picks the right answers to how a node catches up and which entries
-//! survive. The wording is in `text/story/`.
+//! Decides when the story describes crashes, failovers, restarts, lost logs, duplicate requests and
+//! broken rules. Also picks the right answers to two questions for the learner. One question asks
+//! how a restarted node catches up. The other asks which entries survive the leader's crash. The
+//! wording is in `text/story/`.
 //!
 //! A story part is a short text that narrates one kind of event. Each part has a function that
-//! examines the current step. It returns the text if the step matches, and `None` otherwise.
+//! examines the current step. The function returns the text if the step is such an event, and
+//! `None` otherwise.
 
 use super::{Now, cluster, name};
 use crate::lesson::Beat;

@@ -1,8 +1,10 @@
-//! Decides when the story tells of candidates, winners, refused votes and leaders that step down.
-//! Also picks the right answer to how the election ends. The wording is in `text/story/`.
+//! Decides when the story describes candidates, election winners, refused votes, and leaders that
+//! step down. Also picks the right answer to the question "How will the election end?" The wording
+//! is in `text/story/`.
 //!
 //! A story part is a short text that narrates one kind of event. Each part has a function that
-//! examines the current step. It returns the text if the step matches, and `None` otherwise.
+//! examines the current step. The function returns the text if the step is such an event, and
+//! `None` otherwise.
 
 use super::{Now, cluster};
 use crate::lesson::Beat;

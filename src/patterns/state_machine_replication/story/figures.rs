@@ -1,8 +1,8 @@
-//! Decides when the story tells of each panel of Figures 7 and 8 of the Raft paper, by comparing
-//! the logs on disk with that panel. The runs that reproduce the figures are in `paper.rs`, and the
-//! wording is in `text/story/figures.rs`.
+//! Decides when the story describes each panel of Figures 7 and 8 in the Raft paper. To decide,
+//! this file compares the logs on the nodes' disks with the logs in the panel. The runs that
+//! reproduce the figures are in `paper.rs`. The wording is in `text/story/figures.rs`.
 //!
-//! A panel's story part appears in any run in which the logs match.
+//! The story describes a panel in any run whose logs match that panel.
 
 use super::Now;
 use crate::lesson::Beat;

@@ -1,9 +1,10 @@
-//! Decides when the story tells of appending, committing, applying, log repair and snapshots. Also
-//! decides when to ask at what point the leader acts on an entry, and picks the right answer. The
-//! wording is in `text/story/`.
+//! Decides when the story describes how entries are appended, committed and applied. Does the same
+//! for log repair and snapshots. Also decides when the story asks "When will the leader act on this
+//! entry?", and picks the right answer. The wording is in `text/story/`.
 //!
 //! A story part is a short text that narrates one kind of event. Each part has a function that
-//! examines the current step. It returns the text if the step matches, and `None` otherwise.
+//! examines the current step. The function returns the text if the step is such an event, and
+//! `None` otherwise.
 
 use super::elections::voters_of;
 use super::{Now, cluster, name};

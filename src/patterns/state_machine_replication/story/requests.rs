@@ -1,6 +1,6 @@
-//! Decides when the story tells of sensor readings, alerts and shutdowns, reads, leases and
-//! published events. Also picks the right answer to how many nodes have applied the alert. The
-//! wording is in `text/story/`.
+//! Decides when the story describes sensor readings, alerts, shutdowns, requests to read the
+//! machine's state, leases, and published events. The story also asks the learner how many nodes
+//! will have applied the alert. This file picks the right answer. The wording is in `text/story/`.
 
 use super::{Now, cluster, name, shutdown_counts};
 use crate::patterns::state_machine_replication::Replication;

@@ -1,5 +1,6 @@
-//! Defines the default script: the readings, alert, crashes and restarts that occur without user
-//! input, and their timing. With a standby node, it also replaces the crashed leader.
+//! Defines the default script, which lists what happens without user input: sensor readings, an
+//! alert, crashes and restarts. The script also sets the time of each event. If the cluster has a
+//! standby (spare) node, the script replaces the crashed leader with that node.
 
 use super::Now;
 use crate::lesson::Cue;

@@ -1,6 +1,7 @@
-//! Checks that captions and story texts are true. Most tests are regression cases. The last one
-//! checks the texts at each step of random runs with partitions, pauses and membership changes, and
-//! with several rules switched off. The fault injector in `nemesis.rs` generates those runs.
+//! Checks that the captions and the story's texts are true. Most tests are regression cases. The
+//! last test checks the texts at each step of random runs. Those runs have partitions, pauses and
+//! membership changes, and they switch off several rules. The fault injector in `nemesis.rs`
+//! generates the runs.
 
 use super::narration::{GRAMMAR_ERRORS, PREMISES, Premise, one_of_each_kind};
 use super::nemesis::NemesisRun;

@@ -1,4 +1,5 @@
-//! A harness that drives one server without a cluster and captures its effects.
+//! A test harness that runs one server without a cluster. The harness captures the server's
+//! effects, such as the messages that the server sends.
 
 use super::raft;
 use crate::patterns::state_machine_replication::Raft;

@@ -1,9 +1,9 @@
 //! Tests of lease reads. A leader that holds a lease answers reads without contacting its
 //! followers.
 //!
-//! Some tests compare the lease's expiry with values computed by hand. Others check the effects of
-//! slow clocks, delayed responses and restarts. The last ones play random runs, in which clocks
-//! drift either within or beyond what the lease tolerates.
+//! Some tests compare the lease's expiry time with values that were computed by hand. Other tests
+//! check the effects of slow clocks, delayed responses and restarts. The last tests simulate random
+//! runs with clock drift. The lease tolerates the drift in some of those runs, but not in others.
 
 use super::harness::TestNode;
 use super::{Observed, announces, has_part, link, run};

@@ -1,9 +1,9 @@
-//! Table-driven tests of the log rules. A log is written as the terms of its entries, so "1 2" is
-//! an entry of term 1 followed by one of term 2.
+//! Table-driven tests of Raft's rules for logs. The tests write a log as the term numbers of its
+//! entries. For example, "1 2" is an entry of term 1 followed by an entry of term 2.
 //!
-//! Where a table is taken from etcd's raft, a comment names the original test (in `raft_test.go`,
-//! `raft_paper_test.go`, `log_test.go` or `progress_test.go`; Apache License 2.0, The etcd Authors
-//! 2015). The rows are rewritten for this crate's functions.
+//! Some tables come from etcd's Raft library (Apache License 2.0, The etcd Authors 2015). A comment
+//! on each such table names the original test, which is in `raft_test.go`, `raft_paper_test.go`,
+//! `log_test.go` or `progress_test.go`. The rows are rewritten for this crate's functions.
 
 use crate::patterns::state_machine_replication::log::{Log, Position};
 use crate::patterns::state_machine_replication::rules::{

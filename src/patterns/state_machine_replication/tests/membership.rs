@@ -1,5 +1,6 @@
-//! Tests of membership changes: the behavior of one server in isolation, the examples in chapter 4
-//! of Ongaro's thesis, and random runs that add and remove voters under faults.
+//! Tests of membership changes. Some tests check one server in isolation. Some reproduce the
+//! examples in chapter 4 of Ongaro's thesis on Raft. Others simulate random runs that add and
+//! remove voters while faults occur.
 
 use super::harness::TestNode;
 use super::{Observed, announces, has_part, link, raft, run};

@@ -4,9 +4,9 @@
 //! Each part of the story is triggered by a certain kind of event. The lab shows the part only at
 //! the first such event, but these tests check the part at every such event.
 //!
-//! The test runs include crashes, partitions, lost logs and repairs. Each run switches off one rule
-//! of the algorithm, or none. The runs are repeated with and without fsync, PreVote, CheckQuorum
-//! and replication.
+//! The runs in these tests include crashes, partitions, lost logs and repairs. Each run switches
+//! off at most one rule of the algorithm. The runs are repeated with and without each of these
+//! features: fsync, PreVote, CheckQuorum and replication.
 
 use super::stepper::Script;
 use crate::lesson::Lesson;

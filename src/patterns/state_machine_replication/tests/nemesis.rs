@@ -1,10 +1,10 @@
-//! A fault injector for tests, called a nemesis as in Jepsen. It watches a run and aims random
-//! faults at the current leader, while clients keep sending requests.
+//! A fault injector for tests. It is called a nemesis, as in the Jepsen testing tool. The nemesis
+//! watches a run and aims random faults at the current leader, while clients keep sending requests.
 //!
-//! The nemesis holds messages back. It releases a message after the message's term has ended or its
-//! receiver has restarted. The nemesis also restarts leaders and lets them be elected again. To
-//! provoke stale reads, it isolates a new leader together with the reading client. Every run ends
-//! with all faults healed.
+//! The nemesis holds messages back. It releases a message after the message's term has ended, or
+//! after the receiver has restarted. The nemesis also restarts leaders and lets them be elected
+//! again. To provoke stale reads, the nemesis isolates a new leader together with the client that
+//! sends the reads. Every run ends with all faults healed.
 
 use crate::lesson::Lesson;
 use crate::patterns::state_machine_replication::Raft;

@@ -4,8 +4,8 @@
 //! The network is modeled on the `network` helper in etcd's `raft_test.go` (Apache License 2.0, The
 //! etcd Authors 2015).
 //!
-//! A name such as `TestLeaderCycle` in a comment is the etcd test from which the scenario is
-//! adapted.
+//! When a comment gives a name such as `TestLeaderCycle`, the scenario is adapted from the etcd
+//! test of that name.
 
 use super::harness::TestNode;
 use crate::patterns::state_machine_replication::log::{Log, Position};

@@ -1,6 +1,6 @@
-//! Checks that no guarantee breaks in runs with random faults. Nodes crash, restart and pause, and
-//! links are cut in one or both directions. Messages are lost, duplicated and delayed. Clocks
-//! drift, and disks are slow or damaged.
+//! Checks that no guarantee breaks in runs with random faults. Nodes crash, restart and pause.
+//! Network connections are cut in one or both directions. Messages are lost, duplicated and
+//! delayed. Clocks drift, and disks are slow or damaged.
 
 use crate::lesson::Lesson;
 use crate::patterns::state_machine_replication::Raft;

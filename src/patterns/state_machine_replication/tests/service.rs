@@ -1,5 +1,5 @@
-//! Tests of the cluster as its clients and event subscribers see it. The runs include crashes,
-//! snapshots, lost disks and duplicated messages.
+//! Tests of the cluster from the viewpoint of its clients and of the event stream's subscribers.
+//! The runs include crashes, snapshots, lost disks and duplicated messages.
 
 use super::stepper::Script;
 use super::{announces, run};

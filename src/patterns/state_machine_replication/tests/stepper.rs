@@ -1,5 +1,5 @@
-//! A test helper that simulates the run of a link one step at a time. Unlike a `Trace`, it keeps
-//! this pattern's own types, so a test can inspect any node's state.
+//! A test helper that simulates the run of a link one step at a time. Unlike a `Trace`, the helper
+//! keeps this pattern's own types, so a test can inspect any node's state.
 
 use crate::lesson::Lesson;
 use crate::lesson::intervention::parse;

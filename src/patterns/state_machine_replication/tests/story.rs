@@ -1,5 +1,5 @@
-//! Tests of the story's narration and of event captions, mostly in runs that differ from the
-//! default.
+//! Tests of the story's narration and of the captions of events. Most tests use runs that differ
+//! from the default run.
 
 use super::Observed;
 use crate::lesson::Lesson;

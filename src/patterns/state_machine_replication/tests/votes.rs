@@ -1,9 +1,10 @@
-//! Table-driven tests of votes, quorums and commit indexes. A log is written as the terms of its
-//! entries, so "1 2" is an entry of term 1 followed by one of term 2.
+//! Table-driven tests of votes, quorums and commit indexes. The tests write a log as the term
+//! numbers of its entries. For example, "1 2" is an entry of term 1 followed by an entry of term 2.
 //!
-//! Where a table is taken from etcd's raft, a comment names the original test or data file (in
-//! `raft_test.go`, `raft_paper_test.go`, `log_test.go` or `quorum/testdata`; Apache License 2.0,
-//! The etcd Authors 2015). The rows are rewritten for this crate's functions.
+//! Some tables come from etcd's Raft library (Apache License 2.0, The etcd Authors 2015). A comment
+//! on each such table names the original test or data file. The originals are in `raft_test.go`,
+//! `raft_paper_test.go`, `log_test.go` or `quorum/testdata`. The rows are rewritten for this
+//! crate's functions.
 
 use crate::patterns::state_machine_replication::log::{Log, Position};
 use crate::patterns::state_machine_replication::rules::{

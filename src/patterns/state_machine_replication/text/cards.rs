@@ -1,5 +1,6 @@
-//! The words on the nodes' cards in the inspector and the ring view, and on their badges and bars
-//! in the diagram. Also sets the range of the temperature gauge.
+//! The text of the nodes' cards, which appear in the inspector and in the ring view. This file also
+//! has the text of the nodes' badges and bars in the diagram, and sets the range of the temperature
+//! gauge.
 
 use super::{entries, letter, letters, names, node};
 use crate::lesson::{Cell, Durability, Picture};

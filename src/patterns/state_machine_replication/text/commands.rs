@@ -1,4 +1,4 @@
-//! Text for commands: the labels of their buttons and arguments, their captions, and their errors.
+//! Text for commands: button labels, argument labels, captions and error messages.
 
 use crate::patterns::state_machine_replication::machine::{Action, Quantity};
 use crate::patterns::state_machine_replication::message::Command;

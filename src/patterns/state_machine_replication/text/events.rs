@@ -1,6 +1,7 @@
-//! The sentences that describe each event of a run, including why a vote or a membership change is
-//! refused. Also holds the flags in the diagram, such as "steps down", and the labels of messages
-//! in exports. The names of messages on the page are in `names.rs`.
+//! The sentences that describe each event of a run. They include the reasons why a node refuses a
+//! vote or a membership change. This file also has the text of the flags that mark events in the
+//! diagram, such as "steps down". It has the labels of messages in exported files too. The names
+//! that the page shows for messages are in `names.rs`.
 //!
 //! The events are messages, timers, commands and notes. A `Note` is something that a node reports
 //! during a step.

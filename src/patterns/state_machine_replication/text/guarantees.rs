@@ -1,5 +1,5 @@
-//! Text about the pattern's guarantees: what each one states, why it may not apply to a run, and
-//! how it was violated.
+//! Text about the pattern's guarantees: what each guarantee promises, why it might not apply to a
+//! run, and how a run violated it.
 
 use crate::lesson::{Phrase, phrase};
 

@@ -1,4 +1,5 @@
-//! Text for the metrics: their labels, and the descriptions of the formulas that predict them.
+//! Text for the metrics: the label of each metric, and the descriptions of the formulas that
+//! predict the metrics' values.
 
 /// The labels of a run's metrics, by their names in exports.
 pub const METRICS: &[(&str, &str)] = &[

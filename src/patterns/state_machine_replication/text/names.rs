@@ -1,6 +1,7 @@
 //! The names of messages, log entries and the machine's states, such as "Heartbeat", "ALERT" or
-//! "shut down". The scene, the diagram and the captions use them. Also words how a sentence refers
-//! to a server. The names in the list of a run's nodes are in `../cast.rs`.
+//! "shut down". The scene, the diagram and the captions use these names. This file also formats a
+//! server's name for use in a sentence. The names that appear in the list of a run's nodes are in
+//! `../cast.rs`.
 
 use crate::patterns::kit::names as cast;
 use crate::patterns::kit::words::{listed, pluralize};

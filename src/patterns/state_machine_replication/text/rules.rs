@@ -1,4 +1,5 @@
-//! Text about the rules of the algorithm: why each one is needed, and what happens when it is off.
+//! Text about the rules of the algorithm: why each rule is needed, and what happens when the
+//! learner switches the rule off.
 
 use crate::lesson::phrase::description_by_id;
 

@@ -1,5 +1,5 @@
-//! Aliases that keep the old paths and names of moved or renamed items working. They exist because
-//! those paths and names were released. The project itself does not use the aliases.
+//! Aliases for items that were moved or renamed. The old paths and names were part of a release, so
+//! they must keep working. The project itself does not use the aliases.
 
 mod methods;
 

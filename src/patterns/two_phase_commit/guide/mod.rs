@@ -1,6 +1,6 @@
 //! Declares the pattern's entry in the lab's catalog and guide. The entry holds the name and the
-//! aliases that select the pattern in a URL. It also holds the pattern's position in the suggested
-//! learning order, and its texts for the guide.
+//! aliases that select the pattern in a URL. The entry also holds the pattern's texts for the
+//! guide, and the pattern's position in the suggested learning order.
 
 use crate::patterns::registry::Profile;
 

@@ -1,13 +1,15 @@
-//! A backup coordinator, which takes over when the coordinator does not answer. This file decides
-//! how long each backup waits for its turn, which ballot and decision it proposes, and when it
-//! tries again.
+//! Implements a backup coordinator, which takes over when the main coordinator does not answer.
+//! This file decides how long each backup waits for its turn, and when a backup tries again. The
+//! file also chooses the ballot and the decision that a backup proposes. In Paxos, a ballot is the
+//! number of an attempt to decide.
 //!
 //! Normally a backup only stores the coordinator's decisions, as a Paxos acceptor.
 //!
 //! A participant that has voted yes and is still waiting may ask a backup for the decision. If the
-//! backup does not know the decision, it takes over as a Paxos proposer. It first asks the other
-//! coordinators what they have accepted. If they report a decision, it proposes that one, and if
-//! not, it proposes ABORT. The decision is final once a majority accepts the proposal.
+//! backup does not know the decision, it takes over as a Paxos proposer. The backup first asks the
+//! other coordinators what they have accepted. If they report a decision, the backup proposes that
+//! decision. Otherwise, the backup proposes ABORT. The decision is final once a majority accepts
+//! the proposal.
 
 use super::{Backup, Proposer};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;

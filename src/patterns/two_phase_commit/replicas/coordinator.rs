@@ -1,6 +1,7 @@
-//! The coordinator's role in Paxos, which replicates its decision to the backup coordinators. The
-//! coordinator proposes COMMIT with ballot 0. It notifies the participants once a majority of all
-//! coordinators, itself included, has accepted the proposal.
+//! Implements the coordinator's role in Paxos. The coordinator uses Paxos to replicate its decision
+//! to the backup coordinators. It proposes COMMIT with ballot 0 (a ballot is the number of an
+//! attempt to decide). Once a majority of all coordinators has accepted the proposal, the
+//! coordinator notifies the participants. The coordinator itself counts toward that majority.
 
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::algorithm::Line;

@@ -1,10 +1,11 @@
-//! The Paxos rules that a replicated coordinator and its backups share: the size of a majority, the
-//! owner of each ballot, and when a node promises or accepts.
+//! The Paxos rules that a replicated coordinator and its backups share. The rules define the size
+//! of a majority, and say which node owns each ballot (a numbered attempt to decide). The rules
+//! also say when a node makes a promise, and when a node accepts a proposal.
 //!
 //! Replication lets a transaction finish even if the coordinator fails. The coordinator and its
 //! backups use Paxos to agree on each decision. A decision is final once a majority of these nodes
-//! has it on disk. After the coordinator fails, a backup can therefore find any decision that may
-//! have been made, and announce it.
+//! has it on disk. After the coordinator fails, a backup can therefore find and announce any
+//! decision that may have been made.
 //!
 //! Each attempt to decide has a number, its *ballot*. Ballot 0 belongs to the coordinator, and
 //! needs no phase 1 (the request for promises). Normally, a commit therefore takes two steps:
@@ -17,7 +18,8 @@
 //! participant asks a backup for the decision, that backup takes over:
 //!
 //! 1. The backup sends BALLOT, with a higher ballot, to the coordinator and the other backups.
-//! 2. Each replies PROMISE, reports what it has accepted, and ignores lower ballots from then on.
+//! 2. Each receiver replies PROMISE and reports what it has accepted. From then on, the receiver
+//!    ignores lower ballots.
 //! 3. Once a majority has promised, the backup sends ACCEPT. It proposes the reported decision with
 //!    the highest ballot, or ABORT if none was reported.
 //!

@@ -1,5 +1,6 @@
-//! Decides when the story shows the parts about a replicated coordinator: the proposal, the commit
-//! point, a backup's takeover and its decision. The sentences are in `text/replicas.rs`.
+//! Decides when the story shows its parts about a replicated coordinator. These parts describe the
+//! proposal, the commit point, a backup's takeover, and the backup's decision. The wording is in
+//! `text/replicas.rs`.
 //!
 //! Each function returns the text of one story part, or `None` if the current event does not match
 //! that part.

@@ -1,5 +1,5 @@
 //! An overview of the saga (Garcia-Molina and Salem 1987), which runs a transfer without votes or
-//! locks. The only code here says which protocols have a voting phase.
+//! locks. This file has almost no code. It only says which protocols have a voting phase.
 //!
 //! The transfer is a series of steps, each a debit or a credit at one node. Every node commits its
 //! step immediately. If a later step fails, each completed step is undone by an opposite change,
@@ -9,19 +9,19 @@
 //! (fsync).
 //!
 //! 1. The coordinator forces a BEGIN record.
-//! 2. It sends DEBIT to N1, which replies DONE.
-//! 3. It sends CREDIT to N2, which replies DONE.
-//! 4. It forces a COMMIT record and sends RELEASE to N2.
+//! 2. The coordinator sends DEBIT to N1, which replies DONE.
+//! 3. The coordinator sends CREDIT to N2, which replies DONE.
+//! 4. The coordinator forces a COMMIT record and sends RELEASE to N2.
 //!
 //! If a step is rejected or gets no answer, the coordinator forces an ABORT record instead. It then
 //! sends COMPENSATE for each step that may have been done, last step first. So if N2 does not
 //! answer in step 3, COMPENSATE goes to N2 and then to N1.
 //!
-//! Debits come before credits, so no money is credited that has not been paid. A credit stays
+//! Debits come before credits, so money is credited only after it has been paid. A credit stays
 //! *pending* until the coordinator confirms it (RELEASE) or takes it back (COMPENSATE). Other
 //! transactions see a pending credit, but cannot spend it. This is called a semantic lock (Frank
 //! and Zahle 1998). Because the money cannot be spent, taking it back never fails. If one node is
-//! down, the coordinator can therefore undo the steps of the others without waiting for it.
+//! down, the coordinator can therefore undo the steps of the other nodes without waiting.
 //!
 //! The coordinator's BEGIN record lists all steps. Steps are idempotent, so after a restart the
 //! coordinator simply runs them again from the beginning.

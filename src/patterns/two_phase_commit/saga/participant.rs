@@ -1,6 +1,7 @@
-//! A participant in a saga: keeps a credit pending, so that it cannot be spent until it is
-//! released. It undoes a step at most once, and cancels a step whose compensation arrives first.
-//! The step itself is applied or rejected in `no_protocol.rs`.
+//! Implements a participant in a saga. The participant keeps a credit pending, so that the money
+//! cannot be spent until the coordinator releases the credit. The participant undoes a step at most
+//! once. If a step's compensation arrives before the step itself, the participant cancels the step.
+//! The code that applies or rejects a step is in `no_protocol.rs`.
 //!
 //! A compensation is the message with which the coordinator asks a participant to undo its step.
 

@@ -1,5 +1,5 @@
-//! Decides when the story shows the parts about a saga, such as a pending credit or an undone step.
-//! The sentences are in `text/saga.rs`.
+//! Decides when the story shows its parts about a saga. These parts describe, for example, a
+//! pending credit or a step that was undone. The wording is in `text/saga.rs`.
 
 use crate::patterns::two_phase_commit::algorithm::Line;
 use crate::patterns::two_phase_commit::balances::{bank_state, initial_total, money_in_transit};

@@ -1,6 +1,7 @@
-//! Draws a participant as a bank, with its balance, banknotes, padlock, and a state such as "in
-//! doubt". It sets the number of banknotes, labels a promised or pending change, and shortens
-//! amounts that do not fit ("$12k"). The log records are drawn in `log.rs`.
+//! Draws a participant as a bank, with a balance, banknotes, a padlock, and a state such as
+//! "in doubt". Sets the number of banknotes. Adds a label when a change to the balance is promised
+//! or pending. Also shortens amounts that do not fit, for example to "$12k". `log.rs` draws the log
+//! records.
 
 use super::{SceneContext, log};
 use crate::draw::text::MIN_SIZE;

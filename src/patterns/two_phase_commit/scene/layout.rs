@@ -1,8 +1,8 @@
-//! Sets the positions and sizes of the scene's nodes and panels, and the paths of messages. It
-//! limits how many nodes fit on a phone or a projector, and decides when banks are drawn at full
-//! size.
+//! Sets the positions and sizes of the scene's nodes and panels. Sets the paths that messages
+//! follow. Limits the number of nodes that the scene can show on a phone or a projector. Also
+//! decides when banks are drawn at full size.
 //!
-//! The coordinator is on top, and every other node is in one row below it.
+//! The coordinator is at the top, and all other nodes are in one row below it.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;

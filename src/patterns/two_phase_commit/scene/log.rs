@@ -1,6 +1,6 @@
-//! Draws as many of a node's newest log records as fit in the scene, and chooses their colors. A
-//! record that is only in memory has a dashed outline. A label says "on disk", "not on disk yet" or
-//! "nothing on disk".
+//! Draws a node's newest log records, and chooses their colors. The available space limits the
+//! number of records. A record that is only in memory has a dashed outline. A label says "on disk",
+//! "not on disk yet" or "nothing on disk".
 
 use super::SceneContext;
 use crate::draw::text::MIN_SIZE;

@@ -1,5 +1,5 @@
-//! Gives NO, ABORT and REFUSED messages the warning color in the scene. The labels of all messages
-//! come from `text/names.rs`.
+//! Chooses which messages have the warning color in the scene: NO, ABORT and REFUSED. The labels of
+//! all messages come from `text/names.rs`.
 
 use super::SceneContext;
 use crate::draw::{CapsuleContent, Color};

@@ -1,8 +1,9 @@
-//! Assembles the scene from the customer, the coordinator, the banks and a small panel, called the
-//! inset. It decides which lines between nodes are drawn and which inset is shown, and writes the
+//! Assembles the scene from the customer, the coordinator, the banks and the inset (a small panel).
+//! Decides which nodes are connected by a line. Chooses which inset is shown. Also writes the
 //! scene's summary for screen readers.
 //!
-//! The scene is the picture of one moment of a run. The inset normally adds up all the money.
+//! The scene is the picture of one moment of a run. The inset normally shows the total of all the
+//! money.
 
 mod bank;
 mod coordinator;

@@ -1,5 +1,5 @@
-//! Draws a small panel in the scene that names two ways to avoid blocking: backup coordinators, and
-//! a saga.
+//! Draws a small panel in the scene. The panel names two ways to avoid blocking: backup
+//! coordinators and a saga.
 
 use super::SceneContext;
 use crate::draw::text::MIN_SIZE;

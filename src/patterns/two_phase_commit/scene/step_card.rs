@@ -1,7 +1,7 @@
 //! Draws a card that names the current step of the protocol, such as "Phase 1: prepare".
 //!
-//! A card appears only when the story asks for it. To ask, the story passes the scene a flag,
-//! called a cue. This file defines one cue for each card.
+//! A card appears only when the story asks for it. The story asks by passing a flag, called a cue,
+//! to the scene. This file defines one cue for each card.
 
 use super::SceneContext;
 use crate::draw::text::{MIN_SIZE, first_fitting};

@@ -1,5 +1,6 @@
-//! Draws the panel "All money in the bank", with a bar that shows where the money is. It words the
-//! total, such as "$1,000 is gone", and turns red only if the sum differs from the initial total.
+//! Draws the panel "All money in the bank", with a bar that shows where the money is. Has the text
+//! that describes the total, such as "$1,000 is gone". The panel turns red only if the current
+//! total differs from the initial total.
 
 use super::SceneContext;
 use super::bank::{color, fit_amount};

@@ -1,6 +1,6 @@
-//! Decides when the story tells of a crash, a restart, a node in doubt, a wait for a lock, or a
-//! rule that is off. It also decides when these parts ask a question, and which answer is right.
-//! The sentences are in `text/story/`.
+//! Decides when the story describes a crash, a restart, a node in doubt, a wait for a lock, or a
+//! switched-off rule. Also decides when the story asks a question about these situations, and which
+//! answer is right. The wording is in `text/story/`.
 
 use super::{Now, find_note, in_doubt, name, tx_history};
 use crate::patterns::kit::faults::crashed;

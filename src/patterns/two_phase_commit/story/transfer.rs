@@ -1,6 +1,6 @@
-//! Decides when the story tells of a transfer's request, votes, commit or abort, and of an audit.
-//! It also decides when these parts ask a question, and which answer is right. The sentences are in
-//! `text/story/transfer.rs`.
+//! Decides when the story describes an audit or a stage of a transfer. The stages are the request,
+//! the votes, and the commit or abort. This file also decides when the story asks a question about
+//! these events, and which answer is right. The wording is in `text/story/transfer.rs`.
 
 use super::{Now, find_note, forced, is_decision_final, name, tx_history};
 use crate::patterns::kit::faults::crashed;

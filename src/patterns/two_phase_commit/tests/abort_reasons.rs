@@ -1,6 +1,6 @@
-//! Tests one guarantee check: every abort must have a valid reason. Each test replays a scripted
-//! sequence of notes, which are events that nodes report. Some sequences abort for a valid reason,
-//! and others for an invalid one.
+//! Tests the code that checks one guarantee: every abort must have a valid reason. Each test
+//! replays a scripted sequence of notes. A note is an event that a node reports. Some sequences
+//! abort for a valid reason, and others abort for an invalid reason.
 
 use super::{N1, N2, T1};
 use crate::patterns::two_phase_commit::abort_reasons::{ReasonFlaw, UnjustifiedAbort};

@@ -1,5 +1,5 @@
-//! Shared clauses of the narration that are true only in some situations, such as "Its log is safe
-//! on disk" or "which is still a majority".
+//! Clauses that several parts of the story share, such as "Its log is safe on disk" or
+//! "which is still a majority". Each clause is true only in some situations.
 
 // Clauses that are true only in some situations. Each clause's doc comment states the condition
 // under which the clause may be shown. Tests check that condition against the actual state.

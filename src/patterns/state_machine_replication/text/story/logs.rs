@@ -1,5 +1,5 @@
 //! The story's wording for log mismatches, removed entries, entries of earlier terms, and
-//! snapshots. Appending and committing are in `requests.rs`.
+//! snapshots. The wording for appending and committing entries is in `requests.rs`.
 
 use super::clauses::{APPLIED_ALREADY, HAS, NEVER_COMMITTED, WITH_SESSIONS};
 use crate::patterns::kit::words::capitalize;

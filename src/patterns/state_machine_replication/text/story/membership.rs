@@ -1,5 +1,5 @@
-//! The story's wording for membership changes: a new node that catches up, and voters that are
-//! added or removed.
+//! The story's wording for membership changes: a new node catches up with the log, or a leader adds
+//! or removes a voter.
 
 use crate::patterns::state_machine_replication::text::names::nodes;
 use crate::patterns::state_machine_replication::text::node;

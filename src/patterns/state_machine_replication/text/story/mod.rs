@@ -1,5 +1,5 @@
 //! Text for the story that narrates a run. The story is divided into parts. Each part has a title
-//! and a narration, and some ask the learner a question.
+//! and a narration. Some parts also ask the learner a question.
 
 mod clauses;
 mod crashes;

@@ -1,4 +1,4 @@
-//! The titles of the story's parts, and hints on how to trigger them.
+//! The title of each story part, and hints on how the learner can trigger the parts.
 
 use crate::lesson::{Phrase, phrase};
 

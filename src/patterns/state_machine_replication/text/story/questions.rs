@@ -1,4 +1,5 @@
-//! The wording of the story's prediction questions and their options, outside the chapters.
+//! The wording of the questions that the story asks outside the chapters. Each question asks the
+//! learner to predict what happens next, and offers several answers.
 
 use crate::patterns::kit::story::Question;
 

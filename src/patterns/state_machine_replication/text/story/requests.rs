@@ -1,5 +1,6 @@
-//! The story's opening, and its wording for how readings and alerts are sent, appended, committed
-//! and applied. Also words shutdowns, reads and leases, repeated requests, and published events.
+//! The story's opening text, and the story's wording for how sensor readings and alerts are sent,
+//! appended, committed and applied. This file also has the wording for shutdowns, read requests,
+//! leases, repeated requests and published events.
 
 use super::clauses::{
     ALERT_IS_COMMITTED, ALONE, CHANGE_IS_COMMITTED, COMMIT_IS_KNOWN, CONFIRMED, HAS, IS,

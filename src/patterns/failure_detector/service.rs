@@ -1,10 +1,11 @@
-//! A monitored service: a machine with a process that sends periodic heartbeats, and that can stop,
-//! restart or pause for garbage collection. Staggers the services' first heartbeats, and times the
-//! crash of the `probe` workload.
+//! Implements a monitored service, which is a machine that runs one process. The process sends
+//! periodic heartbeats, and it can stop, restart, or pause for garbage collection. This file also
+//! staggers the first heartbeats of the services. In the `probe` workload, one service crashes, and
+//! this file chooses the time of that crash.
 //!
 //! Every start of the process creates a new *instance*, with a higher number. If only the process
-//! stops, the machine stays up, and the orchestrator can ask it to start a new instance. A crashed
-//! machine cannot receive that request.
+//! stops, the machine stays up, and the orchestrator can ask the machine to start a new instance. A
+//! crashed machine cannot receive that request.
 
 use super::algorithm::Line;
 use super::message::{Command, FIRST, LinkQuality, MONITOR, Message, Note, ORCHESTRATOR, Timer};

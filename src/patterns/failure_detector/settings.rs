@@ -1,6 +1,6 @@
-//! Declares the settings, with their ranges, defaults and options, and the conditions under which
-//! each applies. Their labels and help texts are in `text/settings.rs`. The settings that only SWIM
-//! uses are in `swim/settings.rs`.
+//! Declares the settings, with their ranges, defaults and options. Also decides when each setting
+//! applies. The labels and help texts are in `text/settings.rs`. The settings that only SWIM uses
+//! are in `swim/settings.rs`.
 
 use super::algorithm::Line;
 use super::text::{ACTION, DETECTOR, LATENCY, MISTAKE, MODEL, SETTINGS, WORKLOAD};

@@ -1,6 +1,6 @@
 //! The story of the φ accrual detector, in which a connection slows down and a service crashes. The
 //! story is told in parts, and each part appears when its condition is met. This file defines the
-//! scripted events, those conditions, and the questions for the learner.
+//! scripted events, the condition of each part, and the questions for the learner.
 //!
 //! The conditions depend only on observed events, so the parts can narrate any run. The wording is
 //! in `text/story.rs`.

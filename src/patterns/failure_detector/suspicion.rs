@@ -1,17 +1,19 @@
 //! Converts a silence (the time since the last heartbeat) to the monitor's suspicion level, and
-//! back. Computes the adaptive timeout and sets its percentile. Applies the minimum σ and the
-//! acceptable pause.
+//! converts a level back to a silence. Computes the adaptive timeout from a percentile of the
+//! recent gaps between heartbeats, and sets that percentile. Also applies the settings "Minimum σ"
+//! and "Acceptable pause".
 //!
-//! The level depends on the kind of failure detector, called the model. The accrual models measure
-//! suspicion on a continuous scale. Their level is φ, which is computed from the recent gaps
-//! between heartbeats. The other models use a fixed or an adaptive timeout. Their level is the
+//! The level depends on the model, which is the kind of failure detector. The accrual models
+//! measure suspicion on a continuous scale. Their level is φ, which is computed from the recent
+//! gaps between heartbeats. The other models use a fixed or an adaptive timeout. Their level is the
 //! fraction of the timeout that has elapsed.
 //!
 //! A service is suspected when its level reaches a threshold. The accrual models also have a
 //! second, lower threshold, at which the on-call team is alerted. A timeout gives a binary verdict,
 //! so it has no alert threshold.
 //!
-//! The formulas for φ are in `phi.rs`. `monitor.rs` acts when a level reaches a threshold.
+//! The formulas for φ are in `phi.rs`. The code in `monitor.rs` acts when a level reaches a
+//! threshold.
 
 use super::algorithm::Line;
 use super::gaps::Gaps;

@@ -1,6 +1,6 @@
 //! Plain-language sentences that tell the learner how a run went, for both the monitor and SWIM.
-//! They report the outcome of each guarantee and the values of some metrics. Run summaries
-//! (verdicts) and exercises show them.
+//! The sentences report the outcome of each guarantee and the values of some metrics. They appear
+//! in exercises and in the summary of a run (its verdict).
 
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

@@ -1,9 +1,10 @@
-//! A standalone φ accrual failure detector for one service. Decides what a heartbeat changes: a
-//! duplicate is ignored, and a gap that contains an outage stays out of the statistics.
+//! A standalone φ accrual failure detector for one service. It decides how each heartbeat changes
+//! the statistics of the gaps between heartbeats. It ignores a duplicate heartbeat, and it leaves
+//! out a gap that contains an outage.
 //!
 //! On the timeline below, each ♥ is the arrival of a heartbeat. A *gap* is the time between two
-//! heartbeats, and the *silence* is the time since the last one. The detector keeps a window of
-//! recent gaps, and computes from them the suspicion level φ of the silence.
+//! heartbeats, and the *silence* is the time since the last heartbeat. The detector keeps a window
+//! of recent gaps. It uses these gaps to compute the suspicion level φ for the current silence.
 //!
 //! ```text
 //! ♥        ♥        ♥               now
@@ -13,9 +14,9 @@
 //! Each heartbeat adds a gap to the window. φ is −log10 of the probability that a gap is longer
 //! than the current silence. For example, φ = 3 means a probability of 1 in 1,000.
 //!
-//! In the lab, a monitor keeps one detector per service. That monitor also sets timers, orders
-//! failovers and restarts, and guards against mistaking its own pauses for silence. Used on its
-//! own, the detector needs only two calls, `heartbeat` and `suspicion`:
+//! In the lab, a monitor keeps one detector per service. That monitor also sets timers, and asks
+//! for failovers and restarts. The monitor takes care not to mistake its own pauses for silence.
+//! Used on its own, the detector needs only two calls, `heartbeat` and `suspicion`:
 //!
 //! ```
 //! use patternscope::patterns::failure_detector::watch::Watch;

@@ -1,6 +1,7 @@
-//! The pseudocode shown beside the run, and which of its lines appear under which settings. Lists
-//! the rules that can be switched off, each with the guarantee that it protects and an example run.
-//! Maps each `mistake` to its rule. The reasons for the rules are in `text/rules.rs`.
+//! Defines the pseudocode that is shown beside the run, and decides which lines appear under which
+//! settings. Lists the rules, which are the lines that a learner can switch off. Each rule names an
+//! example run and the guarantee that the rule protects. This file also says which rule each value
+//! of the setting `mistake` breaks. The reasons for the rules are in `text/rules.rs`.
 
 use super::central_copy::COPY_EVERY;
 use super::guarantees::{

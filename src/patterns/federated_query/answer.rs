@@ -1,8 +1,9 @@
 //! Builds a query's result from the rows of the sub-queries. Decides which sources the result
-//! reports as missing or as older than the freshness bound. Computes the result's age, and whether
-//! its prices are from the same moment.
+//! reports as missing, and which sources it reports as stale (older than the freshness bound).
+//! Computes the result's age. Also decides whether all prices in the result are from the same
+//! moment.
 //!
-//! A result also holds the provenance of its rows, which says where they came from.
+//! A result also holds the provenance of its rows: a record of where the rows came from.
 
 use super::algorithm::Line;
 use super::engine::{Reply, RunningQuery, Stage, SubQueryRun};

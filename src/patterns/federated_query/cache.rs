@@ -1,7 +1,9 @@
-//! Implements the setting `cache`, with which the query engine reuses the rows of a sub-query.
-//! Decides when cached rows expire, how many sub-queries the cache holds, and which it evicts.
+//! Implements the setting `cache`, which lets the query engine reuse the rows of a sub-query.
+//! Decides when cached rows expire. Also limits the number of sub-queries in the cache, and chooses
+//! which sub-query to evict.
 //!
-//! A cache key consists of the source, the version of its data, and the SQL of the sub-query.
+//! A cache key consists of the source, the version of the source's data, and the SQL of the
+//! sub-query.
 
 use super::Federation;
 use super::engine::{CacheEntry, Engine, Reply};

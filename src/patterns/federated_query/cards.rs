@@ -1,5 +1,6 @@
-//! Chooses what each node's badge and inspector card show, and when a replica's card says "stale".
-//! Also lists a node's ongoing states, such as a running query. The labels are in `text/cards.rs`.
+//! Chooses the contents of each node's badge and of its card in the inspector. Decides when a
+//! replica's card says "stale". Also lists a node's ongoing states, such as a running query. The
+//! labels are in `text/cards.rs`.
 //!
 //! A badge is a short summary of a node's state.
 

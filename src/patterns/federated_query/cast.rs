@@ -1,6 +1,7 @@
-//! Lists the nodes with their codes in links, such as `FB1`, and passes each input to its node's
-//! handler. Decides which messages take the replication lag, and which count as background
-//! activity. The nodes' display names are in `text/mod.rs`, and the sources' names in `data.rs`.
+//! Lists the nodes, each with a code (such as `FB1`) that identifies the node in a link. Passes
+//! each input to the handler of the node that receives it. Decides which messages are delayed by
+//! the replication lag, and which messages count as background activity. The display names of the
+//! nodes are in `text/mod.rs`. The names of the sources are in `data.rs`.
 //!
 //! The nodes are a portfolio manager, the query engine, and the data sources. Each source has a
 //! primary and may have replicas.

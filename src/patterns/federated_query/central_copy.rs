@@ -1,6 +1,6 @@
-//! Keeps a central copy of all sources' tables. Sets how often the copy is refreshed, and the limit
-//! on copied rows at which refreshing stops. If the setting `centralised` is on, the query engine
-//! reads this copy instead of the sources.
+//! Keeps a central copy of the tables of all sources. Sets how often the copy is refreshed. Also
+//! limits the total number of copied rows: at that limit, the refreshes stop. If the setting
+//! `centralised` is on, the query engine reads this copy instead of the sources.
 
 use super::Federation;
 use super::algorithm::Line;

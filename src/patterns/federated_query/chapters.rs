@@ -1,13 +1,15 @@
-//! Defines the story's three chapters, with their runs, text and prediction questions. They cover
-//! an outdated central copy, a federated query, and a stale or missing source. Also lists the
-//! colored words, the settings that the story offers, and the suggested experiments.
+//! Defines the story's three chapters, with their runs, text and prediction questions. The chapters
+//! cover an outdated central copy, a federated query, and a stale or missing source. This file also
+//! lists the words that are colored in the text, the settings that the story offers, and the
+//! suggested experiments.
 //!
 //! Chapter 1 shows the problem: queries read a central copy of several sources' data, and the copy
 //! is out of date. In chapter 2, a federated query reads the sources directly. In chapter 3, a
 //! source can be stale or missing.
 //!
 //! No chapter starts at time 0, because the page skips the beginning of every run of this pattern.
-//! A run opens either at the first query or when the first central copy is made.
+//! The page opens a run either at the first query or at the moment when the first central copy is
+//! made.
 
 use super::scene::cue::{LEGEND, PRICE, ROWS, SUB_QUERIES};
 use crate::draw::Color;

@@ -1,6 +1,6 @@
-//! Lists and parses the commands that a user can give to a node, such as sending the query. Sets
-//! the range and default of the percentages for moving prices and for changing a source's speed.
-//! The labels are in `text/events.rs`.
+//! Lists and parses the commands that a user can give to a node, such as the command to send the
+//! query. The commands that move prices or change a source's speed take a percentage. This file
+//! sets the range and the default of each percentage. The labels are in `text/events.rs`.
 
 use super::message::Command;
 use super::text;

@@ -1,6 +1,7 @@
-//! Generates the sources' tables from a seed: clients, holdings, initial prices, risk profiles and
-//! sectors. Names the sources, clients and stock symbols, and decides how many sources are feeds.
-//! Also fills the catalog with the rows that each source holds and the operations that it supports.
+//! Generates the sources' tables from a seed. The tables hold clients, holdings, initial prices,
+//! risk profiles and sectors. This file names the sources, clients and stock symbols, and decides
+//! how many of the sources are price feeds. It also fills the catalog, which says which rows each
+//! source holds and which operations each source supports.
 //!
 //! The overview below lists each source's tables. "Split by" names the key by which a table is
 //! partitioned across sources of the same kind.
@@ -15,8 +16,8 @@
 //!                 sectors    symbol, sector                 (not split)
 //! ```
 //!
-//! A *tick* is one recorded price of a stock symbol. `ticks` holds those of the last minute, and
-//! `quotes` holds the latest one for each symbol. A profile's `value_limit` may be NULL.
+//! A *tick* is one recorded price of a stock symbol. `ticks` holds the ticks of the last minute,
+//! and `quotes` holds the latest tick for each symbol. A profile's `value_limit` may be NULL.
 //!
 //! Some clients have no profile and some symbols have no sector, so that outer joins have unmatched
 //! rows. All numbers are integers or exact decimals, so a seed gives the same tables on every

@@ -1,18 +1,20 @@
-//! The query engine, which queues queries for its workers and runs sub-queries in parallel or one
-//! by one. It ignores late and duplicate replies (the rule `count-once`), and forgets everything in
-//! a crash. Also decides when the age of rows starts to count, and how far in the past
-//! `moment=common` reads.
+//! Implements the query engine. The engine keeps a queue of queries for its workers, and runs
+//! sub-queries either in parallel or one by one. It ignores late and duplicate replies (the rule
+//! `count-once`), and it forgets everything in a crash. This file also chooses the moment from
+//! which the age of rows is measured. With `moment=common`, a query reads the data as of an earlier
+//! time, and this file decides how much earlier.
 //!
 //! The engine answers a query from data that is held by several sources. A query goes through these
 //! steps:
 //!
 //! 1. It waits in a queue until a worker takes it.
-//! 2. The worker splits it into sub-queries for the sources.
-//! 3. Each sub-query is served from the cache if possible. If not, it is sent to its source's
-//!    replicas in turn, until one returns rows.
+//! 2. The worker splits the query into sub-queries for the sources.
+//! 3. Each sub-query is served from the cache if possible. Otherwise, the sub-query is sent to its
+//!    source's replicas in turn, until a replica returns rows.
 //! 4. The worker combines the rows of the sub-queries into a result.
 //!
-//! Step 3 continues in `cache.rs`, `failover.rs` and `hedging.rs`, and step 4 in `answer.rs`.
+//! The rest of step 3 is in `cache.rs`, `failover.rs` and `hedging.rs`. The rest of step 4 is in
+//! `answer.rs`.
 
 use super::algorithm::Line;
 use super::answer::Answer;

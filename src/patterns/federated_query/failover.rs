@@ -1,8 +1,10 @@
-//! Chooses the order in which a sub-query tries a source's replicas and its primary. Fails over to
-//! the next node after a timeout, or when a replica rejects the sub-query as too old. Gives the
-//! source up as missing when no node is left.
+//! Chooses the order in which a sub-query tries the nodes of a source (the replicas and the
+//! primary). The query engine fails over to the next node after a timeout. It also fails over when
+//! a replica rejects the sub-query because the replica's data is too old. When no node is left, the
+//! engine marks the source as missing.
 //!
-//! If a replica is merely slow, the engine can hedge instead (see `hedging.rs`).
+//! If a replica is merely slow, the engine can hedge instead: it asks a second replica too (see
+//! `hedging.rs`).
 
 use super::algorithm::Line;
 use super::engine::{Attempt, Engine, Stage};

@@ -1,6 +1,7 @@
-//! Checks the guarantees of a federated query, and decides when one does not apply, such as after a
-//! clock change. Also defines the model checks and their bounds. The comparison with a single
-//! database is in `oracle.rs`, and the wording is in `text/guarantees.rs`.
+//! Checks the guarantees of a federated query. Decides when a guarantee does not apply, for example
+//! after a node's clock has changed. Also defines the model checks and their bounds. The code that
+//! compares a result with the result of a single database is in `oracle.rs`. The wording is in
+//! `text/guarantees.rs`.
 
 use super::algorithm::Line;
 use super::answer::{Answer, Consistency, Read};

@@ -1,6 +1,7 @@
-//! Hedges a slow sub-query: sends it to a second replica too, without giving up on the first. Sets
-//! the wait before hedging, which is a percentile of the source's recent latencies. Also sets how
-//! many latencies are kept, and the wait that applies until there are enough.
+//! Hedges a slow sub-query: the query engine sends the sub-query to a second replica, and keeps
+//! waiting for the first replica too. This file sets the delay before hedging. That delay is a
+//! percentile of the source's recent latencies. The file also sets the number of latency samples
+//! that are kept, and the delay that is used until there are enough samples.
 
 use super::Federation;
 use super::engine::{Engine, Stage};

@@ -1,6 +1,6 @@
-//! Records what happens on all nodes in a run: price updates, sub-queries and query results. Keeps
-//! the counters behind the metrics, such as failovers, cache hits and money lost. `guarantees.rs`
-//! and `measures.rs` read this record.
+//! Records what happens on all nodes in a run: price updates, sub-queries and query results. Also
+//! counts failovers, cache hits, lost money and other totals for the metrics. The code in
+//! `guarantees.rs` and `measures.rs` reads this record.
 
 use super::answer::{Answer, Consistency};
 use super::message::{Note, SubId, Tick, Why};

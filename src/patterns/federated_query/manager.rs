@@ -1,6 +1,7 @@
-//! The portfolio manager, who sends queries to the engine and chooses which holding to sell. Sets
-//! her timeout, how often she retries, and the limit on queries in a run. Also drives the `probe`
-//! and `burst` workloads, including the pause between queries.
+//! Implements the portfolio manager, who sends queries to the engine and chooses which holding to
+//! sell. This file sets her timeout, her number of retries, and the maximum number of queries in a
+//! run. It also generates the queries of the `probe` and `burst` workloads, and sets the pause
+//! between queries.
 
 use super::answer::Answer;
 use super::cast::ENGINE;

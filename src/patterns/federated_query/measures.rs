@@ -1,6 +1,6 @@
-//! Computes the metrics of a run, such as mean and tail latency, bytes per result, and results per
-//! second. Also computes the theoretical latency, and decides under which settings it is shown. The
-//! labels are in `text/metrics.rs`.
+//! Computes the metrics of a run, such as mean latency, tail latency, bytes per result and results
+//! per second. Also computes the theoretical latency, and decides under which settings that value
+//! is shown. The labels are in `text/metrics.rs`.
 
 use super::message::Message;
 use super::{Execution, Federation, Hedge, Join, Mistake, Service, Workload, text};

@@ -1,9 +1,9 @@
-//! Defines the protocol's messages, timers, commands and notes. Sets each message's size in bytes,
-//! and whether it is drawn as a question, a request or an answer. Also gives each note its stable
-//! id.
+//! Defines the protocol's messages, timers, commands and notes. Sets each message's size in bytes.
+//! Decides whether a message is drawn as a question, a request or an answer. Also gives each note
+//! its stable id.
 //!
 //! A note is something that a node reports during a step. The text that learners see for these
-//! types is in `text`.
+//! types is in the `text` module.
 
 use super::answer::Answer;
 use super::relation::Relation;

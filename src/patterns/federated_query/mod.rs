@@ -1,7 +1,7 @@
-//! Federated queries: a query engine answers questions about stock portfolios from data that stays
-//! in several autonomous systems, the sources. This file implements `Lesson`. It decides which
-//! nodes are connected, how long a run continues after the last intervention, and from how many
-//! rows a run counts as slow.
+//! Federated queries: a query engine answers questions about stock portfolios. The data stays in
+//! several autonomous systems, which are called the sources. This file implements `Lesson`. It
+//! decides which nodes are connected, and how long a run continues after the last intervention. It
+//! also sets the number of rows per source at which a run counts as slow to compute.
 //!
 //! A portfolio manager sends a query (ASK) to the engine. The engine sends sub-queries (QUERY) to
 //! the sources, which reply with rows (ROWS). The engine combines the rows and returns the result
@@ -13,15 +13,16 @@
 //!
 //! Each source consists of a primary node and its replicas. A sub-query goes to one of these nodes.
 //!
-//! The engine is a mediator in the sense of Wiederhold (1992). Its catalog says which source holds
-//! which rows. It uses the catalog to split a query into sub-queries, sends each to one replica of
-//! one source, and combines the rows (Sheth and Larson 1990; Kossmann 2000).
+//! The engine is a mediator in the sense of Wiederhold (1992). The engine's catalog says which
+//! source holds which rows. The engine uses the catalog to split a query into sub-queries. It sends
+//! each sub-query to one replica of one source, and combines the rows (Sheth and Larson 1990;
+//! Kossmann 2000).
 //!
 //! No part of a result is faked: a sub-query is a real query plan, which the source evaluates on
 //! the current version of its tables. For every sub-query, the result records which replica
-//! answered, which version it read, and when that version was current. Every result is checked by
-//! running the query again on one central database. That database holds the data of all sources, in
-//! the versions that the sub-queries read.
+//! answered, which version the replica read, and when that version was current. Every result is
+//! checked by running the query again on one central database. That database holds the data of all
+//! sources, in the versions that the sub-queries read.
 //!
 //! The result of a federated query equals the result from a single database, no matter how the data
 //! is distributed. This example plans a query across six sources, executes it, and compares the two

@@ -1,8 +1,10 @@
-//! Checks that a result equals that of a single database (the guarantee `equal`), and finds the
-//! first value that differs. Also computes what the total would be at current prices.
+//! Checks that a query's result equals the result that a single database would return (the
+//! guarantee `equal`). If the results differ, this file finds the first value that differs. It also
+//! computes the total value that a result would have at current prices.
 //!
 //! The single database serves as the test oracle. It holds each source's data in the version that
-//! the query engine read. The query is evaluated again there, and the two results are compared.
+//! the query engine read. The query is evaluated again on that database, and the two results are
+//! compared.
 
 use super::Federation;
 use super::answer::Answer;

@@ -1,5 +1,6 @@
 //! Translates the settings and the switched-off rules into options for the planner, and plans the
-//! query with them. Also lists the other plans that the **Plan** panel offers for comparison.
+//! query with those options. Also lists the other plans that the **Plan** panel offers for
+//! comparison.
 
 use super::algorithm::Line;
 use super::plan::{self, Federated, JoinChoice, Options};

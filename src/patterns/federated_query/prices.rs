@@ -1,9 +1,9 @@
-//! Decides how far stock prices move at random in each update, and applies sudden jumps. Computes a
-//! source's tables after a given number of updates, and evaluates sub-queries on them. Also adds up
-//! a result's total.
+//! Decides how far the stock prices move in each random update, and applies sudden price jumps.
+//! Computes the tables that a source has after a given number of updates, and evaluates sub-queries
+//! on those tables. Also computes the total value of a query's result.
 //!
 //! Tables are not part of a node's state. A source stores only its price updates. On every read,
-//! its tables are derived from those updates and the run's random seed.
+//! the source's tables are derived from those updates and the run's random seed.
 
 use super::Federation;
 use super::data::Data;

@@ -1,6 +1,6 @@
 //! Defines what each predefined query computes, such as a client's holdings or the prices that
-//! moved most. Each is a logical plan with its joins, filters, columns and sort order. The time
-//! window of the `movers` query is in `setup.rs`.
+//! moved most. Each query is a logical plan, which specifies the joins, filters, columns and sort
+//! order. The time window of the `movers` query is in `setup.rs`.
 
 use super::data::schema;
 use super::plan::{Plan, Query};

@@ -1,6 +1,6 @@
-//! Determines which sources can contribute to the selected query, and whether its result lets the
-//! manager sell. Also chooses the feed that the story follows, and the stock symbol that each feed
-//! displays.
+//! Determines which sources can contribute to the selected query. Decides whether the query's
+//! result lists a holding that the manager can sell. Also chooses the price feed that the story
+//! follows, and the stock symbol that each feed displays.
 
 use super::Federation;
 use super::prices::cents;

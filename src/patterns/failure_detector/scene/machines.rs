@@ -1,5 +1,5 @@
 //! Draws the services, the gateway, the standby and the orchestrator. Also draws the on-call
-//! engineer with the alarm bell, and the wavy line of a slow or jittery connection.
+//! engineer, the engineer's alarm bell, and the wavy line that marks a slow or jittery connection.
 //!
 //! The gateway routes client traffic, and the standby can take over for a service. The orchestrator
 //! replaces suspected services.

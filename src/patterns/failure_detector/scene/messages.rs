@@ -1,5 +1,6 @@
-//! Chooses the labels that messages carry in the scene of the services and their monitor, and when
-//! a heartbeat has room for its ♥. The names of the messages are in `text/events.rs`.
+//! Chooses the labels on the messages in the scene that shows the services and their monitor. Also
+//! decides whether a heartbeat has room for its ♥. The names of the messages are in
+//! `text/events.rs`.
 
 use super::layout::Layout;
 use crate::draw::CapsuleContent;

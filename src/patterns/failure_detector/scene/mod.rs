@@ -1,5 +1,6 @@
 //! Chooses between the pattern's two scenes: `fleet` for the φ accrual detector, and `group` for
-//! SWIM. Lists the cues with which a chapter asks the scene to show something extra.
+//! SWIM. Also lists the cues. A cue is a name that a chapter uses to ask the scene to show
+//! something extra.
 
 mod curve;
 mod explanation;

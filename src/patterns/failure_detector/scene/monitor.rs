@@ -1,6 +1,6 @@
-//! Draws the monitor, with a gauge of the suspicion level and a timeline of sliding hearts for each
-//! service. Sets the gauge's scale, its threshold marks and the reading beside it. The limit on
-//! hearts is in `row.rs`.
+//! Draws the monitor. For each service, the monitor shows a gauge of the suspicion level and a
+//! timeline of sliding hearts. This file sets the gauge's scale and threshold marks, and formats
+//! the value beside the gauge. The limit on the number of hearts is in `row.rs`.
 //!
 //! Each heartbeat is a heart that slides along the timeline as it ages.
 //!

@@ -1,4 +1,5 @@
-//! The picture on the pattern's home page card: a service whose heartbeat trace has gone flat.
+//! Draws the picture for this pattern's card on the home page. The picture shows a service whose
+//! heartbeat line has gone flat.
 
 use super::DetectorShot;
 use super::labels::{label, seconds};

@@ -1,6 +1,6 @@
-//! Collects the data that the scene shows for one service: its true state and the monitor's view of
-//! it. Limits how many heartbeats are shown as hearts, and chooses the colors of the service and
-//! its alarm.
+//! Collects the data that the scene shows for one service: the service's true state, and the
+//! monitor's view of that service. Limits the number of heartbeats that are shown as hearts. Also
+//! chooses the colors of the service and of its alarm.
 
 use super::{DetectorShot, Outage};
 use crate::draw::{Color, Sign, things};

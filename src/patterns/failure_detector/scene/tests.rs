@@ -1,5 +1,5 @@
-//! Tests of the scenes. They check that the scenes show what the chapters' text claims, and that
-//! they follow the state and settings of a run.
+//! Tests that the scenes show what the text of the chapters claims. Also tests that the scenes
+//! reflect the state and settings of a run.
 
 use super::labels::seconds;
 use crate::draw::{Item, Room, Scene};

@@ -1,11 +1,11 @@
-//! Draws the clients, and their requests as dots in a pipe that leads through the gateway. Words
-//! the label that says how long clients had no answer, and sets the shortest past wait that is
-//! shown.
+//! Draws the clients and their requests. The requests are dots in a pipe that leads through the
+//! gateway. This file also has the text of the label that says how long clients have waited for an
+//! answer. A past wait is shown only if it lasted a minimum time, which this file sets.
 //!
 //! Each service has a pipe of its own.
 //!
 //! The engine does not simulate individual requests. A pipe's path is derived from the gateway's
-//! route, and its color from whether the destination currently answers.
+//! route, and the pipe's color shows whether the destination currently answers.
 
 use super::fleet::Fleet;
 use super::labels::{caption, label, seconds};

@@ -1,9 +1,10 @@
-//! All-to-all heartbeats, a baseline for comparison with SWIM: in every period, each member sends a
-//! heartbeat to every other member. Sets how many silent periods make a member count as dead.
+//! Implements all-to-all heartbeats, a baseline for comparison with SWIM. In every period, each
+//! member sends a heartbeat to every other member. This file sets the number of periods that a
+//! member may be silent before it is declared dead.
 //!
-//! In a group of n members, this costs n(n − 1) messages per period. There are no probes, gossip or
-//! refutation. Each member declares a peer dead after more than three periods of silence, and alive
-//! again at its next heartbeat.
+//! In a group of n members, the heartbeats cost n(n − 1) messages per period. There are no probes,
+//! gossip or refutation. Each member declares a peer dead after more than three periods of silence.
+//! The peer counts as alive again when its next heartbeat arrives.
 
 use super::handler::Handler;
 use super::member_status::{Incarnation, MemberStatus, State};

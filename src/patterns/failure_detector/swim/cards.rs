@@ -1,6 +1,6 @@
-//! Builds a SWIM member's badge, diagram bars and card. The card shows the membership list, the
-//! updates that wait to be gossiped, and the outstanding probe. Limits how many members a card
-//! lists. The wording is in `text/cards.rs`.
+//! Builds a SWIM member's card, its badge and its bars in the diagram. The card shows the
+//! membership list, the updates that are waiting to be gossiped, and the outstanding probe. This
+//! file also limits the number of members that a card lists. The wording is in `text/cards.rs`.
 //!
 //! A card is the member's state, prepared for display.
 

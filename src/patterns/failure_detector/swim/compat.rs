@@ -1,5 +1,5 @@
-//! Keeps the released paths and names of items that have been moved or renamed. The project itself
-//! uses only the new ones.
+//! Keeps old paths and names working for items that were moved or renamed after a release. The
+//! project itself uses only the new paths and names.
 
 pub use super::{ProbeOutcome as Last, member_status as standing};
 

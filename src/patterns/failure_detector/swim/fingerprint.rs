@@ -1,5 +1,5 @@
-//! Lists the fields of SWIM members and messages that go into a run's digest, which is a hash of
-//! the run. A shared link carries the digest, so that the lab can verify that the link still
+//! Lists the fields of SWIM members and messages that go into a run's digest. The digest is a hash
+//! of the run. A shared link carries the digest, so that the lab can verify that the link still
 //! produces the same run.
 //!
 //! The digests in existing links depend on these lists. When a struct gains a field, do not list

@@ -1,12 +1,13 @@
-//! Queues membership updates, and chooses those that a SWIM member piggybacks on a message. Limits
-//! their number, and decides how often each is sent and which go first. A suspected member is told
-//! of that suspicion before anything else.
+//! Queues membership updates, and chooses which updates a SWIM member piggybacks on a message.
+//! Limits the number of updates per message. Decides which updates go first, and how many times
+//! each update is sent. A message to a suspected member carries the suspicion about that member
+//! before any other update.
 //!
 //! An update needs no message of its own: it is piggybacked on pings and acks.
 //!
 //! As in the SWIM paper (section 4.1), each update is sent λ·log n times, where λ is the retransmit
-//! multiplier and n is the group size. Updates that have been sent least often go first. The
-//! logarithm's base and rounding follow HashiCorp's memberlist library: λ·⌈log10(n + 1)⌉.
+//! multiplier and n is the group size. The updates that have been sent the fewest times go first.
+//! The logarithm's base and rounding follow HashiCorp's memberlist library: λ·⌈log10(n + 1)⌉.
 
 use super::handler::Handler;
 use super::member_status::{MemberStatus, State};

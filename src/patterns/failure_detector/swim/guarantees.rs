@@ -1,10 +1,11 @@
-//! Decides when each guarantee of SWIM holds, breaks or is not judged, and defines the model
-//! checks. Computes the worst-case time until all members detect a crash. The wording is in
+//! Decides whether each guarantee of SWIM holds, is broken or is not judged. Defines the model
+//! checks. Also computes the worst-case time until all members detect a crash. The wording is in
 //! `text/guarantees.rs`.
 //!
-//! In formulas, n is the group size.
+//! In this file's formulas, n is the group size.
 //!
-//! `tests/runs/checker` runs larger checks, which would be too slow in the browser.
+//! The tests in `tests/runs/checker` run larger model checks, which would be too slow in the
+//! browser.
 
 use super::all_to_all::MAX_SILENT_PERIODS;
 use super::history::Violations;

@@ -1,5 +1,5 @@
 //! Creates the SWIM members, and passes each input to the method that handles it. Those methods
-//! belong to `Handler`, and are in the files for their topics, such as `probe.rs`.
+//! belong to `Handler`. Each method is in the file for its topic, such as `probe.rs`.
 
 use super::member::{Member, Phase};
 use super::message::{Message, Note, Timer};

@@ -1,5 +1,6 @@
-//! Records the ground truth of a SWIM run, across all members, for the guarantees and metrics.
-//! Decides what counts as a live member declared dead, and keeps the timeline of the first crash.
+//! Records what really happens to all members in a SWIM run (the ground truth). The guarantees and
+//! metrics read this record. This file decides whether a member was still alive when it was
+//! declared dead. It also keeps the timeline of the first crash.
 
 use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Note, ProbeOutcome, Source};

@@ -1,21 +1,23 @@
-//! Leaving and rejoining a SWIM group. Sets how many members a leaving member notifies. Sets how
-//! many seed nodes a joining member asks, and how often, before it starts a group of its own.
+//! Implements how a member leaves and rejoins a SWIM group. Sets the number of members that a
+//! leaving member notifies. A joining member contacts a few well-known members, called seed nodes.
+//! If no seed answers, the joining member starts a group of its own. This file sets the number of
+//! seeds, and how many times each seed is contacted.
 //!
 //! Updates about a member are ordered by its *incarnation number*, which the member increments to
 //! refute a suspicion. That number is not enough to rejoin, for two reasons. First, death is final:
 //! no incarnation overrides it. Second, a member forgets its incarnation number when it crashes.
 //!
 //! A member therefore rejoins as a new *instance*, with a higher instance number. Any update about
-//! a later instance overrides all updates about earlier ones. The instance number is fsynced before
-//! use, so it is never reused.
+//! a later instance overrides all updates about earlier instances. The instance number is fsynced
+//! before use, so it is never reused.
 //!
 //! For example, a member rejoins as instance 2 in these steps:
 //!
 //! 1. It fsyncs the instance number 2.
 //! 2. It sends JOIN to a *seed*, a member whose address is in the configuration. This request says
 //!    that the member is alive in incarnation 0 of instance 2.
-//! 3. The seed answers with WELCOME, which holds its membership list. The update about the new
-//!    instance then spreads by gossip.
+//! 3. The seed answers with WELCOME, which holds the seed's membership list. The update about the
+//!    new instance then spreads by gossip.
 //!
 //! The joining member needs the seed's list, because a member loses its membership list in a crash.
 //! The seed addresses survive a crash, because they are part of the configuration.

@@ -1,5 +1,6 @@
-//! Computes the metrics of a SWIM run: detection and dissemination times, message load and false
-//! positives. Decides when a theoretical value is shown. The formulas are in `theory.rs`.
+//! Computes the metrics of a SWIM run: detection time, dissemination time, message load and false
+//! positives. Also decides whether a metric is shown with its theoretical value. The formulas are
+//! in `theory.rs`.
 
 use super::history::Crash;
 use super::story::CRASH_AFTER;

@@ -1,5 +1,6 @@
-//! The state of a SWIM member. It includes the member's own version number (its incarnation), its
-//! membership list, its outstanding probe and the updates that it has yet to gossip.
+//! Defines the state of a SWIM member. The state includes the member's own version number (its
+//! incarnation), its membership list and its outstanding probe. It also includes the updates that
+//! the member still has to gossip.
 
 use super::gossip::Gossip;
 use super::member_status::{Incarnation, MemberStatus};

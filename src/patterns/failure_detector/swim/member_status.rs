@@ -1,9 +1,10 @@
 //! The status of a SWIM member in another member's list: alive, suspect, dead or left. This file
-//! also defines the order that decides which of two updates about a member wins.
+//! also defines an order on the updates about a member. When two updates conflict, that order
+//! decides which update wins.
 //!
-//! Each update carries the *incarnation number* of the member that it describes. That member, the
-//! update's *owner*, increments the number to refute a suspicion. A member that restarts or was
-//! declared dead continues as a new *instance*.
+//! Each update carries the *incarnation number* of the member that it describes. That member is
+//! called the update's *owner*. The owner increments the number to refute a suspicion. After a
+//! member restarts or is declared dead, it continues as a new *instance*.
 //!
 //! Below, `a < b` means that update `b` overrides update `a`, and the incarnation number is in
 //! parentheses. The updates about one instance are ordered like this:
@@ -15,20 +16,21 @@
 //! The next instance follows after `dead`, and starts again at `alive(0)`. Any member may issue
 //! `suspect` and `dead`, but only the owner may issue `alive`.
 //!
-//! The order is total, so merging takes the maximum. It therefore does no harm if updates are
-//! duplicated, delayed or reordered.
+//! The order is total, so a merge keeps the greater of two updates. Duplicated, delayed or
+//! reordered updates therefore do no harm.
 //!
 //! Up to a member's death, the order is that of the SWIM paper (Das, Gupta and Motivala 2002,
-//! section 4.2). There, alive(i) overrides alive(j) and suspect(j) for i > j. Likewise, suspect(i)
-//! overrides alive(j) for i ≥ j, and suspect(j) for i > j. Dead overrides everything.
+//! section 4.2). In the paper, alive(i) overrides alive(j) and suspect(j) for i > j. Likewise,
+//! suspect(i) overrides alive(j) for i ≥ j, and suspect(j) for i > j. Dead overrides everything.
 //!
 //! Because dead overrides everything, a member that was declared dead cannot return under the same
-//! identity. The paper gives it a new name. Here it keeps its name and starts a new instance, whose
-//! number is stored on disk. Any update about a later instance overrides all updates about an
-//! earlier one. Leaving voluntarily also ends an instance, and the state "left" overrides "dead".
+//! identity. The paper gives such a member a new name. In the lab, the member keeps its name and
+//! starts a new instance, whose number is stored on disk. Any update about a later instance
+//! overrides all updates about an earlier instance. An instance also ends when the member leaves
+//! voluntarily, and the state "left" overrides "dead".
 //!
-//! HashiCorp's memberlist library differs: dead(i) overrides alive(j) and suspect(j) only for i ≥
-//! j, and alive(j) overrides dead(i) for j > i. A dead member can thus return with a higher
+//! HashiCorp's memberlist library differs: dead(i) overrides alive(j) and suspect(j) only for
+//! i ≥ j, and alive(j) overrides dead(i) for j > i. A dead member can thus return with a higher
 //! incarnation number, so memberlist needs no instance numbers.
 
 use std::cmp::Ordering;

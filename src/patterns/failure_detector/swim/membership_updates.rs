@@ -1,8 +1,9 @@
 //! Applies updates to a SWIM member's membership list.
 //!
-//! An update says that a member is alive, suspect or dead, or that it has left. If an update about
-//! another member overrides that member's current entry, it is stored and gossiped. Suspicions are
-//! handled in `suspicion.rs`, and updates about the member itself in `refutation.rs`.
+//! An update says that a member is alive, suspect or dead, or that it has left. The receiver stores
+//! and gossips an update about another member if the update overrides the current entry in the
+//! list. Suspicions are handled in `suspicion.rs`. Updates about the receiver itself are handled in
+//! `refutation.rs`.
 
 use super::gossip::Update;
 use super::handler::Handler;

@@ -1,5 +1,5 @@
-//! Defines the messages, timers and notes of SWIM members, and the size of each message in bytes. A
-//! note is something that a member reports during a step. The text that learners see is in
+//! Defines the messages, timers and notes of SWIM members. Also sets the size of each message in
+//! bytes. A note is something that a member reports during a step. The text that learners see is in
 //! `text/events.rs`.
 
 use super::gossip::Update;

@@ -1,6 +1,7 @@
 //! SWIM, a failure detector without a central monitor. The members of a group probe (ping) each
-//! other, and piggyback membership updates on the probes. This file lists the commands to leave and
-//! join, and sets how long a run continues after the last intervention.
+//! other, and piggyback membership updates on the probes. This file lists the commands that make a
+//! member leave or join the group. It also sets how long a run continues after the last
+//! intervention.
 //!
 //! Each update about a member carries a version number, called that member's *incarnation*. For
 //! example, this is what happens when member M8, in incarnation 0, stops answering:
@@ -11,18 +12,18 @@
 //! 4. M8 either refutes the suspicion by announcing that it is alive in incarnation 1, or is
 //!    declared dead.
 //!
-//! Each member probes one other member per protocol period, so its load does not grow with the
-//! group. For any group size, a crashed member is first probed within e/(e − 1) ≈ 1.58 periods on
-//! average (Das, Gupta and Motivala 2002).
+//! Each member probes one other member per protocol period, so the load on a member does not grow
+//! with the group. For any group size, a crashed member is first probed within e/(e − 1) ≈ 1.58
+//! periods on average (Das, Gupta and Motivala 2002).
 //!
-//! A member that does not answer is suspected, and has until the suspicion timeout to refute that.
-//! This timeout comes from Lifeguard, an extension of SWIM (Dadgar, Phillips and Currey 2017). It
-//! is computed as in HashiCorp's memberlist library.
+//! A member that does not answer is suspected. It must refute the suspicion before the suspicion
+//! timeout expires. This timeout comes from Lifeguard, an extension of SWIM (Dadgar, Phillips and
+//! Currey 2017). The timeout is computed as in HashiCorp's memberlist library.
 //!
-//! Not modeled: Lifeguard's "local health aware probing" and its negative acknowledgments. Dead
-//! members are never removed from the membership list, so that they can be pinged again. Only a
-//! joining member receives a full membership list, whereas memberlist also exchanges full lists
-//! periodically.
+//! The lab does not model Lifeguard's "local health aware probing" or Lifeguard's negative
+//! acknowledgments. Dead members stay in the membership list forever, so that they can be pinged
+//! again. Only a joining member receives a full membership list, whereas memberlist also exchanges
+//! full lists periodically.
 
 mod all_to_all;
 mod cards;

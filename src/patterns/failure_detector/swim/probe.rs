@@ -1,7 +1,7 @@
-//! One SWIM protocol period: a member pings a target, chosen in turn or at random. If no ack comes,
-//! it asks others to ping the target. Decides how often a dead member is pinged again, so that a
-//! healed partition reconnects. The ping timeout and the tolerance for a late timer are in
-//! `settings.rs`.
+//! Implements one SWIM protocol period. A member pings a target, which is chosen in turn or at
+//! random. If no ack arrives, the member asks other members to ping the target. This file also
+//! decides how often a dead member is pinged again. Those pings let the two sides of a healed
+//! partition reconnect. The ping timeout and the tolerance for a late timer are in `settings.rs`.
 //!
 //! At the start of a period, a member evaluates its previous probe and pings the next target. If
 //! the target has not answered after a third of the period, the member sends a ping-req to k other

@@ -1,4 +1,5 @@
-//! Handles an update that a SWIM member hears about itself, and refutes suspicions.
+//! Handles the updates that a SWIM member receives about itself, and lets the member refute a
+//! suspicion.
 //!
 //! Each update describes one member and carries that member's *incarnation number*. Only the member
 //! itself may increment this number. When a member hears that it is suspected, it increments the

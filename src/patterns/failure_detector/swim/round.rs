@@ -1,11 +1,11 @@
-//! Round-robin selection of probe targets. In each round, a member probes every other member once,
-//! in an order that is reshuffled for every round. The target for `probe=random` is picked in
-//! `probe.rs`.
+//! Selects probe targets in round-robin order. In each round, a member probes every other member
+//! once. The order is reshuffled for every round. With `probe=random`, the target is picked in
+//! `probe.rs` instead.
 //!
-//! In a group of n members, including the prober, two probes of the same member are at most
-//! 2(n − 1) − 1 periods apart. The worst case is a member that comes first in one round and last in
-//! the next. Below, that member is C. With the four targets A to D, n is 5, so its probes are 7
-//! periods apart:
+//! Let n be the number of members, including the prober. Two consecutive probes of the same member
+//! are at most 2(n − 1) − 1 periods apart. The worst case is a member that comes first in one round
+//! and last in the next. Below, that member is C. There are four targets, A to D, so n is 5 and the
+//! probes of C are 7 periods apart:
 //!
 //! ```text
 //! round 1:   C A D B

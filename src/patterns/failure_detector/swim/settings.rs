@@ -1,6 +1,7 @@
 //! Declares the SWIM settings, such as the number of members, with their ranges and defaults.
-//! Derives the ping timeout, and how late a timer may fire before a member concludes that it was
-//! paused. The labels and help texts are in `text/settings.rs`.
+//! Derives the ping timeout from the settings. Also derives the tolerance for a late timer. If a
+//! timer is late by more than this tolerance, the member concludes that it was paused. The labels
+//! and help texts are in `text/settings.rs`.
 
 use super::text::{PROBE, SETTINGS};
 use crate::lesson::algorithm::off;

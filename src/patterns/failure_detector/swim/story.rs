@@ -1,6 +1,7 @@
-//! The SWIM story: a member crashes, is detected and rejoins, and then another member is merely
-//! slow. The story is told in parts, and each part appears when its condition is met. This file
-//! defines the scripted events, those conditions, and the questions for the learner.
+//! The SWIM story: a member crashes, the group detects the crash, and the member rejoins. Then
+//! another member is merely slow. The story is told in parts, and each part appears when its
+//! condition is met. This file defines the scripted events, the condition of each part, and the
+//! questions for the learner.
 //!
 //! The conditions depend only on observed events, so the parts can narrate any run. The wording is
 //! in `text/story.rs`.

@@ -1,6 +1,7 @@
-//! The suspicion timeout: how long a suspected SWIM member has to refute before it is declared
-//! dead. Sets its minimum and maximum, and how it shrinks as other members confirm the suspicion.
-//! The idea comes from Lifeguard, an extension of SWIM.
+//! Computes the suspicion timeout. A suspected SWIM member must refute the suspicion within this
+//! time, or the member is declared dead. This file sets the minimum and maximum timeouts. It also
+//! decides how the timeout shrinks as other members confirm the suspicion. The idea comes from
+//! Lifeguard, an extension of SWIM.
 //!
 //! Below, m is the suspicion multiplier (the `suspicion` setting), n is the group size, and
 //! `period` is the protocol period. C is the number of confirmations so far. K is the number of
@@ -13,17 +14,17 @@
 //! timeout = max − (max − min) · ln(C + 1) / ln(K + 1)
 //! ```
 //!
-//! The timeout is thus `max` with no confirmations, and reaches `min` with K of them. The first
-//! confirmation shortens it the most.
+//! The timeout is thus `max` with no confirmations, and reaches `min` with K confirmations. The
+//! first confirmation shortens the timeout the most.
 //!
 //! The formula is Lifeguard's (Dadgar, Phillips and Currey 2017). The constants are those of
 //! HashiCorp's memberlist library: the maximum is six times the minimum, and K = m − 2. If the
 //! group is too small to provide K confirmations, the timeout starts at the minimum. Rounding also
-//! follows memberlist: log10 n is truncated to three decimal places, and a timeout between the
-//! minimum and the maximum is truncated to whole milliseconds.
+//! follows memberlist, in two ways. First, log10 n is truncated to three decimal places. Second, a
+//! timeout between the minimum and the maximum is truncated to whole milliseconds.
 //!
-//! This file also has the handlers with which a member starts a suspicion, confirms a suspicion,
-//! and declares the suspect dead when the timeout expires.
+//! This file also has the handlers that start a suspicion and confirm a suspicion. Another handler
+//! declares the suspect dead when the timeout expires.
 
 use super::gossip::Update;
 use super::handler::Handler;

@@ -1,12 +1,13 @@
-//! Closed-form results for SWIM (Das, Gupta and Motivala 2002, section 3.1). They give the time
-//! from a member's crash until it is first probed, and the false positive rate.
+//! Closed-form results for SWIM (Das, Gupta and Motivala 2002, section 3.1). One result is the time
+//! from a member's crash to the first probe of that member. The other is the false positive rate.
 //!
 //! In a group of n members, n − 1 survive the crash. Each survivor picks one probe target per
 //! period, either at random or in round-robin order. E is the expected number of whole periods
 //! until a survivor picks the crashed member. For example, E = 1 if the crashed member is always
 //! picked in the first period after the crash.
 //!
-//! With random targets, let q be the probability that no member probes the crashed one in a period:
+//! With random targets, let q be the probability that no member probes the crashed member in a
+//! given period:
 //!
 //! ```text
 //! q = (1 − 1/(n − 1))^(n − 1)     tends to 1/e as n grows
@@ -14,9 +15,9 @@
 //! ```
 //!
 //! With round-robin targets, each member probes the others in its own random order. One pass
-//! through that order is a round. Let miss(j) be the probability that one member does not probe the
-//! crashed one for j periods. This probability depends on how far the members are into their round
-//! when the crash occurs. E is a sum over j = 0, 1, 2, …:
+//! through that order is a round. Let miss(j) be the probability that a given survivor does not
+//! probe the crashed member for j periods. This probability depends on how far the members are into
+//! their round when the crash occurs. E is a sum over j = 0, 1, 2, …:
 //!
 //! ```text
 //! E = Σ miss(j)^(n − 1)

@@ -1,5 +1,5 @@
-//! Tests the pattern's claim 13, that failover lowers downtime. The tests compare the downtime that
-//! clients see in a year of faults, with and without failover.
+//! Tests the pattern's claim 13, which says that failover lowers downtime. The tests compare the
+//! downtime that clients see in a year of faults, with and without failover.
 //!
 //! A run is limited to 20,000 events, which is a few hours of heartbeats, so the year is
 //! extrapolated. Each kind of fault is run with several seeds, and its mean downtime is multiplied

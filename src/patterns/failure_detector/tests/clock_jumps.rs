@@ -1,4 +1,5 @@
-//! Tests that the monitor distinguishes a forward clock jump, however small, from a pause.
+//! Tests that the monitor does not confuse a pause with a forward jump of its clock, even if the
+//! jump is very small.
 
 use super::{count, run};
 use crate::patterns::testing::assert_no_violations;

@@ -1,5 +1,5 @@
-//! Tests that the monitor detects a failed service even if it has received no heartbeat from that
-//! service since the monitor started.
+//! Tests that the monitor detects a failed service even if no heartbeat from that service has
+//! arrived since the monitor started.
 
 use super::{
     assert_holds, assert_no_violations, assert_violated, count, first_time_of, metric, promised,

@@ -1,11 +1,11 @@
-//! Compares the detectors' false alarm rates and detection times over many seeds. This tests two of
-//! the pattern's numbered claims. Claim 4: a lower threshold detects a crash sooner, but raises
-//! more false alarms. Claim 5: if the services' connections differ, an adaptive detector beats a
-//! fixed timeout.
+//! Measures how often each detector raises a false alarm, and how soon it detects a crash. The
+//! detectors are compared over many seeds. The comparison tests two of the pattern's numbered
+//! claims. Claim 4: a lower threshold detects a crash sooner, but raises more false alarms.
+//! Claim 5: if the services' connections differ, an adaptive detector beats a fixed timeout.
 //!
-//! With `action=alert` no service is restarted, so for a given seed every detector sees the same
-//! heartbeats. The `detectors` bench prints the full comparison, and these tests check a few of its
-//! rows.
+//! With `action=alert`, no service is restarted, so for a given seed every detector sees the same
+//! heartbeats. The `detectors` benchmark prints the full comparison, and these tests check a few of
+//! its rows.
 
 use super::{mean, run};
 use crate::patterns::testing::metric;

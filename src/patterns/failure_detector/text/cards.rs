@@ -1,5 +1,6 @@
-//! Text for the nodes' cards, badges and diagram bars, and for the chart of the suspicion level φ.
-//! Also decides below which level a badge shows only "φ < 1".
+//! The text on a node's card, on its badge and on its bars in the diagram. Also has the text for
+//! the chart of the suspicion level φ. While that level is low, a badge shows only "φ < 1", and
+//! this file decides what counts as low.
 
 // The chart of φ over time.
 

@@ -1,6 +1,6 @@
-//! The text that learners see for the events of a monitor's run: messages, timers, and the notes
-//! that nodes report. Also has the flags in the diagram and the labels of the commands, such as
-//! "Slow its connection".
+//! The text that learners see for the events of a run with a monitor: messages, timers, and the
+//! notes that nodes report. Also has the short labels (flags) that mark events in the diagram. The
+//! labels of the commands, such as "Slow its connection", are here too.
 
 use super::card;
 use super::story::silent;

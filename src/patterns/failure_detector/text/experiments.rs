@@ -1,5 +1,6 @@
 //! The titles of the monitor's experiments, with hints on what to watch. Also has the titles and
-//! hints of all sweeps and the headings that group the experiments, including those for SWIM.
+//! hints of all sweeps, and the headings that group the experiments. These sweeps and headings
+//! cover both the monitor and SWIM.
 
 use crate::lesson::{Phrase, phrase};
 

@@ -1,5 +1,5 @@
-//! Text of the monitor's guarantees, their preconditions, their violations and their model checks.
-//! The sentences that sum up a run are in `../verdicts.rs`.
+//! The text of the monitor's guarantees, including their preconditions, violations and model
+//! checks. The sentences that sum up a run are in `../verdicts.rs`.
 
 use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};

@@ -1,5 +1,5 @@
-//! Text for the metrics: their labels, and the formulas that predict them. A formula is shown
-//! beside the value that it predicts.
+//! The labels of the metrics, and the formulas that predict the metrics' values. Each formula is
+//! shown beside the value that it predicts.
 
 /// The metrics of a run, each as its name in exports and its label on the page.
 pub const METRICS: &[(&str, &str)] = &[

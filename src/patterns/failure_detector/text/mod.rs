@@ -1,9 +1,9 @@
-//! The learner-facing text about the φ accrual detector: the monitor and the services that it
-//! watches.
+//! The learner-facing text about the φ accrual detector. That detector consists of a monitor and
+//! the services that the monitor watches.
 //!
 //! Fixed text is in tables keyed by id. The ids are stable, but the wording may change. Text that
-//! depends on a run comes from functions that format their arguments; the callers decide when it is
-//! shown. The overview is in `about.rs`, and the text about the other detector, SWIM, is in
+//! depends on a run comes from functions that format their arguments. The callers decide when that
+//! text is shown. The overview is in `about.rs`. The text about the other detector, SWIM, is in
 //! `swim/text/`.
 
 mod cards;

@@ -1,5 +1,6 @@
-//! The labels and help texts of the settings and their options, including SWIM's broken rules. The
-//! labels of the settings above the scene are in `../chapters.rs`.
+//! The labels and help texts of the settings and their options. The options of "Broken rule" are
+//! all here, including the options for SWIM. The settings that appear above the scene take their
+//! labels from `../chapters.rs`.
 
 use crate::lesson::{Phrase, phrase};
 

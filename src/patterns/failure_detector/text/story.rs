@@ -1,5 +1,6 @@
-//! Text of the monitor's story and its questions, for runs other than the chapters in
-//! `../chapters.rs`. Also formats φ and its odds, as in "1 gap in 1,000".
+//! The text of the monitor's story and of the story's questions. This text narrates every run that
+//! is not a chapter. The chapters have their own text in `../chapters.rs`. This file also formats φ
+//! and the odds that φ stands for, as in "1 gap in 1,000".
 
 use crate::lesson::{Phrase, phrase};
 use crate::patterns::failure_detector::algorithm::Line;

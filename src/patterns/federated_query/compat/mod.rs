@@ -1,5 +1,6 @@
-//! Aliases that keep the old paths and names of moved or renamed items working. They exist because
-//! those paths and names were released. The project itself does not use the aliases.
+//! Keeps old paths and names working for items that were moved or renamed. These aliases exist
+//! because the old paths and names were part of a release. The project itself does not use the
+//! aliases.
 
 mod methods;
 

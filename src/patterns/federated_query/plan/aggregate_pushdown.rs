@@ -1,12 +1,12 @@
-//! Pushes aggregates, DISTINCT and limits down to the sources, so that they send fewer rows. Plans
-//! how the engine merges averages (the rule `sum-and-count`), and that it applies a limit again
-//! (the rule `limit-again`).
+//! Pushes aggregates, DISTINCT and limits down to the sources, so that the sources send fewer rows.
+//! Plans how the query engine merges averages (the rule `sum-and-count`). Also makes the engine
+//! apply a limit again to the combined rows (the rule `limit-again`).
 //!
-//! The query engine then merges the sources' results. For an aggregate, the merge depends on
-//! whether the rows of one group can be spread over several sources:
+//! After a pushdown, the query engine merges the sources' results. For an aggregate, the merge
+//! depends on whether the rows of one group can be spread over several sources:
 //!
 //! - If the sources are partitioned by a grouping key, each source computes whole groups. The
-//!   engine only has to collect them.
+//!   engine only has to collect those groups.
 //! - Otherwise, each source computes partial aggregates. The engine adds up the COUNTs and the
 //!   SUMs, and takes the smallest MIN and the largest MAX. AVG is the total SUM divided by the
 //!   total COUNT, never the average of the sources' averages.

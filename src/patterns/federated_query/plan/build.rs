@@ -1,5 +1,6 @@
-//! A fluent builder (`Query`) for query plans, which reports errors only when the plan is built. It
-//! also gives unnamed columns and aggregates their default names, such as `sum_sal`.
+//! Defines `Query`, a fluent builder for query plans. The builder reports errors only at the end,
+//! when the plan is built. It also gives default names, such as `sum_sal`, to unnamed columns and
+//! aggregates.
 //!
 //! The documentation of [`plan`](super) lists the builder method for each SQL clause.
 

@@ -1,6 +1,6 @@
-//! Estimates how many rows a filter, a join or a grouping returns, with default guesses where
-//! statistics are missing. Also defines the units of a plan's cost, and the tolerance within which
-//! two costs count as equal.
+//! Estimates the number of rows that a filter, a join or a grouping returns. Uses default guesses
+//! where statistics are missing. Also defines the units of a plan's cost, and the tolerance within
+//! which two costs count as equal.
 //!
 //! A *part* is one sub-query to a source. Its time is estimated as:
 //!
@@ -12,10 +12,10 @@
 //! one side of the join first, and then ships that side's join keys to the other side's source. The
 //! second side therefore has to wait for the first.
 //!
-//! The *selectivity* of a predicate is the fraction of rows that satisfy it. It is estimated as in
-//! System R (Selinger et al. 1979). For `=`, it is 1 divided by the number of distinct values. For
-//! `<`, it is the fraction of the column's value range that lies below the constant, or 1/3 without
-//! statistics.
+//! The *selectivity* of a predicate is the fraction of rows that satisfy the predicate. It is
+//! estimated as in System R (Selinger et al. 1979). For `=`, the selectivity is 1 divided by the
+//! number of distinct values. For `<`, it is the fraction of the column's value range that lies
+//! below the constant. Without statistics, the selectivity of `<` is 1/3.
 //!
 //! Estimates are used only to choose between equivalent plans, so a wrong estimate cannot change a
 //! result.

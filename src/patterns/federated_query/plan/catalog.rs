@@ -1,9 +1,10 @@
-//! Defines the query engine's catalog: which source holds which rows, and which operations each
-//! source can perform. Computes the column statistics, with a limit on the values whose frequencies
-//! are recorded. The pattern's catalog is filled in `data.rs`.
+//! Defines the query engine's catalog, which says which rows each source holds and which operations
+//! each source can perform. Computes the column statistics. The statistics record the frequency of
+//! each value, but only for columns with few distinct values. This file sets the limit on those
+//! distinct values. The code that fills this pattern's catalog is in `data.rs`.
 //!
-//! A table is split into fragments, each with a key range and the source that holds it. For
-//! example, the table `positions` might have these two:
+//! A table is split into fragments. Each fragment has a key range and is held by a source. For
+//! example, the table `positions` might have these two fragments:
 //!
 //! ```text
 //! Fragment   Range of client_id   Source
@@ -13,11 +14,11 @@
 //!
 //! A *range* is a declared constraint. The source enforces it, so the source has no rows outside
 //! the range. The planner can therefore skip (prune) a source whose range cannot match a query. The
-//! exception is a stale catalog: if the engine knows that the data has a newer layout, it cannot
-//! trust the ranges.
+//! exception is a stale catalog: if the engine knows that the data has a newer layout, the engine
+//! cannot trust the ranges.
 //!
 //! *Statistics* are collected only occasionally. They are used to estimate costs, but never to
-//! prune.
+//! prune a source.
 
 use crate::patterns::federated_query::relation::{
     Index, Name, Nullable, Relation, Schema, Schemas, Value,

@@ -1,5 +1,6 @@
 //! The cost model of a federated query. It estimates the rows, bytes and time of each sub-query to
-//! a source, and of the whole plan that combines their results.
+//! a source. It makes the same estimates for the whole plan, which combines the results of the
+//! sub-queries.
 //!
 //! `join_strategy.rs` compares these costs to choose how to join.
 

@@ -1,5 +1,6 @@
-//! Builds the SQL operations that have no plan operator of their own from the basic operators. They
-//! are right and full joins, `IN` and `EXISTS` subqueries, `UNION`, `INTERSECT` and `EXCEPT`.
+//! Rewrites some SQL operations in terms of the basic plan operators, because these operations have
+//! no operator of their own. The operations are right joins, full joins, `IN` subqueries, `EXISTS`
+//! subqueries, `UNION`, `INTERSECT` and `EXCEPT`.
 //!
 //! In this list, `a` and `b` are the two input queries, and `x` is an expression over a row of `a`:
 //!
@@ -7,9 +8,9 @@
 //! - `a FULL JOIN b` is `a LEFT JOIN b`, plus the unmatched rows of `b`.
 //! - `a WHERE x IN (b)` joins `a` with the distinct values of `b`.
 //! - `a WHERE x NOT IN (b)` left-joins `a` with the distinct values of `b`, and keeps the unmatched
-//!   rows. It keeps none if `b` contains a NULL.
+//!   rows. It keeps no rows if `b` contains a NULL.
 //! - `a WHERE EXISTS (b)` finds the distinct rows of `a` that have a match in `b`, and joins `a`
-//!   with them.
+//!   with those rows.
 //! - `a INTERSECT b` groups the equal rows of both inputs, and keeps the groups that occur in both.
 //! - `a EXCEPT b` forms the same groups, and keeps those that occur only in `a`.
 

@@ -1,13 +1,13 @@
-//! Evaluates a plan over local tables, either at once or incrementally.
+//! Evaluates a plan over local tables, either all at once or incrementally.
 //!
-//! A plan is a tree of operators. They run in post-order, so each runs after its inputs. For
-//! example, a plan might run two scans, then a join, a filter and a sort. Its evaluation can be
-//! suspended in the middle of the join, say after 4,200 of 10,000 rows. The scans are then done,
-//! and the filter and the sort have not started.
+//! A plan is a tree of operators. The operators run in post-order, so each operator runs after its
+//! inputs. For example, a plan might run two scans, then a join, a filter and a sort. The plan's
+//! evaluation can be suspended in the middle of the join, say after 4,200 of 10,000 rows. The scans
+//! are then done, and the filter and the sort have not started.
 //!
-//! A [`Cursor`] runs one operator at a time and materializes its output, which the page shows when
-//! the user clicks that operator. [`Cursor::advance`] returns when its row budget is used up, so
-//! that a long query does not block a frame.
+//! A [`Cursor`] runs one operator at a time and stores that operator's complete output. The page
+//! shows this output when the user clicks the operator. [`Cursor::advance`] returns after it has
+//! processed a given number of rows (its budget), so that a long query does not block a frame.
 
 use super::logical::Plan;
 use super::operator::{Operator, Rows};

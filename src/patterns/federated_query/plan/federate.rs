@@ -1,6 +1,7 @@
-//! The planner's entry point, which turns a logical plan into sub-queries and a plan that combines
-//! their results. Sets the order of the planner's passes. Falls back to less pushdown, or to whole
-//! tables, if full pushdown is estimated to cost more.
+//! The planner's entry point. It turns a logical plan into sub-queries, plus a plan that combines
+//! the results of the sub-queries. This file sets the order of the planner's passes. The planner
+//! first pushes as much work as possible down to the sources. If that plan is estimated to cost
+//! more than fetching whole tables, the planner pushes down less work or fetches whole tables.
 
 use super::cardinality::exceeds;
 use super::catalog::Catalog;

@@ -1,6 +1,6 @@
-//! Lists the fields of query plans that go into a run's digest. The digest is a hash with which a
-//! shared link verifies that it reproduces the same run. It covers plans because they are part of
-//! node state.
+//! Lists the fields of query plans that go into a run's digest. Plans are included because they are
+//! part of node state. The digest is a hash of the run. A shared link carries the digest, so that
+//! the lab can verify that the link still produces the same run.
 //!
 //! The digests in stored links must not change. So do not add a new field to these lists, and add a
 //! new enum variant only at the end of its list.

@@ -1,5 +1,6 @@
-//! Executes inner and left joins by indexing the right side and probing it with each left row. NULL
-//! keys never match. The choice between a bind join and a hash join is in `join_strategy.rs`.
+//! Executes inner and left joins as hash joins. A hash join indexes the rows of the right side, and
+//! then looks up each left row in that index. NULL keys never match. The choice between a bind join
+//! and a hash join is in `join_strategy.rs`.
 
 use super::logical::{Join, JoinKind};
 use super::operator::Rows;

@@ -1,5 +1,6 @@
-//! Chooses how to join: at a source, with a bind join, or with a hash join. Implements the setting
-//! `join`, including how `cheapest` compares costs, and chooses the side that sends its keys.
+//! Chooses one of three join strategies: a join at a source, a bind join or a hash join. Implements
+//! the setting `join`, and decides how the option `cheapest` compares costs. For a bind join, this
+//! file also chooses which side sends its keys.
 //!
 //! The three strategies apply to inputs whose rows are held by data sources:
 //!

@@ -1,14 +1,15 @@
-//! Data lineage: the tables that contributed to each row of a result.
+//! Computes data lineage, which says which tables contributed to each row of a result.
 //!
-//! To find them, the plan is evaluated with one extra *marker* column for each table that it scans.
-//! The scan adds the marker, with the value TRUE and a numbered name such as `from 1`. The other
-//! operators pass it on:
+//! To find those tables, the plan is evaluated with one extra *marker* column for each scanned
+//! table. The scan adds the marker, with the value TRUE and a numbered name such as `from 1`. The
+//! other operators pass the marker on:
 //!
 //! - A join keeps the markers of both sides. In an unmatched row of a left join, the right side's
 //!   markers are NULL.
-//! - An aggregate takes the MAX of each marker, which is TRUE if it is TRUE in any row of the
-//!   group.
-//! - A union keeps the markers of the branch that a row came from, and sets the others to NULL.
+//! - An aggregate takes the MAX of each marker. The MAX is TRUE if the marker is TRUE in any row of
+//!   the group.
+//! - A union keeps the markers of the branch that a row came from, and sets the other markers to
+//!   NULL.
 //!
 //! A marker records that some row of the table contributed (the why-provenance of Buneman, Khanna
 //! and Tan 2001), but not which row.

@@ -1,9 +1,9 @@
-//! Defines and validates logical plans: operator trees that describe a query independently of where
-//! it runs. Sets where NULLs sort by default. Also formats an operator as one line, such as
-//! `Filter sal > 2000`.
+//! Defines and validates logical plans. A logical plan is a tree of operators that describes a
+//! query, regardless of where the query runs. This file sets the default position of NULLs in a
+//! sort order. It also formats an operator as one line, such as `Filter sal > 2000`.
 //!
-//! This plan finds the three clients with the most valuable portfolios. Each operator's inputs are
-//! indented below it, so rows flow from the bottom to the top:
+//! The example plan below finds the three clients with the most valuable portfolios. Each
+//! operator's inputs are indented below that operator, so rows flow from the bottom to the top:
 //!
 //! ```text
 //! Limit 3

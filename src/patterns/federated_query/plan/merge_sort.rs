@@ -1,4 +1,4 @@
-//! Executes ORDER BY with a stable merge sort that can be suspended between two merges.
+//! Executes ORDER BY with a stable merge sort. The sort can be suspended between two merges.
 
 use super::logical::{Direction, Nulls};
 use super::operator::take_rows;

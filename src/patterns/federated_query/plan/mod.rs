@@ -4,7 +4,7 @@
 //! which data source holds which rows. From these two, the planner makes a physical plan
 //! ([`Federated`]), which says what each source runs and how the results are combined.
 //!
-//! A query over your own tables:
+//! This example runs a query over tables that you define:
 //!
 //! ```
 //! use patternscope::patterns::federated_query::plan::{Query, evaluate};
@@ -22,7 +22,7 @@
 //! ```
 //!
 //! [`evaluate`] runs a plan locally, a [`Cursor`] runs it incrementally, and [`federate`]
-//! distributes it over sources. [`Lineage`] tracks the origin of each row, and
+//! distributes a plan over the sources. [`Lineage`] tracks the origin of each row, and
 //! [`sql`](super::sql::sql) renders a plan as SQL. [`relation`](super::relation) documents the
 //! value types and NULL semantics.
 //!
@@ -45,10 +45,10 @@
 //! | `EXISTS (SELECT …)`, `NOT EXISTS` | `where_exists`, `where_not_exists` |
 //! | `(SELECT AVG(sal) FROM emp)` as a value | `cross_join(emp.aggregate([avg(col("sal"))]))` |
 //!
-//! A plain string is a column name in `select`, `group_by` and `order_by`, and a literal everywhere
-//! else. To mix named and unnamed expressions in one `select`, write `select([col("ename").into(),
-//! (col("sal") * 12).named("pay")])`. A scan labels each column with the table's alias, as in
-//! `e.sal`. You can write just `sal` if that is unambiguous.
+//! A plain string is a column name in `select`, `group_by` and `order_by`, but it is a literal
+//! everywhere else. To mix named and unnamed expressions in one `select`, write
+//! `select([col("ename").into(), (col("sal") * 12).named("pay")])`. A scan labels each column with
+//! the table's alias, as in `e.sal`. You can write just `sal` if that name is unambiguous.
 //!
 //! For an invalid query, [`build`](Query::build) returns an [`Error`](super::relation::Error) with
 //! a readable message:

@@ -1,4 +1,4 @@
-//! Executes scans, filters, projections, limits and unions, and removes duplicates for DISTINCT.
+//! Executes scans, filters, projections, limits and unions. Also removes duplicates for DISTINCT.
 //! Joins, grouping and sorting have their own files. Each operator can pause and resume.
 //!
 //! An operator reads the complete output of its inputs, and pauses after it has processed a given

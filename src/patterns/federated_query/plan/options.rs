@@ -1,5 +1,6 @@
-//! Defines the planner's options: pushdown, the join strategy, parallel or sequential execution,
-//! and deliberate mistakes. The defaults that the lab uses are in the pattern's `settings.rs`.
+//! Defines the planner's options. They control pushdown, the join strategy and deliberate mistakes.
+//! They also say whether sub-queries run in parallel or sequentially. The defaults that the lab
+//! uses are in the pattern's `settings.rs`.
 
 use crate::lesson::Switch;
 

@@ -1,8 +1,9 @@
-//! Creates the numbered sub-queries of a federated plan, called *parts*, and lists the replicas
-//! that may serve each. The order in which a run tries the replicas is in `failover.rs`.
+//! Creates the *parts* of a federated plan, which are its numbered sub-queries. Also lists the
+//! replicas that may serve each part. The order in which the query engine tries those replicas is
+//! in `failover.rs`.
 //!
 //! A part holds the piece of the plan that one source will run. The rest of the plan runs in the
-//! query engine. It reads each part's result as a table, such as `part_0`.
+//! query engine. The engine reads each part's result as a table, such as `part_0`.
 
 use super::cardinality::Estimate;
 use super::catalog::{Replica, SourceId};

@@ -1,12 +1,13 @@
-//! Defines physical plans, which say where each piece of a query runs, and the planner's recorded
-//! decisions. Can also execute such a plan directly, without simulated messages.
+//! Defines physical plans, which say where each piece of a query runs. Also defines the record of
+//! the decisions that the planner made. This file can execute a physical plan directly, without
+//! simulated messages.
 //!
 //! A physical plan has sub-queries for the sources, called *parts*. It also has a plan called
-//! `finish`, with which the query engine combines their results.
+//! `finish`, which the query engine runs to combine the results of the parts.
 //!
-//! The example shows a `finish` plan over three parts, with each operator's inputs indented below
-//! it. Part 2 is one side of a *bind join*. It waits for the other side's join keys, and fetches
-//! only the rows that match them.
+//! The example shows a `finish` plan over three parts. Each operator's inputs are indented below
+//! that operator. Part 2 is one side of a *bind join*. It waits for the other side's join keys, and
+//! fetches only the rows that match those keys.
 //!
 //! ```text
 //! Aggregate

@@ -1,21 +1,23 @@
-//! Decides whether each operator runs at the sources or in the query engine, such as a filter that
-//! a source cannot evaluate. Skips sources that have none of the rows, unless the catalog is stale
-//! (the rule `prove-first`).
+//! Decides whether each operator runs at the sources or in the query engine. For example, a filter
+//! runs in the engine if the source cannot evaluate that filter. This file also skips sources that
+//! hold none of the rows that the query needs. If the catalog is stale, those sources are not
+//! skipped (the rule `prove-first`).
 //!
-//! Operators are pushed down to the data sources if the sources support them and the result stays
-//! correct. The others run in the query engine.
+//! An operator is pushed down to the data sources if they support it and the result stays correct.
+//! All other operators run in the query engine.
 //!
-//! A *branch* is the plan for one source while operators can still be added to it. A *part* is a
-//! finished branch: a sub-query that is sent to its source. Once a subtree of the plan has been
-//! placed, it is either remote or local:
+//! A *branch* is an unfinished plan for one source: operators can still be added to the branch. A
+//! *part* is a finished branch: a sub-query that is sent to its source. Once a subtree of the plan
+//! has been placed, it is either remote or local:
 //!
 //! - A *remote* subtree runs at the sources. It is a union of branches, each made of operators such
 //!   as Scan, Filter and Project.
 //! - A *local* subtree runs in the engine. It reads the results of parts as tables named `part_0`,
 //!   `part_1` and so on.
 //!
-//! Placement is bottom-up. If the sources can run an operator, it is added to every branch of its
-//! input. If they cannot, those branches become parts, and the operator runs in the engine.
+//! Placement is bottom-up. If the sources can run an operator, the operator is added to every
+//! branch of its input. Otherwise, those branches become parts, and the operator runs in the
+//! engine.
 
 use super::catalog::{Abilities, Catalog, Filters, Fragment, Operation, Range, SourceId};
 use super::logical::{Plan, Scan};

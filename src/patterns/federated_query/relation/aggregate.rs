@@ -1,8 +1,8 @@
-//! Computes COUNT, SUM, AVG, MIN and MAX over the rows of a group. Decides their result types, and
-//! how they treat NULL and empty input.
+//! Computes COUNT, SUM, AVG, MIN and MAX over the rows of a group. Decides the result type of each
+//! aggregate. Also decides how each aggregate treats NULL and empty input.
 //!
-//! All aggregates except `COUNT(*)` ignore NULL. Over no values, a count is 0 and every other
-//! aggregate is NULL.
+//! All aggregates except `COUNT(*)` ignore NULL. If there are no values, a count is 0 and every
+//! other aggregate is NULL.
 
 use super::error::Error;
 use super::eval::add;

@@ -1,10 +1,11 @@
-//! Fixed-point decimals, stored as an integer number of millionths. Decides how they are rounded
-//! and parsed, and how many places are printed.
+//! Defines fixed-point decimals, which are stored as an integer number of millionths. Decides how a
+//! decimal is rounded and parsed, and how many decimal places are printed.
 //!
 //! For example, 2073.214286 is stored as the integer 2,073,214,286.
 //!
 //! All decimals have the same scale, so addition and comparison are integer operations. Inexact
-//! products, quotients and averages are rounded to the nearest millionth, half away from zero.
+//! products, quotients and averages are rounded to the nearest millionth. Ties are rounded away
+//! from zero.
 
 use std::fmt;
 

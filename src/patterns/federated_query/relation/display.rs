@@ -1,5 +1,5 @@
-//! Formats expressions as SQL, with their operator symbols, parentheses and quoted text. Whole
-//! statements are written in `sql.rs`.
+//! Formats expressions as SQL, including operator symbols, parentheses and quoted text. The code
+//! that formats whole statements is in `sql.rs`.
 
 use super::expr::{Arithmetic, Comparison, Expr, Nullable};
 use super::value::Value;

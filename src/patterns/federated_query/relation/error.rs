@@ -1,5 +1,6 @@
-//! Defines the errors of a query plan and their messages, such as "there is no column". Most are
-//! found when the plan is built, and a few only when it is evaluated.
+//! Defines the errors that a query plan can have, and the error messages, such as "there is no
+//! column". Most errors are found when the plan is built. A few are found only when the plan is
+//! evaluated.
 
 use super::value::{Name, Type};
 use std::fmt;

@@ -1,5 +1,6 @@
-//! Evaluates an expression for one row: comparisons, arithmetic, casts and three-valued logic.
-//! Decides what NULL, overflow and division by zero yield.
+//! Evaluates an expression for one row. Implements comparisons, arithmetic, casts and three-valued
+//! logic. Also decides the result of an operation that has a NULL operand, overflows, or divides by
+//! zero.
 //!
 //! The truth tables are in [`relation`](super).
 

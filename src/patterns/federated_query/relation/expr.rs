@@ -1,4 +1,5 @@
-//! Scalar expressions over a row, and the Rust API for building them.
+//! Defines scalar expressions, which compute one value from a row. Also has the Rust API for
+//! building these expressions.
 //!
 //! ```
 //! use patternscope::patterns::federated_query::relation::{col, lit};

@@ -1,4 +1,5 @@
-//! A hash table that assigns consecutive numbers to keys, for joins, grouping and DISTINCT.
+//! A hash table that assigns consecutive numbers to keys. Joins, grouping and DISTINCT use this
+//! table.
 //!
 //! A key is a tuple of values, and keys are numbered from 0 in order of insertion. The table uses
 //! open addressing with a load factor of at most 1/2. The hash is the same on every platform.

@@ -9,7 +9,7 @@
 //! assert_eq!(emp.rows()[1][1], Value::Null);
 //! ```
 //!
-//! An expression is evaluated over a row ([`Expr::over`]) or without one ([`Expr::constant`]).
+//! An expression is evaluated over a row ([`Expr::over`]) or without a row ([`Expr::constant`]).
 //! Predicates use SQL's three-valued logic, and a filter keeps only the rows for which its
 //! predicate is TRUE. NULL stands for an unknown value:
 //!
@@ -17,15 +17,16 @@
 //! - `a OR b` is TRUE if either side is TRUE, and FALSE if both are FALSE. Otherwise it is NULL.
 //! - `NOT a` swaps TRUE and FALSE, and is NULL if `a` is NULL.
 //! - `a = b` is NULL if either side is NULL.
-//! - `x IN (…)` is TRUE or NULL, never FALSE, if the list contains a NULL. It is FALSE if the list
-//!   is empty.
+//! - `x IN (…)` is FALSE if the list is empty. If the list contains a NULL, the result is TRUE or
+//!   NULL, but never FALSE.
 //! - `x IS NULL` is always TRUE or FALSE.
 //!
-//! Behavior that SQL leaves unspecified follows SQLite: NULL sorts before every value, integer
-//! division truncates, and division by zero is NULL. An integer beyond 64 bits or a decimal beyond
-//! 9.2 trillion is an [`Error::Overflow`], whereas SQLite would switch to a float. AVG returns a
-//! decimal, even for integers. AVG and decimal `*` and `/` are rounded to six decimal places, with
-//! ties rounded away from zero. An integer is implicitly converted where a decimal is expected.
+//! Where SQL leaves the behavior unspecified, this module follows SQLite: NULL sorts before every
+//! value, integer division truncates, and division by zero is NULL. An integer beyond 64 bits or a
+//! decimal beyond 9.2 trillion is an [`Error::Overflow`], whereas SQLite would switch to a float.
+//! AVG returns a decimal, even for integers. Averages, decimal products (`*`) and decimal quotients
+//! (`/`) are rounded to six decimal places, with ties rounded away from zero. An integer is
+//! implicitly converted where a decimal is expected.
 
 mod aggregate;
 mod decimal;

@@ -1,5 +1,5 @@
-//! Defines rows, relations, and collections of named tables. Checks that a new relation's rows fit
-//! its columns in number and type.
+//! Defines rows, relations, and collections of named tables. A relation is a schema with its rows.
+//! Checks that each row of a new relation has one value of the right type for each column.
 
 use super::error::Error;
 use super::eval::cast;

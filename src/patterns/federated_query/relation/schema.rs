@@ -1,8 +1,8 @@
-//! The names and types of a result's columns. Looks up a column by name, and detects unknown,
-//! ambiguous and duplicate names.
+//! Defines schemas, which hold the names and types of a result's columns. Looks up a column by
+//! name, and detects names that are unknown, ambiguous or duplicated.
 //!
-//! A column's label is either a plain name (`ename`) or qualified by its table (`e.ename`). The
-//! reference `ename` matches both forms, as long as it is unambiguous.
+//! A column's label is either a plain name (`ename`) or a name that is qualified by its table
+//! (`e.ename`). The reference `ename` matches both forms, as long as only one column matches.
 
 use super::error::Error;
 use super::value::{Name, Type};

@@ -1,5 +1,6 @@
-//! Shorthand methods for expressions. Some build SQL functions such as `ABS` and `NULLIF` from the
-//! basic expressions. Others evaluate an expression directly, without a query plan.
+//! Shorthand methods for expressions. Some of the methods build SQL functions such as `ABS` and
+//! `NULLIF` from the basic expressions. Others evaluate an expression directly, without a query
+//! plan.
 
 use super::error::Error;
 use super::expr::{Expr, lit, null, when};

@@ -1,5 +1,6 @@
-//! Draws the query engine, with a box for each source's scan or central copy, a join or union, and
-//! the result. Words the states of these boxes, such as "waiting" or "skipped". Also draws the tags
+//! Draws the query engine. The engine contains one box for each source's scan or central copy. It
+//! also contains a box for the join or union, and a box for the result. This file has the text for
+//! the states of these boxes, such as "waiting" or "skipped". It also draws the small labels (tags)
 //! for the freshness bound, the cache and the queue.
 //!
 //! The boxes form a simplified query plan. A source's box normally shows a scan of that source. If

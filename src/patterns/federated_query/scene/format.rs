@@ -1,5 +1,6 @@
-//! Formats prices, ages and row counts compactly for the scene, and replaces "positions" with
-//! "holdings". The formats for sentences are in `text/format.rs`.
+//! Formats prices, ages and row counts compactly for the scene. Also replaces the word "positions"
+//! with "holdings" in the scene's labels. The formats that are used in sentences are in
+//! `text/format.rs`.
 
 use crate::patterns::kit::words::{dollars, pluralize};
 use crate::sim::Span;

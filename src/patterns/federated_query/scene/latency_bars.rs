@@ -1,5 +1,6 @@
-//! Draws the chart "Time of each sub-query" in the scene's inset, with its bars, labels and time
-//! axis. Dashed bars show how long the same sub-queries would take one after another.
+//! Draws the chart "Time of each sub-query" in the scene's inset, including the chart's bars,
+//! labels and time axis. Dashed bars show how long the same sub-queries would take if they ran one
+//! after another.
 
 use super::shapes::{fitted, plain};
 use super::timeline::{Attempt, Outcome, Timeline};

@@ -1,6 +1,6 @@
-//! Computes the positions and sizes of everything in the scene, and the routes of the messages.
-//! Sets the maximum number of sources that fit each canvas size (`Room`): wide, presenting or
-//! narrow.
+//! Computes the position and size of everything in the scene. Also computes the routes of the
+//! messages. The canvas has one of three sizes (`Room`): wide, presenting or narrow. This file sets
+//! the maximum number of sources that fit in each size.
 //!
 //! The layout depends only on the settings and the canvas size.
 //!

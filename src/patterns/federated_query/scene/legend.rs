@@ -1,6 +1,6 @@
 //! Draws the explanatory labels that a chapter can show along the top edge of the scene. There are
-//! two kinds: a heading for the sub-queries, and a legend. The legend explains that a dot is an
-//! update to a replica, and that a cross is a cut connection.
+//! two kinds of label: a heading for the sub-queries, and a legend. The legend explains that a dot
+//! stands for an update to a replica, and that a cross marks a broken connection.
 
 use super::shapes::plain;
 use super::{SceneContext, cue};

@@ -1,6 +1,6 @@
-//! Tests claims 9 to 12, which are about SWIM. A claim is a numbered statement about the pattern,
-//! and an experiment (a preset run) demonstrates it. The tests run those experiments, and check
-//! statistical claims over many seeds.
+//! Tests claims 9 to 12, which are about SWIM. A claim is a numbered statement about the pattern.
+//! Each claim has an experiment (a preset run) that demonstrates the claim. The tests run those
+//! experiments, and check statistical claims over many seeds.
 //!
 //! This file also tests what happens when one of SWIM's rules is switched off.
 

@@ -1,5 +1,5 @@
-//! Unit tests of a SWIM member's input handlers. Each test gives inputs to a single member and
-//! checks the effects.
+//! Unit tests for the handlers that process a SWIM member's inputs. Each test gives inputs to a
+//! single member and checks the effects.
 
 use crate::lesson::Lesson;
 use crate::link::Link;

@@ -1,4 +1,5 @@
-//! Tests SWIM's claims, its fault tolerance, and the effects of switching off its rules.
+//! Tests the claims about SWIM, and tests that SWIM tolerates faults. Also tests what happens when
+//! SWIM's rules are switched off.
 
 mod confirmations;
 mod claims;

@@ -1,7 +1,7 @@
 //! Tests how a SWIM member detects its own pauses. A member concludes that it was paused when one
-//! of its timers fires late. A timer can also seem late for two other reasons, which must not count
-//! as pauses. One is a change of the member's clock. The other is that a second member confirms a
-//! suspicion, and so moves the suspicion's deadline into the past.
+//! of its timers fires late. A timer can also seem late in two other cases, which must not count as
+//! pauses. In the first case, the member's clock changes. In the second case, another member
+//! confirms a suspicion, and the confirmation moves the suspicion's deadline into the past.
 
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::message::Note::Swim;

@@ -1,4 +1,5 @@
-//! Text for the card, the badge and the diagram bars that show a SWIM member's state.
+//! The text that shows a SWIM member's state on its card, on its badge and on its bars in the
+//! diagram.
 
 use super::member;
 use crate::patterns::failure_detector::swim::member_status::{MemberStatus, State};

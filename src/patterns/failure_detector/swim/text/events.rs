@@ -1,5 +1,5 @@
-//! The text that learners see for the events of a SWIM run: commands, flags in the diagram,
-//! messages, timers and notes.
+//! The text that learners see for the events of a SWIM run: commands, messages, timers, and the
+//! notes that members report. Also has the short labels (flags) that mark events in the diagram.
 
 use super::{code, member, members};
 use crate::patterns::failure_detector::message::Command;

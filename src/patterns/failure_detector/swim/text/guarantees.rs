@@ -1,4 +1,4 @@
-//! Text of SWIM's guarantees, their preconditions, their violations and their model checks.
+//! The text of SWIM's guarantees, including their preconditions, violations and model checks.
 
 use super::member;
 use crate::lesson::phrase::phrase_by_id;

@@ -1,5 +1,5 @@
-//! Text of the SWIM story: the titles and sentences of its parts, and its questions with their
-//! options.
+//! The text of the SWIM story. It includes the title and sentences of each part, and the questions
+//! with their answer options.
 
 use super::{member, members};
 use crate::lesson::{Phrase, phrase};

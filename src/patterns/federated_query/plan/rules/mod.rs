@@ -1,5 +1,5 @@
-//! Rules with which the planner rewrites a query plan to make it cheaper, without changing its
-//! result.
+//! The planner's rules for rewriting a query plan. The rules make a plan cheaper without changing
+//! the plan's result.
 
 pub(super) mod projection_pushdown;
 pub(super) mod predicate_pushdown;

@@ -1,6 +1,6 @@
 //! Decides whether a predicate rejects NULLs in a given set of columns. A predicate rejects NULLs
 //! if it is never TRUE when all those columns are NULL. The planner uses this test to replace a
-//! left join by an inner join.
+//! left join with an inner join.
 //!
 //! A left join pads its unmatched rows with NULLs. If a filter above the join is never TRUE for
 //! such a row, the join is equivalent to an inner join (Galindo-Legaria and Rosenthal 1997). For

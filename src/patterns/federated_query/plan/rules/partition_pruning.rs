@@ -1,11 +1,13 @@
-//! Proves from a source's key range that none of its rows can satisfy a filter. The planner then
-//! skips (prunes) that source. Whether the ranges are trusted is decided in `plan/placement.rs`.
+//! Uses a source's key range to prove that none of the source's rows can satisfy a filter. The
+//! planner then skips (prunes) that source. The code in `plan/placement.rs` decides whether the
+//! ranges can be trusted.
 //!
 //! A table is split into fragments (partitions), and each fragment may declare a range for its
 //! values.
 //!
-//! For example, take a fragment whose `client_id` ranges from 1 to 50. It is queried for the filter
-//! `client_id = 7`, which one of its rows may match. It is pruned for `client_id > 50`.
+//! For example, take a fragment whose `client_id` ranges from 1 to 50. With the filter
+//! `client_id = 7`, the fragment is queried, because one of its rows may match. With the filter
+//! `client_id > 50`, the fragment is pruned.
 
 use crate::patterns::federated_query::plan::catalog::Range;
 use crate::patterns::federated_query::relation::{

@@ -1,19 +1,20 @@
-//! Moves each filter as close to the table scans as it can go without changing the result. Handles
-//! filters above a left join (the rule `filter-above-left-join`), and copies a filter to the other
-//! side of a join. Whether a source runs the filter is decided in `plan/placement.rs`.
+//! Moves each filter as close to the table scans as possible without changing the result. Handles
+//! filters above a left join (the rule `filter-above-left-join`). Also copies a filter from one
+//! side of a join to the other side. The code in `plan/placement.rs` decides whether a source runs
+//! the filter.
 //!
 //! Whether a filter can move below an operator depends on the operator:
 //!
-//! - Projection, sort or DISTINCT: it always moves.
-//! - Aggregation: it moves only if its predicate references nothing but grouping keys.
-//! - Union: it moves into every branch.
-//! - Inner join: it moves to the side that its predicate references.
+//! - Projection, sort or DISTINCT: the filter always moves.
+//! - Aggregation: the filter moves only if its predicate references nothing but grouping keys.
+//! - Union: the filter moves into every branch.
+//! - Inner join: the filter moves to the side that its predicate references.
 //! - Left join: a WHERE predicate moves to the left input if it references only that input. An ON
 //!   predicate moves to the right input if it references only that input.
-//! - Limit: it never moves.
+//! - Limit: the filter never moves.
 //!
-//! A left join becomes an inner join if a WHERE predicate rejects its NULL-padded rows. The rule
-//! for inner joins then applies.
+//! A left join becomes an inner join if a WHERE predicate rejects the rows that the join pads with
+//! NULLs. The rule for inner joins then applies.
 //!
 //! New predicates are also inferred across equi-joins. For example, with `ON a.id = b.id`, the
 //! predicate `a.id = 7` gives `b.id = 7`.

@@ -1,5 +1,5 @@
-//! Drops unused columns at the table scan (projection pushdown), so that sources need not send
-//! them.
+//! Drops unused columns at the table scan (projection pushdown), so that the sources do not have to
+//! send those columns.
 
 use crate::patterns::federated_query::plan::logical::{Join, Plan};
 use crate::patterns::federated_query::relation::{Aggregate, Error, Expr, Name, Named, Schema};

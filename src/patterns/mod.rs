@@ -1,5 +1,6 @@
-//! Lists the patterns, with one line for each, in the order of the catalog. Also collects their
-//! built-in worksheets. A pattern's place on the learning path is in its `guide/mod.rs`.
+//! Lists the patterns in the order of the catalog, with one line for each pattern. Also collects
+//! the patterns' built-in worksheets. Each pattern sets its position on the learning path in its
+//! own `guide/mod.rs`.
 //!
 //! docs/adding-a-pattern.md shows how to add a pattern.
 

@@ -1,6 +1,6 @@
-//! Defines the `Profile` that each pattern declares, with its names and its texts for the guide,
-//! and checks its name and home card at compile time. Builds the catalog, and splits each pattern
-//! and its model checks into wasm chunks that load on demand.
+//! Defines `Profile`, in which each pattern declares its names and its texts for the guide. Checks
+//! each pattern's name and its card for the home page at compile time. Builds the catalog. Also
+//! splits the code of each pattern and of its model checks into wasm chunks, which load on demand.
 //!
 //! The guide is the home page and the other explanatory pages. The `register!` macro builds the
 //! catalog and the list of profiles. `build.rs` generates the call to that macro.

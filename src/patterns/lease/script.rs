@@ -1,5 +1,6 @@
-//! Scripts each workload: when the default run sets which price, when the traders buy, and when
-//! Node A crashes. The moment of the random crash is picked in `client/acquire_and_renew.rs`.
+//! Defines the script of each workload. The default script decides when each price is set, what
+//! that price is, when the traders buy, and when Node A crashes. For the random crash,
+//! `client/acquire_and_renew.rs` picks the moment.
 //!
 //! A script lists the commands and faults that happen without user input.
 

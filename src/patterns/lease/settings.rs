@@ -1,6 +1,7 @@
-//! Declares the settings, with their ranges, defaults and options. The defaults of Renew, Deadline
-//! and Retry derive from the lease duration. Also computes the timeout for a node's write and a
-//! trader's read. The labels and help texts are in `text/settings.rs`.
+//! Declares the settings, with their ranges, defaults and options. The defaults of the settings
+//! "Renew", "Deadline" and "Retry" are derived from the lease duration. This file also computes the
+//! timeout that applies to a node's write and to a trader's read. The labels and help texts are in
+//! `text/settings.rs`.
 
 use super::algorithm::{self, Line};
 use super::text::{COORDINATION, COORDINATOR, MISTAKE, SETTINGS, WORKLOAD};

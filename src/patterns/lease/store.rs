@@ -1,5 +1,6 @@
-//! Implements the store, which keeps the stock price. Its fencing check rejects a write whose token
-//! is below the highest one seen. It also skips a duplicated write.
+//! Implements the store, which keeps the stock price. The store does the fencing check: it rejects
+//! a write whose token is lower than the highest token that the store has seen. The store also
+//! skips a write that is a duplicate.
 //!
 //! Each lease has a number, called its fencing token. A newer lease always has a higher token.
 //! Before a new holder uses the price, it sends its token to the store in a `Load` message. The

@@ -1,11 +1,10 @@
-//! Decides which event triggers each part of the story outside the chapters, and which part asks
-//! which question. The wording is in `text/story.rs`.
+//! Defines the story that is shown outside the chapters. Decides which event triggers each part of
+//! that story, and which question each part asks. The wording is in `text/story.rs`.
 //!
 //! The story narrates a run as short captions, called story parts.
 //!
-//! A part depends only on what happens in the run, not on the script (`script.rs`), so it can
-//! narrate any run. The wording is in `text/story.rs`. The story also asks the learner questions,
-//! whose answers are in `story_questions.rs`.
+//! A part depends only on what happens in the run, not on the script (`script.rs`). A part can
+//! therefore narrate any run. The answers to the story's questions are in `story_questions.rs`.
 
 use super::cards::harmful_write;
 use super::guarantees::holders;

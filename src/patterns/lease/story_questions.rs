@@ -1,8 +1,10 @@
-//! Decides when the story asks its questions outside the chapters, and which answer is correct.
-//! Also lists the runs that are offered after a wrong answer, in which that answer is right.
+//! Decides when the story asks each question, and which answer is correct. These questions appear
+//! only outside the chapters. After a wrong answer, the page can offer another run in which the
+//! learner's answer is right. This file also lists those runs.
 //!
-//! Each question has a precondition for asking it, and a function that returns the correct answer
-//! once the run shows it. An answer is an index into the question's options in `text/story.rs`.
+//! Each question has a precondition, which must hold before the question is asked. Each question
+//! also has a function that returns the correct answer once the run has revealed that answer. An
+//! answer is an index into the question's options in `text/story.rs`.
 
 use super::Lease;
 use super::guarantees::holders;

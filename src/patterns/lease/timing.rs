@@ -1,11 +1,12 @@
-//! Computes when the lease ends for the holder and for the coordinator, the safety margin between
-//! the two, and how much clock drift is safe. The ranges and defaults of the durations are in
-//! `settings.rs`.
+//! Computes when the lease ends for the holder, and when it ends for the coordinator. Also computes
+//! the safety margin between those two moments, and the amount of clock drift that is safe. The
+//! ranges and defaults of the durations are in `settings.rs`.
 //!
-//! A coordinator grants a lease to a node, the holder. Each side times the lease on its own clock,
-//! so each has its own window (time interval). The holder uses the lease during its window, and the
-//! coordinator reserves the lease during its own. The functions compute both windows, and how much
-//! clock drift the lease tolerates.
+//! A coordinator grants a lease to a node, which is then called the holder. Each side measures the
+//! lease on its own clock, so each side has its own window (time interval). The holder uses the
+//! lease during the holder's window. The coordinator reserves the lease during the coordinator's
+//! window. The functions in this file compute both windows, and how much clock drift the lease
+//! tolerates.
 //!
 //! In the diagram, time runs to the right, and each bar is one side's window. The settings
 //! `deadline` and `lease` are the lengths of the two windows. The safety margin is the time from

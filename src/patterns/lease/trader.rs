@@ -1,5 +1,6 @@
-//! Implements a trader, who asks a node for the price and then buys, or gives up without an answer.
-//! The timeout is in `settings.rs`, and the number of shares is in `message.rs`.
+//! Implements a trader. A trader asks a node for the price and then buys. If no answer arrives in
+//! time, the trader gives up. The timeout is in `settings.rs`, and the number of shares per trade
+//! is in `message.rs`.
 
 use super::Lease;
 use super::message::{Command, Message, Note, Timer};

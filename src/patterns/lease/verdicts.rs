@@ -1,6 +1,6 @@
-//! Plain-language sentences that tell the learner how a run turned out, such as "a trader bought at
-//! an outdated price". They cover every guarantee and selected metrics. A run's verdict and the
-//! exercises use them.
+//! Has the plain-language sentences that tell the learner how a run turned out, such as "a trader
+//! bought at an outdated price". There are sentences for every guarantee and for some metrics. The
+//! sentences appear in a run's verdict and in the exercises.
 
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

@@ -1,6 +1,7 @@
 //! Defines the rules, which are the lines of pseudocode that the learner can switch off. Each rule
-//! names the guarantee that it protects, and an example run that breaks it. Also decides which
-//! lines a setting such as "Broken rule" turns off. The pseudocode itself is in `pseudocode.rs`.
+//! names the guarantee that it protects, and an example run in which that guarantee breaks. This
+//! file also decides which lines are turned off by a setting such as "Broken rule". The pseudocode
+//! itself is in `pseudocode.rs`.
 //!
 //! The ids of all lines are defined here too.
 

@@ -1,6 +1,7 @@
-//! Anti-entropy: each replica periodically sends its copy to another, so that the copies converge
-//! without any reads. Decides the random choice of that partner and the jitter of the interval. The
-//! `Sync` message that carries the copy is handled in `replica.rs`.
+//! Implements anti-entropy: each replica periodically sends its copy to another replica, so that
+//! the copies converge without any reads. This file picks the other replica at random, and adds
+//! jitter to the interval. A `Sync` message carries the copy, and `replica.rs` handles that
+//! message.
 
 use super::Quorum;
 use super::algorithm::Line;

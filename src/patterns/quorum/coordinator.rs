@@ -1,6 +1,7 @@
-//! The coordinator, which picks the clinics to contact, counts their replies, and answers the
-//! doctor or times out. It gives each write its version number and timestamp, and performs
-//! write-back. Also limits how many finished requests it remembers for late replies.
+//! Implements the coordinator of a request. The coordinator picks which clinics to contact and
+//! counts their replies. It then answers the doctor, or the request times out. The coordinator also
+//! gives each write a version number and a timestamp, and performs write-back. It remembers a
+//! limited number of finished requests, so that it can handle late replies.
 //!
 //! The coordinator is the clinic (node) that receives a client's request. It also starts read
 //! repair (`read_repair.rs`) and hinted handoff (`hinted_handoff.rs`).

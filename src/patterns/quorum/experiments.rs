@@ -1,6 +1,6 @@
-//! Defines the link of each experiment, and the values, plots and number of seeds of each sweep.
-//! Also holds the defaults for **Compare settings** and **Many runs** (the study). The titles and
-//! hints are in `text/experiments.rs`.
+//! Defines the link of each experiment. For each sweep, defines the setting's values, the plots and
+//! the number of seeds. Also holds the study, which is the set of defaults for **Compare settings**
+//! and **Many runs**. The titles and hints are in `text/experiments.rs`.
 //!
 //! An experiment is a prepared run that demonstrates one behavior. A sweep varies one setting over
 //! many seeds.

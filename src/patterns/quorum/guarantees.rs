@@ -1,6 +1,7 @@
-//! Checks the guarantees of a quorum store, such as durable writes and converging copies. Decides
-//! when one is not promised, as with a sloppy quorum or a skewed clock. What counts as a stale read
-//! is in `history.rs`, and the model checks are in `model_checks.rs`.
+//! Checks the guarantees of a quorum store, for example that writes are durable and that copies
+//! converge. Also decides when a guarantee is not promised, for example with a sloppy quorum or a
+//! skewed clock. `history.rs` decides what counts as a stale read. The model checks are in
+//! `model_checks.rs`.
 
 use super::record::{Copy, Version};
 use super::text::{broken, unless};

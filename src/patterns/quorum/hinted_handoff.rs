@@ -1,6 +1,7 @@
-//! Hinted handoff: if a replica has not acknowledged a write, another node keeps it as a hint and
-//! delivers it later. Derives from the timeout how soon a hint is created and how often its
-//! delivery is retried. In a sloppy quorum, also picks the fallback node (stand-in) for each hint.
+//! Implements hinted handoff. If a replica has not acknowledged a write, another node keeps the
+//! write as a hint and delivers the hint later. This file uses the timeout to compute how soon a
+//! hint is created and how often its delivery is retried. In a sloppy quorum, this file also picks
+//! the fallback node (stand-in) that keeps each hint.
 //!
 //! Normally, the write's coordinator keeps the hint. With the "sloppy quorum" setting, the hint
 //! goes to a fallback node instead, which is an extra node outside the set of replicas.

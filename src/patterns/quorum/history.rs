@@ -1,6 +1,7 @@
-//! Records the doctors' requests and their results, against which the guarantees are checked.
-//! Decides which confirmed writes a read has missed, which makes it stale, and when two writes
-//! count as concurrent. The linearizability check is in `linearizability.rs`.
+//! Records the doctors' requests and the results of those requests. The guarantees are checked
+//! against this history. This file decides which confirmed writes a read has missed. A read that
+//! has missed such a write is stale. This file also decides when two writes count as concurrent.
+//! The linearizability check is in `linearizability.rs`.
 
 use super::Conflict;
 use super::message::{Note, OpKind};

@@ -1,6 +1,7 @@
-//! Defines the options of the Latency setting, and the distribution of message delays for each.
-//! Some vary around a given mean. The others (LinkedIn, Yammer and WAN) are fitted to published
-//! measurements. A clinic's disk time is part of the delay of a write message.
+//! Defines the options of the "Latency" setting. Each option has its own distribution of message
+//! delays. With some options, the delays vary around a given mean. The other options (LinkedIn,
+//! Yammer and WAN) are fitted to published measurements. The time that a clinic takes to write to
+//! disk counts as part of the write message's delay.
 
 use super::text::LATENCY;
 use crate::lesson::choice;

@@ -1,6 +1,6 @@
 //! Checks whether a run's history is linearizable, which means that the store behaved like a single
-//! copy. Decides how failed and unfinished requests count, and skips a history that is too long.
-//! The limit on its length is in `kit/history.rs`.
+//! copy. Decides how the check treats failed requests and unfinished requests. Skips the check if
+//! the history is too long. The maximum length is in `kit/history.rs`.
 
 use super::history::{Entry, History, Outcome};
 use super::message::OpKind;

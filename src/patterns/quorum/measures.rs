@@ -1,7 +1,7 @@
-//! Computes the metrics of a run, such as the latency of reads and writes and the number of stale
-//! reads. Their theoretical values are in `predictions.rs`.
+//! Computes the metrics of a run, such as read latency, write latency and the number of stale
+//! reads. The theoretical values of the metrics are in `predictions.rs`.
 //!
-//! This module re-exports the models from that file.
+//! This module re-exports the models from `predictions.rs`.
 
 use super::history::Outcome;
 use super::message::OpKind;

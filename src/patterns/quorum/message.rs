@@ -1,6 +1,6 @@
 //! Defines the messages and timers of the quorum protocol, and the size of each message in bytes.
-//! Also lists and parses the commands that a user can give to a clinic. The text that learners see
-//! for all of these is in `text/events.rs`.
+//! Also lists and parses the commands that a user can give to a clinic. `text/events.rs` has the
+//! text that learners see for messages, timers and commands.
 //!
 //! This module re-exports the notes from `note.rs`.
 

@@ -1,7 +1,7 @@
-//! Defines the model checks of **All orderings**, with their settings, bounds and expected numbers
-//! of states. Their titles are in `text/guarantees.rs`.
+//! Defines the model checks that **All orderings** offers. Each check has its settings, its bounds
+//! and an expected number of states. The titles of the checks are in `text/guarantees.rs`.
 //!
-//! A model check tests a guarantee in every order of events within its bounds.
+//! A model check tests a guarantee in every order of events that the check's bounds allow.
 
 use super::guarantees::{DURABLE, FRESH, LINEARIZABLE};
 use super::text::check;

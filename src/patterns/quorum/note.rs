@@ -1,5 +1,6 @@
-//! Defines the notes, which are facts that a node reports during a step, and their stable ids.
-//! Decides which notes begin and complete a request. Their wording is in `text/events.rs`.
+//! Defines the notes and their stable ids. A note is a fact that a node reports during a step. This
+//! file also decides which notes mark the start and the completion of a request. The wording of the
+//! notes is in `text/events.rs`.
 
 use super::message::OpKind;
 use super::record::{Copy, Version};

@@ -1,5 +1,6 @@
-//! Computes the theoretical values that **Many runs** shows: the chance of a fresh read, and the
-//! latencies. Decides under which settings they apply, and how many samples the WARS model draws.
+//! Computes the theoretical values that **Many runs** shows: the latencies and the chance of a
+//! fresh read. Decides under which settings these predictions apply. Also sets the number of random
+//! samples in the WARS model, which is explained below.
 //!
 //! The predictions apply only to `workload=probe` with a single write. Such a run waits for a fixed
 //! delay after the write is confirmed, and then makes one read. The read is fresh if it sees the

@@ -1,4 +1,5 @@
-//! Read repair: the coordinator of a read updates the stale copies that the replies revealed.
+//! Implements read repair. If the replies to a read reveal stale copies, the read's coordinator
+//! updates those copies.
 
 use super::Quorum;
 use super::algorithm::Line;

@@ -1,13 +1,14 @@
-//! The replica role: a clinic's state, and how it stores an incoming copy and replies to each
-//! message. Also sets the number of fallback nodes (stand-ins) in a sloppy quorum. The merge of two
-//! copies is in `record.rs`, and `roles.rs` decides whether a copy survives a crash.
+//! Implements a clinic's role as a replica. Defines the clinic's state, how the clinic stores an
+//! incoming copy, and how it replies to each message. Also sets the number of fallback nodes
+//! (stand-ins) in a sloppy quorum. `record.rs` merges two copies, and `roles.rs` decides whether a
+//! copy survives a crash.
 //!
 //! A clinic is a node that stores a copy of the patient record.
 //!
 //! Every clinic can also coordinate requests (`coordinator.rs`), and its own copy is one of the N
-//! replicas. It accesses that copy by sending itself a message, because the model counts disk time
-//! as part of a message's delay. This matches Probabilistically Bounded Staleness (Bailis and
-//! others 2012), which samples all N replicas' delays from the same distribution.
+//! replicas. The clinic accesses that copy by sending itself a message, because the model counts
+//! disk time as part of a message's delay. This matches Probabilistically Bounded Staleness (Bailis
+//! and others 2012), which samples all N replicas' delays from the same distribution.
 //!
 //! Stale copies catch up through `read_repair.rs`, `hinted_handoff.rs` and `anti_entropy.rs`.
 

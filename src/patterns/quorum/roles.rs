@@ -1,5 +1,6 @@
-//! Creates the clinics and stand-ins, and decides what a clinic keeps after a crash. Also decides
-//! which kind of delay each message gets, and which traffic does not keep a run going.
+//! Creates the clinics and the fallback nodes (stand-ins). Decides what a clinic keeps after a
+//! crash, and which delay distribution applies to each message. Also decides which messages and
+//! timers are background traffic. A run can end while background traffic is still pending.
 //!
 //! This file implements `Protocol`, which connects the pattern to the simulator. A clinic (node)
 //! acts both as a replica and as a coordinator, so each input is dispatched to the handler for one

@@ -1,6 +1,7 @@
-//! Defines the requests and faults that happen without user input in each workload: the story, the
-//! probe and the busy doctors. Decides their timing, the allergies that are written, and which
-//! clinic is slow or crashes.
+//! Defines the requests and faults that happen without user input. There are three workloads: the
+//! story, the probe (writes followed by one read) and the busy doctors. This file decides when the
+//! requests and faults happen, and which allergies the doctors write. It also decides which clinic
+//! is slow and which clinic crashes.
 
 use super::message::{Command, Message, Note, OpKind};
 use super::story::{A, Now};

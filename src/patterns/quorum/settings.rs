@@ -1,6 +1,7 @@
-//! Declares the settings, with their ranges, defaults and options, including the default timeout.
-//! Also decides whether quorums overlap and whether versions carry timestamps. The labels and help
-//! texts are in `text/settings.rs`, and the interval for hints is in `hinted_handoff.rs`.
+//! Declares the settings, with their ranges, defaults and options. Sets the default timeout. Also
+//! decides whether the quorums overlap and whether versions carry timestamps. The labels and help
+//! texts are in `text/settings.rs`. The interval between attempts to deliver a hint is in
+//! `hinted_handoff.rs`.
 
 use super::Latency;
 use super::algorithm::{self, Line};

@@ -1,5 +1,6 @@
-//! Decides which event triggers each part of the story outside the chapters, such as a lost update.
-//! Also works out why a read was stale. The wording is in `text/story.rs`.
+//! Defines the story that is shown outside the chapters. Decides which event triggers each part of
+//! that story, such as the part about a lost update. Also works out why a read was stale. The
+//! wording is in `text/story.rs`.
 //!
 //! The story narrates a run in short captions called story parts.
 //!

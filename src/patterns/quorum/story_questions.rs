@@ -1,8 +1,10 @@
-//! Decides when the story asks each question outside the chapters, and which answer is correct.
-//! Also lists the runs in which another answer is right.
+//! Decides when the story asks each question, and which answer is correct. These questions appear
+//! only outside the chapters. For a question, this file can also list other runs in which a
+//! different answer is right.
 //!
-//! Each question has a precondition for asking it, and a function that returns the correct answer
-//! once the run shows it. An answer is an index into the question's options in `text/story.rs`.
+//! Each question has a precondition, which must hold before the question is asked. Each question
+//! also has a function that returns the correct answer once the run has revealed that answer. An
+//! answer is an index into the question's options in `text/story.rs`.
 
 use super::message::{Message, Note, OpKind};
 use super::story::{A, Now, fresh, has_version};

@@ -1,5 +1,6 @@
-//! The short sentences that report a run's outcome in its verdict and in exercises, such as "a
-//! doctor saw an outdated chart". Also decides which broken guarantee comes first.
+//! Has the short sentences that report a run's outcome, such as "a doctor saw an outdated chart".
+//! The sentences appear in the run's verdict and in exercises. This file also decides which broken
+//! guarantee is reported first.
 //!
 //! There are sentences for the guarantees and for the values of metrics.
 

@@ -1,5 +1,6 @@
-//! The pseudocode that is shown beside a run, and the rules that the learner can switch off. Each
-//! rule has an explanation, the guarantee that it protects, and an example run that breaks it.
+//! Defines the pseudocode that is shown beside a run, and the rules that the learner can switch
+//! off. Each rule has an explanation. Each rule also names the guarantee that it protects, and an
+//! example run in which that guarantee breaks.
 
 use super::guarantees::{
     ADD, DUPLICATING, FRESH, JOIN, JOINING, KEPT, LEAVE_VIEW, ONE_OWNER, SETTLED, VIEW, small,

@@ -1,9 +1,10 @@
-//! The app server, which routes each request by its own copy of the map, asks again after `Moved`,
-//! and gives up after a timeout. Also generates the requests of the Traffic setting, and decides
-//! how long they last and which go to the hot cart.
+//! Implements the app server, which uses its own copy of the map to route each request. The server
+//! sends a request again after a `Moved` reply, and gives up after a timeout. This file also
+//! generates the requests for the "Traffic" setting. It decides how long that traffic lasts, and
+//! which requests go to the hot cart (the most requested cart).
 //!
-//! The map assigns each shopping cart to the storage node that owns it. The app server's copy may
-//! be stale.
+//! The map assigns each shopping cart to the storage node that owns the cart. The app server's copy
+//! of the map may be stale.
 
 use super::algorithm::Line;
 use super::message::{Command, Message, Note, Origin, Request, Timer};

@@ -1,5 +1,6 @@
-//! Decides and words what the inspector shows for each node, and limits how many carts it lists.
-//! Also defines the node's badge in the diagram, and status bars such as "waits for a handoff".
+//! Decides what the inspector shows on each node's card, and has the text of the cards. Limits the
+//! number of carts that the inspector lists. Also defines each node's badge in the diagram, and the
+//! bars that show a node's status, such as "waits for a handoff".
 
 use super::Sharding;
 use super::message::{Carts, Items, contents, describe_carts, keys};

@@ -1,11 +1,12 @@
 //! Defines the three chapters of the sharding story, with their runs, texts and quiz questions.
-//! Also picks the settings above the scene and the suggested experiments.
+//! Also picks the suggested experiments, and the settings that appear above the scene.
 //!
 //! In the story, shopping carts are spread over N nodes.
 //!
-//! The first chapter picks a cart's node by its hash mod N. Most carts then cannot be found after a
-//! node joins. The second uses a hash ring, so a join moves only a few carts. The third shows a hot
-//! key: one cart that gets a large share of the requests.
+//! In the first chapter, a cart's hash mod N determines which node owns the cart. After a node
+//! joins, most carts can no longer be found. The second chapter uses a hash ring, so only a few
+//! carts move when a node joins. The third chapter shows a hot key: one cart that gets a large
+//! share of the requests.
 
 use super::scene::{CACHE, COMPARE_POINTS, EVEN, MISPLACED, NO_MOVE, SHOW_ANSWER, TRACE_KEY};
 use crate::draw::Color;

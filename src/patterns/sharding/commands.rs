@@ -1,6 +1,6 @@
-//! Defines and parses the commands to view a cart, add an item, and add or remove a node. Holds
-//! their labels, the default cart number and the suggested items. Also picks the node that the
-//! pattern suggests for "Add a node".
+//! Defines and parses the commands. A user can view a cart, add an item, add a node, or remove a
+//! node. This file holds the commands' labels, the default cart number and the suggested items. It
+//! also picks the node that the pattern suggests for the command "Add a node".
 
 use super::Sharding;
 use super::message::{Change, Command};

@@ -1,8 +1,9 @@
-//! The coordinator, which adds and removes storage nodes, one change at a time, and publishes each
-//! new version of the map. It rejects invalid changes, such as removing the last node, and says
-//! why. The resend interval is in `protocol.rs`.
+//! Implements the coordinator, which adds and removes storage nodes. The coordinator makes one
+//! change at a time, and publishes each new version of the map. It rejects an invalid change, such
+//! as removing the last node, and reports the reason. The interval for resending a map is in
+//! `protocol.rs`.
 //!
-//! The map assigns carts to nodes, and its versions are numbered.
+//! The map assigns carts to nodes. Each version of the map has a number.
 
 use super::algorithm::Line;
 use super::message::{Change, Command, Message, Note, Timer};

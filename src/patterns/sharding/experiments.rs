@@ -1,5 +1,5 @@
 //! Defines the experiments and sweeps, with their links, titles, hints and topics. Also holds the
-//! defaults for **Compare settings** and **Many runs** (the study).
+//! study, which is the set of defaults for **Compare settings** and **Many runs**.
 //!
 //! An experiment is a prepared run. A sweep is a series of runs over the values of one setting. The
 //! study says which setting to compare and which run to measure by default.

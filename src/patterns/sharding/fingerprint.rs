@@ -1,8 +1,9 @@
-//! Lists the fields of node state that go into a run's digest (the hash of its events and node
-//! states).
+//! Lists which fields of a node's state go into a run's digest. The digest is the hash of the run's
+//! events and node states.
 //!
-//! Shared links contain a digest. It would no longer match if the field lists below changed. So do
-//! not list a new struct field here, and put a new enum variant at the end of its list.
+//! Shared links contain a digest. If the field lists below changed, the digests in existing links
+//! would no longer match. So do not list a new struct field here. Put a new enum variant at the end
+//! of its list.
 
 use super::app_server::AppServer;
 use super::coordinator::Coordinator;

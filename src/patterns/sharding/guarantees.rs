@@ -1,6 +1,6 @@
-//! Checks the guarantees, words their violations, and decides when a move counts as blocked. Also
-//! defines the model checks of **All orderings**, with their titles and bounds. The titles of the
-//! guarantees are in `verdicts.rs`.
+//! Checks the guarantees, and has the text that describes each violation. Decides when a move of
+//! carts between nodes counts as blocked. Also defines the model checks that **All orderings**
+//! offers, with their titles and bounds. The titles of the guarantees are in `verdicts.rs`.
 
 use super::Sharding;
 use super::algorithm::Line;

@@ -1,7 +1,9 @@
-//! Records what the guarantees and metrics need: confirmed items, what a view should show, moved
-//! carts, and slow or unanswered requests. Decides which moves count as needless.
+//! Records the facts that the guarantees and metrics need. These include the confirmed items, the
+//! moved carts, the slowest response time and the number of unanswered requests. For each request
+//! to view a cart, the history also records which items the answer should show. This file also
+//! decides when a cart has moved needlessly.
 //!
-//! The history shows a run as an outside observer sees it. The nodes cannot read it.
+//! The history shows a run as an outside observer sees it. The nodes cannot read the history.
 
 use super::message::{Items, Note};
 use super::placement::{Key, Map};

@@ -1,5 +1,6 @@
-//! Defines the messages with their sizes in bytes, the commands, timers and notes, and the
-//! sentences that describe them as events. Also names the item that every cart holds at first.
+//! Defines the messages, commands, timers and notes, and the sentences that describe them as events
+//! of a run. Sets the size of each message in bytes. Also names the item that every cart holds at
+//! the start.
 //!
 //! A note is something that a node reports during a step.
 

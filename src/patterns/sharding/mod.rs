@@ -1,11 +1,11 @@
-//! Sharding and consistent hashing, illustrated by shopping carts on several nodes. Connects the
-//! pattern to the lab. Sets the mean delays of ordinary messages and of handoffs, and the longest
-//! time that a run waits for a move.
+//! Sharding and consistent hashing, illustrated by shopping carts on several nodes. This file
+//! connects the pattern to the lab. It sets the mean delay of an ordinary message and the mean
+//! delay of a handoff. It also limits how long a run waits for carts to finish moving.
 //!
 //! A versioned map says which storage node owns each cart. A coordinator publishes a new map when a
-//! node joins or leaves, and the old owners then hand the affected carts off to the new ones. An
-//! app server routes requests by its own copy of the map, which may be stale. In this example, node
-//! D joins and takes over cart 63 from node C:
+//! node joins or leaves. The old owners then hand the affected carts off to the new owners. An app
+//! server routes requests by its own copy of the map, and that copy may be stale. In this example,
+//! node D joins and takes over cart 63 from node C:
 //!
 //! 1. The coordinator sends `NewMap` to every node. From now on, D owns cart 63.
 //! 2. C sends the cart to D in a `Handoff`. C stops answering for the cart, but keeps a copy.
@@ -15,9 +15,9 @@
 //! 5. D acknowledges the handoff, and C deletes its copy. Both report `Done` to the coordinator.
 //!
 //! The hash ring, on which each node has several points (virtual nodes), follows Dynamo (DeCandia
-//! and others 2007). Two rules follow Redis Cluster: a node redirects requests for carts that it
-//! does not own, and it deletes a moved cart only after the new owner has acknowledged it. State is
-//! durable as soon as a step ends, so no fsync is counted.
+//! and others 2007). Two rules follow Redis Cluster. First, a node redirects requests for carts
+//! that it does not own. Second, a node deletes a moved cart only after the new owner has
+//! acknowledged the handoff. State is durable as soon as a step ends, so no fsync is counted.
 
 mod about;
 mod algorithm;

@@ -1,8 +1,10 @@
-//! Decides which node owns a cart: by hash mod N, or on a hash ring with virtual nodes. Holds the
-//! hash function, the limit on the number of carts, and the story's fixed carts and ring points.
-//! Also picks Ana's cart and the hot cart, and names the storage nodes.
+//! Decides which node owns a cart, using either hash mod N or a hash ring with virtual nodes. Holds
+//! the hash function and the maximum number of carts. Also holds the fixed carts and the fixed ring
+//! points that the story uses. Decides which cart belongs to the shopper Ana, and which cart is the
+//! hot (most requested) cart. Names the storage nodes.
 //!
-//! The ring is consistent hashing: each node has several points on it, called virtual nodes.
+//! The hash ring implements consistent hashing. Each node has several points on the ring. These
+//! points are called virtual nodes.
 
 use super::settings::{Hashes, Placement, Settings};
 use crate::patterns::kit::names;

@@ -1,8 +1,10 @@
 //! Creates and names the app server and the coordinator. Creates the storage nodes, including the
-//! spare one. Sets the interval for resending maps and handoffs. Decides when a run with a blocked
-//! move ends, and excuses the unfinished move.
+//! spare node that can join later. Sets the interval for resending maps and handoffs. If a move of
+//! carts is blocked, this file decides when the run ends. It also ensures that the unfinished move
+//! does not count as a violation of a guarantee.
 //!
-//! This file implements `Protocol`, and dispatches each input to the handler for its role.
+//! This file implements `Protocol`. It dispatches each input to the handler for the receiving
+//! node's role.
 
 use super::algorithm::Line;
 use super::app_server::AppServer;

@@ -1,5 +1,6 @@
-//! The settings, with their ranges, defaults, labels and help texts. Also decides when a store is
-//! too large for the story's fixed hashes and gets random ones.
+//! Declares the settings, with their ranges, defaults, labels and help texts. Also decides when
+//! there are too many carts, nodes or virtual nodes for the story's fixed hashes. In that case, the
+//! run uses random hashes.
 
 use super::algorithm::{self, Line};
 use super::placement::KEY_MAX;

@@ -1,6 +1,7 @@
-//! A storage node, which serves the carts that it owns, redirects other requests, and holds those
-//! whose cart has not arrived. It sends, receives and acknowledges handoffs when the map changes.
-//! Sets how many requests a node serves per second. The resend interval is in `protocol.rs`.
+//! Implements a storage node. The node serves the carts that it owns, and redirects requests for
+//! other carts. If a requested cart has not arrived yet, the node holds the request. When the map
+//! changes, the node sends, receives and acknowledges handoffs. This file also sets how many
+//! requests a node serves per second. The interval for resending a handoff is in `protocol.rs`.
 //!
 //! The map assigns carts to nodes. A handoff sends the affected carts to their new owner.
 

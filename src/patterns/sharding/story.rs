@@ -1,5 +1,6 @@
-//! Defines the default script, in which Ana adds tea while her cart moves. Also holds the triggers
-//! and the wording of the story outside the chapters, such as the part about a long queue.
+//! Defines the default script, in which the shopper Ana adds tea while her cart moves to another
+//! node. Also defines the story that is shown outside the chapters. This file has the trigger and
+//! the text of each part of that story, such as the part about a long queue.
 //!
 //! The script lists the commands and faults that occur in a run without user input. A story part is
 //! a caption that appears when a certain event occurs. The guided chapters have their own text, so

@@ -1,6 +1,7 @@
 //! Defines the rules, which are the lines of pseudocode that the user can switch off. Each rule
-//! names the guarantee that it protects, and an example run that breaks it. Also decides which
-//! lines a setting such as PreVote turns off. The pseudocode's text is in `pseudocode.rs`.
+//! names the guarantee that it protects, and an example run in which that guarantee breaks. This
+//! file also decides which lines are turned off by a setting such as "PreVote". The pseudocode's
+//! text is in `pseudocode.rs`.
 //!
 //! All lines are named here, so that the engine can report which lines a step ran.
 

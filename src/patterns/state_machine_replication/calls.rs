@@ -1,6 +1,7 @@
-//! Records the clients' requests and replies, and checks that they are linearizable, as if one
-//! machine had answered. Decides how unanswered requests and contradicting replies count, and skips
-//! a history that is too long.
+//! Records the clients' requests and the replies to them. Checks that this history is linearizable,
+//! which means that a single machine could have given all the replies. Decides how the check treats
+//! unanswered requests, and replies that contradict each other. Skips the check if the history is
+//! too long.
 
 use super::machine::{Action, View};
 use super::message::Note;

@@ -1,8 +1,10 @@
-//! Decides what each node's badge and card show, including the inspector's log with its markers.
-//! Also picks the bars in the diagram, such as a leader's term or lease, and the timer that a node
-//! counts down. The wording is in `text/cards.rs`.
+//! Decides what each node's badge and card show. This includes the node's log in the inspector, and
+//! the markers on that log. Also picks the bars that the diagram shows, such as a leader's term or
+//! lease. Picks the timer whose countdown is shown for each node. The wording is in
+//! `text/cards.rs`.
 //!
-//! A badge is a short label. The nodes are the servers, clients, the event stream and subscribers.
+//! A badge is a short label. The nodes are the servers, the clients, the event stream and its
+//! subscribers.
 
 use super::log::{Log, Payload, Position};
 use super::machine::{Machine, QUANTITIES, Quantity, Session, Status};

@@ -1,5 +1,6 @@
-//! Lists the nodes of a run with their names and codes: servers, sensors, the event stream, the
-//! database and the operators. Decides which sensor each server listens to without replication.
+//! Lists the nodes of a run: the servers, the sensors, the event stream, the database and the
+//! operators. Gives each node a name and a short code, such as "S1". Also decides which sensor each
+//! server listens to when replication is off.
 
 use super::Raft;
 use super::text::letter;

@@ -1,6 +1,7 @@
-//! Clients (sensors and operators), which send one request at a time, follow redirects, and retry
-//! at the next node. Limits how many retries keep a run going. Also generates the readings of the
-//! steady workload, and sets their number.
+//! Implements the clients, which are the sensors and the operators. A client sends one request at a
+//! time, follows redirects, and retries at the next node. This file limits the number of retries
+//! that can keep a run from ending. It also generates the sensor readings of the "steady" workload,
+//! and sets the number of those readings.
 //!
 //! A client sends each request to the node that it believes is the leader. If that node replies
 //! with a redirect, the client follows the redirect. After a timeout, the client tries the next

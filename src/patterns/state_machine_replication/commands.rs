@@ -1,5 +1,6 @@
-//! Lists the commands in a node's menu, in order, and parses their arguments. Sets the range and
-//! default of a sensor reading. The labels are in `text/commands.rs`.
+//! Lists the commands in the order in which they appear in a node's menu, and parses their
+//! arguments. Sets the range and the default value of a sensor reading. The commands' labels are in
+//! `text/commands.rs`.
 
 use super::machine::{Action, QUANTITIES};
 use super::message::Command;

@@ -2,7 +2,7 @@
 //!
 //! A shared link contains a digest (a hash) of its run. A bug fix in the engine can change the run,
 //! so that the digest no longer matches. This module detects the simulation steps that such a fix
-//! affects. If the run has one, the mismatch can be attributed to the fix.
+//! affects. If the run contains such a step, the mismatch can be attributed to the fix.
 
 use super::Raft;
 use super::message::{Message, Note};

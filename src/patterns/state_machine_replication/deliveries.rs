@@ -1,5 +1,5 @@
-//! Records the events that the event stream has published. Most of them report a change in the
-//! status of the factory machine. This file also tracks each subscriber's progress, and detects
+//! Records the events that the event stream has published. Most of these events report a change in
+//! the status of the factory machine. This file also tracks each subscriber's progress, and detects
 //! events that are published or consumed out of order.
 
 use super::message::Item;

@@ -1,9 +1,10 @@
-//! Writes a server's state to disk (fsync), batches changes, and holds back messages until the
-//! state that they depend on is durable. Also implements the command that damages the log's disk.
-//! The restart from disk is in `recovery.rs`.
+//! Writes a server's state to disk (fsync), and batches several changes into one write. Holds back
+//! each message until the state that the message depends on is durable. Also implements the command
+//! that damages the disk on which the log is stored. `recovery.rs` restarts a server from its disk.
 //!
-//! A change to the term, vote or log starts a write, and responses are held until its fsync
-//! completes. Only one write runs at a time, so later changes are batched into the next one.
+//! A change to the term, the vote or the log starts a write. Responses are held until the fsync of
+//! that write completes. Only one write runs at a time, so later changes are batched into the next
+//! write.
 //!
 //! The term, vote and log must be durable before any message that depends on them is sent (Figure 2
 //! of the Raft paper). They must also be durable before a node counts its own vote or its own

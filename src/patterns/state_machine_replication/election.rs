@@ -1,6 +1,7 @@
-//! Runs leader election: the random election timer, PreVote, RequestVote and CheckQuorum. Decides
-//! for how long a node that has heard from a leader, or has restarted, ignores candidates. The
-//! conditions for granting a vote and for winning are in `rules/voting.rs`.
+//! Implements leader election: the random election timer, PreVote, RequestVote and CheckQuorum. A
+//! node ignores candidates for a while after it has heard from a leader or has restarted. This file
+//! decides how long that period lasts. The conditions for granting a vote and for winning an
+//! election are in `rules/voting.rs`.
 //!
 //! See Ongaro 2014, 3.4, 4.2.3 and 9.6.
 //!

@@ -1,10 +1,10 @@
-//! Defines the link of each experiment, and the values, plots and number of seeds of each sweep.
-//! Also sets the defaults for **Compare settings** and **Many runs**. The titles are in
-//! `text/experiments.rs`, and some links are in `paper.rs` and `lease_runs.rs`.
+//! Defines the link of each experiment. For each sweep, defines the setting's values, the plots and
+//! the number of seeds. Also sets the defaults for **Compare settings** and **Many runs**. The
+//! titles are in `text/experiments.rs`. The links of some experiments are in `paper.rs` and
+//! `lease_runs.rs`.
 //!
-//! An experiment (preset) is a prepared run. The defaults are the `Study`.
-//!
-//! This file also sets the defaults for "Compare settings" and "Many runs" (the `Study`).
+//! An experiment (preset) is a prepared run. The `Study` holds the defaults for
+//! **Compare settings** and **Many runs**.
 
 use super::text::EXPERIMENTS;
 use super::{lease, paper, text};

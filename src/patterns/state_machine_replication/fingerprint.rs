@@ -1,5 +1,5 @@
-//! Lists the fields of node state that go into a run's digest (the hash of its events and node
-//! states).
+//! Lists which fields of a node's state go into a run's digest. The digest is the hash of the run's
+//! events and node states.
 //!
 //! Shared links contain a digest. If the field lists below changed, the digests in existing links
 //! would no longer match. So do not list a new struct field here. Put a new enum variant at the end

@@ -1,6 +1,6 @@
-//! Handles AppendEntries and InstallSnapshot on a follower, and rejects those of an earlier term.
-//! `rules/log_matching.rs` checks whether entries fit the log, and decides where a conflict cuts
-//! it.
+//! Handles AppendEntries and InstallSnapshot messages on a follower. Rejects such a message if it
+//! is from an earlier term. `rules/log_matching.rs` checks whether the new entries fit the
+//! follower's log, and decides where the log is truncated after a conflict.
 //!
 //! See Ongaro 2014, 3.5 and 5.
 

@@ -1,9 +1,10 @@
-//! Checks Raft's guarantees, and decides under which settings each one is promised. Also decides
-//! when a damaged disk or a drifting clock excuses a violation. Some violations, such as two
-//! leaders in one term, are detected in `history.rs`.
+//! Checks Raft's guarantees, and decides under which settings each guarantee is promised. Also
+//! decides when a violation does not count because a disk was damaged or a clock drifted.
+//! `history.rs` detects some of the violations, such as two leaders in one term.
 //!
 //! Five guarantees come from Figure 3 of the Raft paper. The others cover elections, clients and
-//! the event stream, which publishes changes of the factory machine's status to subscribers.
+//! the event stream. The event stream tells its subscribers when the factory machine's status
+//! changes.
 
 use super::history::Violation;
 use super::log::{Log, Payload};

@@ -1,9 +1,11 @@
-//! Records the leaders, votes, and committed and applied entries of a run, for the guarantees.
-//! Detects violations as they happen, such as two leaders in one term, a double vote, a request
-//! applied twice, or a lease read by a replaced leader.
+//! Records the facts that the guarantees need: a run's leaders, votes, committed entries and
+//! applied entries. Also detects violations as they happen. Examples are two leaders in one term, a
+//! double vote, and a request that is applied twice. Another example is a replaced leader that
+//! still uses its lease to serve a read.
 //!
-//! The history is recorded by an observer that sees all nodes. It also holds the client replies and
-//! event deliveries. Its timestamps are in simulation time, not readings of a node's clock.
+//! An observer that sees all nodes records the history. The history also holds the replies to
+//! clients and the deliveries of events. Its timestamps are in simulation time, and do not come
+//! from a node's clock.
 
 use super::calls::Calls;
 use super::deliveries::Deliveries;

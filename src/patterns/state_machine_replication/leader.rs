@@ -1,11 +1,12 @@
-//! The leader, which appends a no-op when elected, sends heartbeats, and tracks each follower's
-//! progress. Decides whether a follower gets a probe, a batch of entries or a snapshot. Also times
-//! the leader's crash in the election workload. The commit rule is in `rules/commitment.rs`.
+//! Implements the leader. The leader appends a no-op entry when it is elected, sends heartbeats,
+//! and tracks each follower's progress. It decides whether a follower gets a probe, a batch of
+//! entries or a snapshot. This file also decides when the leader crashes in the "election"
+//! workload. The commit rule is in `rules/commitment.rs`.
 //!
 //! See Ongaro 2014, 3.5 and 3.6.
 //!
-//! Elections are in `election.rs`. So is CheckQuorum, which makes a leader step down when it no
-//! longer hears from a majority.
+//! Elections and CheckQuorum are in `election.rs`. CheckQuorum makes a leader step down when the
+//! leader no longer hears from a majority.
 
 use super::algorithm::Line;
 use super::log::{Entry, Payload, Position};

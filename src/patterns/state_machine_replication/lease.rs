@@ -1,5 +1,6 @@
-//! Lease reads, which let a leader answer without asking a majority. Decides when a lease starts,
-//! how long it lasts after the margin for clock drift, and when a read may use it.
+//! Implements lease reads, which let a leader answer a read without asking a majority. Decides when
+//! a lease starts, and when a read may use the lease. Also computes the lease's duration, which is
+//! shortened by a margin for clock drift.
 //!
 //! A lease is a period in which the leader knows that no other leader can be elected (Ongaro 2014,
 //! 6.4.1).

@@ -1,5 +1,5 @@
-//! The links of the experiments that test the limits of lease reads: a slow clock, a restart and a
-//! late response.
+//! Holds the links of the experiments that test the limits of lease reads. The experiments involve
+//! a slow clock, a restart and a late response.
 //!
 //! Each run is written as the query string of a link.
 

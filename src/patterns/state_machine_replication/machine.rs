@@ -1,10 +1,11 @@
-//! The replicated state machine: how readings, alerts and resets change the factory machine. Sets
-//! the measured quantities, with their units, initial values and the thresholds above which the
-//! machine slows down. Also holds the session table, which recognizes repeated requests.
+//! Implements the replicated state machine, which defines how sensor readings, alerts and resets
+//! change the factory machine. Lists the quantities that the sensors measure. Each quantity has a
+//! unit, an initial value, and a threshold above which the factory machine slows down. This file
+//! also holds the session table, which recognizes repeated requests.
 //!
-//! Every node applies the same requests in the same order, so all reach the same state. Clients
-//! number their requests. The session table keeps each client's last sequence number and reply, so
-//! that a duplicate request is applied only once (Ongaro 2014, 6.3).
+//! Every node applies the same requests in the same order, so all nodes reach the same state. Each
+//! request carries a sequence number from its client. The session table keeps each client's last
+//! sequence number and reply, so that a duplicate request is applied only once (Ongaro 2014, 6.3).
 
 use super::text;
 use super::voters::{HashIfSet, Voters};

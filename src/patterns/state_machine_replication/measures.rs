@@ -1,5 +1,5 @@
-//! Computes the metrics of a run, and the theoretical values for split votes, election time and
-//! commit latency. Decides under which settings the theory applies.
+//! Computes the metrics of a run. Also computes the theoretical values for split votes, election
+//! time and commit latency. Decides under which settings those theoretical values apply.
 //!
 //! `experiments.rs` has the sweeps, which compare measured and predicted values over many seeds.
 //!

@@ -1,6 +1,8 @@
-//! Decides which nodes vote at the start and which stand by. Adds or removes one voter at a time.
-//! Decides when the leader queues, refuses or appends a change, and whether a removed node may
-//! still campaign. Limits the rounds and the time that a new node gets to catch up on the log.
+//! Implements membership changes, which add or remove one voter at a time. Decides which nodes are
+//! voters at the start, and which nodes are on standby. Decides when the leader queues a change,
+//! refuses it, or appends it to the log. Decides whether a removed node may still campaign in an
+//! election. Also limits the time and the number of replication rounds that a new node gets to
+//! catch up on the log.
 //!
 //! The set of voting nodes is called the configuration. The leader changes it by appending a new
 //! configuration to the log (Ongaro 2014, 4.1 to 4.3).

@@ -1,6 +1,6 @@
-//! Defines Raft's messages, timers, commands and notes. Sets the size of each message in bytes,
-//! whether it is drawn as a request or an answer, and the stable id of each note. The text that
-//! learners see is in `text/events.rs` and `text/names.rs`.
+//! Defines Raft's messages, timers, commands and notes. Sets the size of each message in bytes, and
+//! the stable id of each note. Also decides whether a message is drawn as a request or as an
+//! answer. The text that learners see is in `text/events.rs` and `text/names.rs`.
 //!
 //! A note is a fact that a node reports during a step.
 

@@ -1,21 +1,22 @@
 //! State machine replication with Raft, illustrated by replicas that control a factory machine.
-//! Connects the pattern to the lab. Decides which participants are linked, which are shown from the
-//! start, and that heartbeats count as routine traffic.
+//! This file connects the pattern to the lab. It decides which participants are drawn with a
+//! connection between them, and which participants are shown from the start. It also marks
+//! heartbeats as routine traffic, which is drawn behind other messages.
 //!
 //! The replicas must agree on the machine's state: either all of them consider it shut down or none
 //! does.
 //!
-//! For example, a sensor sends an alert to the leader, which appends it to its log and replicates
-//! it. Once the alert is committed, every node applies it and shuts the machine down. The leader
-//! publishes such status changes to an event stream, to which a database and the machine's
-//! operators subscribe.
+//! For example, a sensor sends an alert to the leader. The leader appends the alert to its log and
+//! replicates the alert to the other nodes. Once the alert is committed, every node applies it and
+//! shuts the machine down. The leader publishes such status changes to an event stream. A database
+//! and the machine's operators subscribe to that stream.
 //!
-//! A deterministic state machine reaches the same state on every node, provided that all nodes
-//! start in the same state and apply the same requests in the same order (Schneider 1990). The
-//! nodes use Raft to agree on that order, which they record in a log (Ongaro and Ousterhout 2014;
-//! Ongaro's thesis 2014). A leader is elected for a numbered period, called a term. The leader
-//! appends each client request to the log as an entry. Once a majority of nodes have an entry of
-//! the leader's term on disk, that entry and all earlier ones are committed.
+//! A deterministic state machine reaches the same state on every node, under two conditions. All
+//! nodes must start in the same state, and they must apply the same requests in the same order
+//! (Schneider 1990). The nodes use Raft to agree on that order, which they record in a log (Ongaro
+//! and Ousterhout 2014; Ongaro's thesis 2014). A leader is elected for a numbered period, called a
+//! term. The leader appends each client request to the log as an entry. Once a majority of nodes
+//! have an entry of the leader's term on disk, that entry and all earlier ones are committed.
 //!
 //! The engine implements elections with PreVote and CheckQuorum, a no-op entry at the start of each
 //! term, and log backtracking by term. It also has snapshots, ReadIndex and lease reads, and
@@ -25,9 +26,9 @@
 //! [`rules`] has Raft's decisions as pure functions of terms and indexes. [`measures`] has formulas
 //! for how randomness and timing affect elections. [`protocol`] shows how to drive a single node.
 //!
-//! Not implemented: joint consensus (changing several voters in one entry), leadership transfer,
-//! concurrent requests from one client, and a limit on how many status changes are kept for the
-//! event stream.
+//! The engine does not implement joint consensus (changing several voters in one entry), leadership
+//! transfer, or concurrent requests from one client. It also does not limit how many status changes
+//! are kept for the event stream.
 //!
 //! The model also simplifies three things. If a leader steps down or crashes, any membership change
 //! that it has queued is dropped, with a notice. A snapshot is sent as one message. The event

@@ -1,6 +1,7 @@
-//! Implements `Protocol`, which boots each node and passes it its inputs. Decides which node a
-//! client asks first, who subscribes to the event stream at the start, and which messages and
-//! timers do not keep a run going.
+//! Implements `Protocol`, which boots each node and passes inputs to the node. Decides which node a
+//! client asks first, and who subscribes to the event stream at the start. Also decides which
+//! messages and timers are background activity. A run can end while background activity is still
+//! pending.
 //!
 //! `cast.rs` lists the nodes of a run.
 //!

@@ -1,10 +1,11 @@
-//! Restarts a server from its disk after a crash. A node whose log is damaged halts, reports it
-//! until acknowledged, and rejoins when it gets a new disk. Decides when it has recovered.
+//! Restarts a server from its disk after a crash. If a node's log is damaged, the node halts. It
+//! reports the damage until the report is acknowledged, and rejoins the cluster when it gets a new
+//! disk. This file also decides when such a node has recovered.
 //!
-//! A node has two disks. One holds its term, its vote and the position of its last log entry. The
-//! other holds the snapshot and the log, and can be damaged. A node that restarts with a damaged
-//! log reports this to the operators, and halts until they give it a new disk. It then rejoins as a
-//! follower with an empty log.
+//! A node has two disks. One disk holds the node's term, its vote and the position of its last log
+//! entry. The other disk holds the snapshot and the log, and can be damaged. A node that restarts
+//! with a damaged log reports the damage to the operators, and halts until they give it a new disk.
+//! The node then rejoins as a follower with an empty log.
 //!
 //! Such a node must not vote as if its log had always been empty, or it could help elect a
 //! candidate that lacks committed entries. The node therefore remembers the position of the last

@@ -1,5 +1,5 @@
-//! Tests that the lease scenes show what the chapters' texts say, and that they agree with the
-//! simulation.
+//! Tests that the lease scenes show what the chapters' texts say. Also tests that the scenes agree
+//! with the simulation.
 
 use crate::draw::{Color, Item, Progress, Room, Scene};
 use crate::lesson::{Direction, Tone};

@@ -1,7 +1,7 @@
-//! Draws the timeline panel, "The lease over time", with bars for when the lease is used and
-//! reserved. Marks the safety margin, pauses and crashes. Sets the visible time range, the ticks,
-//! and the limit on bars. Also words the conclusion below the bars, such as "The pause outlasted
-//! the lease".
+//! Draws the timeline panel, "The lease over time". Its bars show when the lease is used and when
+//! it is reserved. The panel also marks pauses, crashes and the safety margin. This file sets the
+//! visible time range, the ticks on the time axis, and the maximum number of bars. It also has the
+//! text of the conclusion below the bars, such as "The pause outlasted the lease".
 //!
 //! The panel has two rows of bars on one time axis. The upper row shows when each holder uses the
 //! lease. The lower row shows when the coordinators reserve the lease. The period that a bar

@@ -1,5 +1,5 @@
-//! Draws the traders, with their colors and moods. A speech bubble shows the last price or "no
-//! answer", and a label shows the loss from an outdated price.
+//! Draws the traders, with their colors and moods. A trader's speech bubble shows the last price or
+//! "no answer". If the trader bought at an outdated price, a label shows the loss.
 
 use super::SceneContext;
 use super::labels::{Remark, amount};

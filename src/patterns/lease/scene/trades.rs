@@ -1,5 +1,6 @@
-//! Finds a trader's last trade for the scene, and says whether the trader paid "too much" or "too
-//! little", and by what amount. The guarantee's test for a stale trade is in `history.rs`.
+//! Finds a trader's last trade, so that the scene can show it. Works out whether the trader paid
+//! "too much" or "too little", and by what amount. `history.rs` decides whether a trade counts as
+//! stale when the guarantees are checked.
 
 use crate::lesson::Shot;
 use crate::patterns::lease::Lease;

@@ -1,5 +1,5 @@
-//! Tests of the experiments that break a rule on purpose. Each must violate a guarantee, and the
-//! same run with the rule restored must violate none.
+//! Tests the experiments that break a rule on purpose. Each experiment must violate a guarantee.
+//! With the rule restored, the same run must violate no guarantee.
 
 use super::{observe_experiment, run};
 use crate::lesson::{Choice, Lesson};

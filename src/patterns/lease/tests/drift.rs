@@ -1,5 +1,5 @@
-//! Tests of the pattern's claim 6: the safety of a lease depends on the rates of the clocks, but
-//! not on their offsets. The tests check the limit on clock drift with a precision of one part per
+//! Tests the pattern's claim 6: the safety of a lease depends on the rates of the clocks, but not
+//! on their offsets. The tests check the maximum safe clock drift to a precision of one part per
 //! million.
 
 use super::{bars, observe, observe_experiment, run};

@@ -1,5 +1,5 @@
-//! Tests of failures and edge cases: released leases, restarted holders, lost or late messages, and
-//! timeouts. Also tests the pattern's claim 8, that a single coordinator is a single point of
+//! Tests failures and edge cases: released leases, restarted holders, lost messages, late messages
+//! and timeouts. Also tests the pattern's claim 8: a single coordinator is a single point of
 //! failure.
 
 use super::{observe, observe_experiment};

@@ -1,5 +1,5 @@
-//! Tests that a node sends no more writes under a lease that it has released or knows to be
-//! expired.
+//! Tests that a node stops sending writes under a lease once the node has released the lease or
+//! knows that the lease has expired.
 
 use super::{Observed, observe};
 use crate::patterns::lease::Lease;

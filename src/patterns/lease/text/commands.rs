@@ -1,6 +1,6 @@
-//! The labels of the commands in a node's menu, such as "Set the price", and the captions that
-//! describe them. Also words the caption for a price that a node fetched from the store for a
-//! trader.
+//! Has the labels of the commands in a node's menu, such as "Set the price", and the captions that
+//! describe those commands. Also has the caption that appears when a trader receives a price that a
+//! node fetched from the store.
 
 use super::names::{node, price, role};
 use crate::patterns::lease::message::{Command, SHARES};

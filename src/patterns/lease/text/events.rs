@@ -1,6 +1,7 @@
-//! Words the captions of timers and notes, such as "It grants the lease to Node A", and the flags
-//! beside events in the diagram. Also formats commands, and the uppercase message names in exports.
-//! The message names on the page are in `message_names.rs`.
+//! Has the captions of timers and notes, such as "It grants the lease to Node A". Also has the text
+//! of the flags beside events in the diagram. Formats commands as text, and formats messages with
+//! the uppercase names that exports use. The message names that the page shows are in
+//! `message_names.rs`.
 
 use super::cards;
 use super::names::{node, price};

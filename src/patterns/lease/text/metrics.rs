@@ -1,4 +1,4 @@
-//! The labels of the metrics, and the names of the formulas that predict them.
+//! The labels of the metrics, and the names of the formulas that predict the metrics.
 
 /// The metrics of a run, each as (name in exports, label on the page).
 pub(crate) const METRICS: &[(&str, &str)] = &[

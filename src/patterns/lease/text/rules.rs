@@ -1,5 +1,5 @@
-//! Explains why each rule of the algorithm exists, with its source. The learner reads this after
-//! clicking the rule's line number.
+//! Explains why each rule of the algorithm exists, and cites the rule's source. The learner sees
+//! the explanation after clicking the rule's line number.
 
 pub(crate) const RULES: &[(&str, &str)] = &[
     (

@@ -1,5 +1,6 @@
-//! Words the story outside the chapters: the title and text of each part, and the questions with
-//! their options. Also holds the hints on how to trigger a part that did not occur.
+//! Has the text of the story that is shown outside the chapters. Each part of the story has a title
+//! and a text, and each question has its options. This file also has the hints that tell the
+//! learner how to trigger a part that did not occur.
 
 use super::names::{node, price};
 use crate::lesson::{Phrase, phrase};

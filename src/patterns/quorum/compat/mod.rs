@@ -1,5 +1,5 @@
-//! Keeps old paths and names from earlier releases working. The project itself uses only the new
-//! ones.
+//! Provides the paths and names from earlier releases, so that old code still works. The project
+//! itself uses only the new paths and names.
 
 mod methods;
 

@@ -1,5 +1,6 @@
-//! Declares this pattern's entry in the catalog and the guide. The entry holds the pattern's URL
-//! name and aliases, its position in the learning order, and its guide texts.
+//! Declares this pattern's entry in the catalog and in the guide. The entry holds the name and
+//! aliases that select the pattern in a URL. It also holds the pattern's position in the learning
+//! order, and the pattern's texts for the guide.
 
 use crate::patterns::registry::Profile;
 

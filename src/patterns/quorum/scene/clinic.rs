@@ -1,5 +1,6 @@
-//! Draws a clinic as a building, with its copy of the patient's chart on a clipboard. Decides the
-//! chart's color, its notes such as "repaired" or "hint", and how a crashed clinic looks.
+//! Draws a clinic as a building. A clipboard shows the clinic's copy of the patient's chart. This
+//! file chooses the chart's color and its labels, such as "repaired" or "hint". It also decides how
+//! a crashed clinic looks.
 
 use super::cue::NO_QUORUMS;
 use super::labels::{self, first_fitting};

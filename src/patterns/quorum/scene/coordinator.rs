@@ -1,5 +1,5 @@
-//! Draws the box of a request's coordinator, with a tally such as "Has 2 ACKs, needs 3" and a
-//! circle for each reply that it needs.
+//! Draws the box that represents a request's coordinator. The box shows a tally, such as "Has 2
+//! ACKs, needs 3", and one circle for each reply that the request needs.
 
 use super::cue::NO_QUORUMS;
 use super::labels::version;

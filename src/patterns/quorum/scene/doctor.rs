@@ -1,5 +1,5 @@
-//! Draws the two doctors (the writer and the reader). Decides their names in the scene, their
-//! positions, their moods and what their speech bubbles say.
+//! Draws the two doctors (the writer and the reader). Decides the position, the mood and the
+//! displayed name of each doctor. Also decides what the speech bubbles say.
 
 use super::coordinator::coordinator;
 use super::labels::{allergies, capitalized, is_blank, version};

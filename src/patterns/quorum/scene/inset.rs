@@ -1,6 +1,7 @@
-//! Draws the panel below the clinics, with a row for each quorum and a frame around each clinic in
-//! the overlap. Also draws the R + W sum beside the rows, labels such as "missed it" below the
-//! clinics, and the legend of versions.
+//! Draws the panel below the clinics. The panel has a row for each quorum, and a frame around each
+//! clinic in which the quorums overlap. This file also draws the sum R + W beside the rows, and the
+//! legend that explains the versions. Below a clinic, it draws a label that says whether the write
+//! arrived, such as "missed it".
 //!
 //! This panel is called the inset. It has one row for the write quorum and one for each read
 //! quorum, with a cell below each clinic. A clinic is in the overlap if it is in both the write

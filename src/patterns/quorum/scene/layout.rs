@@ -1,5 +1,6 @@
-//! Computes the positions and sizes of the coordinators, the clinics and the cells below them, and
-//! the paths (tracks) of messages. Limits how many clinics fit on a phone or while presenting.
+//! Computes the positions and sizes of the coordinators, the clinics, and the cells below the
+//! clinics. Also computes the paths (tracks) along which messages travel. Limits the number of
+//! clinics in the layouts for phones and for presenting.
 //!
 //! Doctors and coordinators are on top. The clinics form one row. Below that row, one row marks the
 //! clinics in the write quorum, and another marks those in the read quorum. A clinic that is in

@@ -1,6 +1,6 @@
-//! Draws the messages in flight, with their colors and labels such as "ACK" or "late reply". Also
-//! draws the paths (tracks) from the coordinator to the clinics, but only for the most recent
-//! request.
+//! Draws the messages in flight. Each message has a color and a label, such as "ACK" or "late
+//! reply". This file also draws the paths (tracks) from the coordinator to the clinics, but only
+//! for the most recent request.
 
 use super::clinic::is_current;
 use super::cue::{NO_QUORUMS, NO_REPAIR};

@@ -1,8 +1,9 @@
-//! Assembles the quorum scene from the doctors, coordinators, clinics and quorum rows. Sets the
-//! colors of reads and writes, and decides which illustration replaces the messages.
+//! Assembles the quorum scene from the doctors, the coordinators, the clinics and the rows that
+//! show the quorums. Sets the colors of reads and writes. Also decides whether the scene shows the
+//! messages or an illustration in their place, and picks that illustration.
 //!
-//! Two doctors and the coordinators of their requests are on top. Below them is a row of clinics,
-//! and below that a panel that shows which clinics are in which quorum.
+//! Two doctors and the coordinators of their requests are on top. Below them is a row of clinics.
+//! At the bottom, a panel shows which clinics are in which quorum.
 //!
 //! The left coordinator shows the latest write, in purple. The right one shows the latest read, in
 //! teal.

@@ -1,5 +1,5 @@
-//! Draws a panel that compares three choices of read and write quorum sizes. While the panel is
-//! shown, the scene draws no messages.
+//! Draws a panel that compares three ways to choose the sizes of the read quorum and the write
+//! quorum. While the panel is shown, the scene draws no messages.
 
 use super::SceneContext;
 use super::cue::CHOICES;

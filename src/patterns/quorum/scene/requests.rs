@@ -1,9 +1,9 @@
-//! The requests that the scene shows: the latest write and the last two reads, with the replies
-//! that their coordinators counted.
+//! Finds the requests that the scene shows: the latest write and the last two reads. For each
+//! request, also finds the replies that its coordinator counted.
 //!
-//! A coordinator forgets a request once it is finished, so the requests cannot be read from node
-//! state. They are rebuilt from the delivered messages and from what the nodes reported (their
-//! notes).
+//! A coordinator forgets a request once the request is finished, so the requests cannot be read
+//! from node state. This file rebuilds them from the delivered messages and from what the nodes
+//! reported (their notes).
 
 use crate::lesson::Shot;
 use crate::patterns::quorum::Quorum;

@@ -1,5 +1,5 @@
-//! Draws the panel that states a chapter's rules, such as how many ACKs a write needs. It appears
-//! at the start of a chapter, in the space that messages use later.
+//! Draws the panel that states a chapter's rules, such as how many ACKs a write needs. The panel
+//! appears at the start of a chapter, in the space where messages are drawn later.
 
 use super::{READ, SceneContext, WRITE};
 use crate::draw::{Color, Item, Point, Room, Sign, things};

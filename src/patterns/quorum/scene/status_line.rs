@@ -1,5 +1,5 @@
-//! Writes the status line, the live verdict above the scene. It says whether the read and write
-//! quorums overlap.
+//! Builds the status line, which is the live verdict above the scene. The line says whether the
+//! read quorum and the write quorum overlap.
 
 use crate::draw::Color;
 use crate::patterns::quorum::Quorum;

@@ -1,5 +1,5 @@
 //! Tests individual scenes of the quorum chapters, and the example runs that the chapters link to.
-//! The scenes cover the rules panel, the write-back example, and the label on a slow write.
+//! The tested scenes show the rules panel, the write-back example, and the label on a slow write.
 
 use crate::draw::{Form, Item, Room, Scene};
 use crate::lesson::Direction;

@@ -1,6 +1,6 @@
 //! Shows what write-back would have changed in a run that has write-back turned off. With
-//! write-back, a read stores its result at the clinics (nodes) before it answers. The scene redraws
-//! the last two reads as if the first of the two had written back its result.
+//! write-back, a read stores its result at the clinics (nodes) before answering the doctor. The
+//! scene redraws the last two reads as if the earlier read had written back its result.
 
 use super::labels::short_version;
 use super::requests::{Requests, State};

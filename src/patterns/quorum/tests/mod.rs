@@ -1,6 +1,6 @@
 //! Tests of the quorum pattern. The pattern makes numbered claims about its behavior, and
-//! demonstrates each with an experiment (a preset run). A `claim_*` test runs the experiment and
-//! asserts the expected result. Statistical claims are checked over many seeds.
+//! demonstrates each claim with an experiment (a prepared run). A `claim_*` test runs the
+//! experiment and asserts the expected result. Statistical claims are checked over many seeds.
 
 mod algorithm;
 mod captions;

@@ -1,7 +1,7 @@
 //! Tests that the story (the narration of a run) is accurate in random runs. `Oracle` works out
-//! independently what happened, using only the messages and the clinics' copies of the record. It
-//! then builds the texts that are true at each step. Every text that the story shows must be one of
-//! them.
+//! independently what happened, using only the messages and the clinics' copies of the record.
+//! `Oracle` then builds the texts that are true at each step. Every text that the story shows must
+//! be one of those texts.
 
 use super::{part_text, run};
 use crate::lesson::{AnyLesson, Entry, Lesson, Moment};

@@ -1,6 +1,6 @@
-//! The names of messages, and the sentences that describe each event of a run. Also holds the
-//! labels of the commands, the allergies that they suggest, and flags such as "W = 3" in the
-//! diagram.
+//! Has the names of the messages, and the sentences that describe the events of a run. Also has the
+//! labels of the commands, and the allergies that the "Write" command suggests. The text of the
+//! diagram's flags, such as "W = 3", is here too.
 
 use super::names::{contents, copy_label, read_result, version_label};
 use super::story::timeout_clause;

@@ -1,5 +1,5 @@
-//! The wording of the guarantees: what each states, why it may not apply, and how it was violated.
-//! Also holds the titles of the model checks.
+//! Has the text of each guarantee: what it states, why it may not apply, and how it was violated.
+//! Also has the titles of the model checks.
 
 use super::names::{origin, origins};
 use crate::lesson::phrase::phrase_by_id;

@@ -1,5 +1,6 @@
-//! Names versions and copies, such as "v2 from Clinic A", for badges and other texts. The clinics
-//! are named in `../record.rs`, and the doctors in `../scene/doctor.rs`.
+//! Builds the names of versions and copies, such as "v2 from Clinic A". Badges and other texts use
+//! these names. The clinics' names are in `../record.rs`, and the doctors' names are in
+//! `../scene/doctor.rs`.
 
 use crate::patterns::kit::words::listed;
 use crate::patterns::quorum::record::{Copy, Item, Version, clinic};

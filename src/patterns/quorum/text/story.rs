@@ -1,5 +1,5 @@
-//! The wording of the story outside the chapters: titles, hints, narration and questions. This
-//! includes the explanations of why a read was fresh or stale.
+//! Has the text of the story that is shown outside the chapters: titles, hints, narration and
+//! questions. The narration includes the explanations of why a read was fresh or stale.
 
 use super::experiments::EXPERIMENTS;
 use super::names::{contents, origin, read_result, version_label};

@@ -1,6 +1,6 @@
-//! Draws a numbered shopping cart, or a small tag where space is short, and arranges a node's carts
-//! in rows. Also draws the flame that marks the hot cart. The large cart on the phone is in
-//! `shopper.rs`.
+//! Draws a shopping cart with its number. Where space is short, draws a small tag instead. Arranges
+//! a node's carts in rows, and draws the flame that marks the hot cart (the most requested cart).
+//! The large cart on the shopper's phone is in `shopper.rs`.
 
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape};

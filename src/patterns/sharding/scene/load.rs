@@ -1,6 +1,6 @@
-//! Draws the bar chart "Requests per second", with a dashed line at a node's limit. Computes each
-//! node's load, decides when it is overloaded, and words the conclusion, such as "Every node keeps
-//! up". The limit itself is in `../shard.rs`.
+//! Draws the bar chart "Requests per second", in which a dashed line marks a node's limit. Computes
+//! each node's load, and decides when a node is overloaded. Also has the text of the chart's
+//! conclusion, such as "Every node keeps up". The limit itself is in `../shard.rs`.
 
 use super::cart::{Cart, Size, Style, flame};
 use super::{CACHE, EVEN, View, color, fitting_label};

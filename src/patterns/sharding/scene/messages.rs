@@ -1,6 +1,6 @@
-//! Draws the messages and words their labels, such as "No such cart" and "New map". Decides where a
-//! message pauses on its way, and which tracks are shown. The track to an overloaded node is thick
-//! and red.
+//! Draws the messages, and has the text of their labels, such as "No such cart" and "New map".
+//! Decides where a message pauses on its way. Also decides which paths (tracks) are shown. The
+//! track to an overloaded node is thick and red.
 
 use super::load::Load;
 use super::{CACHE, EVEN, NO_MOVE, SHOW_ANSWER, View};

@@ -1,7 +1,7 @@
-//! Assembles the sharding scene, and its description for screen readers. Sets the color of each
-//! storage node, picks the highlighted cart, and decides when a crowd replaces Ana. Chooses whether
-//! the detail panel shows the ring, the mod N table or the load. Also defines the cues with which a
-//! chapter changes the picture.
+//! Assembles the sharding scene and its description for screen readers. Sets the color of each
+//! storage node, and picks the highlighted cart. Decides when a crowd replaces the shopper Ana.
+//! Chooses whether the detail panel shows the hash ring, the table for hash mod N, or the load
+//! chart. Also defines the cues, which are flags that a chapter sets to change the picture.
 //!
 //! Ana (the shopper), the app server and the coordinator are on top. Below them is a row of storage
 //! nodes with their shopping carts. The code calls the detail panel the inset.

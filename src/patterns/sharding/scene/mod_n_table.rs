@@ -1,6 +1,6 @@
-//! Draws the table "The owner of each cart" for placement by hash mod N, and limits its rows. It
-//! compares the owners before and after a node last joined or left, and says below how many carts
-//! move. N is the number of nodes.
+//! Draws the table "The owner of each cart". The table is for placement by hash mod N, where N is
+//! the number of nodes. It compares the owners before and after the last time that a node joined or
+//! left. A line below the table says how many carts move. This file also limits the number of rows.
 
 use super::{View, color};
 use crate::draw::text::MIN_SIZE;

@@ -1,6 +1,7 @@
-//! Draws the hash ring with the nodes' points (virtual nodes), their arcs and the carts, and limits
-//! how many of each are drawn. Words its title and captions, such as "The next point after cart 12
-//! is B". The narrow layout shows the ring as a straight line.
+//! Draws the hash ring with the nodes' points (virtual nodes), the points' arcs, and the carts.
+//! Limits the number of points, arcs and carts that are drawn. Also has the text of the ring's
+//! title and captions, such as "The next point after cart 12 is B". The narrow layout shows the
+//! ring as a straight line.
 //!
 //! Each point owns an arc of hashes, and each cart is drawn at its hash.
 

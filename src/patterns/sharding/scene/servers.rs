@@ -1,6 +1,8 @@
-//! Draws the app server, the coordinator and the storage nodes, and words the status in each, such
-//! as "old map" or "80% busy". Decides which of a node's carts are filled or dashed, and draws its
-//! queue and its held requests. Also outlines the spare node, and dims the idle coordinator.
+//! Draws the app server, the coordinator and the storage nodes. Has the text of the status that
+//! each of them shows, such as "old map" or "80% busy". Decides which of a node's carts are drawn
+//! filled, and which are drawn dashed. Draws a node's request queue, and the requests that wait for
+//! a cart or a map. Also draws the spare node as an outline, and dims the coordinator while it is
+//! idle.
 
 use super::cart::{Cart, Size, Style, arrange_in_grid};
 use super::shopper::Outcome;

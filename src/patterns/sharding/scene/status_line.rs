@@ -1,5 +1,5 @@
-//! Builds the status line above the scene (the verdict), such as "Adding a node moves 3 of 12
-//! carts", and chooses its color.
+//! Builds the status line (the verdict) above the scene, such as "Adding a node moves 3 of 12
+//! carts". Also chooses the line's color.
 
 use crate::draw::Color;
 use crate::lesson::pluralize;

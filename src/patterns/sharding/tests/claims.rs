@@ -1,5 +1,5 @@
-//! Tests that each experiment shows what its text claims. It also tests the formulas that predict
-//! the metrics.
+//! Tests that each experiment shows what its text claims. Also tests the formulas that predict the
+//! metrics.
 
 use super::{count, row};
 use crate::lesson::Lesson;

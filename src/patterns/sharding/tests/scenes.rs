@@ -1,4 +1,4 @@
-//! Tests that the scene for each part of a chapter shows what that part's text says. It also tests
+//! Tests that the scene for each part of a chapter shows what that part's text says. Also tests
 //! that the scene fits its space at extreme settings.
 
 use crate::draw::{Color, Geometry, Room, Scene};

@@ -1,4 +1,5 @@
-//! Keeps released methods that were renamed or are no longer used.
+//! Keeps old methods that were part of an earlier release. Each method has since been renamed or is
+//! no longer used.
 
 mod deliveries {
     use crate::patterns::state_machine_replication::deliveries::Deliveries;

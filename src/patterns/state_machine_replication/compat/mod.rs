@@ -1,4 +1,5 @@
-//! Keeps released paths and names working after they have changed. The project does not use them.
+//! Provides the paths and names from earlier releases, so that old code still works. The project
+//! itself uses only the new paths and names.
 
 mod methods;
 

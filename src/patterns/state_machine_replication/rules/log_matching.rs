@@ -1,4 +1,5 @@
-//! Decides whether a follower accepts AppendEntries, and where the leader retries after a mismatch.
+//! Decides whether a follower accepts AppendEntries. Also decides at which log index the leader
+//! retries after a mismatch.
 
 use crate::patterns::state_machine_replication::log::{Entry, Log, Position};
 

@@ -1,5 +1,5 @@
-//! Detects the encoding of a class list, worksheet or log file, and decodes it: UTF-8, UTF-16 or
-//! Windows-1252.
+//! Detects the encoding of a class list, a worksheet or a log file, and decodes the file. The
+//! supported encodings are UTF-8, UTF-16 and Windows-1252.
 
 /// The Windows-1252 characters for the bytes 0x80 to 0x9f, where Latin-1 has control codes. Five of
 /// these bytes are unassigned.

@@ -1,5 +1,5 @@
-//! Small wrappers around browser APIs: the URL fragment, the tab's title and visibility, pausing,
-//! and reading a file.
+//! Small wrappers around browser APIs. They read the URL fragment, set the tab's title, check
+//! whether the tab is visible, wait for a given time, and read a file.
 //!
 //! This module imports nothing else from the page.
 

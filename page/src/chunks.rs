@@ -1,5 +1,5 @@
-//! Asks `static/boot.js` whether a chunk is loaded, or to fetch it. A chunk is one of the wasm
-//! files into which a release build is split.
+//! Asks `static/boot.js` whether a chunk is loaded, and tells that script to fetch a chunk. A
+//! release build is split into several wasm files, which are called chunks.
 
 use wasm_bindgen::prelude::*;
 

@@ -1,5 +1,5 @@
-//! Copies text to the clipboard, and reports whether the browser allowed it. Each copy button words
-//! its own confirmation.
+//! Copies text to the clipboard, and reports whether the browser allowed the copy. Each copy button
+//! supplies its own confirmation message.
 
 use crate::browser::window;
 use js_sys::{Function, Reflect};

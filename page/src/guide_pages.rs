@@ -1,6 +1,6 @@
-//! Shows the top bar of the home page and the guide's pages, with links such as "Which pattern
-//! when?" and "Glossary". Chooses the page to show when the address names no pattern, and sets the
-//! browser tab's title for it.
+//! Shows the top bar on the home page and on the guide's pages. The bar has links such as "Which
+//! pattern when?" and "Glossary". This file also chooses which page to show when the address names
+//! no pattern. It sets the browser tab's title for that page.
 
 use crate::browser::set_title;
 use crate::context::AppContext;

@@ -1,6 +1,6 @@
-//! The top bar of a pattern's page, with the logo, the title and the tabs "Story", "Experiments",
-//! "Exercises" and "Free play". Has the "Present" button with its key F, and "Skip to the stage".
-//! Also places the buttons for sharing, help and the theme.
+//! The top bar of a pattern's page. It has the logo, the title and the tabs "Story", "Experiments",
+//! "Exercises" and "Free play". It also has "Skip to the stage" and the "Present" button, whose
+//! shortcut is the F key. This file also places the buttons for sharing, help and the theme.
 
 use crate::browser::window;
 use crate::help::Help;

@@ -1,6 +1,6 @@
-//! Shows the home page in the lab, caches its pictures, and passes it the reader's saved progress.
-//! The page's markup is in `src/guide/home.rs`, and its top bar is in `guide_pages.rs`.
-//! `src/session/progress.rs` decides where a story resumes.
+//! Shows the home page in the lab, and caches the page's pictures. Passes the reader's saved
+//! progress to the page. The page's markup is in `src/guide/home.rs`, and its top bar is in
+//! `guide_pages.rs`. `src/session/progress.rs` decides where a story resumes.
 //!
 //! The home page contains pictures of real runs. A release build serves the page as static HTML
 //! before the engine loads. This module saves the pictures from that HTML, and reuses them when the

@@ -1,6 +1,6 @@
-//! Lists the views that load on demand, and the chunk that each one needs. Shows "Loading…" in a
-//! view's place, or "This part of the page did not arrive" if loading fails. `static/boot.js`
-//! decides when panels and toolbars are downloaded ahead of use.
+//! Lists the views that load on demand, and names the chunk (wasm file) that each view needs. Shows
+//! "Loading…" in place of a view while its chunk loads. If loading fails, it shows "This part of
+//! the page did not arrive". `static/boot.js` decides when to prefetch panels and toolbars.
 //!
 //! In a release build, these views form a separate wasm file, or chunk (see xtask/split). The chunk
 //! is loaded when one of the views is first needed. static/boot.js loads it earlier if the browser

@@ -1,10 +1,11 @@
 //! The browser front end. This is the only crate that uses yew, web-sys and gloo. It is empty on
 //! native targets.
 //!
-//! `app` owns the session (the open run and the user's position in it) and the browser's address.
-//! Each region of the page has a folder: `story` and `algorithm` on the left, `stage` and `diagram`
-//! in the middle, and `panels` on the right. `widgets` and `browser` are shared and import no
-//! region. `lazy` loads the views that a first visit does not need.
+//! `app` owns the browser's address and the session (the open run and the user's position in it).
+//! Each region of the page has a folder. `story` and `algorithm` are on the left, `stage` and
+//! `diagram` are in the middle, and `panels` is on the right. All regions share `widgets` and
+//! `browser`, and those two modules import no region. `lazy` loads the views that a first visit
+//! does not need.
 //!
 //! Data flows in a loop:
 //!

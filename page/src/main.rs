@@ -1,4 +1,4 @@
-//! The entry point. Calls `page::start` in a browser and prints a hint on native targets.
+//! The entry point. In a browser, it calls `page::start`. On native targets, it prints a hint.
 
 #[cfg(target_arch = "wasm32")]
 fn main() {

@@ -1,7 +1,7 @@
-//! Assembles a pattern's page from its regions, which `static/scene.css` sizes, places or hides.
-//! Decides which panel and tab are open, and whether the whole algorithm or only the running
-//! handler is shown. Has the diagram's "Enlarge" and "Hide" buttons. Also has the tabs and the
-//! running line of code that a phone shows.
+//! Assembles a pattern's page from its regions. `static/scene.css` sizes, places and hides those
+//! regions. This file decides which panel and which tab are open. It also decides whether to show
+//! the whole algorithm or only the handler that is running. It has the diagram's "Enlarge" and
+//! "Hide" buttons. For phones, it adds tabs and shows the line of code that is running.
 //!
 //! On a wide screen, the regions are arranged like this:
 //!

@@ -1,9 +1,9 @@
-//! Defines `Panel`, the Yew properties that every panel receives. Also has three shared helpers:
-//! highlighting on hover, the "event 12" button that jumps to an event, and `Memo`, which avoids
-//! redrawing a view on every step.
+//! Defines `Panel`, the Yew properties that every panel receives. Also has three shared helpers.
+//! The first highlights an item on hover. The second is a button, such as "event 12", that jumps to
+//! an event. The third is `Memo`, which avoids redrawing a view on every step.
 //!
-//! The properties hold the session, which is the open run and the user's position in it. They also
-//! hold a callback that dispatches the user's actions.
+//! The properties hold the session, which is the open run and the user's position in it. The
+//! properties also hold a callback that dispatches the user's actions.
 
 use patternscope::session::{Action, Emphasis, Session};
 use patternscope::view::Target;

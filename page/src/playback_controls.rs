@@ -1,6 +1,7 @@
-//! The playback bar: the play and step buttons, the speed menu, the event counter and the scrubber.
-//! Chooses and limits the scrubber's marks for faults, violations and story parts. In an embed, it
-//! adds "Open in patternscope". The available speeds are in `src/session/playback.rs`.
+//! The playback bar, which has the play button, the step buttons, the speed menu, the event counter
+//! and the scrubber. The scrubber has marks for faults, violations and story parts. This file
+//! chooses those marks and limits their number. In an embedded run, the bar also has "Open in
+//! patternscope". The available speeds are in `src/session/playback.rs`.
 
 use crate::browser::href;
 use crate::panel::Panel;

@@ -1,13 +1,14 @@
-//! Presentation mode, for a projector: its buttons, and its keys, such as Page Up, Page Down and D.
-//! Sets the minimum size of the scene's text, and shrinks the story's text to fit. The layout and
-//! the other text sizes are in `static/scene.css`. For a small window or a pattern without a scene,
-//! they are in `static/style.css`.
+//! Presentation mode, which is meant for a projector. This file has the mode's buttons, and handles
+//! keys such as Page Up, Page Down and D. It sets the minimum size of the scene's text, and shrinks
+//! the story's text to fit. The layout and the other text sizes are in `static/scene.css`. If the
+//! window is small or the pattern has no scene, those styles come from `static/style.css` instead.
 //!
-//! The title is on top, the scene (the pattern's own picture of the run) has the full width, and
-//! the story's text is below.
+//! The title is at the top. The scene (the pattern's own picture of the run) takes the full width,
+//! and the story's text is below the scene.
 //!
 //! Space and PageDown act like the Next button, and PageUp goes back. Digit keys answer the story's
-//! question. `D` switches between the scene, the diagram and both. Escape leaves the mode.
+//! question. `D` switches between three views: the scene, the diagram, or both together. Escape
+//! leaves the mode.
 //!
 //! A pattern without a scene has a different layout. The picture of the nodes and the diagram are
 //! on the left, and the text is on the right.

@@ -1,11 +1,13 @@
-//! Binds the keys for playback, selection, the cut, the clocks, and undo and redo. Decides when a
-//! key belongs to a focused field or button instead. Describes every key for the help dialog. The
-//! zoom keys are in `diagram/keys.rs`, and the keys for presenting are in `present.rs`.
+//! Binds the keys for playback, selection, the cut (a snapshot line), the clocks, undo and redo.
+//! Decides when a key press goes to the focused field or button instead. Describes every key for
+//! the help dialog. The zoom keys are in `diagram/keys.rs`, and the keys for presentation mode are
+//! in `present.rs`.
 //!
 //! Every action can be reached by keyboard, either through a shortcut or with the Tab key.
 //!
-//! Other keys are also handled where they act: answering in `story/question.rs`, starting to
-//! present in `header.rs`, and `?` in `help.rs`.
+//! Some other keys are also handled by the feature that uses them. `story/question.rs` handles the
+//! keys that answer a question. `header.rs` handles the key that starts presentation mode, and
+//! `help.rs` handles `?`.
 
 use crate::browser::window;
 use gloo_timers::callback::Timeout;

@@ -1,5 +1,5 @@
-//! Formats simulated times and nodes' clock readings for the page, and keeps a vector such as `[1,
-//! 0]` from breaking across lines.
+//! Formats simulated times and the readings of node clocks for the page. Also keeps a vector such
+//! as `[1, 0]` from breaking across lines.
 
 pub use patternscope::lesson::text::capitalize;
 use patternscope::lesson::text::split_vectors;

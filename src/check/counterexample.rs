@@ -1,5 +1,5 @@
-//! Converts a model checker's counterexample into a link that reproduces it in the simulator. It
-//! chooses the timing of the link's interventions, and the seeds to try.
+//! Converts a model checker's counterexample into a link that reproduces the counterexample in the
+//! simulator. Chooses the timing of the link's interventions. Also chooses which seeds to try.
 //!
 //! A counterexample is a path: a sequence of moves, such as issuing a command or delivering a
 //! message. A path says only in which order things happen. A link must say when they happen, with a
@@ -7,8 +7,8 @@
 //!
 //! The table below shows each move of a path beside the intervention that it becomes. An
 //! intervention starts with its time, and `A-B.1` names the first message from A to B. An
-//! intervention on a message, such as a delay, can have the time 0. It then takes effect when the
-//! message is sent. In the link, the interventions are joined by `~`.
+//! intervention on a message, such as a delay, can have the time 0. Such an intervention takes
+//! effect when the message is sent. In the link, the interventions are joined by `~`.
 //!
 //! ```text
 //! move in the path                intervention in the link
@@ -23,7 +23,7 @@
 //!
 //! The link spaces the moves a few milliseconds apart, except that a move may have to wait for a
 //! timer or an fsync. A timer or fsync can also be due before its turn in the path. The link then
-//! postpones it by slowing down the node's clock or disk.
+//! postpones that timer or fsync by slowing down the node's clock or disk.
 //!
 //! Postponing does not always work, because slowing a clock cannot reorder the timers of one node.
 //! If postponing fails, timers and fsyncs are allowed to happen early, so the run may deviate from

@@ -1,8 +1,8 @@
-//! Bounded model checks of a pattern's guarantees (**All orderings**), and the default limit on
-//! states, which applies in the browser. The command line's limit is in
-//! `src/native/model_check.rs`.
+//! Bounded model checks of a pattern's guarantees (**All orderings** in the lab). This file also
+//! sets the default limit on the number of states. That limit applies in the browser. The command
+//! line has its own limit, which is in `src/native/model_check.rs`.
 //!
-//! A check specifies the settings, the client commands and how many faults may occur. The model
+//! A check specifies the settings, the client commands and the maximum number of faults. The model
 //! checker then explores every interleaving of message deliveries, timers and faults. A violation
 //! is returned as the shortest counterexample, both as text and as a link that reproduces it.
 //!

@@ -1,6 +1,6 @@
-//! The types with which a pattern declares a model check: its settings, commands, bounds and
-//! expected result. The bounds say which kinds of fault may occur and how often, and when timers
-//! may fire.
+//! The types that a pattern uses to declare a model check. A declaration has settings, commands,
+//! bounds and an expected result. The bounds say which kinds of fault may occur, and how often.
+//! They also say when timers may fire.
 
 use crate::sim::checker::DeliveryMode;
 use crate::sim::time::Span;

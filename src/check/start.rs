@@ -1,5 +1,5 @@
-//! Starts a model check and advances its search. The check's bounds determine whether it uses the
-//! timed or the untimed checker.
+//! Starts a model check and advances its search. The check's bounds determine whether the search
+//! uses the timed or the untimed checker.
 
 use super::plan::{Plan, plan};
 use super::{Bounds, Check, CheckResult, Checked, Checking, STATES_MAX, Timers};

@@ -1,4 +1,5 @@
-//! Keeps the released names of renamed methods. Each forwards to the method that replaced it.
+//! Keeps the old names of methods that were renamed after a release. Each old method forwards to
+//! its replacement.
 
 mod exercise {
     use crate::exercise::Exercise;

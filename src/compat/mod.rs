@@ -1,4 +1,5 @@
-//! Keeps the paths and names of earlier releases working. The project itself does not use them.
+//! Keeps the paths and names of earlier releases working. The project itself does not use these old
+//! paths and names.
 //!
 //! - `intervention`, `lesson` and `view` each list the items that have moved out of the crate's
 //!   module of the same name.
@@ -6,8 +7,8 @@
 //! - `methods` has the old names of methods.
 //! - `rounds` is `session::rounds`, a scheduler that has been replaced.
 //!
-//! Each module that has lost or renamed an item re-exports its old names from here, so the old
-//! paths still work. A pattern keeps its old names in its own `compat` module.
+//! If an item was moved or renamed, its original module re-exports the old name from here. The old
+//! path therefore still works. A pattern keeps its old names in its own `compat` module.
 
 pub mod intervention;
 pub mod lesson;

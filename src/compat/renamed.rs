@@ -1,4 +1,4 @@
-//! Keeps the released names of items that have been renamed.
+//! Keeps the old names of items that were renamed after a release.
 //!
 //! Each module here holds the old names for one module of the crate. For example, `run_clocks`
 //! holds the old names for `run::clocks`, and `run::clocks` re-exports them.

@@ -1,6 +1,7 @@
-//! Draws a message in a scene as a capsule (a rounded label with an arrowhead) or as a dot. It
-//! decides how requests, replies, and held or lost messages look, and where each sits on its track.
-//! The limits on the number of drawn and labeled messages are in `scene.rs`.
+//! Draws a message in a scene, either as a capsule (a rounded label with an arrowhead) or as a dot.
+//! Sets the appearance of requests, replies, held messages and lost messages. Also positions each
+//! message on its track (the path that the message follows). `scene.rs` limits how many messages
+//! are drawn and how many get a label.
 
 use super::color::Color;
 use super::geometry::{Anchor, Point, Rect};

@@ -1,8 +1,8 @@
-//! Names the colors of a scene after their meaning, and maps each to a CSS variable and a pale
-//! tint. It decides how many nodes get a color of their own. The color values are in the style
-//! sheets.
+//! Defines the colors of a scene, which are named after their meaning. Maps each color to a CSS
+//! variable and a pale tint. Decides how many nodes get a color of their own. The color values are
+//! in the style sheets.
 //!
-//! `static/drawing.css` and `static/style.css` hold their values for the light and dark themes.
+//! `static/drawing.css` and `static/style.css` hold the color values for the light and dark themes.
 
 /// A color of the palette.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

@@ -1,5 +1,6 @@
-//! Points and rectangles, and the tolerance within which two rectangles do not count as
-//! overlapping. Their coordinates are in a scene's own units, which the page scales to pixels.
+//! Defines points and rectangles. Their coordinates are in a scene's own units, which the page
+//! scales to pixels. This file also sets how far two rectangles may intersect before they count as
+//! overlapping.
 
 /// A position in a drawing.
 #[derive(Copy, Clone, Debug, Default, PartialEq)]

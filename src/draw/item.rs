@@ -1,5 +1,5 @@
-//! Defines `Item`, a group of shapes in a scene. An item has a key, which identifies it from one
-//! moment's scene to the next.
+//! Defines `Item`, a group of shapes in a scene. An item has a key, which identifies the same item
+//! in the scenes of different moments.
 //!
 //! Animation, clicks and layout checks all work on items.
 

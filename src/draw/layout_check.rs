@@ -1,5 +1,6 @@
-//! The layout rules that tests apply to a scene. They report overlaps, clipping and text that is
-//! too small, and set the minimum length of a message's track.
+//! The layout rules that tests apply to a scene. The rules report overlapping items, clipped items,
+//! and text that is too small. They also set the minimum length of a message's track (the path that
+//! the message follows).
 //!
 //! A scene is a pattern's picture of one moment.
 

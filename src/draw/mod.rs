@@ -3,10 +3,10 @@
 //! There are four kinds of building block: shapes, ready-made objects (such as servers), capsules
 //! and tracks. A capsule represents a message, and a track is the path that the capsule follows.
 //!
-//! A [`Scene`] is plain data. A pattern builds it in
-//! [`Lesson::scene`](crate::lesson::Lesson::scene), and contains no animation code. Instead,
-//! [`view::stage`](crate::view::stage) interpolates between two scenes. It matches their [`Item`]s
-//! (groups of shapes) by key.
+//! A [`Scene`] is plain data. A pattern builds the scene in
+//! [`Lesson::scene`](crate::lesson::Lesson::scene). Patterns contain no animation code. Instead,
+//! [`view::stage`](crate::view::stage) interpolates between two scenes. It matches the [`Item`]s
+//! (groups of shapes) of the two scenes by key.
 //!
 //! ```
 //! use patternscope::draw::{Color, Point, Rect, Room, Scene, things};

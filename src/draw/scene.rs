@@ -1,7 +1,8 @@
-//! Defines a scene (the picture of one moment), and the sizes of a poster and of the wide,
-//! presenting and narrow rooms. It decides which rooms are legible in a window. It limits how many
-//! messages are drawn and labeled, and shortens labels if space runs out. It also draws the halo of
-//! a highlighted item and the cross on a cut connection.
+//! Defines a scene, which is the picture of one moment. Sets the sizes of the three rooms (layout
+//! areas): wide, presenting and narrow. Decides which rooms are legible in a given window. Also
+//! sets the size of a poster, which is a pattern's picture on the home page. Limits how many
+//! messages are drawn and labeled, and shortens labels if space runs out. Also draws the halo
+//! around a highlighted item, and marks a cut connection with a cross.
 //!
 //! A scene holds items (groups of shapes), messages, and the tracks along which the messages
 //! travel.

@@ -1,5 +1,5 @@
-//! Draws small icons for scenes, such as a check mark or an hourglass. Each is about 18 scene units
-//! wide.
+//! Draws small icons for scenes, such as a check mark or an hourglass. Each icon is about 18 scene
+//! units wide.
 
 use super::color::Color;
 use super::geometry::Point;

@@ -1,5 +1,5 @@
-//! Sets the smallest font size in a scene. Also estimates the width of text and wraps it into
-//! lines, without a browser.
+//! Sets the smallest font size in a scene. Also estimates the width of text, and wraps text into
+//! lines. Neither step needs a browser.
 
 /// The smallest font size in a scene, in scene units. In the smallest supported window, such text
 /// is still larger than 13 px.

@@ -1,5 +1,6 @@
-//! Draws the padlock and the inset (a titled panel) that several patterns' scenes use. The other
-//! shared objects, such as people and servers, each have a file in `things/`.
+//! Draws two objects that appear in the scenes of several patterns: the padlock and the inset (a
+//! panel with a title). The other shared objects, such as people and servers, each have a file in
+//! `things/`.
 
 mod bubble;
 mod chip_and_record;

@@ -1,5 +1,6 @@
-//! Defines `Track`, the straight or curved path along which a message travels in a scene. It draws
-//! an idle track as a dotted line, and a used track or a message's trail as a solid one.
+//! Defines `Track`, the straight or curved path along which a message travels in a scene. An idle
+//! track is drawn as a dotted line. A track that is in use is drawn as a solid line, and so is a
+//! message's trail.
 
 use super::color::Color;
 use super::geometry::{Point, Rect};

@@ -1,8 +1,8 @@
-//! Detects that a student's link has changed the definition of its exercise. The definition has
+//! Detects whether a student's link has changed the definition of its exercise. The definition has
 //! three parts: the goal, the budget of allowed interventions, and the interventions that the
 //! exercise starts with (`given`).
 //!
-//! The lab always runs such a link with the original definition, but it must still be able to
+//! The lab always runs such a link with the original definition, but the lab must still be able to
 //! report the change. So before the run, the lab adds an entry to the link's `goal` parameter. The
 //! entry starts with `altered.` and lists the changed parts. In this example, the student has
 //! replaced the goal:

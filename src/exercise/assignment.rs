@@ -1,7 +1,7 @@
-//! Picks each student's variant of a built-in exercise from a hash of the student ID. It parses
-//! `.assigned` and `.id.` in links, and words the task that is shown until an ID is entered. It
-//! also reads the `practice` line in `exercises.txt`, which marks an exercise as practice only.
-//! `tests/docs/copying.rs` decides which exercises need that line.
+//! Picks each student's variant of a built-in exercise, using a hash of the student ID. Parses
+//! `.assigned` and `.id.` in links. Has the text of the task that is shown until the student enters
+//! an ID. Also reads the `practice` line in `exercises.txt`, which marks an exercise as practice
+//! only. `tests/docs/copying.rs` decides which exercises need that line.
 //!
 //! In a link, a suffix on the exercise's name marks an assignment:
 //!
@@ -10,9 +10,9 @@
 //! exercise=stale-read.id.s1234567    the variant for the student with the ID s1234567
 //! ```
 //!
-//! An exercise declares a finite set of variants (see `variants.rs`). A hash of the student ID and
-//! the exercise's name picks one of them. The page and the grader therefore pick the same variant
-//! without storing anything.
+//! An exercise declares a finite set of variants (see `variants.rs`). The student ID and the
+//! exercise's name are hashed together, and the hash picks one variant. The page and the grader
+//! therefore pick the same variant without storing anything.
 
 mod student_id;
 mod template;

@@ -1,6 +1,7 @@
-//! Decides whether an attempt solves an exercise, and which reason is reported first if it does
-//! not. It refuses to judge a run that hit a limit or whose link has errors. The reasons for a
-//! missed goal are in `goal.rs`, and those for an exceeded budget are in `budget.rs`.
+//! Decides whether an attempt solves an exercise. If the attempt fails, this file chooses which
+//! reason to report first. A run is not judged if it hit a limit, or if its link has errors. The
+//! reasons for a missed goal are in `goal.rs`. The reasons for an exceeded budget are in
+//! `budget.rs`.
 
 use super::{Exercise, Spent, Vocabulary, budget};
 use crate::lesson::metric::Metric;

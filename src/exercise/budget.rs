@@ -1,6 +1,7 @@
-//! Parses an exercise's budget (`may=`), and counts the interventions and changed settings of an
-//! attempt. It decides which repairs are free, and forbids undoing the exercise's own faults. It
-//! words the violations ("is locked", "is not allowed here") and counts such as "2 lost messages".
+//! Parses an exercise's budget (`may=`). Counts the interventions and the changed settings in an
+//! attempt. Decides which repairs are free, and forbids undoing the exercise's own faults. Has the
+//! text of the messages about budget violations ("is locked", "is not allowed here"). Also formats
+//! counts, such as "2 lost messages".
 //!
 //! The budget lists the interventions that the learner may use. Its entries look like this:
 //!

@@ -1,5 +1,5 @@
-//! Parses a custom exercise, which a link defines inline with `goal=`, `may=` and `task=`. The
-//! `run` line of a built-in exercise is parsed in the same way.
+//! Parses a custom exercise. Such an exercise is defined in the link itself, by the parameters
+//! `goal=`, `may=` and `task=`. The `run` line of a built-in exercise is parsed in the same way.
 
 use super::{Allowed, Exercise, Goal, altered};
 use crate::link::Link;

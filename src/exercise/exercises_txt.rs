@@ -1,6 +1,6 @@
-//! Parses a pattern's `exercises.txt`, which declares its built-in exercises. Also builds the
-//! numbered practice variants ("Another one like this") from its `like` lines, and chooses their
-//! seeds.
+//! Parses a pattern's `exercises.txt`, which declares the pattern's built-in exercises. Also builds
+//! the numbered practice variants ("Another one like this") from an exercise's `like` lines.
+//! Chooses the seed of each variant.
 
 use super::condition::Condition;
 use super::{Exercise, Par, assignment};

@@ -1,5 +1,6 @@
-//! Parses and checks an exercise's goals: break or keep a guarantee, or keep a metric within a
-//! bound. It words the feedback on a missed goal, such as "but the task needs at least 2".
+//! Parses and checks an exercise's goals. A goal is to break a guarantee, to keep a guarantee, or
+//! to keep a metric within a bound. This file also has the text of the feedback on a missed goal,
+//! such as "but the task needs at least 2".
 //!
 //! A goal has one of four forms. Its second part names a guarantee or a metric of the pattern:
 //!

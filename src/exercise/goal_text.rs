@@ -1,5 +1,5 @@
-//! States an exercise's goals in plain words, to complete "Make a run in which …". The feedback on
-//! a missed goal is in `goal.rs`.
+//! Describes an exercise's goals in plain words. Each description completes the sentence "Make a
+//! run in which …". The feedback on a missed goal is in `goal.rs`.
 
 use super::Goal;
 use crate::lesson::metric::format_number;

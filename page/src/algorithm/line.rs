@@ -1,6 +1,6 @@
-//! Renders one line of the algorithm listing (the pseudocode), with its number, its rule switch and
-//! the fields that edit a setting inline. Decides whether the line is marked as running, already
-//! run or switched off.
+//! Renders one line of the algorithm listing (the pseudocode). A line can have a number, a switch
+//! that turns it off, and fields that edit a setting inline. This file also decides whether the
+//! line is marked as running, already run or switched off.
 //!
 //! Each line is its own component, so that stepping to another event redraws only the lines whose
 //! appearance changes.

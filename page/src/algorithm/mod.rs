@@ -1,8 +1,8 @@
-//! Lays out the algorithm listing (the pseudocode), with its heading and the count of rules that
-//! are off. Has the "Whole algorithm" and "Show optional rules" buttons, and the remark that says
-//! what a line is for. Each line, with its switch, is drawn by `line.rs`.
+//! Lays out the algorithm listing (the pseudocode), with its heading and the number of rules that
+//! are switched off. Has the "Whole algorithm" and "Show optional rules" buttons. Also shows the
+//! remark that explains the purpose of a line. `line.rs` draws each line and its switch.
 //!
-//! A rule is a line that can be switched off. While one is off, `rule_off.rs` writes the remark
+//! A rule is a line that can be switched off. While a rule is off, `rule_off.rs` writes the remark
 //! below the listing.
 
 mod line;

@@ -1,6 +1,6 @@
 //! The "Plan" panel, which shows a run's operator tree, such as the plan of a query. Clicking an
-//! operator shows its rows and its query. The "Other choices" table compares the estimated and
-//! measured costs of alternative plans.
+//! operator shows that operator's rows and query. The "Other choices" table compares the estimated
+//! and measured costs of alternative plans.
 //!
 //! To measure an alternative, the panel runs it with the same seed.
 

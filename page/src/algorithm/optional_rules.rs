@@ -1,5 +1,5 @@
-//! Decides which rules of the algorithm count as switched off, and which are optional and therefore
-//! hidden. The button that shows the optional rules is in `mod.rs`.
+//! Decides which rules of the algorithm count as switched off. Also decides which rules are
+//! optional and therefore hidden. The button that shows the optional rules is in `mod.rs`.
 //!
 //! A rule is a pseudocode line that can be switched off. A *disabled* rule is one that the user has
 //! switched off. An *optional* rule is off by default, and stays hidden until the user switches it

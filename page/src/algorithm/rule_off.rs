@@ -1,9 +1,10 @@
-//! Explains below the algorithm what changes when the user switches off a rule. Names the guarantee
-//! that breaks, and shows a limited number of metrics "With" and "Without" the rule. Has the
-//! buttons "See a run that needs it" and "Find the shortest run that breaks it".
+//! Explains what changes when the user switches off a rule. The explanation appears below the
+//! algorithm, and names the guarantee that breaks. It shows a limited number of metrics, both
+//! "With" and "Without" the rule. It also has the buttons "See a run that needs it" and "Find the
+//! shortest run that breaks it".
 //!
 //! A rule is a line of the pseudocode that has a switch. The explanation appears while any rule is
-//! off. It compares the current run with the same run with the rules back on.
+//! off. It compares two runs: the current one, and a copy in which the rules are switched back on.
 
 use super::optional_rules::{disabled_lines, is_explicitly_off};
 use crate::browser::href;

@@ -4,9 +4,10 @@
 //!
 //! The URL fragment holds the page's whole state.
 //!
-//! A change that leads to a different run pushes a history entry, so that Back undoes it. Moving
-//! within a run only replaces the current entry. A pasted address is not rewritten until the user
-//! changes the run or moves within it. This lets the user correct a mistake in the address.
+//! A change that leads to a different run pushes a history entry, so that the browser's Back button
+//! undoes the change. Moving within a run only replaces the current entry. A pasted address is not
+//! rewritten until the user changes the run or moves within it. This lets the user correct a
+//! mistake in the address.
 //!
 //! Undo and redo must stay within the current pattern. Each history entry therefore stores two
 //! indices in `history.state`: its own index, and the index of the entry at which its pattern was

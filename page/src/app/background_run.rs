@@ -1,10 +1,10 @@
-//! Computes long runs in time slices, and sets the length of a slice. Meanwhile the page shows the
-//! previous run and the progress bar "Working out the run…". Further changes to the run wait in a
-//! queue.
+//! Computes long runs in time slices, and sets the length of a slice. During the computation, the
+//! page shows the previous run and the progress bar "Working out the run…". Further changes to the
+//! run wait in a queue.
 //!
-//! When an action leads to a different run, that run is computed first. If it is done within one
-//! slice, the action is applied at once. Otherwise the progress bar appears, and the action is
-//! applied after the last slice.
+//! When an action leads to a different run, that run is computed first. If the computation finishes
+//! within one slice, the action is applied at once. Otherwise the progress bar appears, and the
+//! action is applied after the last slice.
 
 use crate::app::{App, Msg};
 use gloo_timers::callback::Timeout;

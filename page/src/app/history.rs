@@ -1,6 +1,6 @@
-//! Applies an action, and decides whether it gets its own entry in the browser's history, which
-//! makes it an undo step. Turns undo and redo off in an embedded run. `address.rs` merges the
-//! changes of a slider drag into one step.
+//! Applies an action, and decides whether the action gets its own entry in the browser's history.
+//! Each entry is one undo step. This file also turns off undo and redo in an embedded run.
+//! `address.rs` merges all changes from one slider drag into a single step.
 
 use super::App;
 use crate::browser::hash;

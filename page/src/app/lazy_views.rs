@@ -2,7 +2,8 @@
 //! first download. The "Loading…" placeholder is in `lazy.rs`.
 //!
 //! A release build moves these components into a separate wasm file (a chunk), which the page loads
-//! on demand. That works because they are reachable only through the `split_point!` in this file.
+//! on demand. That works because the components are reachable only through the `split_point!` in
+//! this file.
 
 use crate::algorithm::operator_tree::TreePanel;
 use crate::algorithm::rule_off::RuleOff;

@@ -1,5 +1,6 @@
-//! Opens a link: loads its pattern and computes its run, while the old view stays on screen. Shows
-//! "Loading the pattern…", or an error with "Try again" if the pattern does not arrive.
+//! Opens a link by loading its pattern and computing its run. Meanwhile, the old view stays on
+//! screen. This file shows "Loading the pattern…" during the download. If the download fails, it
+//! shows an error with a "Try again" button.
 //!
 //! Opening a link takes three steps:
 //!

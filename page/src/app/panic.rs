@@ -1,5 +1,5 @@
-//! Shows the error dialog "Something in patternscope broke" after a panic, with the link that
-//! reproduces it. The page behind the dialog stays as it was.
+//! Shows the error dialog "Something in patternscope broke" after a panic. The dialog contains a
+//! link that reproduces the panic. The page behind the dialog stays as it was.
 
 use crate::browser::{hash, window};
 use wasm_bindgen::JsCast;

@@ -1,7 +1,8 @@
-//! Tells `Address`, which updates the address bar, when a pointer is pressed or released.
+//! Notifies `Address` when a pointer is pressed or released. `Address` is the type that updates the
+//! browser's address bar.
 //!
-//! `Address` uses this to record a whole drag as one history entry, and to update the address as
-//! soon as the drag ends.
+//! `Address` uses these notifications to record a whole drag as one history entry, and to update
+//! the address as soon as the drag ends.
 
 use crate::browser::window;
 use wasm_bindgen::JsCast;

@@ -1,6 +1,7 @@
-//! Shows the chart below the space-time diagram, with the handles that change a threshold by
-//! dragging or by keys. Also shows the tooltip with the values under the pointer, and limits its
-//! lines. `src/view/chart/time_series.rs` draws the curves.
+//! Shows the chart below the space-time diagram. The user changes a threshold by dragging its
+//! handle, or by moving the handle with the keyboard. A tooltip shows the values under the pointer,
+//! and this file limits the number of lines in that tooltip. `src/view/chart/time_series.rs` draws
+//! the curves.
 //!
 //! The chart shares the diagram's time axis.
 

@@ -1,5 +1,6 @@
-//! Shows the legend beside the chart, with each curve's current value and a list for switching
-//! between charts. Chooses which node's histogram is shown, and sets the histogram's size.
+//! Shows the legend beside the chart. The legend has the current value of each curve, and a list
+//! for switching between charts. This file also chooses which node's histogram is shown, and sets
+//! the histogram's size.
 
 use super::chart::{focused_series, swatch};
 use crate::panel::Panel;

@@ -1,6 +1,7 @@
-//! Decides what clicks, drags and pinches do in the diagram. A click selects or seeks, and a
-//! Shift-click compares two events. A drag pans, or moves an arrowhead, a cut or the playhead. The
-//! mouse wheel's modifier keys and zoom speed are in `widgets/wheel.rs`.
+//! Decides what clicks, drags and pinches do in the diagram. A click selects an item or moves the
+//! playback position. A Shift-click compares two events. A drag either pans the diagram or moves a
+//! handle: an arrowhead, a cut (a snapshot line) or the playhead. `widgets/wheel.rs` has the
+//! modifier keys and the zoom speed for the mouse wheel.
 
 use super::Render;
 use crate::widgets::gesture::{Drag, Gestures, Phase, Pick, Pinch};

@@ -1,6 +1,7 @@
-//! Handles the diagram's keys: + and − zoom by one step, 0 shows the whole run, and T spaces
-//! events by time or evenly. Sets the size of a zoom step, which the toolbar's buttons also use.
-//! The keys for the cut and the logical clocks are in `shortcuts.rs`.
+//! Handles the diagram's keyboard shortcuts. The + and − keys zoom by one step, and the 0 key shows
+//! the whole run. The T key switches between spacing the events by time and spacing them evenly.
+//! This file also sets the size of a zoom step, for both the keys and the toolbar's buttons. The
+//! keys for the cut (a snapshot line) and for the logical clocks are in `shortcuts.rs`.
 
 use super::Render;
 use super::viewport::Viewport;

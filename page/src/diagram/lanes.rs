@@ -1,6 +1,7 @@
-//! Decides how many lanes (one line per node) fit in the diagram, from the minimum lane height, and
-//! when to fold the rest. Also arranges the lanes, the chart and the toolbar on the page.
-//! `src/view/diagram/fold.rs` picks the nodes that keep their lanes.
+//! Decides how many lanes fit in the diagram, based on the minimum lane height. Each node has one
+//! lane. This file also decides when to fold away the lanes that do not fit. It arranges the lanes,
+//! the chart and the toolbar on the page. `src/view/diagram/fold.rs` picks the nodes that keep
+//! their lanes.
 
 use super::Render;
 use super::chart::RunChart;

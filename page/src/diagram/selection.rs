@@ -1,9 +1,10 @@
-//! Shows the box in the diagram's toolbar that explains the selected event or the cut ("Check a
-//! snapshot"). Limits the listed steps of the causal chain between two events. Has the "Compare
-//! with event" button, and the menu that crashes a node within an event.
+//! Shows a box in the diagram's toolbar. The box explains the selected event or the cut ("Check a
+//! snapshot"). It lists the causal chain between two events, and this file limits the number of
+//! steps in that list. The box has the "Compare with event" button, and a menu for crashing a node
+//! in the middle of an event.
 //!
-//! For two events, it says whether one happened before the other. For a cut, which is a snapshot
-//! line across all lanes, it says whether the cut is consistent.
+//! For two events, the box says whether one happened before the other. For a cut, the box says
+//! whether the cut is consistent. A cut is a snapshot line across all lanes.
 
 use crate::panel::{Panel, event_button};
 use crate::widgets::cells::columns;

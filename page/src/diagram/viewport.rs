@@ -1,6 +1,6 @@
-//! Decides which part of the diagram's time axis is visible. Sets how many events the default zoom
-//! shows, and whether events start out spaced by time or evenly. Scrolls with the playhead, and
-//! zooms in on the current part of the story.
+//! Decides which part of the diagram's time axis is visible. Sets how many events are visible at
+//! the default zoom. Decides whether events are initially spaced evenly or by time. Scrolls the
+//! diagram to follow the playhead, and zooms in on the current part of the story.
 //!
 //! The visible range follows the playback position until the user pans or zooms.
 

@@ -1,8 +1,9 @@
-//! The "Another one like this" button, which opens a new variant of a solved exercise. Limits how
-//! many variants it tries.
+//! The "Another one like this" button, which opens a new variant of a solved exercise. This file
+//! limits how many variants the button tries.
 //!
-//! Not every variant can be solved, so the button tries numbered variants until the solver finds a
-//! solution to one. It opens that variant, and remembers how many interventions the solver needed.
+//! Not every variant can be solved, so the button tries numbered variants until the solver solves
+//! one of them. The button then opens that variant, and remembers how many interventions the solver
+//! needed.
 
 use super::solution_search::Solver;
 use crate::browser::{href, window};

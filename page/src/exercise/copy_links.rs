@@ -1,6 +1,6 @@
-//! The buttons that copy an exercise's links. "Copy hand-in" gives a student the link with their
-//! solution. "Copy assignment link" gives a lecturer the link for a class, with a "Practice only"
-//! warning if students could copy from each other.
+//! The buttons that copy an exercise's links. "Copy hand-in" gives a student the link that contains
+//! their solution. "Copy assignment link" gives a lecturer the link to send to a class. That button
+//! comes with a "Practice only" warning if students could copy from each other.
 
 use crate::browser::{href, window};
 use crate::clipboard::copy;

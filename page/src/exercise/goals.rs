@@ -1,7 +1,7 @@
-//! Shows students the goals of a custom exercise, as "Goal: Make a run in which …". Each goal's own
-//! wording is in `src/exercise/goal_text.rs`.
+//! Shows the goals of a custom exercise to students, in the sentence "Goal: Make a run in which …".
+//! The wording of each goal is in `src/exercise/goal_text.rs`.
 //!
-//! An exercise is custom if a link defines it. A built-in exercise needs no such statement, because
+//! An exercise is custom if a link defines it. A built-in exercise needs no such sentence, because
 //! its task text already states the goals.
 
 use crate::panel::Panel;

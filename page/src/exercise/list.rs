@@ -1,6 +1,6 @@
-//! Lists the exercises of one pattern, and those of all patterns on the "Exercises" page. Tags them
-//! as solved or "practice only", and adds the links under "For a course". Also picks the exercise
-//! that a story's closing page suggests.
+//! Lists the exercises of one pattern. Also lists the exercises of all patterns, on the "Exercises"
+//! page. Tags exercises as solved or "practice only", and adds the links under the heading "For a
+//! course". Also picks the exercise to suggest on a story's closing page.
 
 use super::progress_file::ProgressFile;
 use crate::browser::href;

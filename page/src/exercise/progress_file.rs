@@ -1,5 +1,5 @@
-//! The "Your progress" card on the page of all exercises. Its buttons export the reader's progress
-//! to a file, and import a file in place of the current progress.
+//! The "Your progress" card on the page that lists all exercises. One button exports the reader's
+//! progress to a file. Another button imports such a file, which replaces the current progress.
 
 use crate::browser::read_file;
 use crate::save::save_text;

@@ -1,6 +1,6 @@
-//! Asks for the student ID in an assignment ("Show my task"), remembers it in the browser, and
-//! offers "Change ID". Also shows the verdict below an embedded assignment. The rules for a valid
-//! ID are in `src/exercise/assignment/student_id.rs`.
+//! Asks for the student ID in an assignment, and stores the ID in the browser. Has the "Show my
+//! task" button and the "Change ID" link. Also shows the verdict below an embedded assignment. The
+//! rules for a valid ID are in `src/exercise/assignment/student_id.rs`.
 //!
 //! The ID selects the student's own variant of the exercise.
 

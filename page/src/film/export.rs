@@ -1,9 +1,9 @@
-//! Runs the export of a GIF or a video, names the file, and reports its size. Estimates a GIF's
-//! file size from a few sample frames. Also saves the current moment as a still PNG for a slide,
-//! and chooses that picture's caption.
+//! Exports a GIF or a video, names the file, and reports the file's size. Estimates a GIF's file
+//! size from a few sample frames. Also saves the current moment as a still PNG for a slide, and
+//! chooses that picture's caption.
 //!
-//! A film is exported frame by frame, yielding to the browser between frames. For a GIF, the sample
-//! frames also determine the palette.
+//! A film (a GIF or a video) is exported frame by frame. The export yields to the browser between
+//! frames. For a GIF, the sample frames also determine the palette.
 
 use super::encoder::{Command, file_size};
 use super::encoder_client::EncoderClient;

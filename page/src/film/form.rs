@@ -1,6 +1,6 @@
-//! The form for exporting a GIF or a video, with buttons for the range of events, the size and the
-//! format. Says how long and how large the film will be, or why it is refused. The limit on its
-//! length is in `plan.rs`.
+//! The form for exporting a film (a GIF or a video). Its buttons choose the range of events, the
+//! size and the format. The form shows the film's duration and file size, or explains why the film
+//! cannot be exported. The limit on the duration is in `plan.rs`.
 
 use super::export::format_size;
 use super::frame::Size;

@@ -1,6 +1,7 @@
-//! Draws one frame of an exported GIF, video or still. Sets the pixel sizes and labels of "Chat"
-//! and "Slide", their layouts, the caption's fonts, and the zoom of the stage and the diagram. Also
-//! decides how many lanes and events the diagram shows.
+//! Draws one frame of an exported GIF, video or still picture. Defines the two frame sizes, "Chat"
+//! and "Slide", with their labels, pixel dimensions and layouts. Sets the caption's fonts. Sets the
+//! zoom of both the stage and the diagram. Also decides how many lanes and events the diagram
+//! shows.
 //!
 //! A frame has a caption, the stage (the picture of the nodes) and the space-time diagram. These
 //! are combined into one SVG, which is then drawn on a canvas.

@@ -1,6 +1,6 @@
-//! Writes an animated GIF that loops forever. Sets the number of colors, and chooses them for one
-//! global palette. Each frame stores only the rectangle that changed, with its unchanged pixels
-//! transparent.
+//! Writes an animated GIF that loops forever. Sets the number of colors, and chooses the colors of
+//! the one palette that all frames share. Each frame stores only the rectangle that changed.
+//! Unchanged pixels inside that rectangle are transparent.
 
 use gif::{DisposalMethod, Encoder, EncodingError, Frame, Repeat};
 

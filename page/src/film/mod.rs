@@ -1,6 +1,6 @@
-//! The "Moving" and "Still" rows of the share dialog, which export a film (an animated GIF or a
-//! video) or a PNG for a slide. Sets the film's default range, size and format, and starts and
-//! stops the export.
+//! The "Moving" and "Still" rows of the share dialog. "Moving" exports a film (an animated GIF or a
+//! video), and "Still" exports a PNG for a slide. This file sets the film's default range, size and
+//! format. It also starts and stops the export.
 
 pub mod encoder;
 mod encoder_client;

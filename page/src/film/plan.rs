@@ -1,9 +1,9 @@
-//! Plans the timeline of an exported GIF or video. Sets the limit on its length, its frame rate,
-//! its speed, and the reading time of captions. Chooses the captions, and the events that "This
-//! part" and "This chapter" cover.
+//! Plans the timeline of a film (an exported GIF or video). Sets the film's maximum length, frame
+//! rate and speed. Chooses the captions, and sets the time for reading each one. Also decides which
+//! events belong to the ranges "This part" and "This chapter".
 //!
-//! At an event with a caption, the film pauses long enough for the viewer to read it. Then a series
-//! of short frames, called motion frames, animates the transition to the next event.
+//! At an event with a caption, the film pauses long enough for the viewer to read the caption. Then
+//! a series of short frames, called motion frames, animates the transition to the next event.
 
 use patternscope::lesson::sort_by_key;
 use patternscope::run::Trace;

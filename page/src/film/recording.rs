@@ -1,5 +1,5 @@
 //! Collects a video from the browser's `MediaRecorder`. Treats the recording as failed if it ends
-//! early or the file is below a minimum size.
+//! early, or if the file is below a minimum size.
 
 use crate::save::blob_of;
 use js_sys::{Array, Function, Promise};

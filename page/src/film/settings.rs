@@ -1,5 +1,5 @@
-//! Defines the settings of a GIF or video export (the range of events, the size and the format),
-//! and the error message for a failed export. The defaults are in `mod.rs`.
+//! Defines the settings of a GIF or video export: the range of events, the size and the format.
+//! Also has the error message for a failed export. The default settings are in `mod.rs`.
 //!
 //! The dimensions of each size are in `frame.rs`, and the limit on the duration is in `plan.rs`.
 

@@ -1,6 +1,6 @@
-//! Records a run as a video, in real time from a canvas. Chooses the format (MP4 or WebM), the
-//! codec and the bit rate, from which the maximum file size follows. Skips frames if the browser is
-//! slow, and pauses while the tab is hidden.
+//! Records a run as a video by capturing a canvas in real time. Chooses the format (MP4 or WebM),
+//! the codec and the bit rate. The bit rate determines the maximum file size. The recording skips
+//! frames if the browser is slow, and pauses while the tab is hidden.
 
 use super::frame::Renderer;
 use super::plan::Plan;

@@ -1,5 +1,5 @@
-//! Wraps the captions of an exported GIF or video into lines, and cuts off a caption that is too
-//! long with "…". Keeps terms such as "Clinic A" on one line.
+//! Wraps the captions of an exported GIF or video into lines. If a caption is too long, this file
+//! cuts it off and adds "…". It keeps terms such as "Clinic A" on one line.
 //!
 //! Captions are drawn as SVG, which does not wrap text itself.
 

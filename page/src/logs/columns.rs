@@ -1,5 +1,6 @@
-//! The "Columns" section of the log viewer, in which the user chooses which column holds the host,
-//! the event, the time and so on. The columns are first guessed in `src/logs/columns/`.
+//! The "Columns" section of the log viewer. In this section, the user chooses which column holds
+//! the host, the event, the time and so on. The code in `src/logs/columns/` makes the initial
+//! guess.
 
 use super::{LogViewer, Msg};
 use patternscope::logs::{Columns, Meaning};

@@ -1,6 +1,6 @@
-//! The log viewer's selectors "Shown" and "Compared with", which choose the executions (recorded
-//! runs) in its panes. Lists the events that only one of two executions has, and jumps to the first
-//! difference. `src/logs/compare.rs` finds the differences.
+//! The log viewer's selectors "Shown" and "Compared with". Each selector chooses the execution (a
+//! recorded run) that one pane shows. This file also lists the events that occur in only one of the
+//! two executions, and jumps to the first difference. `src/logs/compare.rs` finds the differences.
 
 use super::event_links::{events, list};
 use super::pane::Pane;

@@ -1,5 +1,6 @@
-//! Renders a short list of links to a log's events, for a comparison or for an event's past and
-//! future, and limits its length. The scrollable list beside the diagram is in `event_list.rs`.
+//! Renders a short list of links to a log's events, and limits the length of that list. The list
+//! appears in a comparison of two executions, and in an event's causal past and future. A different
+//! list, the scrollable one beside the diagram, is in `event_list.rs`.
 
 use super::{LogViewer, Msg};
 use patternscope::lesson::pluralize;

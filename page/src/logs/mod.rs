@@ -1,6 +1,7 @@
-//! The log viewer, "Your own log": its state, its layout and the handling of its messages. Passes
-//! keys to the pane that was used last, and ignores actions that would change the run. Its heading
-//! and its introduction are in `src/guide/page_list.rs`.
+//! The log viewer, "Your own log". This file holds the viewer's state, lays out the viewer and
+//! handles its Yew messages. It passes key presses to the most recently used pane, and ignores
+//! actions that would change the run. The viewer's heading and introduction are in
+//! `src/guide/page_list.rs`.
 //!
 //! The viewer shows the user's own logs in the space-time diagram. In a release build it is a
 //! separate wasm chunk, loaded when its page is opened.

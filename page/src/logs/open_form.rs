@@ -1,6 +1,7 @@
-//! The form for opening a log from chosen files, dropped files or pasted text. Holds the log behind
-//! "Show an example", and the help text and regular expression fields under "How to read it".
-//! Limits how much pasted text the preview searches.
+//! The form for opening a log from chosen files, dropped files or pasted text. This file contains
+//! the sample log that "Show an example" opens. It also has the "How to read it" section, with its
+//! help text and its fields for regular expressions. It limits how much of the pasted text is
+//! searched for the preview.
 
 use super::regex_preview::Preview;
 use super::{LogViewer, Msg};

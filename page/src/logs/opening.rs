@@ -1,6 +1,6 @@
-//! Opens logs in the viewer: loads the chosen files, starts the parser, and shows the log or an
-//! error. Names each log, and limits how many stay open. The limit on file size is in
-//! `src/logs/limits.rs`.
+//! Opens logs in the log viewer. Loads the chosen files, starts the parser, and shows either the
+//! log or an error. Gives each log a name, and limits how many logs stay open. The limit on file
+//! size is in `src/logs/limits.rs`.
 
 use super::sliced_parsing::Loader;
 use super::{LogViewer, Msg, OpenLog};

@@ -1,6 +1,6 @@
-//! Runs the user's regular expression over a log in a worker (`static/expressions.js`). Sets the
-//! time limit after which the search is stopped, and words the errors for a slow or invalid
-//! expression.
+//! Runs the user's regular expression over a log, using a web worker (`static/expressions.js`).
+//! Sets the time limit after which the search is stopped. Has the error messages for a slow or
+//! invalid expression.
 
 use gloo_timers::callback::Timeout;
 use patternscope::logs::{Answer, Found, Search};

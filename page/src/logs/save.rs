@@ -1,6 +1,6 @@
 //! The log viewer's buttons that save a picture (SVG, PNG) or all events (ShiViz, JSON, table).
-//! Sets the picture's lane height and caption, and says what a saved file leaves out. The text
-//! formats are written by `src/logs/export.rs`.
+//! This file sets the caption and the lane height of the picture. It also tells the user what is
+//! missing from a saved file. `src/logs/export.rs` writes the text formats.
 //!
 //! Each file holds one execution, which is one recorded run in the user's log.
 //!

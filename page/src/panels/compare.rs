@@ -1,9 +1,10 @@
-//! The "Compare settings" tool under Measure: its selector, its table and its "Enlarge" dialog.
-//! Limits the broken guarantees in the summary, folds equal rows, and hides results while a
-//! question is open. The compared values are chosen in `src/session/variants/values.rs`.
+//! The "Compare settings" tool in the Measure panel, with its selector, table and "Enlarge" dialog.
+//! This file limits the number of broken guarantees in the summary, and folds away rows that are
+//! equal in all runs. It hides the results while the story asks a question.
+//! `src/session/variants/values.rs` chooses the values to compare.
 //!
-//! The tool repeats the current run with the same seed for every value of one parameter, and shows
-//! the outcomes side by side.
+//! The tool repeats the current run once for each value of one parameter, always with the same
+//! seed. It shows the outcomes side by side.
 
 use crate::browser::href;
 use crate::panel::Panel;

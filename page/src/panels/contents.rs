@@ -1,5 +1,5 @@
-//! Sets which sections the Settings, Inspect and Measure panels contain, and in which order. Hides
-//! the run's costs in Inspect while they could give away the story's answer.
+//! Lists, in order, the sections of the Settings, Inspect and Measure panels. Hides the run's costs
+//! in the Inspect panel while they could give away the answer to the story's question.
 
 use super::compare::Compare;
 use super::costs::costs;

@@ -1,5 +1,5 @@
 //! Shows the table "The whole run" in the Inspect panel, with the run's costs and metrics.
-//! `contents.rs` decides when it is hidden.
+//! `contents.rs` decides when the table is hidden.
 
 use crate::panel::Panel;
 use patternscope::lesson::format_number;

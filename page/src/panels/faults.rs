@@ -1,6 +1,6 @@
-//! Lays out the "Act" section of the Settings panel, which injects a fault or sends a command at
-//! the current moment. Chooses the node to act on. The buttons such as "Crash" are in
-//! `stage/selection_toolbar.rs`.
+//! Lays out the "Act" section of the Settings panel. In this section, the user injects a fault or
+//! sends a command at the current moment. This file also chooses the node to act on. Buttons such
+//! as "Crash" are in `stage/selection_toolbar.rs`.
 
 use crate::panel::Panel;
 use crate::panels::interventions::Interventions;

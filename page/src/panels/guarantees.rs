@@ -1,9 +1,9 @@
-//! The Guarantees panel, which lists each guarantee with an icon for its status at the current
-//! event. Expands the broken ones, and adds the tag "not guaranteed here". `src/session/verdict.rs`
-//! computes the status.
+//! The Guarantees panel, which lists each guarantee. An icon shows the guarantee's status at the
+//! current event. The panel expands the broken guarantees. It adds the tag "not guaranteed here" if
+//! the settings do not promise a guarantee. `src/session/verdict.rs` computes the status.
 //!
-//! A guarantee holds so far, is broken, or does not apply. For a broken guarantee, the panel shows
-//! where it broke.
+//! A guarantee has one of three statuses: it holds so far, it is broken, or it does not apply. For
+//! a broken guarantee, the panel shows where the guarantee broke.
 
 use crate::panel::{Highlight, Panel, event_button};
 use crate::text;

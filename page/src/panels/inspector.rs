@@ -1,6 +1,6 @@
-//! Shows a node's state in the Inspect panel, and highlights what the current event changed. Adds
-//! the rows for its timer, status, clock and disk, and marks what "survives a crash". Chooses the
-//! node to show, and has the "Compare with" selector.
+//! Shows a node's state in the Inspect panel, and highlights the values that the current event
+//! changed. Adds rows for the node's timer, status, clock and disk. Marks each durable value with
+//! "survives a crash". Also chooses which node to show, and has the "Compare with" selector.
 
 use crate::panel::{Highlight, Panel};
 use crate::panels::message_card::message_card;

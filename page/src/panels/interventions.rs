@@ -1,6 +1,7 @@
-//! The list "What is done" in the Settings panel, with the story's interventions (commands and
-//! faults) and the user's. Has the buttons that take back, leave out or put back an intervention,
-//! and the form that edits one. Flags those that had no effect or were not understood.
+//! The "What is done" list in the Settings panel. It shows the interventions (commands and faults)
+//! of both the story and the user. Its buttons take back, leave out or put back an intervention,
+//! and a form lets the user edit an intervention. The list also flags interventions that had no
+//! effect or could not be parsed.
 
 use crate::panel::{Highlight, Panel};
 use crate::text;

@@ -1,5 +1,6 @@
-//! Shows the selected message in the Inspect panel: its sender, its receiver, and when it arrives
-//! or why it was lost. The buttons that drop or hold it are in `stage/selection_toolbar.rs`.
+//! Shows the selected message in the Inspect panel, with its sender and receiver. Also says when
+//! the message arrives, or why it was lost. The buttons that drop or hold the message are in
+//! `stage/selection_toolbar.rs`.
 
 use crate::panel::{Highlight, Panel, event_button};
 use crate::stage::selection_toolbar::message_buttons;

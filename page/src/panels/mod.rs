@@ -1,6 +1,6 @@
-//! Names the panels beside the run (such as Settings, Guarantees, Inspect and Measure), and shows
-//! the open one with its close button. Keeps the results of Measure while it is closed. The buttons
-//! that open the panels are in `tool_menu.rs`.
+//! Defines the names of the panels beside the run, such as Settings, Guarantees, Inspect and
+//! Measure. Shows the open panel with its close button. Keeps the Measure panel's results while
+//! that panel is closed. The buttons that open the panels are in `tool_menu.rs`.
 //!
 //! Some patterns add a panel for an operator tree, such as a query plan.
 

@@ -1,5 +1,5 @@
-//! Extra content for printing: the story so far, the guarantees and a node's state. On screen these
-//! appear only after a click, so a printout would otherwise lack them.
+//! Extra content for printing: the story so far, the guarantees and a node's state. On screen,
+//! these sections appear only after a click, so a printout would otherwise lack them.
 
 use super::guarantees::guarantees;
 use super::inspector::inspector;

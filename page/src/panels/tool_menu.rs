@@ -1,5 +1,5 @@
-//! Shows the row of buttons that open and close the panels, such as Settings and Measure, and sets
-//! their order. Puts a check mark or a cross on the Guarantees button.
+//! Shows the row of buttons that open and close the panels, such as Settings and Measure. Sets the
+//! order of those buttons. Puts a check mark or a cross on the Guarantees button.
 
 use super::{DefaultView, Props, Tool};
 use crate::widgets::icon::icon;

@@ -1,6 +1,7 @@
-//! The page "Practice for an interview", on which the reader answers a question, compares with the
-//! guide's answer, and rates the attempt. Filters or interleaves the topics, and provides "Back to
-//! your question". `src/session/progress.rs` decides when a question comes up again.
+//! The page "Practice for an interview". The reader answers a question, compares that answer with
+//! the guide's answer, and rates the attempt. The page shows the questions of one topic, or
+//! interleaves all topics. This file also provides the "Back to your question" link.
+//! `src/session/progress.rs` decides when a question comes up again.
 
 pub mod open_answers;
 

@@ -1,5 +1,5 @@
-//! Keeps answers expanded across a visit to a run. The answers to interview questions contain links
-//! to runs. When the reader follows one and comes back, the answers that were expanded are expanded
+//! Remembers which answers to interview questions the reader has expanded. The answers contain
+//! links to runs. When the reader follows such a link and comes back, the same answers are expanded
 //! again.
 
 use std::cell::RefCell;

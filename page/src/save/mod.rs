@@ -1,6 +1,6 @@
 //! Lists the formats in which the share dialog saves a run: SVG, PNG, JSON, Mermaid and ShiViz.
-//! Sets their labels and file names, and calls the exporter for each. The text formats are written
-//! in `src/export/`.
+//! Sets each format's label and file name, and calls its exporter. The code in `src/export/` writes
+//! the text formats.
 
 mod download;
 mod pictures;

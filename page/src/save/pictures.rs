@@ -1,7 +1,7 @@
-//! Saves the stage or the diagram as an SVG or PNG picture. Gives all exported pictures and films
-//! the light theme. Sets the width of a saved diagram, and decides that it shows the whole run,
-//! with the selection and the clocks. Says when a PNG had to be scaled down. The PNG's resolution
-//! is in `src/view/svg/raster.rs`.
+//! Saves the stage or the diagram as an SVG or PNG picture. Applies the light theme to all exported
+//! pictures and films. Sets the width of a saved diagram. Makes that diagram show the whole run,
+//! including the selection and the clocks. Tells the user if a PNG had to be scaled down. The PNG's
+//! resolution is set in `src/view/svg/raster.rs`.
 
 use super::{blob, download, save_text, status_message};
 use crate::browser::window;

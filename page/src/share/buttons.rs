@@ -1,5 +1,6 @@
-//! Lists the share dialog's copy buttons and its rows of save buttons ("Diagram", "Stage" and
-//! "Run"), and carries out what they do. Words the message after a link is copied, or cannot be.
+//! Lists the share dialog's buttons, and handles clicks on them. The dialog has copy buttons, and
+//! three rows of save buttons: "Diagram", "Stage" and "Run". This file also has the text of the
+//! message that says whether a link was copied.
 
 use super::DialogState;
 use super::links::{CopyKind, select};

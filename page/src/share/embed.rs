@@ -1,6 +1,6 @@
 //! Writes the iframe code that embeds a run, including its width and height. Shows the "Beside it"
-//! buttons, which choose what the embed shows next to the stage. `embedded.rs` lays out the
-//! embedded page.
+//! buttons, which choose the view that appears next to the embedded stage. `embedded.rs` lays out
+//! the embedded page.
 
 use super::DialogState;
 use super::links::address;

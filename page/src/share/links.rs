@@ -1,6 +1,6 @@
-//! Shows the share dialog's links and its embed code in read-only fields. Adds the page's address
-//! to each link, and decides what "Link to the start" leaves out. `src/session/mod.rs` decides what
-//! "Link to this moment" contains.
+//! Shows the share dialog's links and embed code in read-only fields. Adds the page's address to
+//! each link. Decides what is left out of "Link to the start". `src/session/mod.rs` decides what is
+//! included in "Link to this moment".
 
 use super::DialogState;
 use super::embed::embed;

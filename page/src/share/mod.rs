@@ -1,10 +1,10 @@
-//! The "Share" button and its dialog: the order of the sections, and the button "Prepare this run
-//! for others". Blocks the page's keyboard shortcuts while the dialog is open. The copy and save
-//! buttons are in `buttons.rs`.
+//! The "Share" button and its dialog. This file sets the order of the dialog's sections, and has
+//! the button "Prepare this run for others". It blocks the page's keyboard shortcuts while the
+//! dialog is open. The buttons for copying and saving are in `buttons.rs`.
 //!
-//! It is a native modal dialog, so the browser traps the focus, and restores it when Escape or a
-//! click outside closes the dialog. Links and exports use the session as it was when the dialog
-//! opened.
+//! The dialog is a native modal dialog, so the browser keeps the focus inside it. Pressing Escape
+//! or clicking outside closes the dialog, and the browser then restores the focus. Links and
+//! exports use the session as it was when the dialog opened.
 
 mod buttons;
 mod embed;

@@ -1,6 +1,7 @@
-//! Plays the transition from one scene to the next, in reverse when the user steps back. Skips it
-//! if the user prefers reduced motion, and orders the layers so that messages are on top. The
-//! duration is in `scene.rs`, and the easing is in `src/view/stage/motion.rs`.
+//! Plays the transition from one scene to the next. The transition plays in reverse when the user
+//! steps back, and is skipped if the user prefers reduced motion. This file also orders the layers
+//! so that messages are on top. The transition's duration is in `scene.rs`, and its easing is in
+//! `src/view/stage/motion.rs`.
 //!
 //! A scene is a pattern's picture of one moment of a run.
 

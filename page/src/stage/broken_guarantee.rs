@@ -1,6 +1,7 @@
-//! The banner above the stage that reports a broken guarantee, with its button "Switch the rule
-//! back on". Hides the banner in an embedded run, and starts the background runs that find the rule
-//! to blame. `src/session/verdict.rs` picks the guarantee.
+//! Reports a broken guarantee in a banner above the stage. The banner has the button "Switch the
+//! rule back on". This file hides the banner in an embedded run. It also starts background runs to
+//! find out which switched-off rule is to blame. `src/session/verdict.rs` picks the guarantee to
+//! report.
 
 use crate::algorithm::disabled_lines;
 use crate::panel::{Panel, event_button};

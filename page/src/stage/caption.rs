@@ -1,6 +1,7 @@
-//! The caption below the stage, which shows the current event's time, its kind (such as "arrival")
-//! and what happened. Adds the cut connections, a broken guarantee and the tip at the start of a
-//! run, and shrinks a long caption. Also writes what screen readers announce at each event.
+//! The caption below the stage. It shows the current event's time, kind (such as "arrival") and
+//! description. It also names any cut connections and a broken guarantee. At the start of a run, it
+//! shows a tip. This file shrinks the font of a long caption. It also writes the text that screen
+//! readers announce at each event.
 
 use crate::panel::Panel;
 use crate::text;

@@ -1,6 +1,7 @@
-//! Draws the dial whose hand sets a node's clock offset, and whose ring sets the clock's rate.
-//! Handles dragging and the dial's keys, and sets the delay until a key press is applied. The range
-//! of rates and the hand's step are in `src/view/diagram/dial.rs`.
+//! Draws the dial that sets a node's clock. The dial's hand sets the clock's offset, and the dial's
+//! ring sets the clock's rate. This file handles drags and key presses on the dial, and sets the
+//! delay before a key press takes effect. The range of rates and the hand's step size are in
+//! `src/view/diagram/dial.rs`.
 //!
 //! While the user turns the dial, the new setting is only previewed. It is applied when the pointer
 //! is released, or shortly after the last key press.

@@ -1,6 +1,6 @@
-//! The form around the dial of a node's clock, under "More" in the node's menu. Has the reading
-//! ("Its clock shows"), the fields for typing an offset and a rate, and the buttons "Set clock" and
-//! "make it true".
+//! The form that surrounds the dial of a node's clock. It appears under "More" in the node's menu.
+//! The form shows the clock's reading ("Its clock shows"), and has fields for typing an offset and
+//! a rate. Its buttons are "Set clock" and "make it true".
 
 use crate::stage::clock_dial::{ClockDial, Setting, format_offset};
 use crate::text;

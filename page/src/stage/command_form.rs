@@ -1,6 +1,7 @@
-//! The form in which the user sends a command, such as a write, to a node. Limits the length of
-//! typed text, preselects words and nodes, and decides which fields fit into a node's menu. The
-//! suggested numbers are in `src/session/exercise.rs`.
+//! The form in which the user sends a command, such as a write, to a node. This file limits the
+//! length of typed text, and preselects the arguments that are words or nodes. It also decides
+//! which fields fit into a node's menu. The suggested values for number arguments are in
+//! `src/session/exercise.rs`.
 //!
 //! The fields are generated from the command's declaration (`CommandSpec`).
 

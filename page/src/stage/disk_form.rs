@@ -1,5 +1,5 @@
-//! The form that slows a node's disk, with the buttons "Set disk" and "As usual". Sets the time of
-//! a forced write (fsync) that the form suggests.
+//! The form that slows a node's disk, with the buttons "Set disk" and "As usual". The form suggests
+//! a duration for a forced write (fsync), and this file sets that duration.
 
 use crate::stage::clock_form::Props;
 use patternscope::session::Action;

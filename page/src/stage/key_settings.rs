@@ -1,9 +1,10 @@
-//! Shows the row of settings above the scene, and hides it during an exercise. Decides whether a
-//! number gets − and + buttons, a slider or a text field. Also displays the pattern's live verdict
-//! with its icon, and splits it so that a narrow window can shorten it.
+//! Shows the row of settings above the scene, and hides that row during an exercise. Decides which
+//! control a number gets: a pair of − and + buttons, a slider or a text field. Also shows the
+//! pattern's live verdict on the settings, with an icon. Splits the verdict's text, so that a
+//! narrow window can show only the first part.
 //!
 //! The row has the pattern's most important settings. The verdict is a short text that sums up
-//! their effect, and it updates whenever a setting changes.
+//! their effect. The verdict updates whenever a setting changes.
 
 use crate::panel::Panel;
 use crate::widgets::field::{Editor, STOPS_MAX, choice, off_switch, slider, switch};

@@ -1,9 +1,10 @@
-//! The box around the menu of the selected node or message. Lists the widths at which the menu may
-//! wrap, and keeps it from jumping while it still fits. Its buttons are in `selection_toolbar.rs`,
-//! and its position in a scene is chosen in `src/view/stage/placement.rs`.
+//! The box that holds the menu of the selected node or message. This file lists the widths at which
+//! the menu may wrap. It keeps the menu in place for as long as the menu fits there. The menu's
+//! buttons are in `selection_toolbar.rs`. `src/view/stage/placement.rs` chooses the menu's position
+//! in a scene.
 //!
 //! The size of a menu depends on its buttons and on the font, so the box measures itself before it
-//! chooses a position. It wraps into more rows if that keeps it off the other nodes.
+//! chooses a position. The menu wraps into more rows if it would otherwise cover other nodes.
 
 use super::scene::Fitted;
 use patternscope::draw::Rect;

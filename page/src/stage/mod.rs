@@ -1,7 +1,7 @@
-//! The stage, which shows the nodes and messages as a scene or else as a ring of cards. Sets the
-//! minimum size of a scene's text, the ring's maximum zoom, and when the ring is compact. Decides
-//! what a click, a second click and a Shift-click select. Drags are handled in
-//! `partition_gesture.rs`.
+//! The stage, which shows the nodes and messages either as a scene or as a ring of cards. This file
+//! sets the minimum size of a scene's text and the maximum zoom of the ring. It decides when the
+//! ring is compact. It also decides what is selected by a click, a second click or a Shift-click.
+//! `partition_gesture.rs` handles drags.
 
 mod animation;
 mod broken_guarantee;

@@ -1,6 +1,6 @@
 //! Turns a drag across the stage into a line that partitions the network, and draws that line.
-//! Decides where the line may start, and when it is discarded. Shows the menu that follows
-//! ("Split", "Cut only →"), and limits how many nodes the menu names.
+//! Decides where the line may start. Also decides when to discard the line. After the drag, this
+//! file shows a menu ("Split", "Cut only →"), and limits the number of node names in that menu.
 
 use super::ring::Ring;
 use super::scene::Fitted;

@@ -1,9 +1,9 @@
-//! Scales a scene to fit the stage, and limits how far it is enlarged. Sets how long the animation
-//! between two scenes lasts, for a single step and during playback. Also marks the scene's nodes
-//! and messages as selected or hovered, and attaches their tooltips.
+//! Scales a scene to fit the stage, and limits how far the scene is enlarged. Sets the duration of
+//! the animation between two scenes, both for a single step and for playback. Also marks the
+//! scene's nodes and messages as selected or hovered, and attaches their tooltips.
 //!
 //! A scene is a pattern's own picture of one moment, and the stage is the area of the page that
-//! shows the nodes. This file passes clicks on the scene to `mod.rs`, and drags across it to
+//! shows the nodes. This file passes each click on the scene to `mod.rs`, and each drag to
 //! `partition_gesture.rs`.
 
 use super::animation::Animation;

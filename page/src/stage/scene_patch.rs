@@ -2,9 +2,9 @@
 //! moment. Also sizes the outline around a selected node or message, and makes nodes reachable with
 //! Tab.
 //!
-//! This bypasses Yew's virtual DOM. Each frame of an animation changes only a few attributes of a
-//! few shapes. Writing just those is several times cheaper than building and comparing a virtual
-//! DOM.
+//! The update bypasses Yew's virtual DOM. Each frame of an animation changes only a few attributes
+//! of a few shapes. Writing just those attributes is several times cheaper than building and
+//! comparing a virtual DOM.
 
 use crate::widgets::dom;
 use crate::widgets::gesture::encode_target;

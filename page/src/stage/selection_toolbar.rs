@@ -1,7 +1,8 @@
-//! The buttons in the menu of a clicked node ("Crash", "Pause", "Cut off") or message ("Hold",
-//! "Drop", "Duplicate"). Sets how many commands come before "More", and when the clock and disk
-//! forms appear. Also words the hints for an exercise that allows nothing here or has no
-//! interventions left.
+//! The buttons in the menu of a clicked node or message. A node has "Crash", "Pause" and "Cut off",
+//! and a message has "Hold", "Drop" and "Duplicate". This file sets how many commands come before
+//! "More". It decides when the forms for the clock and the disk appear. It also has the text of the
+//! hints for an exercise. These hints say that the exercise allows nothing here, or that no
+//! interventions are left.
 
 use super::clock_form::Clock;
 use super::command_form::{Command, Fields};

@@ -1,5 +1,6 @@
-//! Lays out a pattern's "About" section: its idea, its advantages and limits, what is left out, and
-//! the sources. The texts are in each pattern's own `about.rs`.
+//! Lays out a pattern's "About" section. The section gives the pattern's idea, advantages and
+//! limits. It also says what the model leaves out, and lists the sources. The texts are in each
+//! pattern's own `about.rs`.
 
 use crate::browser::href;
 use crate::panel::Panel;

@@ -1,5 +1,6 @@
-//! Shows the links to a story's chapters, above its text. Colors the progress bar of another
-//! chapter once the reader has finished it. The titles are in each pattern's own `chapters.rs`.
+//! Shows the links to a story's chapters above the story's text. Each chapter has a progress bar.
+//! For a chapter that is not open, this file colors the bar if the reader has finished that
+//! chapter. The chapter titles are in each pattern's own `chapters.rs`.
 
 use crate::browser::href;
 use crate::saved_progress::saved_text;

@@ -1,6 +1,7 @@
-//! Lays out a story's closing page, "What you have seen", with the score of right predictions and
-//! "See it again". Outside the chapters, it picks the parts to recap. The interview questions and
-//! advice are rendered by `src/guide/closing.rs`.
+//! Lays out a story's closing page, "What you have seen". The page shows how many of the reader's
+//! predictions were right, and offers "See it again". After a run that is not a chapter, this file
+//! picks the story parts to recap. `src/guide/closing.rs` renders the interview questions and the
+//! advice.
 
 use crate::browser::href;
 use crate::context::AppContext;

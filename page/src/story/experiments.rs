@@ -1,6 +1,7 @@
-//! Lists a pattern's experiments, which are prepared runs that each show one thing. Sets how many
-//! are suggested under "Try these first", and groups the full list by topic. Also shows the open
-//! experiment's title above the story, with "Back to the story".
+//! Lists a pattern's experiments. An experiment is a prepared run that demonstrates one thing. This
+//! file sets how many experiments are suggested under "Try these first", and groups the full list
+//! by topic. It also shows "Back to the story" and the open experiment's title, both above the
+//! story.
 
 use super::about::about;
 use crate::browser::href;

@@ -1,5 +1,6 @@
-//! Shows the story column during "Free play", with its list of ideas to try. Has the buttons that
-//! remove the story's own requests and faults, tell the story of this run, or return to the story.
+//! Shows the story column during "Free play", with a list of ideas to try. One button removes the
+//! story's own requests and faults. Other buttons tell the story of the current run or return to
+//! the original story.
 
 use super::question;
 use crate::panel::Panel;

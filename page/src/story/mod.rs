@@ -1,6 +1,6 @@
-//! Assembles the story column, and chooses its sections for the story, for free play and for an
-//! exercise. Scrolls a new part, answer, note or notice into view. The Back and Next buttons are in
-//! `step_buttons.rs`.
+//! Assembles the story column. Chooses which sections the column shows during the story, during
+//! free play and during an exercise. Scrolls to each new part, answer, note or notice. The Back and
+//! Next buttons are in `step_buttons.rs`.
 
 pub mod about;
 mod chapters;

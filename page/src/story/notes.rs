@@ -1,5 +1,5 @@
-//! Shows the notes that the author of a link has attached to the run's events. They appear as plain
-//! text, with a label that says they come from that author.
+//! Shows the notes that the author of a link has attached to the run's events. The notes appear as
+//! plain text. A label says that they come from the link's author.
 
 use crate::panel::Panel;
 use patternscope::lesson::text::pluralize;

@@ -1,5 +1,5 @@
-//! Shows a paragraph of the story. Clicking a glossary term in it shows the term's definition and a
-//! link to an example. Words that name something in the scene get its color, and hovering over a
+//! Shows a paragraph of the story. Clicking a glossary term shows the term's definition and a link
+//! to an example. A word that names an item in the scene gets that item's color. Hovering over a
 //! node's name highlights the node.
 
 use crate::panel::{Highlight, Panel};

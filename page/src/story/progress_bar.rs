@@ -1,4 +1,5 @@
-//! Shows the story's progress bar, and the "Part 2 of 5" counter with its list of parts.
+//! Shows the story's progress bar. Also shows the "Part 2 of 5" counter, which has a list of the
+//! story's parts.
 
 use super::chapters;
 use crate::panel::{Highlight, Panel};

@@ -1,6 +1,7 @@
-//! Shows the story's prediction questions, and lets the digit keys answer them. Once the run
-//! reveals the outcome, shows whether the reader was right, with a link to a run that fits a wrong
-//! answer. Also lists the "Earlier answers".
+//! Shows the story's prediction questions, and lets the reader answer with the digit keys. Once the
+//! run reveals the outcome, this file shows whether the reader was right. A wrong answer can come
+//! with a link to a run in which that answer would be right. This file also lists the "Earlier
+//! answers".
 
 use crate::browser::href;
 use crate::panel::{Panel, event_button};

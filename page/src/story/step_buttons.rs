@@ -1,5 +1,5 @@
-//! Shows the story's Back and Next buttons, and chooses the label of Next, such as "Next part",
-//! "Next chapter" or "Skip question".
+//! Shows the story's Back and Next buttons. Chooses the label of the Next button, such as "Next
+//! part", "Next chapter" or "Skip question".
 
 use crate::panel::Panel;
 use crate::widgets::icon::icon;

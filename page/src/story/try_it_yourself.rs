@@ -1,6 +1,7 @@
-//! Shows the "Try it yourself" section at the end of a run, with "Play the story again" and the
-//! parts that did not happen this time. It appears when no chapter is open. A story with chapters
-//! ends with its own page, which is in `closing.rs`.
+//! Shows the "Try it yourself" section at the end of a run. The section has the "Play the story
+//! again" button, and lists the story parts that did not happen in this run. The section appears
+//! only when no chapter is open. A story with chapters ends with its own closing page, which is in
+//! `closing.rs`.
 
 use super::{about, experiments};
 use crate::panel::{Memo, Panel};

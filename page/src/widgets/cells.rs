@@ -1,9 +1,8 @@
-//! Shows a list from a node's state, such as a log or a vector clock, as a row of cells in the
-//! Inspect panel. Highlights changed cells and scrolls to them. Also has the table that compares
-//! two vectors entry by entry.
+//! Shows a list as a row of cells in the Inspect panel. The list is part of a node's state, such as
+//! a log or a vector clock. This file highlights the changed cells and scrolls to them. It also has
+//! the table that compares two vectors entry by entry.
 //!
-//! Changed cells are highlighted. Markers between the cells show positions in the list, such as a
-//! commit index. This file also has a table that compares two rows entry by entry.
+//! Markers between the cells show positions in the list, such as a commit index.
 
 use crate::text::prose;
 use crate::widgets::size::use_size;

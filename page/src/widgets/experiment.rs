@@ -1,8 +1,8 @@
 //! Provides `use_experiment`, a Yew hook that lets memos and effects detect that the run has
 //! changed.
 //!
-//! The hook returns the parts of a link that determine its run, for use as a dependency. It copies
-//! them only when the run changes, not at every event.
+//! The hook returns the parts of a link that determine the run. A memo or an effect can use those
+//! parts as a dependency. The hook copies them only when the run changes, not at every event.
 
 use patternscope::link::Link;
 use std::rc::Rc;

@@ -1,6 +1,6 @@
-//! The form field that edits one setting: a slider, list, switch or text field, with a button that
-//! restores the default. Decides when a number gets a slider, and how far the plus and minus
-//! buttons step. Adds the hint "Does nothing here".
+//! The form field that edits one setting. The field is a slider, a list, a switch or a text field,
+//! and has a button that restores the default. This file decides when a number gets a slider, and
+//! sets the step size of the plus and minus buttons. It also adds the hint "Does nothing here".
 
 use crate::panel::Panel;
 use crate::widgets::icon::icon;

@@ -2,10 +2,12 @@
 //! Sets how far a press may move and still be a click. `diagram/gestures.rs` decides what each
 //! gesture does in the diagram.
 //!
-//! A press that does not move is a click. A press that moves is a drag. If it starts on a handle
-//! (`Grip`), such as an arrowhead, it drags that handle. Elsewhere it drags the whole drawing.
+//! A press that does not move is a click. A press that moves is a drag. A drag that starts on a
+//! handle (`Grip`), such as an arrowhead, moves that handle. Any other drag moves the whole
+//! drawing.
 //!
-//! The listeners are on the drawing's root element, so the shapes inside it need none.
+//! The listeners are on the drawing's root element, so the shapes inside it need no listeners of
+//! their own.
 
 use patternscope::session::NodeId;
 use patternscope::view::{Grip, Point, Target};

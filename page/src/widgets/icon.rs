@@ -1,5 +1,5 @@
-//! Renders a button's icon as an SVG path in the text color, so that it needs no font. The icons'
-//! shapes are in `src/view/icons.rs`.
+//! Renders a button's icon as an SVG path, so that the icon needs no font. The path has the color
+//! of the text. The icons' shapes are in `src/view/icons.rs`.
 
 use yew::prelude::*;
 

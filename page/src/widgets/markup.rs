@@ -1,5 +1,6 @@
-//! Maps each shape of the diagram, the charts and the ring of cards to the tag and attributes of an
-//! SVG element. Decides which nodes the Tab key can reach.
+//! Converts a shape into the tag and attributes of an SVG element. The shapes come from the
+//! diagram, the charts and the ring of cards. This file also decides which nodes the Tab key can
+//! reach.
 //!
 //! A group of shapes becomes a `<g>` element. Its `data-target` attribute says what a click
 //! selects, and its `data-grip` attribute says what a drag moves.

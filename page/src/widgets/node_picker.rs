@@ -1,5 +1,6 @@
-//! The controls for choosing a node: a drop-down list, or an autocompleting text field for a large
-//! cluster. Sets the number of nodes above which the text field is used.
+//! The control for choosing a node. It is a drop-down list in a small cluster, and a text field
+//! with autocompletion in a large cluster. This file sets the number of nodes above which the text
+//! field is used.
 
 use crate::panel::Panel;
 use patternscope::lesson::SortedSet;

@@ -1,6 +1,6 @@
 //! Runs the playback loop, which animates the diagram, the chart and the ring of cards. Sets how
-//! long their animation of a single step takes, and respects the preference for reduced motion. The
-//! timing of a scene's transitions is in `stage/scene.rs`.
+//! long a single step is animated in those drawings. Respects the user's preference for reduced
+//! motion. The timing of a scene's transitions is in `stage/scene.rs`.
 //!
 //! One `requestAnimationFrame` loop moves the drawings' elements by setting attributes directly.
 //!

@@ -1,5 +1,6 @@
-//! The components that put a list of shapes on the page as SVG, either interactive and animated or
-//! as a static picture. Saved SVG files are written by `src/view/svg/`.
+//! The components that show a list of shapes on the page as SVG. The result is either an
+//! interactive, animated drawing or a static picture. The code in `src/view/svg/` writes the SVG
+//! files that the user saves.
 
 use crate::widgets::gesture::{Gestures, Phase, use_handlers};
 use crate::widgets::markup::{InputMode, Markup};

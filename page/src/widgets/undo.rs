@@ -1,7 +1,8 @@
-//! Shows the undo and redo buttons in the playback bar. Their keys are in `shortcuts.rs`, and
-//! `app/history.rs` decides what counts as a step.
+//! Shows the undo and redo buttons in the playback bar. Their keyboard shortcuts are in
+//! `shortcuts.rs`. `app/history.rs` decides what counts as one undo step.
 //!
-//! They act like the browser's Back and Forward buttons, but never leave the current pattern.
+//! The two buttons act like the browser's Back and Forward buttons, but never leave the current
+//! pattern.
 
 use crate::widgets::icon::icon;
 use yew::prelude::*;

@@ -1,5 +1,5 @@
-//! Turns the mouse wheel into zooming and panning of the diagram. Sets the zoom speed, and decides
-//! whether the wheel zooms, pans or scrolls, depending on Ctrl and Shift.
+//! Lets the mouse wheel zoom and pan the diagram. Sets the zoom speed. Uses the Ctrl and Shift keys
+//! to decide whether the wheel zooms, pans or scrolls.
 //!
 //! The wheel zooms while Ctrl or ⌘ is held, or if there is nothing to scroll. The wheel pans while
 //! Shift is held, or when the user scrolls sideways.

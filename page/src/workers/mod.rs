@@ -1,11 +1,12 @@
-//! The functions with which panels start and cancel long jobs, such as model checks, in web
-//! workers. It loads the workers' code on demand. The number of workers is in `pool.rs`.
+//! The functions that panels call to start and cancel long jobs, such as model checks. The jobs run
+//! in web workers. This file loads the workers' code on demand. `pool.rs` sets the number of
+//! workers.
 //!
 //! Each worker runs this same program, but without a page (static/worker.js). If the browser
 //! refuses to start workers, jobs run on the main thread in time slices.
 //!
 //! A panel submits a `Request` to the pool, and receives a `Report` whenever the job makes
-//! progress. The pool exchanges both with its workers as JSON text.
+//! progress. The pool exchanges requests and reports with its workers as JSON text.
 //!
 //! In a release build, the code of the pool and of the workers is in a separate wasm file (a
 //! chunk), which is loaded on demand.

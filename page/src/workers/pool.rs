@@ -1,6 +1,7 @@
 //! The pool of web workers. It decides how many cores are used, and gives each job to the least
-//! busy worker. If workers are refused or one fails, it runs the jobs on the main thread, and sets
-//! the length of their time slices.
+//! busy worker. If the browser refuses to start workers, or if a worker fails, the pool runs the
+//! jobs on the main thread. The jobs then run in time slices, and this file sets the length of a
+//! slice.
 
 use super::{OnProgress, hire};
 use crate::browser::window;

@@ -1,6 +1,6 @@
-//! The message loop of a web worker. The page sends it background jobs as JSON text, and commands
-//! for the GIF encoder as bytes. It sets how often a worker reports progress and notices a
-//! cancellation.
+//! The message loop of a web worker. The worker receives background jobs from the page as JSON
+//! text. It receives commands for the GIF encoder as bytes. This file sets how often a worker
+//! reports progress and checks for a cancellation.
 
 use crate::film::encoder::Encoder;
 use gloo_timers::callback::Timeout;

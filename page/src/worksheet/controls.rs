@@ -1,6 +1,6 @@
-//! The text fields and helpers that the worksheet views share. It words the warning that the
-//! browser is not saving the work. It also cleans up and shortens the names of saved files, which
-//! `builder/hand_out.rs` and `hand_in.rs` choose.
+//! The text fields and helpers that are shared by the worksheet views. This file has the text of
+//! the warning that appears when the browser is not saving the work. It also cleans up and shortens
+//! the names of saved files. `builder/hand_out.rs` and `hand_in.rs` choose those names.
 
 use super::storage;
 use crate::browser::window;

@@ -1,5 +1,6 @@
-//! The button that copies a worksheet's or a hand-in's link, and the field that then shows the
-//! link. It warns if the browser refuses to copy, or if the link has changed since it was copied.
+//! The button that copies the link of a worksheet or of a hand-in. After a click, a field shows the
+//! link. A warning appears if the browser refuses to copy, or if the link has changed since it was
+//! copied.
 
 use crate::clipboard::copy;
 use web_sys::HtmlInputElement;

@@ -1,6 +1,7 @@
-//! The "Hand in" section at the end of a student's worksheet, with "Copy hand-in" and "Save as a
-//! file". It lists the unanswered items, and says why the student cannot hand in yet. It only shows
-//! the button "Delete my answers": `student.rs` decides what that button removes.
+//! The "Hand in" section at the end of a student's worksheet, with the buttons "Copy hand-in" and
+//! "Save as a file". The section lists the unanswered items. If the student cannot hand in yet, the
+//! section says why. It also shows the button "Delete my answers", but `student.rs` decides what
+//! that button removes.
 //!
 //! A hand-in is a link that holds all answers.
 

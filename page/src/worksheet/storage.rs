@@ -1,8 +1,9 @@
-//! Stores a lecturer's draft worksheet and a student's answers in the browser. It names the storage
-//! keys, decides which values last only as long as the tab, and notices changes from other tabs.
+//! Stores a lecturer's draft worksheet and a student's answers in the browser. Defines the storage
+//! keys, and decides which values are discarded when the tab is closed. Also detects changes that
+//! other tabs make.
 //!
-//! If storage is blocked or full, the values are kept in memory, where a reload loses them.
-//! [`is_failing`] then returns `true`, and the views show a warning.
+//! If storage is blocked or full, the values are kept only in memory, and are lost on a reload. In
+//! that case, [`is_failing`] returns `true`, and the views show a warning.
 
 use crate::browser::window;
 use patternscope::worksheet::{Submission, Worksheet};

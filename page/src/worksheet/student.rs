@@ -1,7 +1,8 @@
-//! Shows a worksheet to a student: the fields for ID and name, the progress, and a card for each
-//! item. A card has the options, a text box, "Solve in the lab" or "I have seen it". Sets the ID's
-//! default label, "Student ID". Decides what "Delete my answers" removes. That button and the rest
-//! of the "Hand in" section are in `hand_in.rs`.
+//! Shows a worksheet to a student. The view shows the student's progress, the ID and name fields,
+//! and a card for each item. Depending on the item, a card has answer options, a text box, "Solve
+//! in the lab" or "I have seen it". This file sets the default label of the ID field, "Student ID".
+//! It also decides what the "Delete my answers" button removes. That button and the rest of the
+//! "Hand in" section are in `hand_in.rs`.
 
 use super::controls::{
     focus, on_text_area, pluralize, sentence, storage_warning, text_field, user_text, with_id_label,

@@ -1,5 +1,5 @@
 //! Divides the work of a parallel model check among the worker threads, one round of the
-//! breadth-first search at a time. It sets the size of a round, and lets idle threads steal work.
+//! breadth-first search at a time. Sets the size of a round, and lets idle threads steal work.
 //!
 //! In a round, each worker gets a range of states to expand (to compute their successors). A worker
 //! that runs out of states takes some from another worker (work stealing).

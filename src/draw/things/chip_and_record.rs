@@ -1,5 +1,6 @@
-//! Draws chips (small status labels) and log records in a scene. A record is solid on disk, and
-//! dashed in memory. Both have the same height.
+//! Draws chips (small status labels) and log records in a scene. A record that is on disk is drawn
+//! solid, and a record that is only in memory is drawn dashed. Chips and records have the same
+//! height.
 
 use crate::draw::color::Color;
 use crate::draw::geometry::{Point, Rect};

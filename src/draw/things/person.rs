@@ -1,4 +1,5 @@
-//! Draws a person in a scene: a face that shows a mood, a shirt or a doctor's coat, and a name.
+//! Draws a person in a scene. The person has a name and a face that shows a mood, and wears either
+//! a shirt or a doctor's coat.
 
 use crate::draw::color::Color;
 use crate::draw::geometry::{Anchor, Point, Rect};

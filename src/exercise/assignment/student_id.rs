@@ -1,5 +1,5 @@
-//! Validates a student ID: its maximum length, the allowed characters, and the error messages. Also
-//! removes its spaces and converts it to lowercase.
+//! Validates a student ID. Sets the maximum length and the allowed characters, and has the text of
+//! the error messages. Also removes spaces from the ID and converts the ID to lowercase.
 
 /// Maximum number of characters in a student ID.
 pub const ID_LENGTH_MAX: usize = 100;

@@ -1,6 +1,7 @@
-//! Detects copied solutions to an exercise, and words the flags for shared details and for a tiny
-//! change of time. It sets how much evidence a flag needs, and when a common solution counts as the
-//! obvious one.
+//! Detects copied solutions to an exercise. Has the text of two flags. One flag reports details
+//! that two solutions share, and the other reports solutions that differ only by a tiny change of
+//! time. This file sets how much evidence is needed for a flag. It also decides when a common
+//! solution counts as the obvious solution.
 //!
 //! Equal solutions alone prove little. Most exercises have one obvious solution, and the page
 //! offers every student the same moments at which to intervene. Two kinds of evidence count:

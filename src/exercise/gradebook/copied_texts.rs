@@ -1,5 +1,5 @@
-//! Flags written answers that repeat another student's answer word for word. It sets the minimum
-//! number of words for that flag.
+//! Flags written answers that repeat another student's answer word for word. Sets the minimum
+//! number of words that an answer must have to be flagged.
 
 use super::entry::Entry;
 use super::{Grader, Status};

@@ -1,6 +1,7 @@
-//! Writes the gradebook as CSV, with one row per student: its columns, its shortened headings and
-//! the text of `reasons`. For a single exercise, it also writes the table with one row per hand-in.
-//! There it adds the ID and flag columns, and fills `same_as` for near copies.
+//! Writes the gradebook as CSV, with one row per student. Chooses the columns, shortens their
+//! headings, and writes the text of the `reasons` column. If only one exercise is graded, this file
+//! also writes a second table, with one row per hand-in. It adds columns for the ID and the flags
+//! to that table. It also fills in that table's `same_as` column for hand-ins that are near copies.
 
 use super::{Gradebook, Grader, Status, Student, points_text};
 use crate::exercise::hand_in::{HEAD, Row};

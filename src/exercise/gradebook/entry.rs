@@ -1,7 +1,8 @@
-//! Grades one row of the class list, by matching each link in it to an exercise or to the
-//! worksheet. It decides which points a worksheet hand-in loses if it was made for another ID. That
-//! rule is stricter with `--student`. It also writes the remarks on links to the wrong exercise or
-//! worksheet. `points.rs` awards the points.
+//! Grades one row of the class list. Matches each link in the row to an exercise or to the
+//! worksheet. If a worksheet hand-in was made for another student ID, this file decides which
+//! points the hand-in loses. That rule is stricter with the `--student` flag. This file also writes
+//! the remarks about links that point to the wrong exercise or worksheet. `points.rs` awards the
+//! points.
 //!
 //! A row is called an entry, and can contain two kinds of link. One kind solves a single exercise,
 //! and the other holds the answers to a whole worksheet.

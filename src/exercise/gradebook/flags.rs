@@ -1,9 +1,9 @@
-//! Raises and words the flags for a hand-in that altered its exercise or was made for another
-//! student's ID. It also attaches the flags for copying, whose rules are in `copied_solutions.rs`
-//! and `copied_texts.rs`.
+//! Flags a hand-in if it altered its exercise, or if it was made for another student's ID. Has the
+//! text of those two flags. Also attaches the flags for copying. The rules for detecting copies are
+//! in `copied_solutions.rs` and `copied_texts.rs`.
 //!
 //! A flag marks a hand-in that the lecturer should look at. Flagging does not change any points.
-//! Those are awarded earlier, in `points.rs`.
+//! The points are awarded earlier, in `points.rs`.
 
 use super::Grader;
 use super::id_owners::Ownership;

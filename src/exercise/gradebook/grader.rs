@@ -1,6 +1,7 @@
-//! Loads the lecturer's files, and drives the grading of a class in small steps. It rejects PDFs
-//! and archives, and names a student after a file that holds only links. It warns about a missing
-//! answer key, a practice-only exercise, and a list whose IDs match no hand-in.
+//! Loads the lecturer's files, and grades a class in small steps. Rejects PDFs and archives. If a
+//! file holds only links, the grader uses the file's name as the student's name. The grader warns
+//! if an answer key is missing, or if an exercise is for practice only. It also warns if no ID in
+//! the class list matches a hand-in.
 //!
 //! The small steps keep the page responsive.
 

@@ -1,5 +1,6 @@
-//! The "Students may use" section of the exercise editor, which sets the budget. The budget says
-//! which interventions (such as crashing a node) students may use, how often, and on which nodes.
+//! The "Students may use" section of the exercise editor. This section sets the budget, which lists
+//! the interventions that students may use, such as crashing a node. The budget also says how often
+//! and on which nodes students may use each intervention.
 
 use super::controls::{Select, problem, remove_button, suggestion, value};
 use super::drafts::Form;

@@ -1,6 +1,6 @@
-//! The "Check" section of the exercise editor, with the "Search for a solution" button. Says
-//! whether the author's own solution works, and warns if the goal is met before a student does
-//! anything.
+//! The "Check" section of the exercise editor, with the "Search for a solution" button. The section
+//! says whether the author's own solution works. It shows a warning if the goal is met before a
+//! student does anything.
 
 use crate::exercise::solution_search::Solver;
 use crate::widgets::icon::icon;

@@ -1,5 +1,6 @@
-//! The controls that the sections of the exercise editor share: drop-down lists, remove buttons,
-//! error lines and the "Suggest from my run" button. Also moves the focus when a button disappears.
+//! The controls that are shared by the sections of the exercise editor. They are drop-down lists,
+//! buttons for removing a row, error messages and the "Suggest from my run" button. This file also
+//! moves the keyboard focus when a button disappears.
 
 use crate::browser::window;
 use crate::widgets::icon::icon;

@@ -1,6 +1,6 @@
-//! Keeps the exercise editor's drafts in the tab's session storage, per pattern, so that they
-//! survive a reload. Also provides the callbacks that change them. The "Start a new draft" button
-//! is in `mod.rs`.
+//! Keeps the exercise editor's drafts in the browser tab's session storage, so that they survive a
+//! reload. Each pattern has its own drafts. This file also provides the callbacks that change the
+//! drafts. The "Start a new draft" button is in `mod.rs`.
 
 use super::is_custom_exercise;
 use crate::browser::window;

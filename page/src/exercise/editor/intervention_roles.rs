@@ -1,5 +1,6 @@
 //! The "Your interventions" section of the exercise editor, where the author marks each
-//! intervention as "Given" or "Solution", one by one or all at once.
+//! intervention as "Given" or "Solution". The author can mark the interventions one by one or all
+//! at once.
 //!
 //! An intervention marked "Given" is already in the run when students start. An intervention marked
 //! "Solution" is left out of the students' link.

@@ -1,5 +1,5 @@
-//! The "Students may change" section of the exercise editor. There the author chooses which
-//! settings students may change, and their starting values.
+//! The "Students may change" section of the exercise editor. In this section, the author chooses
+//! which settings students may change. The author also sets the starting values of those settings.
 
 use super::controls::{problem, value};
 use super::drafts::Form;

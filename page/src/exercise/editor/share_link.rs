@@ -1,5 +1,6 @@
-//! Shows the link that the exercise editor produces, or why there is none yet, and warns if the
-//! link is too long. Has the buttons "Copy link", "Preview" and "Add to my worksheet".
+//! Shows the link that the exercise editor produces, or explains why there is no link yet. Shows a
+//! warning if the link is too long. Has the buttons "Copy link", "Preview" and "Add to my
+//! worksheet".
 
 use super::controls::focus;
 use crate::browser::{href, window};

@@ -1,5 +1,6 @@
-//! The "Grade by hand" cards of the grading page. They list the students' written answers by
-//! question, below the model answer. The field for the points is in `manual_points.rs`.
+//! The "Grade by hand" cards of the grading page. The cards group the students' written answers by
+//! question. Each group appears below the question's model answer. The field for entering points is
+//! in `manual_points.rs`.
 
 use super::Grading;
 use patternscope::exercise::gradebook::{Gradebook, Status};

@@ -1,6 +1,7 @@
-//! Reads the files that the lecturer chooses on the grading page, and refuses them if they are too
-//! large together. Also names and saves the downloads, such as `grades.csv`. The size limit and the
-//! files' contents are in `src/exercise/gradebook/`.
+//! Reads the files that the lecturer chooses on the grading page, and rejects them if their total
+//! size is too large. Also names and saves the files that the lecturer downloads, such as
+//! `grades.csv`. The code in `src/exercise/gradebook/` sets the size limit and writes the contents
+//! of the downloads.
 
 use super::{Grading, Msg, State};
 use crate::browser::read_file;

@@ -1,6 +1,7 @@
-//! The form of the grading page: the fields for the assigned exercises and the hand-ins, with their
-//! examples and file buttons. Has "Grade the class" with its progress, "Clear" with its
-//! confirmation, and the warning that the browser cannot store everything.
+//! The form on the grading page. It has fields for the assigned exercises and for the hand-ins,
+//! with examples and buttons for choosing files. It also has the "Grade the class" button, which
+//! shows the grading progress, and the "Clear" button, which asks for confirmation. The form shows
+//! a warning if the browser cannot store everything.
 
 use super::results::summary;
 use super::{Attachment, Grading, Msg, State};

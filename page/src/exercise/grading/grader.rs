@@ -1,6 +1,6 @@
-//! Runs the grader in the browser: loads the patterns that it needs, and grades in time slices of a
-//! set length. Reports an error if no exercise or no hand-in was given. The grading rules are in
-//! `src/exercise/gradebook/`.
+//! Runs the grader in the browser. Loads the patterns that the grader needs, and then grades in
+//! time slices. Sets the length of a slice. Reports an error if the exercises or the hand-ins are
+//! missing. The grading rules are in `src/exercise/gradebook/`.
 
 use super::results::Listing;
 use super::{Grading, Msg, State};

@@ -1,6 +1,6 @@
 //! The field in which the lecturer enters points by hand, to grade a written answer or to override
-//! the grader. Decides which numbers are valid, such as those with a decimal comma, and keeps the
-//! points when the class is graded again.
+//! the grader. This file decides which numbers are valid. For example, it accepts a decimal comma.
+//! It also keeps the entered points when the class is graded again.
 
 use super::{Grading, Msg};
 use patternscope::exercise::gradebook::{Grade, Gradebook, Status, points_text};

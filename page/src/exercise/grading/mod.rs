@@ -1,8 +1,9 @@
-//! The grading page, "Mark hand-ins": its state, its layout and the handling of its messages.
-//! Accepts dropped files, recognizes a worksheet among them, and prefills the exercise that the
-//! lecturer came from. The title and the introduction are in `src/guide/page_list.rs`.
+//! The grading page, "Mark hand-ins". This file holds the page's state, lays out the page and
+//! handles its Yew messages. The page accepts dropped files, and recognizes a worksheet among them.
+//! If the lecturer came from an exercise, the page fills in that exercise. The page's title and
+//! introduction are in `src/guide/page_list.rs`.
 //!
-//! The page turns the solutions that students handed in into a gradebook. Grading runs in the
+//! The page builds a gradebook from the solutions that students handed in. Grading runs in the
 //! browser, and nothing is uploaded.
 //!
 //! When the user submits the form, the page does three things:

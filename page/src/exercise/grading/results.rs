@@ -1,6 +1,7 @@
-//! The "Grades" table, with a row per student that expands to show the reasons for the points. Sets
-//! the number of students per page, and computes the class average. Has the save buttons, the
-//! filters such as "Flagged", and the selectors "Student IDs" and "Repeated hand-ins".
+//! The "Grades" table, which has one row per student. A row expands to show the reasons for the
+//! student's points. This file sets the number of students per page, and computes the class
+//! average. It also has the save buttons, filters such as "Flagged", and the selectors "Student
+//! IDs" and "Repeated hand-ins".
 
 use super::manual_points::ManualPoints;
 use super::{Export, Grading, Msg};

@@ -1,5 +1,6 @@
-//! Keeps the grading form's inputs, and the points that the lecturer entered by hand, until the
-//! browser tab is closed. Limits the size of a list that survives a reload.
+//! Keeps the grading form's inputs until the browser tab is closed. Also keeps the points that the
+//! lecturer entered by hand. A list of hand-ins survives a reload only up to a maximum size, which
+//! this file sets.
 //!
 //! The inputs and points stay in memory while the user visits other pages. To survive a reload,
 //! they are also written to `sessionStorage` if they fit. They are never written to `localStorage`,

@@ -1,6 +1,6 @@
-//! The "You may use" section of an exercise, which shows how many of each intervention are left.
-//! Also words the instructions below that list, and shows the settings that the learner may change.
-//! The counting is in `src/exercise/budget.rs`.
+//! The "You may use" section of an exercise. It lists how many interventions of each kind the
+//! learner has left. It also shows the settings that the learner may change. This file has the text
+//! of the instructions below the list. `src/exercise/budget.rs` counts the interventions.
 
 use crate::panel::Panel;
 use crate::widgets::field::field;

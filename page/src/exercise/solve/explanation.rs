@@ -1,6 +1,7 @@
-//! Explains a solved exercise: why a guarantee broke ("See where it breaks"), and how the solution
-//! compares with the shortest known one. Says when a solution came with the link and does not
-//! count. Decides when to offer "Can it be done with N?", and which exercise "Next" opens.
+//! Explains a solved exercise. The explanation says why a guarantee broke ("See where it breaks"),
+//! and compares the solution with the shortest known solution. If the solution came with the link,
+//! the explanation says that this solution does not count as progress. This file also decides when
+//! to offer "Can it be done with N?", and chooses the exercise that "Next" opens.
 
 use super::hints::par;
 use super::{exercises_source, siblings};

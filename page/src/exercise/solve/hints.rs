@@ -1,6 +1,7 @@
-//! The "Give me a hint" button, which reveals an exercise's hints one at a time. Also states the
-//! par of an unsolved exercise ("It can be done with 2 interventions"), unless finding it is the
-//! task. The hints themselves are in the pattern's `exercises.txt`.
+//! The "Give me a hint" button, which reveals an exercise's hints one at a time. This file also
+//! shows the par of an unsolved exercise ("It can be done with 2 interventions"). The par is the
+//! smallest number of interventions that is known to solve the exercise. The par stays hidden if
+//! the task is to find that number. The hints themselves are in the pattern's `exercises.txt`.
 
 use super::interventions;
 use crate::exercise::another_variant;

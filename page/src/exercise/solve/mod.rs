@@ -1,10 +1,11 @@
-//! Lays out the column of the exercise that the learner is solving, with its heading ("Exercise 2
-//! of 5"), its task and "Start again". Shows the warnings about a refused change, an altered
-//! hand-in and an exercise that cannot be judged. Also saves a solved exercise to the progress.
+//! Lays out the column that shows an exercise while the learner solves it. The column has a heading
+//! ("Exercise 2 of 5"), the task and the "Start again" button. It shows a warning if a change was
+//! refused, if a hand-in was altered, or if the exercise cannot be judged. This file also records a
+//! solved exercise in the learner's saved progress.
 //!
-//! The column otherwise holds the story. It also shows the verdict, the budget of allowed
-//! interventions (such as crashes), and the interventions that the learner has made. At its end are
-//! the buttons for the hand-in and the next exercise.
+//! Outside an exercise, this column holds the story. During an exercise, it also shows the verdict,
+//! the budget of allowed interventions (such as crashes), and the interventions that the learner
+//! has made. The column ends with the buttons for the hand-in and the next exercise.
 
 mod budget;
 mod explanation;

@@ -1,5 +1,6 @@
-//! Shows each of the learner's interventions in an exercise's list "What you have done". A row has
-//! the time, a "Take back" button, and the remark "No effect" if the intervention did nothing.
+//! Shows each of the learner's interventions as a row in an exercise's "What you have done" list. A
+//! row has the intervention's time and a "Take back" button. If the intervention did nothing, the
+//! row also says "No effect".
 
 use crate::panel::Panel;
 use crate::text::{capitalize, time};

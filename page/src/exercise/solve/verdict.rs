@@ -1,6 +1,6 @@
-//! Shows an exercise's verdict, "Solved with 2 interventions" or "Not solved", and hides it until
-//! the first try. Also has the prompt "Play on to see it happen." The reason why an attempt fails
-//! is chosen in `src/exercise/attempt.rs`.
+//! Shows an exercise's verdict, such as "Solved with 2 interventions" or "Not solved". Hides the
+//! verdict until the learner's first attempt. Also has the prompt "Play on to see it happen." If an
+//! attempt fails, `src/exercise/attempt.rs` chooses the reason to show.
 
 use super::interventions;
 use crate::text::{capitalize, prose};

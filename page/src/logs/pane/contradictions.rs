@@ -1,6 +1,6 @@
-//! Shows the box "About this log", or "This log contradicts itself", above a log's diagram. Limits
-//! how many contradictions are listed before the rest are folded away. Its notes, such as lines
-//! that could not be used, come from `src/logs/`.
+//! Shows a box above a log's diagram, with the title "About this log" or "This log contradicts
+//! itself". The box lists a limited number of contradictions, and folds away the rest. It also
+//! shows notes, for example about lines that could not be used. Those notes come from `src/logs/`.
 
 use super::Pane;
 use crate::logs::{LogViewer, Msg};

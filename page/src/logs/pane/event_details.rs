@@ -1,5 +1,5 @@
-//! Shows the line, time, host, text and fields of a log's current event, with the button "Show what
-//! could have influenced it".
+//! Shows the details of a log's current event: its line, time, host, text and fields. Has the
+//! button "Show what could have influenced it".
 
 use super::Pane;
 use crate::logs::{LogViewer, Msg};

@@ -1,5 +1,6 @@
-//! Lets the user choose which hosts of a log get a lane. Each host has a toggle button up to a
-//! limit, above which a text field filters the hosts by name.
+//! Lets the user choose which hosts of a log get a lane in the diagram. Each host has a toggle
+//! button, unless the number of hosts exceeds a limit. Above that limit, a text field filters the
+//! hosts by name.
 
 use super::Pane;
 use crate::logs::{LogViewer, Msg};

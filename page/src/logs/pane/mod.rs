@@ -1,9 +1,10 @@
-//! Lays out one pane of the log viewer, and sets the height of its diagram. Shows the counts of
-//! hosts and events, and the notice "No arrows are drawn". Also derives the base name of saved
-//! files.
+//! Lays out one pane of the log viewer, and sets the height of the pane's diagram. Shows how many
+//! hosts and events there are, and has the notice "No arrows are drawn". Also derives the base name
+//! of saved files.
 //!
-//! A pane shows one execution (a recorded run in the user's log) as a diagram and an event list. It
-//! has a search field and a host filter. The viewer has two panes while it compares executions.
+//! A pane shows one execution (a recorded run in the user's log) as a diagram and an event list.
+//! The pane also has a search field and a host filter. The viewer has two panes while it compares
+//! executions.
 
 mod contradictions;
 mod event_details;

@@ -1,5 +1,6 @@
-//! The "Search events" field of the log viewer, with the count of matches. Its buttons, Enter and
-//! Shift+Enter go to the next or previous match. `src/logs/search.rs` decides which events match.
+//! The "Search events" field of the log viewer, with the number of matches. The user goes to the
+//! next or previous match with the field's buttons, or with Enter and Shift+Enter.
+//! `src/logs/search.rs` decides which events match.
 
 use super::Pane;
 use crate::logs::{LogViewer, Msg};

@@ -1,6 +1,7 @@
-//! The "Many runs" tool under Measure, which starts, stops and resumes the pattern's sweeps and a
-//! survey of the current settings. Sets the number of runs in that survey, and how often results
-//! are redrawn. Also says how each result was measured.
+//! The "Many runs" tool in the Measure panel. The tool starts, stops and resumes two kinds of job:
+//! the pattern's sweeps, and a survey of the current settings. It also says how each result was
+//! measured. This file sets the number of runs in the survey of the current settings. It also
+//! decides how often the results are redrawn.
 //!
 //! A survey repeats a run with many seeds and summarizes the results. A sweep is a survey that the
 //! pattern predefines.

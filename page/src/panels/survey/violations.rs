@@ -1,5 +1,5 @@
-//! Says which guarantees were broken in "Many runs", and in how many of the runs, with a link to an
-//! example. Limits how many of them the summary above the charts names.
+//! Says which guarantees were broken in "Many runs". Shows how many runs broke each guarantee, and
+//! links to an example run. Limits the number of broken guarantees in the summary above the charts.
 
 use super::Surveys;
 use crate::browser::href;

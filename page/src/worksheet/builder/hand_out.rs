@@ -1,6 +1,7 @@
-//! The "Hand it out" panel of the worksheet builder: "Copy students’ link", "Preview" and "Save
-//! your file". It lists the first few problems that block the link. It warns about a long link,
-//! unmarked right options, and changes since the link was copied.
+//! The "Hand it out" panel of the worksheet builder, with the buttons "Copy students’ link",
+//! "Preview" and "Save your file". If the link cannot be made, the panel lists the first few
+//! problems. The panel shows a warning if the link is long, or if a question has no option marked
+//! as right. It also warns if the worksheet has changed since the link was copied.
 
 use crate::save::save_text;
 use crate::worksheet::controls::{file_name, sentence, url};

@@ -1,6 +1,7 @@
-//! One item in the worksheet builder: its row, with the buttons that move and remove it, and its
-//! form. The form edits the texts, the points, the options, the model answer, and whether each
-//! student gets a variant. This file also decides when the item shows its errors.
+//! One item in the worksheet builder. The item has a row and a form. The row has the buttons that
+//! move and remove the item. The form edits the texts, the points, the options and the model
+//! answer. It also sets whether each student gets their own variant. This file decides when the
+//! item shows its errors.
 
 use super::{Builder, Msg};
 use crate::browser::href;

@@ -1,6 +1,6 @@
-//! The worksheet builder's page, with the fields for the title, the introduction and "Ask students
-//! for". It applies each edit to the draft, and reports it in a status line. It also implements
-//! undo ("Restore the previous draft").
+//! The worksheet builder's page. It has fields for the title and the introduction, and a field
+//! labeled "Ask students for". The page applies each edit to the draft, and reports the edit in a
+//! status line. It also implements undo ("Restore the previous draft").
 
 mod add;
 mod hand_out;

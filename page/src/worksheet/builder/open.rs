@@ -1,5 +1,6 @@
-//! The "Start from" panel of the worksheet builder, which replaces the current draft. The lecturer
-//! can open a built-in ("ready") worksheet, load one from a file or a link, or start an empty one.
+//! The "Start from" panel of the worksheet builder. The panel replaces the current draft with
+//! another worksheet. The lecturer can open a built-in ("ready") worksheet, load a worksheet from a
+//! file or a link, or start an empty worksheet.
 
 use crate::browser::read_file;
 use crate::worksheet::controls::{sentence, text_field};

@@ -1,4 +1,5 @@
-//! Runs property tests with proptest. It sets their fixed seed, and turns off regression files.
+//! Runs property tests with proptest. Gives the tests a fixed seed, and turns off proptest's
+//! regression files.
 
 use proptest::strategy::Strategy;
 use proptest::test_runner::{Config, RngSeed, TestRunner};

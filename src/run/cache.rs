@@ -1,6 +1,7 @@
-//! Computes values from a whole trace on first use, and caches them. They include each node's
-//! longest badge, the list of faults and violations, and the mean latency of messages. The cached
-//! maximum of a chart is computed in `charts.rs`.
+//! Caches values that are computed from a whole trace. Each value is computed on first use.
+//! Examples are each node's longest badge (a short summary of its state) and the mean latency of
+//! messages. The list of faults and violations is cached too. The cached maximum of a chart is
+//! computed in `charts.rs`.
 
 use super::trace::{Ending, Message, RecordKind, Trace};
 use crate::lesson::inspect::Card;

@@ -1,5 +1,6 @@
 //! The history of each node's physical clock: its initial setting and every later change. A clock
-//! counts as relevant to the run if it was set, or if the pattern says so (`Lesson::keeps_time`).
+//! counts as relevant to the run if the clock was set, or if the pattern declares it relevant
+//! (`Lesson::keeps_time`).
 //!
 //! The history is a sequence of intervals, each with a constant rate. For example, a clock first
 //! runs at the true rate. It is then set 2 s ahead and made to run 50% too fast. Its history has

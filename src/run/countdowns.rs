@@ -1,8 +1,8 @@
-//! Stores each node's displayed timer as a countdown. It computes the fraction that is left, and
-//! words it for the inspector ("120ms of 180ms left, then: …").
+//! Stores a countdown for the timer that each node displays. Computes the fraction of the countdown
+//! that is left, and has the inspector's text for the countdown ("120ms of 180ms left, then: …").
 //!
 //! For each node, a pattern can choose one of the armed timers to display. The trace stores the
-//! chosen timer after each event, so views can show how long remains until it fires.
+//! chosen timer after each event, so views can show the time until that timer fires.
 
 use super::trace::Trace;
 use crate::sim::time::{NodeId, Time};

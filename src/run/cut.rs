@@ -1,5 +1,6 @@
-//! Decides whether a cut (**Check a snapshot**) is consistent, and words the result, such as the
-//! number of messages in the channels. It also reads and writes the `cut=` value of a link.
+//! Decides whether a cut (**Check a snapshot** in the lab) is consistent. Has the text of the
+//! result, which includes the number of messages in the channels. Also reads and writes the `cut=`
+//! value of a link.
 //!
 //! A cut picks one point in each node's history, called that node's frontier. The node's events up
 //! to the frontier are inside the cut, and its later events are outside. A message can cross the
@@ -11,8 +12,8 @@
 //! | Outside the cut | Inside it | The message is an orphan, so the cut is inconsistent |
 //!
 //! A cut is consistent if it is closed under happened-before: no event inside depends on an event
-//! outside. It is then a global state that the cluster could have been in, and the messages that
-//! cross it are the state of the channels (Chandy & Lamport 1985, "Distributed snapshots:
+//! outside. A consistent cut is a global state that the cluster could have been in. The messages
+//! that cross the cut are the state of the channels (Chandy & Lamport 1985, "Distributed snapshots:
 //! determining global states of distributed systems").
 //!
 //! No node observes the loss of a message, so a loss never makes a cut inconsistent. Some events,

@@ -1,12 +1,13 @@
-//! Computes a run's digest, the short checksum in a shared link (`run=`), and sets its format and
-//! what it hashes. It decides whether an opened link gives the same run, a different one, or is
-//! from an earlier version. It tolerates digests that mail or chat software has damaged.
+//! Computes a run's digest, which is the short checksum in a shared link (`run=`). Defines the
+//! digest's format and the data that is hashed. When a link is opened, this file decides whether
+//! the run is the same, the run differs, or the digest comes from an earlier version. It tolerates
+//! digests that mail or chat software has damaged.
 //!
 //! The digest verifies that opening the link reproduces the run that was shared.
 //!
-//! A digest such as `f24-kD93xQ…` has four parts: the version prefix `f`, the number of events
-//! (24), a four-character hash of the whole run (`kD93`), and one character for each checkpoint.
-//! The checkpoints are up to 64 evenly spaced events of the run.
+//! A digest such as `f24-kD93xQ…` starts with the version prefix `f` and the number of events (24).
+//! A four-character hash of the whole run (`kD93`) follows, and then one character for each
+//! checkpoint. The checkpoints are up to 64 evenly spaced events of the run.
 //!
 //! A checkpoint's character is a hash of all events up to that checkpoint. The first character that
 //! differs therefore shows where two runs diverge. In a run of up to 64 events, this locates the
@@ -18,9 +19,9 @@
 //! The digest hashes only the `EventFacts` of each event, such as its time, kind and node. It never
 //! hashes displayed text, so rewording does not invalidate shared links.
 //!
-//! Digests in the older, first format have no prefix (`24-kD93xQ…`) and hash the captions of the
-//! events. If such a digest matches, the run is the same. A mismatch proves nothing, because a
-//! caption may have been reworded.
+//! Digests in the older, first format have no prefix (`24-kD93xQ…`). That format hashes the
+//! captions of the events. If such a digest matches, the run is the same. A mismatch proves
+//! nothing, because a caption may have been reworded.
 
 use super::trace::{Record, RecordKind, Trace};
 use crate::link::spelling::{normalize_text, to_halfwidth};

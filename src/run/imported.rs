@@ -1,5 +1,6 @@
 //! Builds a trace from the events in another system's log, without simulating anything. Such a
-//! trace is drawn like a simulated one. Also holds the log viewer's name in links, `your-log`.
+//! trace is drawn like a simulated one. This file also defines `your-log`, the name that links use
+//! for the log viewer.
 //!
 //! A log provides only events and messages, so an imported trace has no node states to show.
 

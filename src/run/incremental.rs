@@ -1,10 +1,11 @@
-//! Lets a run be simulated in short time slices, so that the page stays responsive. It sets how
-//! much work a slow function, such as a join, does before it yields. The length of a slice is in
-//! `page/src/app/background_run.rs`.
+//! Splits the simulation of a run into short time slices, so that the page stays responsive. Sets
+//! the amount of work that a slow function, such as a join, may do before it yields. The length of
+//! a slice is set in `page/src/app/background_run.rs`.
 //!
-//! The recorder is the async function that simulates the run and builds its `Trace`. It yields
-//! after each event, and can be suspended at every such yield point. The page polls it for one
-//! slice, lets the browser draw a frame, and repeats this until the `Trace` is complete.
+//! The recorder is the async function that simulates the run and builds its `Trace`. The recorder
+//! yields after each event, and can be suspended at every such yield point. The page polls the
+//! recorder for one slice, lets the browser draw a frame, and repeats this until the `Trace` is
+//! complete.
 //!
 //! The recorder also calls synchronous functions, which cannot yield: protocol steps, captions and
 //! property checks. If such a function has much work to do, it does the work through [`in_slices`]

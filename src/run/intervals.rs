@@ -1,6 +1,6 @@
-//! Defines a bar, an interval during which a node is in some state, such as holding a lease. It
-//! computes when a bar ends, and finds the overlaps in which two nodes are in the same exclusive
-//! state. `recorder/intervals.rs` opens and closes the bars.
+//! Defines a bar, which is an interval during which a node is in some state, such as holding a
+//! lease. Computes when a bar ends. Also finds overlaps, in which two nodes are in the same
+//! exclusive state at once. `recorder/intervals.rs` opens and closes the bars.
 //!
 //! A state is exclusive if only one node at a time should be in it.
 //!

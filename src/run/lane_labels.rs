@@ -1,6 +1,6 @@
-//! Shortens the host names of an imported log, so that they fit as labels of the hosts' lanes in
-//! the diagram. Text that the names share is dropped. The parts that differ are kept, so the lanes
-//! stay distinguishable.
+//! Shortens the host names of an imported log, so that each name fits beside its host's lane in the
+//! diagram. Any text that the names have in common is dropped. The parts that differ are kept, so
+//! the lanes stay distinguishable.
 
 use crate::sim::sorted::sort_by_key;
 

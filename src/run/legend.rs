@@ -1,6 +1,6 @@
-//! Words the legend's explanations of a run's symbols: a vector, "<", "∥" and a node's log. It
-//! lists only those that the run uses. `page/src/diagram/legend.rs` renders the list as the
-//! diagram's legend.
+//! Has the text that explains a run's symbols: a vector, "<", "∥" and a node's log. Lists only the
+//! symbols that the run uses. `page/src/diagram/legend.rs` renders that list as the diagram's
+//! legend.
 
 use super::trace::Trace;
 use crate::lesson::inspect::{Symbol, has_groups};

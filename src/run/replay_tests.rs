@@ -1,4 +1,4 @@
-//! Tests that seeking to an event restores exactly the state that the run had there.
+//! Tests that seeking to an event restores exactly the state that the run had at that event.
 //!
 //! A trace stores snapshots (key frames) and replays the events between them. These tests run each
 //! link a second time without a recorder, and compare the live state with the trace's state after

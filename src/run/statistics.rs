@@ -1,6 +1,6 @@
 //! Computes the statistics that **Many runs** shows for a metric: the mean, its confidence interval
-//! and a high percentile. It sets the confidence level, and uses Student's t for amounts and the
-//! Wilson interval for proportions.
+//! and a high percentile. Also sets the confidence level. The interval for an amount uses Student's
+//! t, and the interval for a proportion is the Wilson interval.
 
 use crate::sim::sorted::sort_by;
 

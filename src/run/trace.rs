@@ -1,5 +1,5 @@
 //! The `Trace` and the types in it. A trace is a finished, immutable run without any
-//! pattern-specific types. Views and exports read nothing else.
+//! pattern-specific types. Views and exports read only the trace.
 
 use super::cache::Cache;
 use super::clocks::ClockHistory;

@@ -1,5 +1,6 @@
-//! Defines the types for the verdict on a property (called a guarantee in the lab), such as held or
-//! broken. `recorder/properties.rs` decides the verdict, and `src/session/verdict.rs` words it.
+//! Defines the types for a verdict, such as held or broken. A verdict is the outcome of a property
+//! (called a guarantee in the lab). `recorder/properties.rs` decides the verdict, and
+//! `src/session/verdict.rs` has the verdict's text.
 
 /// The status of a property at the end of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,5 +1,5 @@
-//! Lists the actions that change a session (the learner's state in the lab). They come from the
-//! user or from automatic playback. `update.rs` says what each one does.
+//! Lists the actions that change a session (the learner's state in the lab). Actions come from the
+//! user or from automatic playback. `update.rs` defines what each action does.
 
 use super::notes::Note;
 use crate::link::Link;

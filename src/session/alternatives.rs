@@ -1,6 +1,6 @@
-//! Measures the actual cost of the other query plans in the **Plan** panel, and formats their
-//! metrics. To measure a plan, the current run is repeated with the same seed and with the settings
-//! that select that plan.
+//! Measures the actual cost of each alternative query plan in the **Plan** panel, and formats the
+//! plan's metrics. To measure a plan, this file repeats the current run with the same seed and with
+//! the settings that select that plan.
 
 use crate::lesson::{Alternative, AnyLesson, format_number};
 use crate::link::Link;

@@ -1,5 +1,5 @@
-//! Finds out which switched-off rule is to blame for a broken guarantee, and words the result
-//! ("With line 5 on, this does not happen"). It also chooses which broken guarantee to show for a
+//! Finds out which switched-off rule is to blame for a broken guarantee. Has the text of the result
+//! ("With line 5 on, this does not happen"). Also chooses which broken guarantee to show for a
 //! rule.
 //!
 //! A rule is a line of the pseudocode that the user can switch off.

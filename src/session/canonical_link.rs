@@ -1,5 +1,5 @@
-//! Rewrites a link in canonical form. Also repairs small typos in the link's view settings (such as
-//! `at=` and `select=`), for example stray characters around an event number.
+//! Rewrites a link in canonical form. Also repairs small typos in the link's view settings, such as
+//! `at=` and `select=`. For example, it removes stray characters around an event number.
 
 use super::chapters::split_part;
 use super::experiments::SETUP;

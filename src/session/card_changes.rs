@@ -1,6 +1,6 @@
-//! Writes the inspector's sentence about what the current event changed at a node ("This step
-//! changed…"). It compares the node's state before and after, and limits how many changed cells are
-//! listed.
+//! Builds the sentence in the inspector that says how the current event changed a node
+//! ("This step changed…"). To do so, it compares the node's state before and after the event. It
+//! also limits the number of changed cells (labeled values) in the sentence.
 
 use super::Session;
 use crate::lesson::inspect;

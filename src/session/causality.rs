@@ -1,9 +1,10 @@
-//! Words how two selected events are related: one happened before the other, or they are
-//! concurrent. It describes the causal chain, compares the events' vector clocks, and explains why
-//! clocks and run may disagree. The relation itself is computed in `src/run/causality.rs`.
+//! Has the text that explains how two selected events are related: either one happened before the
+//! other, or they are concurrent. The text describes the causal chain and compares the events'
+//! vector clocks. It also explains why the clocks may disagree with what happened in the run. The
+//! relation itself is computed in `src/run/causality.rs`.
 //!
-//! The relation is Lamport's (1978), and its proof is the causal chain between the two events.
-//! Vector clocks are due to Fidge (1988) and Mattern (1989).
+//! The happened-before relation is due to Lamport (1978). A causal chain between two events proves
+//! that one happened before the other. Vector clocks are due to Fidge (1988) and Mattern (1989).
 
 use super::Session;
 use super::columns::{Column, by_entries, order};

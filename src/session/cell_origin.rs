@@ -1,4 +1,5 @@
-//! Finds the event that wrote a value, for a click on a cell of a node's state in the inspector.
+//! Finds the event that wrote a value in a node's state. The page needs that event when the user
+//! clicks the value's cell in the inspector.
 
 use super::Session;
 use crate::lesson::Cell;

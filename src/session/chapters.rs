@@ -1,7 +1,7 @@
-//! Navigates a story that is told in chapters: finds the current chapter and part, and counts the
-//! parts and the right answers. It decides when a chapter ends, and builds the links to the
-//! previous chapter, the next one and back to the story. It also reads `at=4.1`, which selects one
-//! of several parts at an event.
+//! Navigates a story that is told in chapters. Finds the current chapter and part, and decides when
+//! a chapter ends. Counts the parts and the reader's right answers. Builds the links that lead to
+//! the previous chapter, to the next chapter, and back to the story. Also parses a value such as
+//! `at=4.1`, which selects one of several parts at the same event.
 //!
 //! A chapter is one run with a list of parts. A part is one step of the narration, and is tied to
 //! an event of the run. Several parts can share an event, and are then shown one after another.

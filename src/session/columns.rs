@@ -1,6 +1,6 @@
-//! Compares two nodes' vectors of counters entry by entry, such as their version vectors in the
-//! inspector. It decides which nodes can be compared, and words the result, such as "every entry ≤,
-//! one <" or "A is behind B".
+//! Compares two nodes' vectors of counters entry by entry. For example, the inspector uses this
+//! file to compare version vectors. This file also decides which nodes can be compared, and has the
+//! text of the result, such as "every entry ≤, one <" or "A is behind B".
 //!
 //! For example, `[1, 0]` is behind `[1, 1]`, because no entry is greater and one is less. `[1, 0]`
 //! and `[0, 1]` are concurrent, because each is ahead in one entry.

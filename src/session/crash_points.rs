@@ -1,5 +1,5 @@
-//! Lists and words the options in the menu that crashes a node during an event: before it, between
-//! two of its messages, or after it.
+//! Defines the options, including their text, of the menu that crashes a node during an event. The
+//! node can crash before the event, between sending two messages, or after the event.
 
 use super::Session;
 use crate::sim::time::Time;

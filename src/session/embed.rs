@@ -1,5 +1,5 @@
-//! The embed modes (`embed=` in a link), which say what part of the page an iframe shows.
-//! `static/boot.js` repeats their keywords, so add a new one there too.
+//! Defines the embed modes (`embed=` in a link). A mode selects the part of the page that an iframe
+//! shows. `static/boot.js` repeats the modes' keywords, so add any new keyword to that file too.
 
 use super::Session;
 

@@ -1,6 +1,7 @@
-//! Builds the links with which a learner hands in, restarts or leaves an exercise, and so decides
-//! what a hand-in contains. It also chooses the initial values of command and settings forms, so
-//! that they give no answer away. The grading itself is in `src/exercise/`.
+//! Builds the links with which a learner hands in, restarts or leaves an exercise. This file
+//! therefore decides what a hand-in (a submitted solution) contains. It also chooses the initial
+//! values in the forms for commands and settings, so that those values do not give the answer away.
+//! The grading itself is in `src/exercise/`.
 
 use super::{NodeId, Session};
 use crate::exercise::altered::goal_without_record;

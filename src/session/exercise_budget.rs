@@ -1,6 +1,6 @@
-//! Applies an exercise's budget to the page: decides which interventions the menus offer, which
-//! changes are refused, and when the budget is spent. Adjusting an earlier delay or clock costs
-//! nothing more.
+//! Applies an exercise's budget to the page. Decides which interventions the menus offer, which
+//! changes are refused, and when the budget is spent. The learner can adjust an earlier message
+//! delay or clock change at no extra cost.
 //!
 //! The budget limits the interventions that the learner may make.
 

@@ -1,5 +1,5 @@
-//! Decides whether a solved exercise counts in the learner's progress. It must be the learner's own
-//! work, so opening a link that is already solved does not count.
+//! Decides whether a solved exercise counts in the learner's progress. The solution must be the
+//! learner's own work, so opening a link to a solution does not count.
 
 use super::Session;
 use super::progress::Progress;

@@ -1,6 +1,6 @@
 //! Finds the event that is shown first when a run is opened. For an exercise, this is the last
-//! event of the setup. The setup consists of the interventions (commands and faults) that come with
-//! the exercise, and their effects.
+//! event of the setup. The setup consists of the exercise's own interventions (commands and faults)
+//! and their effects.
 
 use super::Session;
 use super::target_text::message_name;

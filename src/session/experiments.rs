@@ -1,6 +1,7 @@
-//! Opens an experiment, one of a pattern's prepared runs (`Preset`), at the event where its setup
-//! ends (`at=setup`). It skips the story parts that the default run already told, and words the
-//! result at the end, such as "No guarantee was broken in this run."
+//! Opens an experiment (`Preset`), which is one of a pattern's prepared runs. The experiment opens
+//! at the event where its setup ends (`at=setup`). This file skips the story parts that the default
+//! run has already shown. It also has the text of the experiment's result, such as "No guarantee
+//! was broken in this run."
 //!
 //! An experiment opens just before its first intervention. The experiment's narration omits the
 //! story parts that also appear in the pattern's default run.

@@ -1,6 +1,6 @@
-//! Words and chooses the one-line hints that tell the user what they can do next, such as "Click a
-//! node to act on it." A hint depends on the hovered or selected item, and on what an exercise
-//! allows.
+//! Chooses the one-line hint that tells the user what they can do next, such as
+//! "Click a node to act on it." Also has the text of every hint. The choice depends on the hovered
+//! or selected item, and on what an exercise allows.
 
 use super::Session;
 use crate::run::trace::Ending;

@@ -1,5 +1,6 @@
-//! Opens a session for a run that was imported from a log, and sets its title and its first event.
-//! It also decides which actions work on such a run: those that only change the view.
+//! Opens a session for a run that was imported from a log. Sets the session's title and the event
+//! that is shown first. Also decides which actions are allowed on such a run. An action is allowed
+//! if it changes only the view.
 
 use super::pace::Pace;
 use super::{Action, Declarations, Session};

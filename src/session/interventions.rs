@@ -1,7 +1,8 @@
-//! Adds, edits and removes the user's interventions in a session's link, and skips or restores the
-//! story's own. It decides the time of a new intervention, and moves the cursor to its effect. It
-//! turns a dragged arrowhead into a delay, and limits how early the message can arrive. A second
-//! drag, or resetting a clock at the same moment, replaces the earlier intervention.
+//! Adds, edits and removes the user's interventions in a session's link. Also skips or restores the
+//! story's own interventions. Chooses the time of a new intervention, and moves the cursor to the
+//! intervention's effect. Turns a dragged arrowhead into a message delay, and limits how early the
+//! message can arrive. Dragging the same arrowhead again replaces the earlier intervention. So does
+//! setting the same clock again at the same moment.
 //!
 //! The story's own interventions, called the script, happen by default.
 

@@ -1,6 +1,6 @@
-//! Defines the background jobs, such as model checks, **Many runs** and searches for an exercise's
-//! solution, with their requests and reports. It lets the jobs take turns in time slices, and sets
-//! how many states a check explores before it may pause.
+//! Defines the background jobs, with their requests and reports. Jobs include model checks,
+//! **Many runs**, and searches for an exercise's solution. The jobs take turns in time slices. This
+//! file also sets the number of states that a model check explores before the check may pause.
 //!
 //! The `Scheduler` normally runs in a web worker. It receives a `Request` for each job and sends
 //! back each `Report`, both serialized as text. Without a worker, the page runs the same scheduler

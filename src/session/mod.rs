@@ -1,14 +1,14 @@
-//! Defines `Session`, the lab's UI state, as one immutable value. It also decides when two sessions
-//! are equal. It builds the link in the address bar, and the link that **Share** copies for the
-//! current moment.
+//! Defines `Session`, which holds the lab's UI state as one immutable value. Decides when two
+//! sessions are equal. Also builds two links: the link in the address bar, and the link that
+//! **Share** copies for the current moment.
 //!
-//! The reducer, which applies actions to it, is the pure function `Session::update`. A session
-//! holds a link (the parsed URL) and the trace that was simulated from it. One half of the link,
-//! its settings and interventions, determines the trace. The other half holds view state, such as
-//! the selection and the cursor (the current event).
+//! The reducer is the pure function `Session::update`, which applies an action to a session. A
+//! session holds a link (the parsed URL) and the trace that was simulated from that link. One half
+//! of the link holds the settings and interventions, which determine the trace. The other half
+//! holds view state, such as the selection and the cursor (the current event).
 //!
 //! `open.rs` builds a session from a link, `action.rs` lists the actions, and `update.rs` applies
-//! them. The other files add methods for one feature each.
+//! them. Each of the other files adds the methods for one feature.
 
 mod action;
 pub mod alternatives;

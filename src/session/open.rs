@@ -1,6 +1,7 @@
-//! Opens a link: decides whether it leads to a pattern or to the home page, as an unknown pattern
-//! does. It also sets the state in which a run opens. That includes whether the run plays, whether
-//! all of it is revealed, and whether the diagram's "Previous run" is switched on.
+//! Opens a link, and decides whether the link leads to a pattern or to the home page. A link to an
+//! unknown pattern leads to the home page. This file also sets the state in which a run opens. It
+//! decides whether playback starts, whether the whole run is revealed, and whether the diagram's
+//! "Previous run" is switched on.
 
 use super::exercise_progress::Authorship;
 use super::pace::Pace;

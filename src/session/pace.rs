@@ -1,5 +1,5 @@
-//! Computes how long playback stays on each event, including the time to read its caption. It
-//! chooses a faster initial speed for a long run, and estimates the minutes that a story takes.
+//! Computes how long playback stays on each event, including the time to read the event's caption.
+//! Chooses a faster initial speed for a long run. Also estimates how many minutes a story takes.
 //!
 //! Playback should be slow enough to follow, and fast enough to finish within a few minutes.
 

@@ -1,6 +1,7 @@
-//! Lists the playback speeds, and moves the cursor (the current event): seeking, playing, pausing,
-//! and going to the next part or the closing page. Play starts over at the end of a run, and skips
-//! an open question. `pace.rs` computes how long playback stays on each event.
+//! Lists the playback speeds, and moves the cursor (the current event). Implements seeking, playing
+//! and pausing. Also moves to the story's next part or to its closing page. Pressing Play skips an
+//! unanswered question. At the end of a run, pressing Play starts over. `pace.rs` computes how long
+//! playback stays on each event.
 
 use super::{END, Guess, Session};
 

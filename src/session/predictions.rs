@@ -1,14 +1,13 @@
-//! Decides which of the story's prediction questions to show, and in which order its options
-//! appear. It also grades the reader's answers. Each question asks the reader to predict what
-//! happens next.
+//! Decides which of the story's prediction questions to show, and orders that question's options.
+//! Also grades the reader's answers. Each question asks the reader to predict what happens next.
 //!
 //! The story asks a question, and the reader answers. A later event of the run decides the
 //! question, by showing which option is correct. From that event on, the page shows the verdict:
 //! whether the reader was right or wrong.
 //!
 //! A verdict depends only on the answer and the current event, not on how the reader got to that
-//! event. The verdict is therefore shown even if the story has since asked another question, or if
-//! the reader jumped over the deciding event.
+//! event. The verdict is therefore shown even if the story has since asked another question. It is
+//! also shown if the reader jumped over the deciding event.
 
 use super::{Guess, Session};
 use crate::run::trace::{self, NarratedPart};

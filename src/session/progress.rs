@@ -1,6 +1,7 @@
-//! Defines the learner's saved progress and its JSON format. It decides when a part, a chapter or a
-//! whole story counts as read, and where "Continue" on the home page resumes. It also chooses the
-//! next question in interview practice, and how soon a badly answered one returns.
+//! Defines the learner's saved progress and its JSON format. Decides when a part, a chapter or a
+//! whole story counts as read. Chooses the place at which "Continue" on the home page resumes. For
+//! interview practice, it chooses the next question, and decides how soon a badly answered question
+//! is asked again.
 //!
 //! The progress covers stories, exercises and interview questions. It is stored in the browser as
 //! one JSON string, and is never sent anywhere.

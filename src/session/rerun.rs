@@ -1,7 +1,7 @@
-//! Reruns the simulation after an intervention, a changed setting, a reset, or the browser's Back
-//! or Forward button. It decides what a reset clears, and what carries over: the moment, the
-//! selection and the reader's answers. It also finds where the new run departs from the previous
-//! one.
+//! Reruns the simulation after an intervention, a change of a setting, or a reset. The browser's
+//! Back and Forward buttons also cause a rerun. This file decides what a reset clears. It also
+//! decides whether the current moment, the selection and the reader's answers carry over to the new
+//! run. Finally, it finds where the new run first differs from the previous run.
 
 use super::{Action, Authorship, Guess, Session, target_text};
 use crate::lesson::Catalog;

@@ -1,6 +1,6 @@
-//! Gets the pattern's scene for the current event, as shapes or as the SVG file that is exported.
-//! If there is no scene for the room, the file shows the ring of cards. The scenes themselves are
-//! drawn by the patterns.
+//! Gets the pattern's scene for the current event, either as shapes or as an SVG file for export.
+//! If the pattern has no scene for the requested size (`Room`), the SVG file shows the ring of
+//! cards instead. Each pattern draws its own scenes.
 
 use super::Session;
 use crate::draw::{Room, Scene};

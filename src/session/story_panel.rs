@@ -1,7 +1,7 @@
-//! Assembles the story panel's content at the current event: its parts, its question, and the
-//! graded answers. It chooses the explanation of each answer, and whether the answer counts as new
-//! or earlier. The runs in which a wrong answer would be right are listed in the pattern's
-//! `ELSEWHERE` table.
+//! Assembles what the story panel shows at the current event: the story parts, the question, and
+//! the graded answers. Chooses the explanation of each answer. Also decides whether an answer is
+//! shown as newly graded or as graded earlier. A wrong answer may be right in another run. The
+//! pattern's `ELSEWHERE` table lists such runs.
 
 use super::predictions::Question;
 use super::{Guess, Session};

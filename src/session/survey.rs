@@ -1,10 +1,11 @@
-//! Plans the runs of **Many runs** and of sweeps (both called surveys), and collects their results.
-//! It sets the maximum number of runs, chooses the values to try for a varied setting, and splits
-//! the seeds among workers. It also lists the broken guarantees, and finds the run nearest to a
-//! mean. The page's number of runs is in `page/src/panels/survey/mod.rs`.
+//! Plans the runs of a survey, and collects their results. Both **Many runs** and sweeps are
+//! surveys. This file sets the maximum number of runs, chooses the values to try for a varied
+//! setting, and splits the seeds among workers. It also lists the broken guarantees, and finds the
+//! run whose result is nearest to the mean. The number of runs that the page requests is in
+//! `page/src/panels/survey/mod.rs`.
 //!
-//! A survey is a Monte Carlo study. It measures a pattern's metrics over many seeds and compares
-//! them with the values that theory predicts.
+//! A survey is a Monte Carlo study. It measures a pattern's metrics over many seeds, and compares
+//! the results with the values that theory predicts.
 //!
 //! A `Survey` can vary one parameter. Its results have three levels: lines, rows and runs. A *line*
 //! is one curve in the chart. Each line has its own values for the parameters that are not varied.

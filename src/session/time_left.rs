@@ -1,5 +1,6 @@
-//! Estimates a job's remaining time for its progress bar ("about 20 s left"). It decides how soon
-//! the estimate appears, and how it is rounded.
+//! Estimates the remaining time of a background job, for the job's progress bar
+//! ("about 20 s left"). Also decides how soon the estimate appears, and how the estimate is
+//! rounded.
 //!
 //! The estimate is a linear extrapolation.
 

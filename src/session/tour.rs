@@ -1,11 +1,11 @@
-//! Decides when the reader is following the story, where playback stops, and how much of the run
-//! the diagram reveals. It also finds the events of the current part, on which the diagram zooms
-//! in. `story_panel.rs` decides which text is shown at each stop.
+//! Decides whether the reader is following the story, where playback stops, and how much of the run
+//! the diagram reveals. Also finds the events of the story's current part, so that the diagram can
+//! zoom in on them. `story_panel.rs` decides which text is shown at each stop.
 //!
-//! A story is a sequence of parts, each a text that is tied to an event of the run. Playback stops
-//! at each part. A part may ask the reader to predict what happens next. Once the reader has
-//! answered, playback also stops at the event that decides the question, to show whether the answer
-//! was right and why.
+//! A story is a sequence of parts. Each part is a text that is tied to an event of the run.
+//! Playback stops at each part. A part may ask the reader to predict what happens next. Once the
+//! reader has answered, playback also stops at the event that decides the question. The page then
+//! shows whether the answer was right and why.
 
 use super::{Guess, Session};
 use crate::run::trace::NarratedPart;

@@ -1,6 +1,7 @@
-//! The reducer, `Session::update`, which says what each `Action` does to a session. Most actions
-//! are delegated. This file itself decides what Esc clears first, whether **Next part** plays,
-//! jumps or ends the story, and how free play begins and ends.
+//! Defines the reducer `Session::update`, which applies each `Action` to a session. The reducer
+//! passes most actions on to other files. This file itself decides what the Esc key clears first.
+//! It decides whether **Next part** starts playback, jumps ahead or ends the story. It also begins
+//! and ends free play, in which the user has left the story.
 
 use super::{Action, Session};
 use crate::lesson::Catalog;

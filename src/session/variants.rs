@@ -1,7 +1,8 @@
-//! Plans the runs of "Compare settings", and orders the rows of its table. Decides which settings
-//! can be compared. Preselects the setting that the pattern's `experiments.rs` suggests, or picks
-//! another if none applies. Words the findings ("With every value, …") and the remarks on other
-//! settings that change too.
+//! Plans the runs of "Compare settings", and orders the rows of the resulting table. Decides which
+//! settings can be compared. Preselects the setting that the pattern's `experiments.rs` suggests,
+//! or another setting if no suggestion applies. Has the text of the findings
+//! ("With every value, …"). Also has the remarks that appear when other settings change along with
+//! the compared setting.
 //!
 //! The table repeats the current run with different values of one parameter. Each column is one
 //! run, with the same seed, script and interventions. This example compares the values `off`,

@@ -1,6 +1,6 @@
-//! Chooses the icon and the words for each guarantee's status at the current event, such as "Holds
-//! so far", without revealing how the run ends. It also picks the broken guarantee for the banner
-//! above the scene, and decides when there is no banner.
+//! Chooses the icon and the text for each guarantee's status at the current event, such as
+//! "Holds so far". The status does not reveal how the run ends. This file also picks which broken
+//! guarantee appears in the banner above the scene, and decides whether to show the banner at all.
 
 use super::Session;
 use super::blame::Blame;

@@ -1,7 +1,7 @@
-//! Reads a session's view settings from its link (`at=`, `select=`, `with=`, …), and words the
-//! warnings about invalid ones or an unknown exercise. It records in the link whether the logical
-//! clocks are shown. It also decides where **Check a snapshot** first places its line (the cut),
-//! and records the cut in the link.
+//! Reads a session's view settings from its link (`at=`, `select=`, `with=`, …). Has the text of
+//! the warnings about an invalid view setting or an unknown exercise. Stores in the link whether
+//! the logical clocks are shown. Also chooses the initial position of the line (the cut) that
+//! **Check a snapshot** draws, and stores the cut in the link.
 //!
 //! View settings change what is shown, but not the run. The cut is a line that divides the events
 //! into past and future. `selection.rs` changes the selection, and `playback.rs` moves the cursor.

@@ -1,6 +1,6 @@
-//! Finds the worksheet item that the current run belongs to, and decides when the student has
-//! completed it. An exercise must be solved, and a chapter or a run must be seen to its end or its
-//! last note.
+//! Finds the worksheet item that the current run belongs to, and decides whether the student has
+//! completed that item. An exercise is complete when it is solved. A chapter or a run is complete
+//! when the student reaches its end or its last note.
 //!
 //! A worksheet is a list of items that a teacher hands out.
 

@@ -1,6 +1,6 @@
-//! Defines the kinds of intervention: commands, faults such as a crash or a partition, and faults
-//! of one message. `world/faults.rs` applies faults to the cluster, and `simulation/delivery.rs`
-//! applies faults to messages.
+//! Defines the kinds of intervention: commands, cluster faults (such as a crash or a partition),
+//! and faults that affect one message. `world/faults.rs` applies faults to the cluster, and
+//! `simulation/delivery.rs` applies faults to messages.
 
 use super::protocol::Protocol;
 use super::time::{NodeId, Span};

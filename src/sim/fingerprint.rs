@@ -1,6 +1,6 @@
-//! Defines fingerprints, the hashes of node state that stay the same across versions of the lab,
-//! and the `fingerprints!` macro that lists their fields. A shared link's digest is built from them
-//! in `src/run/digest.rs`.
+//! Defines fingerprints, which are hashes of node state that stay the same across versions of the
+//! lab. Also defines the `fingerprints!` macro, which lists the fields to hash. `src/run/digest.rs`
+//! builds a shared link's digest from the fingerprints.
 //!
 //! Comparing digests shows whether a link still reproduces its run.
 //!
@@ -8,8 +8,8 @@
 //! checker, which must tell all states apart, but would invalidate stored links. A fingerprint
 //! covers only the fields and variants that [`fingerprints!`] lists, in the order of that list.
 //!
-//! Those lists are frozen, because changing one would change existing digests. Do not add a new
-//! field to its list, and add a new enum variant only at the end.
+//! Those lists are frozen, because changing a list would change existing digests. When a type gets
+//! a new field, do not add the field to the type's list. Add a new enum variant only at the end.
 
 use super::fault::{Fault, MessageFault};
 use super::protocol::OpId;

@@ -1,12 +1,14 @@
-//! Checks whether a history of operations is linearizable. If it is not, this file finds the
-//! smallest set of operations that shows this, and limits the effort for that. The limits on a
-//! history's length and on the search's steps are in `src/patterns/kit/history.rs`.
+//! Checks whether a history of operations is linearizable. If the history is not, this file finds a
+//! minimal set of operations that proves the violation. It limits the work that is spent on
+//! minimizing that set. The maximum length of a history and the maximum number of search steps are
+//! in `src/patterns/kit/history.rs`.
 //!
-//! The search is Wing and Gong's (1993). It repeatedly picks an operation that no remaining
-//! operation precedes, and applies it to a sequential model of the object.
+//! The search algorithm is due to Wing and Gong (1993). It repeatedly picks an operation that has
+//! no predecessor among the remaining operations. It then applies that operation to a sequential
+//! model of the object.
 //!
-//! The operations picked so far and the model's state form a configuration. Following Lowe (2017),
-//! visited configurations are memoized, so no dead end is explored twice.
+//! A configuration consists of the model's state and the operations that have been picked so far.
+//! Following Lowe (2017), visited configurations are memoized, so no dead end is explored twice.
 
 mod register;
 

@@ -1,6 +1,6 @@
-//! Defines `Lines`, a set of lines in a pattern's pseudocode, whose size limits how many named
-//! lines an algorithm can have. It records which lines a step executed, and which lines the learner
-//! has switched off.
+//! Defines `Lines`, a set of lines in a pattern's pseudocode. The set's capacity limits the number
+//! of named lines in an algorithm. Such sets record which lines a step executed, and which lines
+//! the learner has switched off.
 
 use std::fmt;
 

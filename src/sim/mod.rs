@@ -1,10 +1,11 @@
 //! The simulation kernel: a deterministic cluster simulator and two model checkers. The kernel does
-//! not access the DOM, depends on no other module of this crate (except in tests), and has no
-//! fallible operations.
+//! not access the DOM, and has no fallible operations. Except in tests, it depends on no other
+//! module of this crate.
 //!
-//! A `Protocol` defines one node's step: a pure function from the node and an input to effects. It
-//! is written once, for both simulation and checking. A `World` applies one event to a cluster and
-//! returns the effects. The simulation and the two checkers differ in which event they apply next:
+//! A `Protocol` defines one node's step: a pure function from the node and an input to effects. A
+//! protocol is written once, for both simulation and checking. A `World` applies one event to a
+//! cluster and returns the effects. The simulation and the two checkers differ in which event they
+//! apply next:
 //!
 //! - `Simulation` applies the earliest event. It produces one run from a seed.
 //! - `Checker` tries every enabled event. It explores all runs within bounds.

@@ -1,6 +1,6 @@
-//! Defines the distributions of message delays, such as uniform or exponential, draws from them,
-//! and caps the longest delay. It also holds a network's rates of loss and duplication, and its
-//! disk latency.
+//! Defines the distributions of message delays, such as uniform or exponential. Draws random delays
+//! from these distributions, and caps the length of a delay. Also holds a network's loss rate,
+//! duplication rate and disk latency.
 //!
 //! `simulation/delivery.rs` applies this model to each message.
 

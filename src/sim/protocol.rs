@@ -1,6 +1,6 @@
-//! Defines `Protocol`, the trait that a pattern's engine implements, with the inputs that a node
-//! receives and the effects that it can request. A protocol is a pure function from (state, input)
-//! to (state, effects).
+//! Defines `Protocol`, the trait that a pattern's engine implements. Also defines the inputs that a
+//! node receives and the effects that a node can request. A protocol is a pure function from
+//! (state, input) to (state, effects).
 
 mod context;
 mod property;

@@ -1,6 +1,7 @@
-//! Provides the random number generator, and derives a separate stream from the seed for each
-//! message, node, timer and disk write. The model checkers instead try every possible sequence of
-//! values. A replayed step gets the values that were recorded for it.
+//! Provides the random number generator. Each message, node, timer and disk write gets its own
+//! random stream, which is derived from the seed. The model checkers do not use these streams, and
+//! instead try every possible sequence of values. When a step is replayed, it gets the values that
+//! were recorded for that step.
 
 use rand_core::Rng;
 use rand_pcg::Pcg32;

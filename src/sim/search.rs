@@ -1,9 +1,9 @@
-//! The breadth-first search that both model checkers use to find the shortest counterexample. It
-//! decides in which states each guarantee is checked, and stops at the first violation or at the
-//! limit on states.
+//! The breadth-first search that both model checkers use to find the shortest counterexample. This
+//! file decides in which states each guarantee is checked. The search stops when it finds a
+//! violation or reaches the maximum number of states.
 //!
-//! `Search` takes its initial states from a `Space`, and asks it which moves (transitions) are
-//! enabled in each state. Both model checkers implement `Space`:
+//! `Search` takes its initial states from a `Space`, and asks the `Space` which moves (transitions)
+//! are enabled in each state. Both model checkers implement `Space`:
 //!
 //! - `Checker` is untimed. Messages arrive in any order, and timers fire at any moment.
 //! - `TimedChecker` counts time in ticks. Messages arrive and timers fire when they are due.

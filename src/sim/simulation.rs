@@ -1,6 +1,7 @@
 //! The simulator's main loop, which processes events in time order. Decides the order of
-//! simultaneous events, and when a run ends: it is quiet, has settled or has reached a limit. The
-//! values of the limits are in `src/run/limits.rs`.
+//! simultaneous events. Also decides when a run ends. A run ends when no event is pending (quiet),
+//! when only background activity is left (settled), or when a limit is reached. The values of the
+//! limits are in `src/run/limits.rs`.
 //!
 //! This is a discrete-event simulation. The seed determines the run.
 

@@ -3,10 +3,11 @@
 //! For example, the map `{A: 3, C: 1}` is stored as `[(A, 3), (C, 1)]`. A lookup is a binary
 //! search, and an insertion shifts the later entries.
 //!
-//! A node's collections hold a handful of entries, and a run clones, compares and hashes them far
-//! more often than it changes them. Those operations are faster on a contiguous vector than on a
-//! tree. A vector also compiles to a tenth as much code as a B-tree. That matters because the
-//! WebAssembly binary holds a copy of the code for every combination of key and value type.
+//! A node's collections hold a handful of entries. A run clones, compares and hashes these
+//! collections far more often than it changes them. Cloning, comparing and hashing are faster on a
+//! contiguous vector than on a tree. A vector also compiles to a tenth as much code as a B-tree.
+//! That matters because the WebAssembly binary holds a copy of the code for every combination of
+//! key and value type.
 //!
 //! The API follows [`std::collections::BTreeMap`], which is the better choice for thousands of
 //! entries inserted in random order.

@@ -10,8 +10,8 @@
 //! complete within the maximum delay. The events of one tick are tried in every order. A paused
 //! node defers its timers and messages.
 //!
-//! Because it models time, this checker can verify protocols that depend on timing, which the
-//! untimed checker cannot. A result holds within the bounds on delays and clock rates, up to the
+//! Because it models time, this checker can verify protocols that depend on timing. The untimed
+//! checker cannot do that. A result holds within the bounds on delays and clock rates, up to the
 //! last tick. The checker uses the same [`World`] as the simulation, so events have the same
 //! semantics in both.
 

@@ -1,6 +1,6 @@
-//! The vector clock type that patterns share, with its increment, merge and comparison (Fidge 1988,
-//! Mattern 1989). Also formats a clock's counters, in full as `[2, 0, 1]` or compactly as
-//! `2·0·0·1`.
+//! Defines the vector clock type that the patterns share (Fidge 1988, Mattern 1989). Implements
+//! incrementing, merging and comparing clocks. Also formats a clock's counters, either in full as
+//! `[2, 0, 1]` or compactly as `2·0·0·1`.
 //!
 //! Vector clocks track causality between events.
 //!

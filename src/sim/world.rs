@@ -1,5 +1,6 @@
-//! The state of a cluster, and the effect of one event on it (`World::apply`), which the simulator
-//! and the model checkers share. The effects of faults are in `world/faults.rs`.
+//! Defines the state of a cluster, and applies one event to that state (`World::apply`). The
+//! simulator and the model checkers share this code. The effects of faults are in
+//! `world/faults.rs`.
 //!
 //! The caller supplies the event order and the randomness.
 

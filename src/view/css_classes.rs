@@ -1,4 +1,5 @@
-//! Names the CSS classes for message roles, tones, event kinds, and selected or hovered items.
+//! Names the CSS classes for message roles, tones (such as good or bad), event kinds, selected
+//! items and hovered items.
 
 use super::shapes::Target;
 use crate::lesson::Tone;

@@ -1,5 +1,5 @@
-//! Matches the shapes of two successive drawings of the diagram, a chart or the ring, so that the
-//! page can reuse their SVG elements.
+//! Pairs each shape in a new drawing with the same shape in the previous drawing, so that the page
+//! can reuse the shape's SVG element. The drawing can be the diagram, a chart or the ring view.
 //!
 //! A shape is identified by its kind, its target (the item that it represents) and its first CSS
 //! class. Shapes that agree in all three are matched in order.

@@ -1,4 +1,5 @@
-//! Defines the shape of each button icon, such as play, undo, share and the theme's sun and moon.
+//! Defines the shape of each button icon, such as play, undo and share. The icons include the sun
+//! and the moon on the theme button.
 //!
 //! The icons are drawn as paths in the text color, so that they need no font.
 

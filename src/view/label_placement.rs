@@ -1,5 +1,5 @@
 //! Places labels greedily so that none overlap. The diagram, the charts and the ring view all use
-//! it.
+//! this module.
 
 use super::shapes::Point;
 

@@ -1,5 +1,6 @@
-//! Words the tooltips and screen reader labels of events, messages and nodes. A message's label
-//! says when it was sent, and whether it arrived, is held, or was lost and why.
+//! Has the text of the tooltips and screen reader labels for events, messages and nodes. A
+//! message's label says when the message was sent. It also says whether the message arrived, is
+//! held or was lost, and gives the reason for a loss.
 
 use super::ring::log_strip;
 use crate::lesson::inspect::has_groups;

@@ -1,16 +1,17 @@
-//! Defines the shapes of the diagram, the charts and the ring view, such as lines, circles and
-//! text. Also defines what can be selected or dragged in them, and documents their CSS classes.
+//! Defines the shapes, such as lines, circles and text, that make up the diagram, the charts and
+//! the ring view. Also defines which items can be selected or dragged in these views, and documents
+//! the shapes' CSS classes.
 //!
 //! The shapes do not depend on how they are rendered.
 //!
 //! # CSS classes
 //!
 //! Shapes have no colors, dash patterns or line weights of their own. The style sheets in `static/`
-//! define those, for the classes listed here.
+//! define these properties for the classes that are listed here.
 //!
 //! An item, such as a node or a message, is drawn as a `Group` of shapes. The group's classes give
-//! the item's type and state. The classes of the shapes inside it name the item's parts. In the
-//! tables, "stage" means the ring view.
+//! the item's type and state. Each shape inside the group has a class that names a part of the
+//! item. In the tables, "stage" means the ring view.
 //!
 //! ## On any group
 //!

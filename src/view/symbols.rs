@@ -1,6 +1,7 @@
 //! Draws the small symbols that the diagram and the ring view share. A disc, diamond or triangle
-//! marks a kind of message, and a cross marks a crash or loss. Others stand for a pause, recovery,
-//! clock, disk or fsync. Also draws a user's intervention and a timer's countdown.
+//! marks a kind of message, and a cross marks a crash or loss. Other symbols stand for a pause, a
+//! recovery, a clock, a disk or an fsync. This file also draws the symbols for a user's
+//! intervention and for a timer's countdown.
 //!
 //! A symbol has the same meaning in every view.
 

@@ -1,5 +1,5 @@
-//! Tests the invariants of the ring view and the space-time diagram. The tests draw every pattern's
-//! default run, its experiments, and runs with every kind of fault.
+//! Tests the invariants of the ring view and the space-time diagram. The tests draw each pattern's
+//! default run and its experiments. They also draw runs that contain every kind of fault.
 
 mod interaction;
 mod invariants;

@@ -1,5 +1,6 @@
-//! Estimates the width of text in the diagram, the charts and the ring view, and truncates text
-//! with an ellipsis. Also sets their smallest font size. Scenes use `src/draw/text.rs` instead.
+//! Estimates the width of text in the diagram, the charts and the ring view. Truncates long text
+//! with an ellipsis. Also sets the smallest font size in these views. Scenes use `src/draw/text.rs`
+//! instead.
 
 /// The smallest font size in a drawing.
 pub const SMALL: f64 = 12.0;

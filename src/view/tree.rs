@@ -1,11 +1,12 @@
 //! Draws the tree lines of the "Plan" panel, which shows a query plan with one operator per row.
-//! Chooses each operator's progress marker, its text for screen readers, and the thickness of its
-//! edge.
+//! For each operator, this file chooses the progress marker, the text for screen readers, and the
+//! thickness of the edge to its parent.
 //!
 //! The tree is an indented outline. The page shows it beside the picture of the cluster.
 //!
 //! Each operator has a marker that shows its progress, drawn as `●` or `○` in this example. The
-//! width of an edge shows how much data it carried. Here, the first child's edge carried the most:
+//! width of an edge shows how much data passed along that edge. Here, the first child's edge
+//! carried the most:
 //!
 //! ```text
 //! ●          root

@@ -1,7 +1,7 @@
-//! Names the fields of a worksheet, such as `choice`, `right` and `points`, and reads and writes
-//! them for both files and links. Words the errors for an unknown, misplaced or repeated field, a
-//! second right option, and a wrong format version. Also trims texts and removes control
-//! characters.
+//! Names the fields of a worksheet, such as `choice`, `right` and `points`. Reads and writes these
+//! fields for both files and links. Has the error messages for a field that is unknown, misplaced
+//! or repeated. Other messages report a second option that is marked as right, or a wrong format
+//! version. This file also trims texts and removes control characters.
 //!
 //! A worksheet is converted to and from a flat list of these fields. The file and the link both
 //! encode that list.

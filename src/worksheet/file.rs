@@ -1,7 +1,9 @@
-//! Reads and writes the lines of a worksheet's file: the first line, `#` comments and `|`
-//! continuations. Adds line numbers to errors. The names of the fields are in `fields.rs`.
+//! Reads and writes the lines of a worksheet's file, including the first line, `#` comments and `|`
+//! continuation lines. Adds line numbers to error messages. The names of the fields are in
+//! `fields.rs`.
 //!
-//! The file has one field per line. The lecturer keeps it, because it includes the answer keys.
+//! The file has one field per line. The lecturer does not share the file, because it includes the
+//! answer keys.
 //!
 //! The first line gives the format version. Each field is a name followed by its value. This
 //! worksheet has a title and one question, which is worth 2 points:

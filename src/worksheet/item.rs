@@ -1,6 +1,7 @@
 //! Defines the kinds of worksheet items, with their names and default points. Turns a pasted link
-//! into an item with a title, and gives each student the link of their variant. Removes answer keys
-//! and solutions for students, and decides which edits to an item make a new worksheet.
+//! into an item with a title. Gives each student the link to that student's variant of an exercise.
+//! Removes answer keys and solutions from the students' copy. Also decides which edits to an item
+//! make the worksheet count as a different worksheet.
 //!
 //! An item is something to open in the lab, or a question to answer.
 

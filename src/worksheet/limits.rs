@@ -1,6 +1,7 @@
-//! Sets the limits on a worksheet's items, options, points and text lengths, and on the size of its
-//! link, file and hand-in. Words the errors for excess length or size. `validation.rs` checks a
-//! worksheet against the limits.
+//! Sets the limits on a worksheet's items, options, points and text lengths. Also limits the size
+//! of a worksheet's link, of its file, and of a hand-in (a student's answers). Has the error
+//! messages for anything that is too long or too large. `validation.rs` checks a worksheet against
+//! the limits.
 
 pub use super::validation::Problem;
 

@@ -1,9 +1,9 @@
-//! Encodes worksheets and hand-ins (a student's answers) as links, and restores a link that mail or
-//! chat software has wrapped or quoted. Refuses a link that was cut off, and a worksheet's link
-//! whose checksum shows an edit.
+//! Encodes worksheets and hand-ins (a student's answers) as links. Repairs a link that mail or chat
+//! software has wrapped or quoted. Rejects a link that was cut off. Also rejects a worksheet's link
+//! if the checksum shows that the link was edited.
 //!
-//! A link holds a list of fields as a URL query. It is encoded so that it survives being pasted
-//! into mail, chat or a CSV file.
+//! A link holds a list of fields as a URL query. The link is encoded so that it survives being
+//! pasted into mail, chat or a CSV file.
 //!
 //! The first link below is a worksheet with one multiple-choice question. The second is a hand-in.
 //! Its `sheet` identifies the worksheet, `id` and `name` identify the student, and `chose=2` means
@@ -14,10 +14,10 @@
 //! /worksheet?hand-in=1&sheet=77e0b2c4&id=s123&name=Ada&chose=2&end=01
 //! ```
 //!
-//! The first field's name says whether the link is a worksheet (`v`) or a hand-in (`hand-in`), and
-//! its value is the format version. The last field is always `end`, so a truncated link is rejected
-//! instead of being read as a shorter one. The value of `end` is a checksum in a worksheet, and the
-//! number of answers in a hand-in.
+//! The first field's name says whether the link is a worksheet (`v`) or a hand-in (`hand-in`). That
+//! field's value is the format version. The last field is always `end`, so a truncated link is
+//! rejected instead of being read as a shorter worksheet or hand-in. The value of `end` is a
+//! checksum in a worksheet, and the number of answers in a hand-in.
 
 use super::fields::{Field, apply, check_version, groups};
 use super::limits::PASTED_MAX;

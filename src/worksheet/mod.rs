@@ -1,5 +1,6 @@
-//! Worksheets: titled sequences of chapters, runs, exercises and questions. This file sets the
-//! format version, and computes the fingerprint by which a hand-in identifies its worksheet.
+//! Defines a worksheet, which is a titled sequence of chapters, runs, exercises and questions. This
+//! file sets the format version and computes a worksheet's fingerprint. A hand-in (a student's
+//! answers) uses the fingerprint to identify its worksheet.
 //!
 //! A lecturer keeps a worksheet as a file, which includes the answer keys. Students get the
 //! worksheet as a link, without the keys. Each student hands in all answers as another link, a

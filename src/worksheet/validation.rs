@@ -1,5 +1,6 @@
-//! Checks a worksheet before students get it, and words each problem: a missing text, an exceeded
-//! limit, too few or repeated options, or an unknown exercise. The maximums are in `limits.rs`.
+//! Checks a worksheet before students get it, and has the error message for each problem. The
+//! problems are a missing text, an exceeded limit, too few options, a repeated option, and an
+//! unknown exercise. The limits are in `limits.rs`.
 
 use super::fields::{clean, excerpt, link_text};
 use super::limits::{

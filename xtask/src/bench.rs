@@ -1,9 +1,9 @@
 //! Implements `cargo xtask bench`, which builds and starts the benchmarks. Their workloads,
 //! durations and targets are set in `tests/e2e/src/bin/bench/` and `benches/`.
 //!
-//! It builds the engine benchmarks (native and wasm) and the page. It also builds `peers`, a
-//! program that compares the engine with other tools. The end-to-end test harness then runs them
-//! all and prints one table.
+//! The command builds the engine benchmarks (native and wasm) and the page. It also builds `peers`,
+//! a program that compares the engine with other tools. The end-to-end test harness then runs all
+//! the benchmarks and prints one table.
 
 use std::fs;
 use std::path::{Path, PathBuf};

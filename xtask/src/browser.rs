@@ -1,5 +1,6 @@
-//! Finds Chromium, chromedriver and Firefox for the tests, by environment variable or on the PATH.
-//! Installs missing ones with apt-get, and writes their paths into a copy of `webdriver.json`.
+//! Finds Chromium, chromedriver and Firefox for the tests, either through an environment variable
+//! or on the PATH. Installs any missing program with apt-get. Writes the programs' paths into a
+//! copy of `webdriver.json`.
 
 use std::env;
 use std::fs;

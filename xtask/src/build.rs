@@ -1,7 +1,7 @@
-//! `cargo xtask build`: runs the bundler trunk to build the release page. Can also start compiling
-//! the page in the background. The optimization levels are in `Cargo.toml`, and trunk's options are
-//! in `Trunk.toml`. The steps after compiling are in `seal.rs`, and the options of wasm-opt are in
-//! `chunks.rs`.
+//! `cargo xtask build`: builds the release page with trunk, the bundler. This file can also start
+//! compiling the page in the background. The optimization levels are in `Cargo.toml`, and trunk's
+//! options are in `Trunk.toml`. The steps that follow compilation are in `seal.rs`, and the options
+//! of wasm-opt are in `chunks.rs`.
 //!
 //! At the end, trunk calls `cargo xtask seal`, which makes the page self-contained and usable
 //! offline.

@@ -1,9 +1,9 @@
-//! Turns the release page's wasm binary into chunks that load on demand, and names their files.
-//! Runs the splitter, wasm-bindgen and wasm-opt, and sets the options of wasm-opt. `xtask/split`
-//! decides which code goes into which chunk.
+//! Turns the release page's wasm binary into chunks that load on demand, and names the chunks'
+//! files. Runs three tools: the splitter, wasm-bindgen and wasm-opt. Also sets the options of
+//! wasm-opt. `xtask/split` decides which code goes into which chunk.
 //!
-//! `xtask/split` divides the binary into modules. They are published under these names, where
-//! `NAME` is the name that the page's binary already has:
+//! `xtask/split` divides the binary into modules. In the file names below, `NAME` is the name that
+//! the page's binary already has:
 //!
 //! - The main module goes through wasm-bindgen, which makes `NAME_bg.wasm` and `NAME.js` from it.
 //! - The code that all patterns need is in `NAME-common.wasm`.

@@ -1,5 +1,5 @@
-//! The commands and flags of `cargo xtask`, with their defaults, such as the port of `serve`. Also
-//! has the `--help` text, which lists the environment variables.
+//! Defines the commands and flags of `cargo xtask`. Sets their defaults, such as the port for
+//! `serve`. Also has the `--help` text, which lists the environment variables.
 
 use std::path::PathBuf;
 

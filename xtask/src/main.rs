@@ -1,5 +1,5 @@
 //! The project's build commands. This file only dispatches `cargo xtask <command>` to that
-//! command's module, which installs the required tools and runs it.
+//! command's module. The module installs the required tools and runs the command.
 
 mod bench;
 mod browser;

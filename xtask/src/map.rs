@@ -1,6 +1,6 @@
-//! `cargo xtask map` prints what each source file is for, and chooses the folders and file types
-//! that it lists. The text is the first paragraph of the file's header, so the map cannot go out of
-//! date.
+//! `cargo xtask map` prints a summary of each source file. This file chooses which folders and file
+//! types are listed. A summary is the first paragraph of the source file's header, so the map
+//! cannot go out of date.
 
 use std::fs;
 use std::io::{self, ErrorKind, Write};

@@ -1,5 +1,6 @@
-//! `cargo xtask package`: builds the archive of the whole lab for classrooms without a network or a
-//! Rust toolchain. Sets the archive's name and contents, and the text of its `README.txt`.
+//! `cargo xtask package`: builds an archive of the whole lab, for classrooms that have no network
+//! or no Rust toolchain. This file sets the archive's name and contents. It also has the text of
+//! the archive's `README.txt`.
 //!
 //! On Linux, for example, the archive has this name and contents:
 //!

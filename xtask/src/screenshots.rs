@@ -1,8 +1,8 @@
 //! `cargo xtask screenshots`: builds the page, and starts the program that takes the screenshots.
-//! Sets the default output folder. The screenshots are chosen in
-//! `tests/e2e/src/bin/screenshots.rs`.
+//! This file sets the default output folder. `tests/e2e/src/bin/screenshots.rs` chooses which
+//! screenshots to take.
 //!
-//! That program belongs to the end-to-end test harness (the `e2e` package).
+//! The screenshot program belongs to the end-to-end test harness (the `e2e` package).
 //!
 //! `cargo xtask bench` runs another program from that package in the same way.
 

@@ -1,6 +1,7 @@
 //! `cargo xtask seal`: runs the last steps of a release build, which make the page self-contained
-//! and usable offline. Sets their order, and which are skipped under `trunk serve`. Also runs the
-//! native command that writes the static pages, with the address in `PATTERNSCOPE_SITE_URL`.
+//! and usable offline. This file sets the order of the steps, and decides which steps are skipped
+//! under `trunk serve`. It also runs the native command that writes the static pages. That command
+//! gets the site's address from `PATTERNSCOPE_SITE_URL`.
 //!
 //! Trunk calls this command at the end of a build (see Trunk.toml).
 //!
@@ -19,9 +20,9 @@
 //! 7. Add a `.br` and a `.gz` copy of each file (see `xtask/compress`).
 //!
 //! `trunk serve --release` is handled differently. Its page also gets the Content Security Policy,
-//! so that violations show up early, but the policy allows trunk's auto-reload script. That page
-//! gets no service worker, because one would serve stale code. Other development builds are left
-//! unchanged.
+//! so that violations show up early. In this case, the policy allows trunk's auto-reload script.
+//! That page gets no service worker, because a service worker would serve stale code. Other
+//! development builds are left unchanged.
 
 mod bundle;
 mod files;

@@ -1,6 +1,7 @@
-//! `cargo xtask serve`: serves a development build of the page, and rebuilds it after each edit.
-//! Lists the folders that are not watched, reports a busy port, and announces how long the first
-//! start takes. The default port is in `cli.rs`.
+//! `cargo xtask serve`: serves a development build of the page, and rebuilds the page after each
+//! edit. This file lists the folders that are not watched for edits. The command reports an error
+//! if the port is in use, and announces how long the first start takes. The default port is in
+//! `cli.rs`.
 
 use std::net::{Ipv4Addr, TcpListener};
 

@@ -1,8 +1,8 @@
-//! `cargo xtask test`: lists the test steps in order, with their commands, lint flags and tools.
-//! Sets the timeouts of the wasm tests, and chooses the end-to-end tests that also run in Firefox.
-//! Reports how long each step took.
+//! Implements `cargo xtask test`. This file lists the test steps in order, with each step's
+//! commands, lint flags and tools. It sets the timeouts of the wasm tests, and chooses which
+//! end-to-end tests also run in Firefox. The command reports how long each step took.
 //!
-//! The tools that a step needs are installed before it runs.
+//! Before a step runs, its tools are installed.
 
 use std::env;
 use std::fmt::Write;

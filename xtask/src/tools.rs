@@ -1,6 +1,6 @@
 //! Sets the required versions of the tools, such as trunk, wasm-opt, esbuild, ESLint and
-//! geckodriver. Finds or installs each tool, and chooses the cache folder. Warns when an optional
-//! tool from npm is skipped.
+//! geckodriver. Finds or installs each tool, and chooses the cache folder. Prints a warning when it
+//! skips an optional tool from npm.
 
 use std::env;
 use std::fs;

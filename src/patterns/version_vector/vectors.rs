@@ -10,8 +10,8 @@
 //!
 //! Plain vectors have a weakness. Suppose that two clients read the same version, and both write
 //! through replica A, which owns the leftmost entry. Their writes get `[1, 0, 0]` and `[2, 0, 0]`.
-//! The later write then seems to include the earlier one and replaces it, although its client never
-//! saw the earlier write.
+//! The later write then seems to include the earlier write, and so replaces it. Yet the second
+//! client never saw the earlier write.
 
 use super::version::Version;
 use crate::sim::sorted::sort_by_key;

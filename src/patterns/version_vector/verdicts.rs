@@ -1,5 +1,5 @@
-//! Defines plain-language sentences that report the outcome of a run's guarantees and the values of
-//! its metrics. Run summaries (verdicts) and exercises show these sentences to the learner.
+//! Defines the plain-language sentences that report the outcome of each guarantee and the value of
+//! each metric. The learner sees these sentences in a run's summary (its verdict) and in exercises.
 
 use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

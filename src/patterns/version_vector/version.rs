@@ -1,6 +1,6 @@
-//! The types for a version of the stock record and for a version vector, with their sizes in bytes.
-//! Formats vectors, signed amounts, and the names of warehouses and clerks. Also formats and parses
-//! version names such as "A.2".
+//! Defines the types for a version of the stock record and for a version vector, and computes their
+//! sizes in bytes. Formats vectors, signed amounts, warehouse names and clerk names. Also formats
+//! and parses version names such as "A.2".
 //!
 //! A version records who wrote it and how many items are in stock. It also lists the *movements*
 //! (deliveries and shipments) that led to that number.

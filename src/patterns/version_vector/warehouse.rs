@@ -1,11 +1,12 @@
-//! The warehouse, a replica that handles each input. Decides the reply to a sync or to a clerk's
-//! read, which ACKs count, and what survives a crash.
+//! Defines the warehouse, which is a replica, and handles each of its inputs. Decides how a
+//! warehouse replies to a sync or to a clerk's read. Also decides which ACKs are valid, and which
+//! state survives a crash.
 //!
 //! A warehouse sends its record on a `Sync` command. It also sends the record periodically until
-//! every other warehouse has acknowledged it (Parker and others 1983, Demers and others 1987). The
-//! receiver merges that record into its own. If the merged record differs from the received one,
-//! the receiver sends the merged record back. Sending and merging are in `sync.rs`, and the write
-//! path is in `writes.rs`.
+//! every other warehouse has acknowledged the record (Parker and others 1983, Demers and others
+//! 1987). The receiver merges that record into its own. If the merged record differs from the
+//! received one, the receiver sends the merged record back. Sending and merging are in `sync.rs`,
+//! and the write path is in `writes.rs`.
 
 use super::algorithm::{Line, switched_off};
 use super::clerk::Clerk;

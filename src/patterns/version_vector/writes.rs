@@ -1,6 +1,7 @@
-//! Handles the writes at a warehouse: receiving, shipping, keeping one sibling, merging siblings
-//! and entering a count. Rejects a shipment that exceeds the stock, and records a clerk's duplicate
-//! request only once. Also starts pruning, with a default limit on vector entries.
+//! Handles the writes at a warehouse: receiving a delivery, shipping items, keeping one sibling,
+//! merging siblings, and entering a stock count. Rejects a shipment that exceeds the stock. If a
+//! clerk's request arrives twice, it is recorded only once. This file also starts the pruning of
+//! vectors, and sets the default limit on the entries in a vector.
 //!
 //! A movement is a delivery or a shipment. It is entered either by the warehouse's own workers or
 //! by a clerk, which is a remote client. Siblings are conflicting versions.

@@ -1,6 +1,7 @@
-//! Collects the events of a run and builds the `Trace`. It warns of interventions that are invalid
-//! or too many, and of an invalid `skip=`, and limits the number of such warnings. It also decides
-//! at which event the story opens, and when a node that joins later first appears.
+//! Collects the events of a run and builds the `Trace`. Warns about invalid interventions, too many
+//! interventions, and an invalid `skip=` value. Limits the number of these warnings. Also chooses
+//! the event at which the story opens. If a node joins the run late, this file decides when that
+//! node first appears.
 //!
 //! This is the half of the recorder that does not depend on the pattern's types.
 

@@ -1,6 +1,6 @@
 //! Counts the costs of a run, event by event: messages, bytes, fsyncs, completed operations and
-//! message delays. An operation's message delays are the number of deliveries on the causal chain
-//! from its start to its completion.
+//! message delays. Each delivery on the causal chain from an operation's start to its completion
+//! counts as one message delay.
 
 use super::step_summary::StepSummary;
 use crate::lesson::Lesson;

@@ -1,9 +1,9 @@
-//! Asks the pattern for each event's caption, notes and badge, and for each message's title. It
-//! adds the remark that a node crashed in the middle of a step. If the pattern has no caption,
-//! `step_summary.rs` chooses a default.
+//! Asks the pattern for the caption, notes and badge of each event, and for the title of each
+//! message. If a node crashed in the middle of a step, this file adds a remark that says so. If the
+//! pattern has no caption for an event, `step_summary.rs` chooses a default.
 //!
-//! A step gets a caption, the notes that nodes reported during it, and a badge (a short summary of
-//! its node's state). A message can get a title.
+//! A note is something that a node reported during the step. A badge is a short summary of the
+//! node's state. A message's title is optional.
 
 use super::Recorder;
 use super::builder::StepDetails;

@@ -1,6 +1,6 @@
 //! Schedules a run's interventions (commands and faults), which come from the link and from the
-//! pattern's script. It decides which values `skip=` accepts, and starts the script lines that wait
-//! for a trigger.
+//! pattern's script. Decides which values are valid in `skip=`. Also starts each waiting line of
+//! the script when its trigger occurs.
 //!
 //! The script lists the interventions of the default story. Each line of the script either has a
 //! fixed time or waits for a trigger.

@@ -1,5 +1,5 @@
 //! Simulates runs without recording a trace, and keeps only their metrics and verdicts. A survey
-//! ("Many runs" in the lab) makes thousands of runs and needs nothing else.
+//! ("Many runs" in the lab) simulates thousands of runs and needs only these results.
 
 #[cfg(test)]
 use super::Recorder;

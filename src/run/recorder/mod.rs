@@ -1,6 +1,6 @@
-//! Simulates the run that a link describes, and records it as a trace. It applies the link's seed
-//! and its rates of loss and duplication, and estimates the progress of a long run. It also drops a
-//! story's question if the run never answers it.
+//! Simulates the run that a link describes, and records that run as a trace. Applies the link's
+//! seed, message loss rate and duplication rate. Estimates the progress of a long run. Also drops a
+//! question from the story if the run never shows the answer.
 //!
 //! The recorder has two halves:
 //!
@@ -8,8 +8,8 @@
 //! - `TraceBuilder` stores the results: records, faults, costs and the digest. It is not generic,
 //!   so it is compiled only once.
 //!
-//! `Recorder<L>` is generic over the pattern, so the page contains one compiled copy of it for
-//! every pattern. It is therefore kept small.
+//! `Recorder<L>` is generic over the pattern, so the page contains one compiled copy for every
+//! pattern. That is why `Recorder<L>` is kept small.
 
 mod intervals;
 mod builder;

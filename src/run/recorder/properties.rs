@@ -1,6 +1,7 @@
-//! Decides whether each guarantee (property) holds, is broken or cannot be judged, after each event
-//! and at the end of a run. It delays a violation while a message in flight may still repair it. It
-//! also marks a guarantee as not promised if the pattern excuses the run.
+//! Decides whether each guarantee (property) holds, is broken or cannot be judged. The check runs
+//! after each event and at the end of a run. A violation is not reported while a message in flight
+//! may still repair it. If the pattern says that a guarantee does not apply to the run, this file
+//! marks the guarantee as not promised.
 
 use crate::lesson::Lesson;
 use crate::lesson::phrase::find;

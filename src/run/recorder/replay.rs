@@ -1,6 +1,6 @@
-//! Restores the cluster's state after any event, for seeking and stepping back. It replays the
-//! events since the nearest key frame (a stored snapshot of the state), and sets how often a key
-//! frame is stored.
+//! Restores the state that the cluster had after any given event, so that the user can seek and
+//! step back. To do so, it replays the events since the nearest key frame (a stored snapshot of the
+//! state). This file also sets how often a key frame is stored.
 //!
 //! A user usually steps forward one event at a time, and each step needs the states before and
 //! after its event. So the two most recently used states are cached. To reach the next event, the

@@ -1,6 +1,6 @@
-//! Classifies a simulation step, and chooses its default caption from `src/lesson/text.rs`. It also
-//! decides which faults begin and end an interval in which a node is down, paused, skewed, slow or
-//! cut off.
+//! Summarizes a simulation step: classifies the step, and chooses its default caption from
+//! `src/lesson/text.rs`. Also decides which faults begin or end a fault interval. During such an
+//! interval, a node is down, paused, skewed, slow or cut off.
 //!
 //! The summary has none of the pattern's types. Code that describes a step works on this summary.
 //! That code is therefore not generic, and is compiled once instead of once per pattern.

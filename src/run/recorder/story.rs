@@ -1,5 +1,5 @@
-//! Records the story of a run: the event at which each part is triggered, its narration, and the
-//! answer to its prediction question.
+//! Records the story of a run. For each part of the story, it stores the triggering event, the
+//! narration, and the answer to the part's prediction question.
 
 use super::Recorder;
 use crate::lesson::Lesson;

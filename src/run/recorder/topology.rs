@@ -1,5 +1,5 @@
-//! Decides which pairs of nodes are connected by a line in the ring of cards. Above a limit on the
-//! cluster's size, only the pairs that exchanged a message are connected.
+//! Decides which pairs of nodes are connected by a line in the ring of cards. If the cluster
+//! exceeds a size limit, only the pairs that exchanged a message are connected.
 
 use crate::lesson::Lesson;
 use crate::run::trace::Message;

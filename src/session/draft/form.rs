@@ -1,8 +1,8 @@
-//! Defines the goal rows and budget rows of the form in which a teacher writes an exercise. It
-//! decides what each row offers, such as "Break a guarantee", what a new row starts with, and the
-//! errors for invalid input.
+//! Defines the goal rows and budget rows of the form in which a teacher writes an exercise. Sets
+//! the choices in each row, such as "Break a guarantee", and the initial values of a new row. Also
+//! has the error messages for invalid input.
 //!
-//! A budget entry names an intervention that students may use. Rows can be converted to and from
+//! A budget row names an intervention that students may use. Rows can be converted to and from
 //! their text in a link.
 
 use crate::exercise::goal_text::verdict;

@@ -1,5 +1,5 @@
-//! Defines a draft, which holds the contents of the panel **Prepare this run for others**. It has
-//! notes (annotations on events) and, optionally, an exercise.
+//! Defines a draft, which holds the contents of the panel **Prepare this run for others**. A draft
+//! has notes (annotations on events) and, optionally, an exercise.
 //!
 //! `Drafts::follow` updates the draft from the session, and `Drafts::annotate` writes the draft's
 //! notes into the session's link. `Draft::review` returns the link to share, or the problem that

@@ -1,6 +1,6 @@
-//! Adds, moves, removes and restores the notes that an author is writing, and warns of a note that
-//! is too long. It decides whether a new note stops the run, and keeps each note at its moment when
-//! the run changes. The limits on notes are in `src/session/notes.rs`.
+//! Adds, moves, removes and restores the notes that an author is writing. Warns if a note is too
+//! long, and decides whether playback stops at a new note. When the run changes, this file keeps
+//! each note attached to the same moment. The limits on notes are in `src/session/notes.rs`.
 //!
 //! A draft is a run that an author is preparing to share. A note is the author's annotation on an
 //! event. Event numbers shift when the author changes the run, so each note finds its event again

@@ -1,6 +1,6 @@
-//! Builds the link that an author shares, or says what prevents it, such as a missing goal, an
-//! empty budget or too long a link. It also grades the author's own solution, for the panel's
-//! **Check**.
+//! Builds the link that an author shares, or reports the problem that prevents sharing. The problem
+//! can be, for example, a missing goal, an empty budget, or a link that is too long. Also grades
+//! the author's own solution for **Check** in the author's panel.
 
 use super::Draft;
 use crate::exercise::{Exercise, Vocabulary};

@@ -1,9 +1,9 @@
-//! Decides when an author's draft follows the changed run, and when a new draft replaces it. It
-//! implements **Restore the earlier draft** and **Edit this exercise**, and serializes the drafts
+//! Decides whether a change to an author's run updates the current draft or starts a new draft.
+//! Implements **Restore the earlier draft** and **Edit this exercise**. Also serializes the drafts
 //! for storage.
 //!
 //! A draft is what the author is preparing to share: a run, its annotations and its exercise.
-//! Opening an unrelated run starts a new draft. The old one is kept, so that it can be restored.
+//! Opening an unrelated run starts a new draft. The old draft is kept, so that it can be restored.
 
 use super::{BudgetRow, Draft, GoalRow, run_of};
 use crate::exercise::altered::goal_without_record;

@@ -1,5 +1,6 @@
-//! Runs one batch of seeds for **Many runs**, and tallies its metrics and broken guarantees in a
-//! form that a worker can send. It also merges the batches, which may arrive in any order or twice.
+//! Runs one batch of seeds for **Many runs**. Tallies the batch's metrics and broken guarantees in
+//! a form that a worker can send. Also merges the batches. They may arrive in any order, and a
+//! batch may arrive twice.
 
 use super::{Sample, SurveyRow};
 use crate::lesson::{AnyLesson, Measured, Theory};

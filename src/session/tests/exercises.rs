@@ -1,5 +1,5 @@
-//! Tests how a session opens and judges exercises, and how it shows a teacher's notes, which are
-//! stored in the link.
+//! Tests how a session opens and grades exercises. Also tests how a session shows a teacher's
+//! notes, which are stored in the link.
 
 use super::*;
 use crate::session::notes::{NOTES_MAX, Note};

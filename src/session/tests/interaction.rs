@@ -1,5 +1,5 @@
-//! Tests the actions by which a user works directly on a run. The user can release and delay
-//! messages, edit past interventions, compare events and navigate by keyboard.
+//! Tests the actions by which a user works directly on a run. The user can release or delay
+//! messages, edit past interventions, compare events, and navigate by keyboard.
 //!
 //! Also tests cuts and free play. A cut divides the events into past and future. In free play, the
 //! user has left the story.

@@ -1,6 +1,6 @@
-//! Tests that a broken guarantee is reported in plain language wherever it appears. It can appear
-//! in the banner above the scene, in the list of guarantees, and in exercises, comparisons and
-//! surveys.
+//! Tests that a broken guarantee is reported in plain language wherever it appears. A broken
+//! guarantee can appear in the banner above the scene and in the list of guarantees. It can also
+//! appear in exercises, comparisons and surveys.
 
 use super::*;
 use crate::lesson::text::{capitalize, split_vectors};

@@ -1,6 +1,6 @@
-//! Decides which rows the "Compare settings" table has, and words one run's cells, such as "holds"
+//! Chooses the rows of the "Compare settings" table, and has the text of the cells, such as "holds"
 //! or "not judged". The rows cover guarantees, metrics, costs, each node's state "at the end", and
-//! how the run ends. Also explains why an intervention had no effect.
+//! the way that the run ends. This file also explains why an intervention had no effect.
 
 use super::{Cell, Topic};
 use crate::export::json::end_word;

@@ -1,6 +1,6 @@
-//! Chooses the values of a setting that become the columns of the "Compare settings" table, and
-//! limits their number. A small range is listed in full, and in a large one the current value is
-//! halved and doubled.
+//! Chooses which values of a setting become the columns of the "Compare settings" table, and limits
+//! the number of columns. If the setting has a small range, every value gets a column. If the range
+//! is large, the values come from halving and doubling the current value.
 
 use crate::lesson::{Kind, Param, Value, Values};
 

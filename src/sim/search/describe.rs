@@ -1,5 +1,5 @@
-//! Words the moves of a counterexample under "All orderings", such as a message that arrives or is
-//! lost. Also writes the short code of each move, such as `timer.A`.
+//! Has the text that describes each move of a counterexample under "All orderings", such as the
+//! arrival or loss of a message. Also builds the short code for each move, such as `timer.A`.
 //!
 //! A move is one step of the model checker's search, such as delivering a message or firing a
 //! timer. This file also finds the node that a move affects, and formats a `Violation` as text.

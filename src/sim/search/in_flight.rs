@@ -1,5 +1,5 @@
 //! The model checkers' representation of messages in flight. A message is reference-counted,
-//! because thousands of search states contain the same one.
+//! because thousands of search states contain the same message.
 
 #[cfg(target_arch = "wasm32")]
 use super::hash;

@@ -1,13 +1,15 @@
-//! Hash tables for interning, in which the model checker stores each distinct value once under an
-//! integer id. Also defines the fast hash function (`FastHasher`) on which link digests depend.
+//! Defines the hash tables that the model checker uses for interning. Interning stores each
+//! distinct value once, under an integer id. This file also defines a fast hash function,
+//! `FastHasher`. The digests in shared links depend on that function.
 //!
 //! The model checkers use interning to save space and time. They visit hundreds of thousands of
 //! states, but these states are made of only a few thousand distinct parts. Each state is
 //! represented by the ids of its parts, so there are only a few bytes to store, hash and compare.
 //!
 //! For example, a state with two nodes is stored as five ids, such as `[17, 4, 230, 51, 9]`. The
-//! first two are for the nodes. The third is for the history that properties read, and the fourth
-//! for the messages in flight. The last is for the counts of commands and faults used so far.
+//! first two are for the nodes. The third is for the history, which is the record that the checked
+//! properties read. The fourth is for the messages in flight. The last is for the counts of
+//! commands and faults used so far.
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;

@@ -9,8 +9,9 @@
 //! because a canonical form is always the original state with its nodes renamed.
 //!
 //! The canonical form serves only to recognize duplicates. When several states share a form, the
-//! search continues from the first one that it finds, with that state's real node names. So every
-//! path is a real execution, and the counterexample is the same as without the reduction.
+//! search continues from the first such state that it finds, and keeps that state's real node
+//! names. So every path is a real execution, and the counterexample is the same as without the
+//! reduction.
 
 mod memo;
 

@@ -1,5 +1,6 @@
-//! Defines the tree of visited states that the threads of a parallel search share. Merges their
-//! results in a fixed order, and stops at a violation, at the state limit or when no state is left.
+//! Defines the tree of visited states. All threads of a parallel search share this tree. This file
+//! merges the threads' results in a fixed order. It stops the search when a violation is found, the
+//! state limit is reached, or no state is left to explore.
 //!
 //! The result of the search must not depend on which thread expanded which state. To ensure this,
 //! the search proceeds in rounds. In a round, each [`Worker`](super::worker::Worker) expands some

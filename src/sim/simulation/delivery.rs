@@ -1,6 +1,6 @@
-//! Decides what happens to each simulated message: its random delay, loss or duplication, and its
-//! loss to a partition or a crashed receiver. Also applies the user's interventions on a message:
-//! drop, hold, deliver, delay and duplicate.
+//! Decides what happens to each simulated message. A message gets a random delay, and may be lost
+//! or duplicated at random. A partition or a crashed receiver can also cause a loss. This file also
+//! applies the user's interventions to a message: drop, hold, deliver, delay and duplicate.
 
 use super::{Item, Key, Priority, Simulation, Step};
 use crate::sim::fault::{MessageFault, MessageName};

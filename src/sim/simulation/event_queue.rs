@@ -4,8 +4,8 @@
 //! `items`, which holds the events in insertion order. For example, the key `(3 ms, Protocol, 4)`
 //! says that `items[4]` is due at 3 ms.
 //!
-//! Deletion is lazy: canceling an item empties its entry in `items`, and its key is skipped when it
-//! reaches the top of the heap.
+//! Deletion is lazy: canceling an item empties its entry in `items`. The item's key stays in the
+//! heap, and is skipped when it reaches the top.
 
 use super::Priority;
 use crate::sim::sorted::sort_by_key;

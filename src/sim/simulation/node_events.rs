@@ -1,5 +1,6 @@
-//! Schedules a node's timers and fsyncs, and reschedules them when its clock or disk speed changes.
-//! Defers the events of a paused node until it resumes, and cancels timers and fsyncs at a crash.
+//! Schedules a node's timers and fsyncs. Reschedules them after a change to the node's clock or to
+//! the speed of its disk. Defers the events of a paused node until the node resumes. When a node
+//! crashes, this file cancels the node's timers and fsyncs.
 //!
 //! The deferred events of a node are called its backlog.
 

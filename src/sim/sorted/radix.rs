@@ -1,5 +1,5 @@
-//! Radix sort for integers. It is used to sort the hundreds of thousands of samples that surveys
-//! (measurements over many runs) and theoretical models produce.
+//! Radix sort for integers. It sorts the samples from surveys (measurements over many runs) and
+//! from theoretical models. There can be hundreds of thousands of samples.
 
 /// Number of bits per digit.
 const DIGIT_BITS: u32 = 11;

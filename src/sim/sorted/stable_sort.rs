@@ -1,8 +1,8 @@
 //! A stable sort whose code is shared by all element types, to keep the binary small.
 //!
 //! The standard library's stable sort adds 7 kB of WebAssembly for every combination of element
-//! type and key. To instantiate it only once, this module sorts the items' indices, using a `dyn`
-//! comparison. It then moves the items into the order of the sorted indices.
+//! type and key. To instantiate that sort only once, this module sorts the items' indices, using a
+//! `dyn` comparison. It then moves the items into the order of the sorted indices.
 
 use std::cmp::Ordering;
 

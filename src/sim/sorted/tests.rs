@@ -1,4 +1,5 @@
-//! Differential tests of the sorted collections and sorts against the standard library.
+//! Differential tests that compare the sorted collections and the sorting functions with their
+//! counterparts in the standard library.
 #![cfg(not(target_arch = "wasm32"))]
 
 use super::{SortedMap, SortedSet, sort_by_key, sort_numbers};

@@ -1,6 +1,6 @@
-//! Formats times and durations, and chooses their units and digits: rounded for display
-//! ("20.6 ms"), and exact for links. Also parses the times in links, and so decides which units are
-//! accepted.
+//! Formats times and durations, and chooses their units and number of digits. Values are rounded
+//! for display ("20.6 ms"), but are exact in links. This file also parses the times in links, so it
+//! decides which units a link may use.
 
 use super::{LocalTime, Span, Time};
 use std::fmt;

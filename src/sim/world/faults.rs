@@ -1,6 +1,7 @@
-//! Applies faults to the cluster: crashes, restarts, pauses, cut connections, and changes to clocks
-//! and disks. Decides which pending writes survive a crash, and where a crash interrupts a step.
-//! Also says why a fault had no effect, such as "it is down already".
+//! Applies faults to the cluster: crashes, restarts, pauses, cut connections, clock changes and
+//! disk changes. Decides which pending writes survive a crash, and at which point a crash
+//! interrupts a step. Also has the text that explains why a fault had no effect, such as
+//! "it is down already".
 
 use super::{Applied, NodeSlot, Outcome, Status, World};
 use crate::sim::fault::Fault;

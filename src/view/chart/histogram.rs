@@ -1,7 +1,8 @@
-//! Draws the histogram beside a chart, such as that of the gaps between heartbeats. Sets the number
-//! of bins, and draws the fitted probability density curve with its shaded tail.
+//! Draws the histogram beside a chart, such as the histogram of the gaps between heartbeats. Sets
+//! the number of bins. Also draws the probability density curve that is fitted to the samples, and
+//! shades the curve's tail.
 //!
-//! The tail is the area under the curve to the right of `Distribution::tail`, if that is set.
+//! The tail is the area under the curve to the right of `Distribution::tail`, if that field is set.
 
 use crate::lesson::chart::Distribution;
 use crate::lesson::format_number;

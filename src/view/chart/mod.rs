@@ -1,5 +1,6 @@
-//! Draws charts: time series below the space-time diagram, histograms and parameter sweeps. This
-//! file sets how many colors and dash patterns their lines cycle through.
+//! Draws three kinds of charts: histograms, parameter sweeps, and the time series below the
+//! space-time diagram. This file sets the number of colors and dash patterns that are available for
+//! a chart's lines.
 
 pub mod histogram;
 pub mod sweep;

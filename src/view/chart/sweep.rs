@@ -1,10 +1,11 @@
 //! Draws the graph of a sweep under "Many runs", with its axes, markers and legend. The graph shows
-//! the measured means with 95% confidence bands, and the curves that theory predicts.
+//! the measured means with their 95% confidence bands. It also shows the curves that theory
+//! predicts.
 //!
 //! A sweep measures many runs for each value of one parameter.
 //!
-//! The x-axis shows the parameter's values, and the y-axis the measured quantity. Either can be
-//! logarithmic. Measured lines have a marker at each mean, and theoretical curves have none.
+//! The x-axis shows the parameter's values, and the y-axis shows the measured quantity. Either axis
+//! can be logarithmic. Measured lines have a marker at each mean, and theoretical curves have none.
 
 use super::line_class;
 use super::y_axis::step;

@@ -1,6 +1,6 @@
 //! Draws the chart below the space-time diagram, such as a failure detector's suspicion over time.
-//! Draws its axes, labeled curves, threshold lines and shaded intervals, and covers the future. The
-//! range of the y-axis is in `y_axis.rs`.
+//! The chart has axes, labeled curves, threshold lines and shaded intervals. An overlay covers the
+//! part that lies in the future. `y_axis.rs` chooses the range of the y-axis.
 //!
 //! The chart shares its x-axis with the diagram. A data series is a `Line`, and a threshold is a
 //! `Level`.

@@ -1,9 +1,9 @@
-//! Chooses the range of a time-series chart's y-axis, and the decimals of its values. Decides how
-//! far a drag or a key press moves a threshold. Also sets the chart's top and bottom margins, and
-//! the limit on rows of event marks.
+//! Chooses the range of the y-axis in a time-series chart, and the number of decimal places in the
+//! values. Decides how far a threshold moves when the user drags it or presses a key. Also sets the
+//! chart's top and bottom margins, and limits the number of rows of event marks.
 //!
 //! This file draws nothing. `Frame::axes` in `time_series.rs` draws the grid lines and labels of
-//! both axes. It spaces those of the y-axis with this file's `step` function.
+//! both axes. For the y-axis, it gets their spacing from this file's `step` function.
 //!
 //! From top to bottom, a chart has its title, the plot area, the rows of event marks and the time
 //! labels. The plot area's upper edge has the y-coordinate `roof` and stands for the value `top`.

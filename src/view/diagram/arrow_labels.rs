@@ -1,6 +1,6 @@
-//! Places the names of messages on their arrows in the space-time diagram, for the current part of
-//! the story only. A broadcast shares one label, and a low, crowded diagram labels only the latest
-//! few messages.
+//! Places the names of messages on their arrows in the space-time diagram. Only the messages in the
+//! current part of the story get a label. The messages of one broadcast share a label. If the
+//! diagram has many lanes and little height, only the latest few messages get a label.
 
 use super::layout::Plot;
 use super::routes::{self, clip, route};

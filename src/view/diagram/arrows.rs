@@ -1,6 +1,6 @@
-//! Draws the message arrows of the space-time diagram, with their draggable arrowheads and the
-//! preview during a drag. Adds the notes "held" and "×2", and marks the messages that make a cut
-//! inconsistent. An arrow's path is in `routes.rs`.
+//! Draws the message arrows of the space-time diagram, with their draggable arrowheads. Also draws
+//! the preview that appears during a drag. Adds the labels "held" and "×2", and marks the messages
+//! that make a cut ("Check a snapshot") inconsistent. `routes.rs` computes each arrow's path.
 //!
 //! An arrow is solid up to the playhead (the current playback position), and faint after it.
 

@@ -1,11 +1,12 @@
-//! Draws the labeled bars under a node's lane in the space-time diagram, and limits their number. A
-//! bar shows how long the node is in some state, such as in doubt or holding a lock or lease. Also
-//! draws the fork in a lane while a node holds concurrent versions.
+//! Draws the labeled bars under a node's lane in the space-time diagram, and limits the number of
+//! bars. A bar shows how long the node is in some state. For example, the node may be in doubt, or
+//! may hold a lock or a lease. This file also draws a fork in the lane while the node holds
+//! concurrent versions.
 //!
 //! A lane is a node's horizontal line.
 //!
-//! An interval in which the node holds concurrent versions of a value is drawn as a fork instead:
-//! the lane branches into one line (strand) per version.
+//! An interval in which the node holds concurrent versions of a value is drawn as a fork instead of
+//! a bar. The lane branches into one line (strand) per version.
 //!
 //! In the example below, each dot is an event. Node N1 has a bar for the time in which it is in
 //! doubt about transaction t1. Node N2 has a fork with two strands. Each strand is labeled with a

@@ -1,5 +1,6 @@
-//! Draws the line of "Check a snapshot" (a cut) across the space-time diagram, with its drag
-//! handles and the label "consistent" or "not consistent". The check itself is in `src/run/cut.rs`.
+//! Draws the line of "Check a snapshot" (a cut) across the space-time diagram. Also draws the
+//! line's drag handles and its label, "consistent" or "not consistent". The check itself is in
+//! `src/run/cut.rs`.
 //!
 //! A cut divides each node's events into a past (inside the cut) and a future. On each lane, the
 //! line passes just right of the last event inside the cut.

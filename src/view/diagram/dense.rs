@@ -1,6 +1,7 @@
-//! Draws the space-time diagram at its lowest level of detail, when too many events are visible.
-//! Events become tick marks, and message arrivals become a histogram on each lane. Chooses the few
-//! that are still drawn individually. `detail.rs` decides when this level is used.
+//! Draws the space-time diagram at its lowest level of detail. That level is used when too many
+//! events are visible. Events become tick marks, and message arrivals become a histogram on each
+//! lane. This file also chooses which messages and events are still drawn individually. `detail.rs`
+//! chooses the level.
 
 use super::arrows::{self, ArrowDetail};
 use super::detail::{SINGLES_MAX, Visible, draw_labels, has_flag};

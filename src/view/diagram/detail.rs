@@ -1,6 +1,7 @@
-//! Decides when the space-time diagram switches to less detail, by a limit on its SVG elements.
-//! Also chooses which events get labels at each level, and limits the messages, faults and flags
-//! that are still drawn individually. The lowest level is drawn by `dense.rs`.
+//! Chooses the level of detail of the space-time diagram, so that the number of SVG elements stays
+//! within a limit. Also chooses which events get labels at each level. At reduced detail, it limits
+//! the number of messages, faults and flags (labels for a node's announcements) that are drawn
+//! individually. `dense.rs` draws the lowest level.
 
 use super::arrows::{self, ArrowDetail};
 use super::events::{self, FaultTransitions};

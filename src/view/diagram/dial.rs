@@ -1,11 +1,12 @@
-//! Converts the angles of the dial that sets a node's clock to offsets and rates. Sets the dial's
-//! range of rates, its snap to 100%, the hand's step and the time of one revolution.
+//! Converts angles on the clock dial to clock offsets and rates. The user turns this dial to set a
+//! node's clock. This file sets the range of rates, and the zone in which the rate snaps to 100%.
+//! It also sets the smallest step of the dial's hand, and the time that one revolution represents.
 //! `page/src/stage/clock_dial.rs` draws the dial.
 //!
 //! The dial's outer ring sets the clock's rate, from 10% to 1000% with 100% at the top. The dial
-//! has two hands. The main hand shows the clock's reading, and turning it changes the offset. A
-//! thin hand shows true time. One revolution stands for at least the duration of the run. All
-//! angles are in radians.
+//! has two hands. The main hand shows the clock's reading, and turning that hand changes the
+//! offset. A thin hand shows true time. One revolution stands for at least the duration of the run.
+//! All angles are in radians.
 
 use super::Axis;
 use super::x_axis::{axis_length, nice_ceil};

@@ -1,6 +1,7 @@
-//! Draws and places the small labels at the events of the space-time diagram, and limits their
-//! width. A chip shows the node's new state in brief (its badge), and a flag shows something that
-//! the node announced. A third kind of label shows the event's logical clock.
+//! Draws and places the small labels beside the events of the space-time diagram, and limits the
+//! labels' width. There are three kinds. A chip shows a short summary of the node's new state (its
+//! badge). A flag shows something that the node announced. The third kind shows the event's logical
+//! clock.
 //!
 //! Labels are placed greedily, so that none overlap.
 

@@ -1,5 +1,6 @@
-//! Stacks a run's charts below the diagram that is saved as SVG or PNG, and sets their height.
-//! `page/src/save/pictures.rs` chooses the diagram's width and which events it shows.
+//! Places a run's charts below the diagram when the diagram is saved as SVG or PNG. Sets the height
+//! of those charts. `page/src/save/pictures.rs` chooses the diagram's width and the range of events
+//! to show.
 
 use super::{SpacetimeOptions, spacetime};
 use crate::run::trace::Trace;

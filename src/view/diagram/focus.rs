@@ -1,16 +1,16 @@
-//! Decides what is highlighted in the space-time diagram: the selected and hovered items, related
-//! items, and the messages that cross a cut. Also draws the causal chain between two compared
-//! events.
+//! Decides what is highlighted in the space-time diagram: the selected item, the hovered item, the
+//! items related to them, and the messages that cross a cut. When the user compares two events,
+//! this file also draws the causal chain between them.
 //!
 //! A message is related to its send and receive events. An event is related to its node's lane and
 //! to its message.
 //!
 //! If the user compares two events, the causal chain between them is highlighted too. If the user
 //! has drawn a cut (a line through all lanes that defines a global state), the messages that cross
-//! it are highlighted.
+//! the cut are highlighted.
 //!
 //! The result, a `Focus`, is computed once per drawing. Each shape then gets its CSS classes from
-//! it.
+//! that `Focus`.
 
 use super::SpacetimeOptions;
 use super::layout::Plot;

@@ -1,13 +1,14 @@
-//! Orders the lanes of the space-time diagram, and folds some into a band labeled "N more". Draws
-//! that band, sets the limit on lanes, and ranks the nodes that keep theirs. Lanes are folded in a
-//! large cluster, in a low diagram, and for nodes that are idle in a part of the story.
+//! Orders the lanes of the space-time diagram, and folds some lanes into one band labeled "N more".
+//! Draws that band, limits the number of lanes, and ranks the nodes to decide which nodes keep a
+//! lane. Lanes are folded if the cluster is large or the diagram has little height. A node's lane
+//! can also be folded if the node is idle during a part of the story.
 //!
 //! Normally each node has a lane, which is a horizontal line. The band lies below the remaining
 //! lanes.
 //!
-//! In this example with 200 nodes, two keep their lanes, on which each dot is an event. The band
-//! has one tick mark for each event at the other nodes. The arrow of a message to one of those
-//! nodes ends in the band.
+//! In this example, two of 200 nodes keep their lanes. Each dot on a lane is an event. The band has
+//! one tick mark for each event at the other nodes. The arrow of a message to one of those nodes
+//! ends in the band.
 //!
 //! ```text
 //! Member 3   ──●─────────●──────

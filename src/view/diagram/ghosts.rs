@@ -1,6 +1,6 @@
-//! Draws the previous run (the ghost) in thin gray behind the current run in the space-time
-//! diagram. Shows only the events and messages that the current run does not have, and limits their
-//! number.
+//! Draws the previous run (the ghost) in the space-time diagram, as thin gray lines behind the
+//! current run. The ghost shows only the events and messages that are missing from the current run.
+//! This file limits the number of those events and messages.
 
 use super::fold;
 use super::layout::Plot;

@@ -1,6 +1,6 @@
 //! Draws each node's horizontal line (its lane) in the space-time diagram. Marks the intervals in
-//! which the node is down or paused, or has a skewed clock or a slow disk. `layout.rs` spaces the
-//! lanes and shortens their names.
+//! which the node is down, is paused, has a skewed clock, or has a slow disk. `layout.rs` spaces
+//! the lanes and shortens their names.
 
 use super::layout::Plot;
 use crate::run::trace::{Stretch, StretchKind};

@@ -1,15 +1,16 @@
 //! Lays out the space-time diagram: the spacing of lanes, the margins, and the rows for labels.
-//! Decides when lane names are shortened, and where the arrow of a lost or held message stops. Also
-//! gives events and messages their CSS classes for past, future and concurrent.
+//! Decides whether to shorten the lanes' names. Chooses the point at which the arrow of a lost or
+//! held message stops. Also assigns the CSS classes that mark an event or message as past, future
+//! or concurrent.
 //!
 //! A lane is a node's horizontal line. This file computes the positions of events, messages and
-//! lanes. It also determines whether an event or message comes after the current event, and how it
-//! is causally related to the selected event.
+//! lanes. It also determines whether an event or message comes after the current event. Finally, it
+//! determines how each event or message is causally related to the selected event.
 //!
 //! The axis line at the top is called the rail. Events that belong to no node are drawn on the
-//! rail. The lanes are below the rail, `gap` apart. The lanes' names are in a gutter to the left of
-//! the plot. Above each lane are up to two rows of chips, the small labels that show a node's new
-//! state. All lengths are in drawing units.
+//! rail. The lanes are below the rail, and the distance between two lanes is `gap`. The lanes'
+//! names are in a gutter to the left of the plot. Above each lane are up to two rows of chips, the
+//! small labels that show a node's new state. All lengths are in drawing units.
 
 use super::SpacetimeOptions;
 use super::focus::Focus;

@@ -1,5 +1,6 @@
-//! Draws the ticks of a node's physical clock on its lane in the space-time diagram, so that drift
-//! shows in their spacing. Labels a skewed clock's readings and jumps, such as "+2s".
+//! Draws the ticks of a node's physical clock on the node's lane in the space-time diagram. The
+//! spacing of the ticks shows the clock's drift. If a clock is skewed, this file also adds labels
+//! for the clock's readings and for its jumps, such as "+2s".
 //!
 //! The ticks are equally far apart in local time.
 //!
@@ -13,9 +14,9 @@
 //! ┼────┼╌╌╌╌╌╌╌╌╌╌╌╌╌╌┼────┼   A gap: the clock runs, but the paused node cannot read it.
 //! ```
 //!
-//! A node gets ticks only if the pattern declares its clock relevant, or if an intervention sets
-//! its clock. No ticks are drawn while the x-axis counts events, because equal distances then do
-//! not mean equal durations.
+//! A node gets ticks only if the pattern declares the node's clock relevant, or if an intervention
+//! sets that clock. No ticks are drawn while the x-axis counts events, because equal distances then
+//! do not mean equal durations.
 
 use super::Axis;
 use super::layout::Plot;

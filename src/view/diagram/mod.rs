@@ -1,6 +1,6 @@
-//! Draws the space-time diagram, which has a lane (a horizontal line) for each node and an arrow
-//! for each message (Lamport 1978). This file sets the order of the layers, and words the diagram's
-//! summary for screen readers.
+//! Draws the space-time diagram (Lamport 1978), which shows nodes as lanes (horizontal lines) and
+//! messages as arrows. This file sets the order of the layers, and has the text that summarizes the
+//! diagram for screen readers.
 //!
 //! A run can have ten thousand events, but the diagram must stay below [`ELEMENTS_MAX`] SVG
 //! elements. So the level of detail falls as more of a run becomes visible. First, the diagram

@@ -1,5 +1,6 @@
-//! Draws the hatched band labeled "2 holders" in the space-time diagram, where two nodes hold a
-//! lease or another exclusive resource at once. Limits the number of these bands.
+//! Draws the hatched band labeled "2 holders" in the space-time diagram. The band marks a time
+//! during which two nodes hold the same exclusive resource, such as a lease. This file also limits
+//! the number of these bands.
 //!
 //! Such an overlap violates mutual exclusion.
 //!

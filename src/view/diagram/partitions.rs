@@ -1,5 +1,5 @@
-//! Draws network partitions in the space-time diagram as shaded bands, with arrows for the links
-//! that are cut in one direction only.
+//! Draws network partitions in the space-time diagram as shaded bands. Adds an arrow for each
+//! network link that is cut in only one direction.
 
 use super::lanes::{split_at_playhead, visible_range};
 use super::layout::{Plot, RAIL};

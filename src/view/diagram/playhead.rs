@@ -1,5 +1,5 @@
 //! Draws the playhead, the vertical line that marks the current event in the space-time diagram.
-//! Also draws its drag handle, and computes how it moves between events.
+//! Also draws the playhead's drag handle, and computes how the playhead moves between events.
 
 use super::Axis;
 use super::layout::{HANDLE_HEIGHT, Plot, RAIL};

@@ -1,5 +1,5 @@
-//! Finds the time or the nearest event at a position in the space-time diagram. This decides where
-//! a click, a dragged playhead or a dragged cut lands.
+//! Converts a position in the space-time diagram to a time or to the nearest event. The result
+//! decides where a click, a dragged playhead or a dragged cut lands.
 
 use super::x_axis::{Scale, axis_length};
 use super::{Axis, SpacetimeOptions, scale_of};

@@ -1,6 +1,6 @@
-//! Computes the path of each arrow in the space-time diagram. This includes the flat stretch of a
-//! held or waiting message, and the arc of a message that a node sends to itself. Also clips paths
-//! to the visible part of the diagram.
+//! Computes the path of each arrow in the space-time diagram. The path has a flat segment while its
+//! message is held or waiting. If a node sends a message to itself, the path is an arc. This file
+//! also clips paths to the visible part of the diagram.
 
 use super::layout::Plot;
 use crate::run::trace::{Ending, Message};

@@ -1,9 +1,9 @@
 //! Computes the visible range of the space-time diagram after a zoom or pan, and limits how far the
-//! user can zoom in. The default zoom and the following of the playhead are in
-//! `page/src/diagram/viewport.rs`.
+//! user can zoom in. `page/src/diagram/viewport.rs` sets the default zoom, and makes the view
+//! follow the playhead.
 //!
-//! The visible part of the x-axis is called the window. A window is a pair `(from, to)` of
-//! fractions (0 to 1) of the whole axis.
+//! The visible part of the x-axis is called the window. A window is a pair `(from, to)`. Each value
+//! is a fraction of the whole axis, from 0 to 1.
 
 use super::Axis;
 use super::x_axis::{NARROWEST, axis_length};

@@ -1,9 +1,9 @@
 //! The x-axis of the space-time diagram: maps times or event numbers to x-coordinates. Also chooses
 //! the ticks, with their spacing and the text of their labels.
 //!
-//! The visible part of the axis is called the window. It is given as `from..to`, in fractions of
-//! the whole run. It maps to `left..right` in drawing units, with padding at both ends.
-//! `axis_labels.rs` draws the ticks.
+//! The visible part of the axis is called the window. The window is given as `from..to`, in
+//! fractions of the whole run. That range maps to `left..right` in drawing units, with padding at
+//! both ends. `axis_labels.rs` draws the ticks.
 
 use super::Axis;
 use crate::run::trace::Trace;

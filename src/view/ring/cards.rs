@@ -1,5 +1,6 @@
-//! Draws the content of a node's card in the ring view: its name, badge and summary line, or
-//! "crashed at" with a time. Chooses whether the cards show cells, a log or an illustration.
+//! Draws the content of a node's card in the ring view: the node's name, badge and summary line.
+//! The card of a crashed node shows "crashed at" and a time. This file also chooses whether the
+//! cards show cells, a log or an illustration.
 //!
 //! The badge is the node's state in brief. A cell is a small box with one labeled value.
 //!
@@ -16,9 +17,9 @@
 //! Cell widths are computed from the first and last state of the run, so that nothing moves during
 //! playback.
 //!
-//! Log entries are cells too. They belong to a group, such as a Raft term, and [`log_strip`] draws
-//! them more compactly. Cards with an illustration are drawn by [`pictures`], and plain cells by
-//! `cells.rs`.
+//! Log entries are cells too. Each entry belongs to a group, such as a Raft term. [`log_strip`]
+//! draws log entries in a compact form, and `cells.rs` draws plain cells. [`pictures`] draws the
+//! cards that have an illustration.
 
 use super::Stage;
 use super::cells::{CELL_WIDTH_MAX, LABEL_SIZE, VALUE_SIZE, Widths, cells, visible_cells};

@@ -1,6 +1,6 @@
-//! Draws the row of labeled values (cells) on a node's card in the ring view, and words their
-//! tooltips. Marks changed cells, shows "+N" for those that do not fit, and hides a crashed node's
-//! volatile cells.
+//! Draws the row of labeled values (cells) on a node's card in the ring view. Has the text of the
+//! cells' tooltips. Marks the cells that have changed, and shows "+N" in place of the cells that do
+//! not fit. If the node has crashed, its volatile cells are hidden.
 //!
 //! A cell is a small box with one labeled value.
 

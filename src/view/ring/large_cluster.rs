@@ -1,11 +1,13 @@
-//! Decides how many nodes make a large cluster in the ring view, and which of them get a name
-//! label. Also draws the card in the center of such a ring.
+//! Sets the number of nodes at which the ring view treats a cluster as large. Chooses which nodes
+//! of a large cluster get a name label. Also draws the card in the center of a large cluster's
+//! ring.
 //!
-//! The nodes of a large cluster are drawn as discs that are too small for text, so only a few get a
-//! name label. These include the node of the current event, and the selected and hovered nodes.
+//! The nodes of a large cluster are drawn as discs that are too small for text, so only a few nodes
+//! get a name label. These nodes include the current event's node, the selected node and the
+//! hovered node.
 //!
-//! The center of the ring shows the card of the selected node, or else of the current event's node.
-//! A line leads from the card toward that node's disc.
+//! The center of the ring shows the card of the selected node. If no node is selected, it shows the
+//! card of the current event's node. A line leads from the card toward that node's disc.
 
 use super::cards;
 use super::layout::{CARD_HEIGHT, CARD_WIDTHS, Form, Ring};

@@ -1,6 +1,7 @@
-//! Places the nodes of the ring view on an ellipse, grouped by kind, and staggers very many on two
-//! rings. Sets the sizes of cards and the gaps between them. Chooses the largest form in which all
-//! nodes fit: a full card, a small box (tag) or a disc.
+//! Places the nodes of the ring view on an ellipse, grouped by kind. If there are very many nodes,
+//! they alternate between two rings. This file sets the sizes of the cards and the gaps between
+//! cards. It also chooses the largest form in which all nodes fit: a full card, a small box (tag)
+//! or a disc.
 //!
 //! The layout does not depend on the current event, so no node moves during playback.
 

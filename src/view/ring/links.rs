@@ -1,5 +1,5 @@
-//! Draws the network links between the nodes in the ring view, and crosses out those that a
-//! partition cuts. Limits how many links are drawn.
+//! Draws the network links between the nodes in the ring view, and crosses out each link that is
+//! cut by a partition. Also limits the number of links that are drawn.
 
 use super::Stage;
 use super::layout::Form;

@@ -1,5 +1,5 @@
 //! Draws a replicated log on a node's card, as a strip of entries. Each entry is labeled with the
-//! number of its group, which in Raft is its term. Marks above and below the strip show log
+//! number of its group, such as its term in Raft. Above and below the strip, small marks show log
 //! positions, such as the node's commit index or a peer's last entry.
 //!
 //! In this example, the first cell stands for 184 older entries, which are "folded" into it.

@@ -1,5 +1,6 @@
-//! Draws messages in the ring view: those in flight, and those that have just arrived or been lost.
-//! Places their labels, and limits how many messages are drawn and how many are labeled.
+//! Draws messages in the ring view. A message is drawn while it is in flight, and just after it
+//! arrives or is lost. This file also places the messages' labels, and limits the number of
+//! messages and labels that are drawn.
 //!
 //! The drawing does not reveal the future. A message that will be lost looks like any other message
 //! until the moment of the loss. Its animation simply ends at that point.

@@ -1,6 +1,7 @@
-//! Draws the ring of cards (the ring view), which shows the nodes and messages of a run that has no
-//! scene or is too large for it. This file stacks the layers and words the summary for screen
-//! readers. It also finds the nodes on each side of a line drawn to split the ring.
+//! Draws the ring of cards (the ring view), which shows the nodes and messages of a run. The ring
+//! is used if a run has no scene or is too large for its scene. This file stacks the layers, and
+//! has the text of the summary for screen readers. When the user draws a line to split the ring,
+//! this file finds the nodes on each side.
 //!
 //! In this module, "stage" means the area in which the ring is drawn.
 

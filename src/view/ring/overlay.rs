@@ -1,5 +1,6 @@
-//! Places the menu of a selected node or message over the ring view. It picks the spot beside the
-//! node, or the corner or edge, at which the menu covers the nodes least.
+//! Places the menu of a selected node or message over the ring view. The menu can go beside the
+//! node, in a corner or at an edge. This file picks the position at which the menu overlaps the
+//! nodes as little as possible.
 
 use super::layout::Ring;
 use super::{TopologyOptions, ring, with_valid_size};

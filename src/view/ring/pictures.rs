@@ -1,5 +1,6 @@
-//! Lays out a card that has an illustration in the ring view, and sets its sizes, from a full card
-//! to a small one (a tag). The illustrations themselves are in `pictures/illustrations.rs`.
+//! Lays out the cards that have an illustration in the ring view. Sets their sizes, which range
+//! from a full card to a small box (a tag). The illustrations themselves are in
+//! `pictures/illustrations.rs`.
 //!
 //! A crashed or paused node shows its status instead of the illustration.
 

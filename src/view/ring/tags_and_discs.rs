@@ -6,9 +6,9 @@
 //! and shows only whether each value is durable. Log entries are the exception: a tag draws them as
 //! a strip, with their text.
 //!
-//! Below, the left tag has the code `S1` and the badge `v2`. The right tag has a strip, so its code
-//! `N1` and badge `T3` share the top line. The strip shows two entries of term 3, and `…9` stands
-//! for nine older entries.
+//! Below, the left tag has the code `S1` and the badge `v2`. The right tag has a strip, so the
+//! tag's code `N1` and badge `T3` share the top line. The strip shows two entries of term 3, and
+//! `…9` stands for nine older entries.
 //!
 //! ```text
 //! ╭──────╮   ╭──────────╮

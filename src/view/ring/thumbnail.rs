@@ -1,5 +1,6 @@
-//! Draws the thumbnail of a run that has no scene: a row of node cards, with a limit on their
-//! number. It stands in for the scene on the guide's pages and at the end of a story.
+//! Draws the thumbnail of a run that has no scene. The thumbnail is a row of node cards, and this
+//! file limits the number of cards. The guide's pages and the end of a story show the thumbnail in
+//! place of a scene.
 //!
 //! An outline encloses adjacent members of a group. This thumbnail shows five nodes, of which A, B
 //! and C form a group with a caption:

@@ -1,7 +1,8 @@
-//! Converts the shapes of a pattern's scene to SVG elements, and sets their dash patterns. Also
-//! writes the file when a scene is saved as SVG, with its fonts and background.
+//! Converts the shapes of a pattern's scene to SVG elements, and sets their dash patterns. When a
+//! scene is saved as SVG, this module also writes the complete file, including the fonts and the
+//! background.
 //!
-//! The page and standalone files use the same conversion.
+//! The same conversion is used for the page and for standalone files.
 
 use crate::draw::{Color, Dash, Geometry, Item, Point, Scene, Shape};
 use crate::view::number;

@@ -1,6 +1,7 @@
 //! Displays a pattern's scene, which is the pattern's own picture of a run at one event. This file
-//! chooses what is highlighted: the items that the story names, or else the event's node. It also
-//! picks the moment that a pattern's poster on the home page shows.
+//! highlights the items that the story names. If the story names none, the event's node is
+//! highlighted. This file also picks the moment to show in a pattern's poster (its picture on the
+//! home page).
 //!
 //! Each pattern draws its scenes. This module adds what all patterns share: highlighting, message
 //! placement, animation and SVG output.

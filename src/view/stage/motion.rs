@@ -1,6 +1,6 @@
-//! Computes the frames of the animation between two scenes, and sets its easing and the timing of
-//! its phases. Messages travel, items move or fade in and out, and numbers count up or down. The
-//! caller sets the total duration.
+//! Computes the frames of the animation between two scenes. Sets the animation's easing and the
+//! timing of its phases. During the animation, messages travel, and numbers count up or down. Items
+//! move, fade in or fade out. The caller sets the total duration.
 //!
 //! Each item of a scene has a key that identifies it. If a key occurs in both scenes, its item is
 //! interpolated.

@@ -1,5 +1,5 @@
-//! Describes a network partition for the stage's caption: "A, B | C, D", or "A → C" if only one
-//! direction is cut.
+//! Describes a network partition for the caption of the scene or ring view. The text looks like
+//! "A, B | C, D". If only one direction is cut, the text looks like "A → C".
 
 use crate::run::Trace;
 use crate::sim::NodeId;

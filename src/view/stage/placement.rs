@@ -1,5 +1,6 @@
-//! Places the menu of a clicked node or message in a scene, where it covers the least. Also finds
-//! the nodes on each side of the line that the user draws across a scene to split the network.
+//! Places the menu of a clicked node or message so that the menu hides as little of the scene as
+//! possible. When the user draws a line across a scene to split the network, this file finds the
+//! nodes on each side.
 
 use crate::draw::{Capsule, Item, Point, Rect, Scene, Subject};
 use crate::sim::NodeId;

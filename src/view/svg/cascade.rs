@@ -1,9 +1,9 @@
 //! Turns the rules of `static/drawing.css` into SVG attributes for exported pictures. Decides which
-//! CSS properties and selectors an export supports, which weights count as bold, and which texts
-//! get a halo.
+//! CSS properties and selectors are supported in an export. Also decides which font weights count
+//! as bold, and which texts get a halo (an outline in the background color).
 //!
-//! This minimal CSS cascade is needed because a picture must look the same in viewers that support
-//! no style sheets, variables or selectors. For example:
+//! This minimal CSS cascade is needed because a picture must look the same in viewers that do not
+//! support style sheets, variables or selectors. For example:
 //!
 //! ```text
 //! rule     .letter.lost > .arrow { opacity: .55 }
@@ -11,8 +11,8 @@
 //! after    <g class="letter lost"><path class="arrow" opacity=".55"/></g>
 //! ```
 //!
-//! A computed style depends only on the names and classes of an element and its ancestors, so it is
-//! memoized. Interactive states such as `:hover` match nothing.
+//! A computed style depends only on the names and classes of an element and its ancestors, so the
+//! style is memoized. Interactive states such as `:hover` match nothing.
 
 use simplecss::{AttributeOperator, PseudoClass, StyleSheet};
 

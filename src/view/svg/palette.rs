@@ -1,5 +1,5 @@
-//! Replaces the CSS variables in an exported diagram or ring with colors and fonts. The caller
-//! chooses the theme by supplying the style sheet: see `page/src/save/pictures.rs`.
+//! Replaces the CSS variables in an exported diagram or ring view with the actual colors and fonts.
+//! The caller chooses the theme by supplying the style sheet: see `page/src/save/pictures.rs`.
 
 /// Replaces each `var(--name)` in `css` with its value from the first rule, which defines the
 /// palette, and drops that rule. Many viewers do not support variables.

@@ -1,5 +1,5 @@
-//! Writes each shape of an exported diagram or ring as an SVG element with its computed style, and
-//! leaves out hidden shapes. Also escapes text for XML.
+//! Writes the shapes of an exported diagram or ring view. Each shape becomes an SVG element with
+//! its computed style. Hidden shapes are left out. This file also escapes text for XML.
 
 use super::cascade::Cascade;
 use super::path::number;

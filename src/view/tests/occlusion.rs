@@ -1,4 +1,4 @@
-//! Tests that drawn items do not hide each other. In the ring view with up to three nodes, the
+//! Tests that drawn items do not hide each other. If the ring view has at most three nodes, the
 //! selection panel must not cover any node. In the diagram, labels must not cover each other.
 
 use super::runs;

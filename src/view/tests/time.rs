@@ -1,6 +1,6 @@
 //! Tests how the space-time diagram draws clocks and leases. The tests cover the ticks of a skewed
 //! clock, and periods in which two nodes hold the same lease. They also cover the expected end of a
-//! lease, as seen by its holder and by its grantor.
+//! lease, as seen by the node that holds the lease and by the node that granted it.
 
 use super::invariants::{check, class_of, groups};
 use crate::link::Link;

@@ -1,5 +1,5 @@
 //! `compress FOLDER`: writes a Brotli (`.br`) and a gzip (`.gz`) copy of each file of a built page.
-//! Sets the compression levels, and the file types that are skipped.
+//! This file sets the compression levels, and lists the file types to skip.
 //!
 //! The copies are for hosts that send precompressed files.
 

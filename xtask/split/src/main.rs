@@ -1,7 +1,8 @@
 //! `split <program.wasm> <folder>`: splits a wasm binary into lazily loaded modules (chunks).
 //! Decides whether shared code goes into the common chunk or is copied into each pattern's chunk.
 //!
-//! It writes these files to `<folder>`, where `<name>` is the name of a split point (see below):
+//! The command writes these files to `<folder>`, where `<name>` is the name of a split point (see
+//! below):
 //!
 //! ```text
 //! main.wasm           code needed at startup; the input for wasm-bindgen

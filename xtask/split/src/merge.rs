@@ -1,5 +1,5 @@
-//! Merges wasm modules that were split off the same binary, section by section. `main.rs` chooses
-//! which modules are merged.
+//! Merges wasm modules section by section. The modules must have been split off the same binary.
+//! `main.rs` chooses which modules are merged.
 
 use std::convert::Infallible;
 

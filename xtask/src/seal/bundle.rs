@@ -1,7 +1,8 @@
-//! Joins the page's scripts into one file and its style sheets into another, except `drawing.css`.
-//! Names both files by their hash, and preloads the styles, which speeds up the first load.
+//! Joins the page's scripts into one file, and joins its style sheets into a second file.
+//! `drawing.css` stays separate. Each joined file is named after its hash. This step also adds a
+//! preload for the styles, which speeds up the first load.
 //!
-//! The preload makes the browser request both files at the same time.
+//! The preload makes the browser request both joined files at the same time.
 //!
 //! Chrome does not scan ahead for files to load if a page has a Content Security Policy in a
 //! `<meta>` tag, as this page does. Without this step, each script would therefore cost a round

@@ -1,6 +1,6 @@
 //! Edits the built `index.html`. Inserts the content security policy, the list of wasm chunks, and
-//! the size of the main wasm file (the engine). Also defers the preloads of the script and the
-//! engine until `static/boot.js` asks for them.
+//! the size of the main wasm file (the engine). Also keeps the browser from preloading the script
+//! and the engine until `static/boot.js` asks for these files.
 
 use serde_json::{Value, json};
 

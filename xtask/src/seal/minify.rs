@@ -1,5 +1,5 @@
 //! Minifies the scripts and the style sheet that a browser downloads on its first visit. Sets the
-//! options of esbuild, including the JavaScript version that it targets.
+//! options of esbuild, including the target JavaScript version.
 
 use std::path::Path;
 

@@ -1,5 +1,5 @@
-//! Copies the images for link previews (Open Graph) into the build. A pattern without an image gets
-//! that of the home page. `examples/previews.rs` draws the images.
+//! Copies the images for link previews (Open Graph) into the build. A pattern without its own image
+//! gets the home page's image. `examples/previews.rs` draws the images.
 
 use std::fs;
 use std::path::Path;

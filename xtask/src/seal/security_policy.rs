@@ -1,5 +1,5 @@
-//! Defines the page's Content Security Policy, which blocks inline scripts, and checks that the
-//! page has no such script. The only exception is trunk's auto-reload script, which is allowed
+//! Defines the page's Content Security Policy, which blocks inline scripts. Also checks that the
+//! page has no inline script. The only exception is trunk's auto-reload script, which is allowed
 //! under `trunk serve`.
 
 use super::files::File;

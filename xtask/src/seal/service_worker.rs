@@ -1,5 +1,6 @@
-//! Computes the version of a build, and lists the files to cache for offline use, which exclude
-//! link previews. Writes both into the service worker, whose code is `static/service-worker.js`.
+//! Computes the version of a build, and lists the files to cache for offline use. The images for
+//! link previews are not cached. Writes the version and the list into the service worker, whose
+//! code is in `static/service-worker.js`.
 
 use std::hash::{DefaultHasher, Hasher};
 

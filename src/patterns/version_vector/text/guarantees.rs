@@ -1,6 +1,7 @@
-//! Wording for the guarantees: their titles and explanations, the details of a violation, and the
-//! reasons why one is not promised. Also explains why each rule of the algorithm is needed, and has
-//! the titles of the model checks. The sentences in a run's summary are in `../verdicts.rs`.
+//! The text of the guarantees: their titles, their explanations, and the details of each violation.
+//! Also has the reasons why a guarantee is not promised, the reason why each rule of the algorithm
+//! is needed, and the titles of the model checks. The sentences in a run's summary are in
+//! `../verdicts.rs`.
 
 use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};

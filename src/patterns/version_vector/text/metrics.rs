@@ -1,4 +1,4 @@
-//! Labels of the metrics of a run, and the explanations of their predicted values.
+//! Has the labels of a run's metrics, and the text that explains each metric's predicted value.
 
 /// The metrics of a run, each as its name in exports and its label on the page.
 pub const METRICS: &[(&str, &str)] = &[

@@ -1,8 +1,8 @@
 //! Re-exports the text that this pattern shows to learners, and collects its tables of phrases.
 //!
-//! Fixed text is stored in tables. Code refers to it by a stable id, so its wording can change.
-//! Text that depends on a run is built by functions that take the facts as arguments. Nothing here
-//! decides when a text is shown.
+//! Fixed text is stored in tables. Code refers to each text by a stable id, so the wording can
+//! change. Text that depends on a run is built by functions that take the facts as arguments.
+//! Nothing here decides when a text is shown.
 //!
 //! A *write* creates a new version of the record. A *movement* is a write that records a delivery
 //! or a shipment. The writer of a version is called its *author*.

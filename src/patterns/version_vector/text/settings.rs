@@ -1,5 +1,5 @@
-//! Labels and help texts of the settings and their options. The short names of the settings and
-//! options above the scene are in `../chapters.rs`.
+//! Has the label and help text of each setting and of each option. Above the scene, the page shows
+//! shorter names for the settings and options. Those names are in `../chapters.rs`.
 
 use crate::lesson::{Phrase, phrase};
 

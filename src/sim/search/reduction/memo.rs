@@ -2,9 +2,9 @@
 //! names of interchangeable nodes.
 //!
 //! A state consists of parts, such as one node's state or the messages in flight. Two things are
-//! cached for each distinct part. The first is its profile, which summarizes what the part says
-//! about each interchangeable node. The second is the renamed part for each permutation of those
-//! nodes.
+//! cached for each distinct part. The first is the part's profile, which summarizes what the part
+//! says about each interchangeable node. The second is a renamed copy of the part for each
+//! permutation of those nodes.
 
 use super::Rename;
 use crate::sim::random::mix;

@@ -1,6 +1,6 @@
-//! Draws the illustrations on the cards of the ring view. Those for a scenario are a patient's
-//! chart, a heart with likes, money with a padlock, crates and a price. The others are a heartbeat
-//! line with a suspicion bar, a gauge and a database.
+//! Draws the illustrations on the cards of the ring view. Five illustrations belong to scenarios: a
+//! patient's chart, a heart with likes, money with a padlock, crates, and a price. The others are a
+//! gauge, a database, and a heartbeat line with a bar that shows suspicion.
 //!
 //! Each illustration shows a node's state, and is scaled to the space available on the node's card.
 

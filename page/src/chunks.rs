@@ -18,8 +18,5 @@ pub fn is_loaded(chunk: &str) -> bool {
 
 /// Loads a chunk if necessary, then calls `notify` with whether it is available.
 pub fn when_loaded(chunk: &str, notify: impl FnOnce(bool) + 'static) {
-    match has(chunk) {
-        true => notify(true),
-        false => bring(chunk, &Closure::once_into_js(notify)),
-    }
+    if has(chunk) { notify(true) } else { bring(chunk, &Closure::once_into_js(notify)) }
 }

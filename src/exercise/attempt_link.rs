@@ -26,9 +26,10 @@ impl Exercise {
                 }
             }
         }
-        let (exercise, goal, may, task) = match self.is_custom() {
-            true => (None, link.goal.clone(), link.may.clone(), link.task.clone()),
-            false => (Some(self.id.clone()), self.altered_by(link).record(), None, None),
+        let (exercise, goal, may, task) = if self.is_custom() {
+            (None, link.goal.clone(), link.may.clone(), link.task.clone())
+        } else {
+            (Some(self.id.clone()), self.altered_by(link).record(), None, None)
         };
         Link {
             exercise,

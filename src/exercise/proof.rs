@@ -28,9 +28,10 @@ pub enum Method {
 /// Returns the method by which a proof for `exercise` searches, or `None` if no search covers all
 /// hand-ins: for example, if the goal is a metric and the budget allows a fault at any time.
 pub fn method(lesson: &dyn AnyLesson, exercise: &Exercise) -> Option<Method> {
-    match settings::applies(lesson, exercise) {
-        true => Some(Method::Settings),
-        false => Interleavings::new(lesson, exercise).map(|_| Method::Orders),
+    if settings::applies(lesson, exercise) {
+        Some(Method::Settings)
+    } else {
+        Interleavings::new(lesson, exercise).map(|_| Method::Orders)
     }
 }
 

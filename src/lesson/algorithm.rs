@@ -190,9 +190,10 @@ impl Algorithm {
         let is_role = |row: Option<&Row>| row.is_none_or(|row| matches!(row, Row::Role(..)));
         let mut at = 0;
         while at < self.rows.len() {
-            match is_role(self.rows.get(at)) && is_role(self.rows.get(at + 1)) {
-                true => drop(self.rows.remove(at)),
-                false => at += 1,
+            if is_role(self.rows.get(at)) && is_role(self.rows.get(at + 1)) {
+                drop(self.rows.remove(at))
+            } else {
+                at += 1
             }
         }
         self

@@ -162,9 +162,10 @@ impl Mark {
 
     /// Returns the displayed title, such as "commit" or "match of B".
     pub fn title(&self) -> String {
-        match self.whose.is_empty() {
-            true => self.name.clone(),
-            false => format!("{} of {}", self.name, self.whose),
+        if self.whose.is_empty() {
+            self.name.clone()
+        } else {
+            format!("{} of {}", self.name, self.whose)
         }
     }
 }

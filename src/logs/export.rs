@@ -48,9 +48,10 @@ pub fn shiviz(execution: &Execution) -> Result<String, String> {
         let text = text(execution, at);
         let when = execution.told[at as usize].when.replace(']', ")");
         // Writing to a String cannot fail.
-        let _ = match is_timed {
-            true => writeln!(out, "[{when}] {text}\n{host} {clock}"),
-            false => writeln!(out, "{text}\n{host} {clock}"),
+        let _ = if is_timed {
+            writeln!(out, "[{when}] {text}\n{host} {clock}")
+        } else {
+            writeln!(out, "{text}\n{host} {clock}")
         };
         out.len()
     })?;

@@ -171,9 +171,12 @@ pub fn suggest_expression(text: &str) -> String {
         }
         None => ("^".to_string(), sample(text).trim_start()),
     };
-    let group = |word: &str, name: &str| match word.starts_with('[') {
-        true => format!(r"\[(?<{name}>[^\]]+)\]:?\s+"),
-        false => format!(r"(?<{name}>\S+?):?\s+"),
+    let group = |word: &str, name: &str| {
+        if word.starts_with('[') {
+            format!(r"\[(?<{name}>[^\]]+)\]:?\s+")
+        } else {
+            format!(r"(?<{name}>\S+?):?\s+")
+        }
     };
     let mut words = rest.split_whitespace().peekable();
     if let Some(level) = words.next_if(|it| is_level(it.trim_matches(['[', ']', ':']))) {

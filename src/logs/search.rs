@@ -28,9 +28,10 @@ pub fn matching_events(execution: &Execution, text: &str) -> Vec<u32> {
 /// Returns the next event after event `at` in the sorted list `found`. If `is_back` is set, returns
 /// the previous one instead. Wraps around at the ends.
 pub fn next(found: &[u32], at: u32, is_back: bool) -> Option<u32> {
-    match is_back {
-        true => found.iter().rfind(|other| **other < at).or(found.last()),
-        false => found.iter().find(|other| **other > at).or(found.first()),
+    if is_back {
+        found.iter().rfind(|other| **other < at).or(found.last())
+    } else {
+        found.iter().find(|other| **other > at).or(found.first())
     }
     .copied()
 }

@@ -75,15 +75,16 @@ impl TraceBuilder<'_> {
                 let time = Time(us).max(records[records.len() - 1].time);
                 let latest = if is_global { &mut last_global } else { &mut last[host as usize] };
                 let before = Some(std::mem::replace(latest, number));
-                records.push(match is_global {
-                    true => Record { time, before, ..blank_record(&entry.text, RecordKind::Fault) },
-                    false => Record {
+                records.push(if is_global {
+                    Record { time, before, ..blank_record(&entry.text, RecordKind::Fault) }
+                } else {
+                    Record {
                         time,
                         before,
                         node: Some(NodeId(host as u16)),
                         clock: self.clock(*at),
                         ..blank_record(&entry.text, RecordKind::Timer)
-                    },
+                    }
                 });
                 if numbers.is_none() && is_error(&entry.text, &entry.fields) {
                     Mark::Error.add_to(&mut records[number as usize]);

@@ -32,9 +32,10 @@ pub fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
         let replayed = trace.stage().digest(step);
         let same = step <= trace.last() && replayed == state_hash;
         step += 1;
-        match same {
-            true => Ok(()),
-            false => Err(format!("{link}: event {} is not replayed as it was", step - 1)),
+        if same {
+            Ok(())
+        } else {
+            Err(format!("{link}: event {} is not replayed as it was", step - 1))
         }
     })?;
     // Also jump forward and backward, which tests seeking from cached states. In a long run, only a
@@ -47,9 +48,10 @@ pub fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
             }
         }
     }
-    match step == trace.last() + 1 {
-        true => Ok(()),
-        false => Err(format!("{link}: {step} live steps, {} recorded", trace.last() + 1)),
+    if step == trace.last() + 1 {
+        Ok(())
+    } else {
+        Err(format!("{link}: {step} live steps, {} recorded", trace.last() + 1))
     }
 }
 

@@ -113,9 +113,10 @@ impl Session {
     /// Returns the extra time for reading the current event's caption. It is 0 if the reader does
     /// not follow the story, or if playback stops at this event anyway.
     fn reading_ms(&self) -> f64 {
-        match self.follows() && !self.stops_at(self.cursor) {
-            true => caption_ms(&self.trace, self.cursor) * self.pace.reading_fraction,
-            false => 0.0,
+        if self.follows() && !self.stops_at(self.cursor) {
+            caption_ms(&self.trace, self.cursor) * self.pace.reading_fraction
+        } else {
+            0.0
         }
     }
 }

@@ -168,14 +168,10 @@ mod tests {
     fn every_answer_gets_its_verdict() {
         let ways: [Navigation; 4] = [
             ("by steps", |_| Action::Step(1)),
-            ("playing", |session| match session.playing {
-                true => Action::Tick,
-                false => Action::TogglePlay,
-            }),
+            ("playing", |session| if session.playing { Action::Tick } else { Action::TogglePlay }),
             ("by parts of the story", |_| Action::Beat(1)),
-            ("by jumps", |session| match session.cursor.is_multiple_of(7) {
-                true => Action::Step(5),
-                false => Action::Beat(1),
+            ("by jumps", |session| {
+                if session.cursor.is_multiple_of(7) { Action::Step(5) } else { Action::Beat(1) }
             }),
         ];
         stories(|catalog, link| {

@@ -118,9 +118,10 @@ impl Variants {
         let param = params.get(self.name)?;
         let values: Vec<Value> = self.all.iter().map(|variant| variant.amount).collect();
         let present = params.resolve(&link.params).0.get(self.name);
-        let mut next = match values.contains(&present) {
-            true => Variants::with_values(&params, link, param, values),
-            false => Variants::new(lesson, link, self.name)?,
+        let mut next = if values.contains(&present) {
+            Variants::with_values(&params, link, param, values)
+        } else {
+            Variants::new(lesson, link, self.name)?
         };
         for variant in &mut next.all {
             let known = self.all.iter().find(|old| old.link.same_experiment(&variant.link));

@@ -36,10 +36,7 @@ pub fn event(trace: &Trace, event: u32) -> String {
 /// Returns a message's name, such as "ACK v2 from Clinic B to Clinic A". Copies are marked as such.
 fn message_name(trace: &Trace, message: &Message) -> String {
     let (from, to) = (trace.name(message.name.from), trace.name(message.name.to));
-    let to = match message.name.from == message.name.to {
-        true => "itself",
-        false => to,
-    };
+    let to = if message.name.from == message.name.to { "itself" } else { to };
     let copy = match message.copy_of {
         Some(_) => " (a copy)",
         None => "",

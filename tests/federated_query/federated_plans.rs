@@ -34,9 +34,10 @@ pub fn assert_same_result(
     physical: &Federated,
 ) {
     let ordered = matches!(query, Plan::Sort(..) | Plan::Limit(..));
-    let pair = match ordered {
-        true => (central.clone(), federated.clone()),
-        false => (central.sorted(), federated.sorted()),
+    let pair = if ordered {
+        (central.clone(), federated.clone())
+    } else {
+        (central.sorted(), federated.sorted())
     };
     assert_eq!(pair.0.schema(), pair.1.schema(), "{}", sql(query));
     assert_eq!(pair.0.rows(), pair.1.rows(), "{}\n{}", sql(query), describe_plan(physical));
@@ -93,10 +94,8 @@ fn any_split_leaves_every_answer_unchanged() {
         for _ in 0..10 {
             let size = 1 + rng.below(7);
             let mut plans = PlanGenerator { rng: &mut rng, name_count: 0 };
-            let query = match plans.rng.one_in(3) {
-                true => plans.single_table_query(),
-                false => plans.query(size),
-            };
+            let query =
+                if plans.rng.one_in(3) { plans.single_table_query() } else { plans.query(size) };
             let query = if plans.rng.one_in(3) { plans.ordered(query) } else { query };
             let query = query.build().expect("a plan");
             let central = evaluate(&query, &tables).expect("rows");

@@ -48,9 +48,10 @@ impl Federation {
             let pieces = 1 + table_rng.below(count as u64) as usize;
             let first = table_rng.below((count - pieces + 1) as u64) as usize;
             let by_range = shared_seed.is_some() || rng.one_in(2);
-            let partitions = match by_range {
-                true => range_partitions(relation, pieces, shared_seed, table_rng),
-                false => random_partitions(relation, pieces, rng),
+            let partitions = if by_range {
+                range_partitions(relation, pieces, shared_seed, table_rng)
+            } else {
+                random_partitions(relation, pieces, rng)
             };
             let mut fragments = Vec::new();
             for (at, (rows, range)) in partitions.into_iter().enumerate() {

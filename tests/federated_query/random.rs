@@ -206,9 +206,10 @@ impl PlanGenerator<'_> {
         for _ in 0..self.rng.below(3) {
             let column = self.rng.choose(from.columns());
             let name = self.fresh_name(stem(&column.label));
-            let expr = match self.rng.one_in(3) && stem(&column.label) != "avg" {
-                true => self.value(&from, column.kind, 1),
-                false => col(&column.label),
+            let expr = if self.rng.one_in(3) && stem(&column.label) != "avg" {
+                self.value(&from, column.kind, 1)
+            } else {
+                col(&column.label)
             };
             keys.push(expr.named(&name));
         }

@@ -51,9 +51,10 @@ fn follows_counterexample(moves: &[String], trace: &Trace, event: u32) -> Result
             _ => {}
         }
     }
-    match actual.starts_with(&expected) {
-        true => Ok(()),
-        false => Err(format!("told {expected:#?}, seen {actual:#?}")),
+    if actual.starts_with(&expected) {
+        Ok(())
+    } else {
+        Err(format!("told {expected:#?}, seen {actual:#?}"))
     }
 }
 

@@ -86,10 +86,7 @@ fn a_cut_is_consistent_when_it_is_closed_under_happened_before() {
             let sentence = judged.sentence(trace);
             assert_eq!(sentence.starts_with("Consistent: "), judged.consistent, "{sentence}");
             assert_eq!(Cut::read(trace, &cut.text()), Some(cut));
-            match judged.consistent {
-                true => yes += 1,
-                false => no += 1,
-            }
+            if judged.consistent { yes += 1 } else { no += 1 }
         }
     }
     assert!(yes > 100 && no > 100, "{yes} consistent and {no} not: too few of one kind");

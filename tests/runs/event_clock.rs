@@ -59,10 +59,7 @@ fn compare(label: &str, trace: &Trace) -> (u64, u64) {
     let (mut ordered, mut concurrent) = (0, 0);
     for (later, (event, _, clock)) in steps.iter().enumerate() {
         for (earlier, (other, _, before)) in steps[..later].iter().enumerate() {
-            let expected = match known[later][earlier] {
-                true => Some(Ordering::Less),
-                false => None,
-            };
+            let expected = if known[later][earlier] { Some(Ordering::Less) } else { None };
             let found = before.partial_cmp(clock);
             assert_eq!(found, expected, "{label}\nevents {other} {before:?}, {event} {clock:?}");
             match expected {

@@ -247,18 +247,20 @@ fn mermaid_line(line: &str, ids: &[&str]) -> Result<(), String> {
         return wrong("what Mermaid would read in its own way");
     }
     if let Some(over) = head.strip_prefix("Note over ") {
-        return match over.split(',').all(|id| ids.contains(&id)) {
-            true => Ok(()),
-            false => wrong("a note over nobody"),
+        return if over.split(',').all(|id| ids.contains(&id)) {
+            Ok(())
+        } else {
+            wrong("a note over nobody")
         };
     }
     let known = |arrow: &str| {
         let ends = head.split_once(arrow);
         ends.is_some_and(|(from, to)| ids.contains(&from) && ids.contains(&to))
     };
-    match ["-->>", "->>", "--x", "-x", "--)", "-)"].iter().any(|arrow| known(arrow)) {
-        true => Ok(()),
-        false => wrong("not an arrow"),
+    if ["-->>", "->>", "--x", "-x", "--)", "-)"].iter().any(|arrow| known(arrow)) {
+        Ok(())
+    } else {
+        wrong("not an arrow")
     }
 }
 

@@ -209,9 +209,8 @@ pub fn violated_guarantee(trace: &Trace) -> Option<String> {
 /// indexes.
 pub fn check_invariants(trace: &Trace) -> Result<(), String> {
     let events = trace.records.len() as u32;
-    let check = |holds: bool, invariant: &str, at: usize| match holds {
-        true => Ok(()),
-        false => Err(format!("{invariant} (at {at})")),
+    let check = |holds: bool, invariant: &str, at: usize| {
+        if holds { Ok(()) } else { Err(format!("{invariant} (at {at})")) }
     };
     check((1..=EVENTS_MAX).contains(&events), "a run has between 1 and EVENTS_MAX events", 0)?;
     // The step that crosses the limit may still broadcast, with each message duplicated.

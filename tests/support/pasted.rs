@@ -77,9 +77,8 @@ fn map_query(link: &str, change: fn(&str) -> String) -> String {
 }
 
 fn encoded(text: &str, symbols: &str) -> String {
-    let one = |c: char| match symbols.contains(c) {
-        true => format!("%{:02X}", u32::from(c)),
-        false => c.to_string(),
+    let one = |c: char| {
+        if symbols.contains(c) { format!("%{:02X}", u32::from(c)) } else { c.to_string() }
     };
     text.chars().map(one).collect()
 }

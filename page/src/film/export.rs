@@ -124,9 +124,10 @@ pub fn export_still(session: &Rc<Session>, notify: Callback<String>) {
 
 /// Formats a byte count as kB or MB.
 pub fn format_size(count: f64) -> String {
-    match count < 950_000.0 {
-        true => format!("{:.0}\u{a0}kB", (count / 1e3).max(1.0)),
-        false => format!("{:.1}\u{a0}MB", count / 1e6),
+    if count < 950_000.0 {
+        format!("{:.0}\u{a0}kB", (count / 1e3).max(1.0))
+    } else {
+        format!("{:.1}\u{a0}MB", count / 1e6)
     }
 }
 

@@ -233,9 +233,12 @@ fn gaps(trace: &Trace, from: u32, to: u32, moving_ms: u32) -> Vec<u32> {
     };
     let gaps: Vec<u32> = (from..to).map(gap).collect();
     let sum: u32 = gaps.iter().sum();
-    let scaled = |gap: u32| match sum > moving_ms {
-        true => (u64::from(gap) * u64::from(moving_ms) / u64::from(sum)) as u32,
-        false => gap,
+    let scaled = |gap: u32| {
+        if sum > moving_ms {
+            (u64::from(gap) * u64::from(moving_ms) / u64::from(sum)) as u32
+        } else {
+            gap
+        }
     };
     // GIF delays are in hundredths of a second, and programs differ in how they play delays below
     // 0.05 s.

@@ -70,9 +70,10 @@ impl LogViewer {
         let only = self.difference.as_ref().map(|it| [&it.first, &it.second]);
         for (at, pane) in self.panes.iter_mut().enumerate() {
             let only = only.map_or(&none, |only| only[at]);
-            let trace = match only.is_empty() {
-                true => pane.execution.trace.clone(),
-                false => flagged(&pane.execution, only),
+            let trace = if only.is_empty() {
+                pane.execution.trace.clone()
+            } else {
+                flagged(&pane.execution, only)
             };
             pane.session = Rc::new(Session::of_log(trace));
         }

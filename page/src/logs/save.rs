@@ -85,9 +85,10 @@ fn save(log: &SaveLogProps, format: Format, status: &UseStateSetter<String>) {
         Format::Table => ("text/csv", "events.csv", export::table(execution)),
         Format::Json => ("application/json", "json", export::json(execution)),
     };
-    let caveat = match execution.notes.iter().any(|note| note.is_wrong) {
-        true => " It has what the diagram shows, without the contradictions of your log.",
-        false => "",
+    let caveat = if execution.notes.iter().any(|note| note.is_wrong) {
+        " It has what the diagram shows, without the contradictions of your log."
+    } else {
+        ""
     };
     let has_fields = execution.told.iter().any(|details| !details.fields.is_empty());
     let fields = match format {

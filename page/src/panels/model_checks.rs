@@ -199,10 +199,8 @@ fn bounds(check: &Check, requests: &[String]) -> String {
         0 => String::new(),
         moves => format!("begins after {moves} moves that are given"),
     };
-    let bounds = match parts.is_empty() {
-        true => String::new(),
-        false => format!("up to {}", parts.join(", ")),
-    };
+    let bounds =
+        if parts.is_empty() { String::new() } else { format!("up to {}", parts.join(", ")) };
     let all = [requests.join(" · "), begins, bounds];
     all.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("; ")
 }

@@ -35,9 +35,10 @@ pub(super) fn tool_menu(Props { panel, open, show, .. }: &Props, base: DefaultVi
 fn status_icon(session: &Session) -> Html {
     let broken = |verdict: &Verdict| session.guarantee_status(verdict).sign == Sign::Broken;
     let is_broken = session.trace.verdicts.iter().any(broken);
-    let (class, icon_name, word) = match is_broken {
-        true => ("tone-bad", "cross", "one is broken"),
-        false => ("tone-good", "check", "none is broken"),
+    let (class, icon_name, word) = if is_broken {
+        ("tone-bad", "cross", "one is broken")
+    } else {
+        ("tone-good", "check", "none is broken")
     };
     html! { <span {class}>{ icon(icon_name) }<span class="hidden">{ word }</span></span> }
 }

@@ -18,9 +18,10 @@ pub fn save_text(name: &str, mime: &str, text: &str) -> String {
 
 /// Returns the status message for a download.
 pub fn status_message(name: &str, saved: bool) -> String {
-    match saved {
-        true => format!("Saved as {name}."),
-        false => format!("The browser does not let the page save {name}."),
+    if saved {
+        format!("Saved as {name}.")
+    } else {
+        format!("The browser does not let the page save {name}.")
     }
 }
 

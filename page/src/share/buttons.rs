@@ -95,12 +95,11 @@ fn run_effect(effect: Effect, state: &UseStateHandle<Option<DialogState>>, open:
         &text,
         Callback::from(move |copied| {
             let label = kind.label();
-            let status = match copied {
-                true => format!("The {label} is copied."),
-                false => {
-                    select(kind, &shown);
-                    format!("The browser does not let the page copy. The {label} is selected.")
-                }
+            let status = if copied {
+                format!("The {label} is copied.")
+            } else {
+                select(kind, &shown);
+                format!("The browser does not let the page copy. The {label} is selected.")
             };
             state.set(Some(DialogState { status, ..next.clone() }));
         }),

@@ -163,9 +163,10 @@ fn status_faults(session: &Session, node: NodeId) -> impl Iterator<Item = Fault>
 fn cut_off(session: &Session, node: NodeId) -> Option<Fault> {
     let trace = &session.trace;
     let cuts = trace.stage().cuts(session.cursor);
-    let (label, test, act) = match cuts.iter().any(|(from, to)| *from == node || *to == node) {
-        true => ("Reconnect", "reconnect", "heal".to_string()),
-        false => ("Cut off", "cut-off", format!("split.{}", trace.cast[node.index()].code)),
+    let (label, test, act) = if cuts.iter().any(|(from, to)| *from == node || *to == node) {
+        ("Reconnect", "reconnect", "heal".to_string())
+    } else {
+        ("Cut off", "cut-off", format!("split.{}", trace.cast[node.index()].code))
     };
     (trace.cast.len() > 1 && session.accepts(&act)).then_some(Fault { label, test_id: test, act })
 }
@@ -185,9 +186,10 @@ pub fn message_buttons(panel: &Panel, at: u32, message: &Message) -> Html {
     }
     let button = |label: &'static str, verb: &'static str| {
         let text = format!("{verb}.{name}");
-        let action = match is_in_flight {
-            true => Action::AddAct(text),
-            false => Action::Insert(format!("{}.{text}", message.sent.exact())),
+        let action = if is_in_flight {
+            Action::AddAct(text)
+        } else {
+            Action::Insert(format!("{}.{text}", message.sent.exact()))
         };
         // Dropping or delivering a message closes its menu.
         let (send, closes_menu) = (panel.send.clone(), matches!(verb, "drop" | "deliver"));

@@ -135,9 +135,10 @@ fn cell(diff: &CellDiff<'_>, on_click: &Callback<String>) -> Html {
         let label = shown.label.clone();
         on_click.reform(move |_: MouseEvent| label.clone())
     };
-    let title = match shown.about.is_empty() {
-        true => "Where does it come from?".to_string(),
-        false => shown.about.clone(),
+    let title = if shown.about.is_empty() {
+        "Where does it come from?".to_string()
+    } else {
+        shown.about.clone()
     };
     html! {
         <li>

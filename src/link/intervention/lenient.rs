@@ -133,9 +133,10 @@ pub fn normalize_selection(cast: &[Actor], text: &str) -> String {
         return format!("event.{number}");
     }
     let mut normalizer = Normalizer { cast, warnings: Vec::new() };
-    match text.contains(['-', '→', '>']) {
-        true => normalizer.builtin_args("drop", &text),
-        false => normalizer.node(&text),
+    if text.contains(['-', '→', '>']) {
+        normalizer.builtin_args("drop", &text)
+    } else {
+        normalizer.node(&text)
     }
 }
 

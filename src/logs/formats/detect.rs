@@ -83,9 +83,12 @@ pub(in crate::logs) fn sample(text: &str) -> &str {
 /// do not count, because they usually continue a stack trace.
 pub(super) fn most_lines_match(text: &str, test: impl Fn(&str) -> bool) -> bool {
     let lines = text.lines().filter(|line| !line.trim().is_empty()).take(100);
-    let vote = |line: &str| match test(&line[..line.floor_char_boundary(4_096)]) {
-        true => 1,
-        false => -i32::from(!line.starts_with([' ', '\t'])),
+    let vote = |line: &str| {
+        if test(&line[..line.floor_char_boundary(4_096)]) {
+            1
+        } else {
+            -i32::from(!line.starts_with([' ', '\t']))
+        }
     };
     lines.map(vote).sum::<i32>() > 0
 }

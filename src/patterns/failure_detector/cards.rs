@@ -316,8 +316,9 @@ fn served_by_standby(detector: &FailureDetector, world: &Cluster) -> Vec<String>
 
 fn standby_row(detector: &FailureDetector, world: &Cluster) -> Row {
     let services = served_by_standby(detector, world);
-    match services.is_empty() {
-        true => Row::volatile(words::SERVES_FOR, words::NOBODY),
-        false => Row::volatile(words::SERVES_FOR, services.join(", ")).tone(Tone::Active),
+    if services.is_empty() {
+        Row::volatile(words::SERVES_FOR, words::NOBODY)
+    } else {
+        Row::volatile(words::SERVES_FOR, services.join(", ")).tone(Tone::Active)
     }
 }

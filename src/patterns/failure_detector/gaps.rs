@@ -59,10 +59,7 @@ impl Gaps {
     pub fn quantile(&self, percent: u32) -> Span {
         let mut gaps: Vec<u64> = self.samples.iter().copied().collect();
         let rank = (gaps.len() * percent as usize).div_ceil(100).saturating_sub(1);
-        match gaps.is_empty() {
-            true => Span(0),
-            false => Span(*gaps.select_nth_unstable(rank).1),
-        }
+        if gaps.is_empty() { Span(0) } else { Span(*gaps.select_nth_unstable(rank).1) }
     }
 }
 

@@ -231,9 +231,10 @@ fn had_time_to_fail_over(detector: &FailureDetector, world: &Cluster) -> CheckRe
     let is_unconfirmed = |incident: &Incident| {
         incident.order.as_ref().is_none_or(|order| order.confirmed == Confirmed::No)
     };
-    match detector.is_enabled(Line::RepeatOrders) && monitor.cases.values().any(is_unconfirmed) {
-        true => Err(unless::NOT_MOVED_YET.to_string()),
-        false => Ok(()),
+    if detector.is_enabled(Line::RepeatOrders) && monitor.cases.values().any(is_unconfirmed) {
+        Err(unless::NOT_MOVED_YET.to_string())
+    } else {
+        Ok(())
     }
 }
 
@@ -292,9 +293,10 @@ fn crash_detected(_: &FailureDetector, world: &Cluster) -> CheckResult {
     let has_detection = |service_history: &ServiceHistory| {
         service_history.failures.iter().any(|failure| failure.found.is_some())
     };
-    match world.history().accounts.values().any(has_detection) {
-        true => Ok(()),
-        false => Err(broken::PROGRESS.to_string()),
+    if world.history().accounts.values().any(has_detection) {
+        Ok(())
+    } else {
+        Err(broken::PROGRESS.to_string())
     }
 }
 

@@ -218,9 +218,10 @@ mod tests {
         for step in -60..=60 {
             let y = f64::from(step) / 10.0;
             let e = libm::exp(-y * (SLOPE + CUBIC * y * y));
-            let pekko_phi = match y > 0.0 {
-                true => -libm::log10(e / (1.0 + e)),
-                false => -libm::log10(1.0 - 1.0 / (1.0 + e)),
+            let pekko_phi = if y > 0.0 {
+                -libm::log10(e / (1.0 + e))
+            } else {
+                -libm::log10(1.0 - 1.0 / (1.0 + e))
             };
             assert!((logistic(y) - pekko_phi).abs() < 1e-12, "{y}: {} ≠ {pekko_phi}", logistic(y));
         }

@@ -167,9 +167,10 @@ impl Federation {
         }
         let prices = reads.iter().filter(|read| self.is_feed(read.source));
         let intervals: Vec<_> = prices.map(|read| (read.since, read.as_of)).collect();
-        let consistency = match intervals.len() < 2 || io.line(Line::OneMoment) {
-            true => Consistency::of(&intervals),
-            false => Consistency::Consistent,
+        let consistency = if intervals.len() < 2 || io.line(Line::OneMoment) {
+            Consistency::of(&intervals)
+        } else {
+            Consistency::Consistent
         };
         let names = self.data.catalog.sources.iter().map(|source| source.name.clone()).collect();
         Answer {

@@ -197,10 +197,7 @@ fn check_complete(it: &Federation, world: &Cluster) -> CheckResult {
         let all_fresh = result.reads.iter().all(|read| is_fresh(result, read));
         result.absent.is_empty() && all_fresh && !skipped(result)
     };
-    match results(world).any(is_complete) {
-        true => Ok(()),
-        false => Err(broken::WHOLE.to_string()),
-    }
+    if results(world).any(is_complete) { Ok(()) } else { Err(broken::WHOLE.to_string()) }
 }
 
 // Checks of the engine's and the sources' behavior.

@@ -59,9 +59,10 @@ impl Federation {
         }
         let count = |rows: &Relation| (rows.rows().len() as u64, total(rows));
         let (got, wanted) = (count(&answer.rows), count(&expected));
-        Err(match got == wanted {
-            true => first_difference(answer.number, &answer.rows, &expected),
-            false => broken::equal(answer.number, got, wanted),
+        Err(if got == wanted {
+            first_difference(answer.number, &answer.rows, &expected)
+        } else {
+            broken::equal(answer.number, got, wanted)
         })
     }
 

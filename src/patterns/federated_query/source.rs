@@ -104,9 +104,10 @@ impl Federation {
             Input::Timer(Timer::Tick) => self.tick(node, 0, io),
             Input::Timer(Timer::Served) => self.finish_job(node, io),
             Input::Command(Command::Tick(jump)) => {
-                match is_primary && self.feed_of(io.me()).is_some() {
-                    true => self.tick(node, jump, io),
-                    false => io.note(Note::NoFeed),
+                if is_primary && self.feed_of(io.me()).is_some() {
+                    self.tick(node, jump, io)
+                } else {
+                    io.note(Note::NoFeed)
                 }
             }
             Input::Command(Command::Speed(percent)) => {

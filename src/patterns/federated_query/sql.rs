@@ -38,9 +38,12 @@ pub fn column_names(schema: &Schema) -> Vec<String> {
 
 fn names(labels: &[Name]) -> Vec<String> {
     let unique = |name: &str| labels.iter().filter(|label| unqualified(label) == name).count() == 1;
-    let name = |label: &Name| match unique(unqualified(label)) {
-        true => unqualified(label).to_string(),
-        false => label.replace('.', "_"),
+    let name = |label: &Name| {
+        if unique(unqualified(label)) {
+            unqualified(label).to_string()
+        } else {
+            label.replace('.', "_")
+        }
     };
     labels.iter().map(name).collect()
 }
@@ -57,9 +60,10 @@ pub fn quoted(name: &str) -> String {
     let word = |c: char| c.is_ascii_alphanumeric() || c == '_';
     let plain = name.chars().all(word) && name.starts_with(|c: char| c.is_ascii_alphabetic());
     let is_keyword = KEYWORDS.split(' ').any(|word| word.eq_ignore_ascii_case(name));
-    match plain && !is_keyword {
-        true => name.to_string(),
-        false => format!("\"{}\"", name.replace('"', "\"\"")),
+    if plain && !is_keyword {
+        name.to_string()
+    } else {
+        format!("\"{}\"", name.replace('"', "\"\""))
     }
 }
 
@@ -230,9 +234,10 @@ impl Block {
     fn scan(scan: &Scan) -> Block {
         let labels: Vec<Name> = scan.schema.columns().iter().map(|c| c.label.clone()).collect();
         let alias = quoted(&scan.alias);
-        let from = match scan.alias == scan.table {
-            true => quoted(&scan.table),
-            false => format!("{} AS {alias}", quoted(&scan.table)),
+        let from = if scan.alias == scan.table {
+            quoted(&scan.table)
+        } else {
+            format!("{} AS {alias}", quoted(&scan.table))
         };
         Block::over(from, &scan.alias, &labels)
     }

@@ -212,10 +212,7 @@ impl<'w> View<'w> {
             Site::Engine if self.is_closed(op) => Progress::Done,
             Site::Engine => {
                 let has_started = |part: &u32| !matches!(stage(part), None | Some(Stage::Waiting));
-                match op.parts.iter().any(has_started) {
-                    true => Progress::Running,
-                    false => Progress::Waiting,
-                }
+                if op.parts.iter().any(has_started) { Progress::Running } else { Progress::Waiting }
             }
         }
     }

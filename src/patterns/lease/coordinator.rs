@@ -204,9 +204,10 @@ impl Lease {
     /// Returns the token for the next grant, which is `highest` plus one. With the `GrowingToken`
     /// rule off, every grant gets the same token as the first.
     pub(super) fn token_after(&self, highest: u32, io: &mut Context<'_, Self>) -> u32 {
-        match io.line(Line::GrowingToken) {
-            true => next_token(highest),
-            false => highest.max(next_token(FIRST_TOKEN)),
+        if io.line(Line::GrowingToken) {
+            next_token(highest)
+        } else {
+            highest.max(next_token(FIRST_TOKEN))
         }
     }
 

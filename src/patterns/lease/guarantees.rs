@@ -55,10 +55,7 @@ fn leased(lease: &Lease) -> Result<(), String> {
 
 fn fenced(lease: &Lease) -> Result<(), String> {
     leased(lease)?;
-    match lease.fencing {
-        true => Ok(()),
-        false => Err(unless::NOT_FENCED.to_string()),
-    }
+    if lease.fencing { Ok(()) } else { Err(unless::NOT_FENCED.to_string()) }
 }
 
 /// Returns a reason to waive `guarantee` for this run, if there is one. Guarantees that depend on

@@ -47,23 +47,20 @@ impl Lease {
             return;
         }
         io.line(Line::OnUpdate);
-        let token = match io.line(Line::CheckFirst) {
-            true => {
-                let Some(holding) = self.valid_lease(client, io.monotonic_now()) else {
-                    // The node may not have noticed the expiry yet: after a pause, this command can
-                    // be handled before the deadline timer. Step down now if that is so.
-                    self.step_down(client, Loss::Expired, io);
-                    io.note(Note::NotHolder { op, price });
-                    return;
-                };
-                io.note(Note::Checked { op, price, token: holding.token });
-                holding.token
-            }
-            false => {
-                let token = client.holding.map_or(0, |holding| holding.token);
-                io.note(Note::Unchecked { op, price, token });
-                token
-            }
+        let token = if io.line(Line::CheckFirst) {
+            let Some(holding) = self.valid_lease(client, io.monotonic_now()) else {
+                // The node may not have noticed the expiry yet: after a pause, this command can
+                // be handled before the deadline timer. Step down now if that is so.
+                self.step_down(client, Loss::Expired, io);
+                io.note(Note::NotHolder { op, price });
+                return;
+            };
+            io.note(Note::Checked { op, price, token: holding.token });
+            holding.token
+        } else {
+            let token = client.holding.map_or(0, |holding| holding.token);
+            io.note(Note::Unchecked { op, price, token });
+            token
         };
         io.line(Line::SendWrite);
         client.writing.insert(number, PendingWrite { price, token, stage: Stage::Working });
@@ -159,9 +156,10 @@ impl Lease {
     /// `ShowNewToken` rule off, `Load` carries no token, so the node cannot tell and accepts any
     /// reply while it holds a lease.
     fn is_for_current_lease(&self, client: &Client, token: u32) -> bool {
-        match self.is_enabled(Line::ShowNewToken) {
-            true => client.holds_with(token),
-            false => client.holding.is_some(),
+        if self.is_enabled(Line::ShowNewToken) {
+            client.holds_with(token)
+        } else {
+            client.holding.is_some()
         }
     }
 

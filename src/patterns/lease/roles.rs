@@ -113,9 +113,10 @@ impl Protocol for Lease {
             }),
             Some(Node::Coordinator(coordinator)) => Node::Coordinator(Coordinator {
                 boot: Boot::Again,
-                highest: match self.is_enabled(Line::TokenSurvives) {
-                    true => coordinator.highest,
-                    false => FIRST_TOKEN,
+                highest: if self.is_enabled(Line::TokenSurvives) {
+                    coordinator.highest
+                } else {
+                    FIRST_TOKEN
                 },
                 disk: coordinator.disk,
                 ..Coordinator::default()

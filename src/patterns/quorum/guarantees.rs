@@ -152,8 +152,5 @@ fn linearizable(_: &Quorum, world: &World<Quorum>) -> Result<(), String> {
 }
 
 fn progress(_: &Quorum, world: &World<Quorum>) -> Result<(), String> {
-    match world.history().saved().is_empty() {
-        true => Err(broken::PROGRESS.to_string()),
-        false => Ok(()),
-    }
+    if world.history().saved().is_empty() { Err(broken::PROGRESS.to_string()) } else { Ok(()) }
 }

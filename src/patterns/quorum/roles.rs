@@ -37,10 +37,8 @@ impl Protocol for Quorum {
 
     fn boot(&self, _me: NodeId, before: Option<&Clinic>) -> Clinic {
         let Some(before) = before else { return Clinic::default() };
-        let copy = match self.is_enabled(Line::SaveFirst) {
-            true => before.copy.clone(),
-            false => Copy::default(),
-        };
+        let copy =
+            if self.is_enabled(Line::SaveFirst) { before.copy.clone() } else { Copy::default() };
         let Clinic { issued, stamped, numbered, .. } = *before;
         Clinic { copy, issued, stamped, numbered, ..Clinic::default() }
     }

@@ -170,9 +170,10 @@ fn awaits_write(now: &Now, (from, to): (NodeId, NodeId), version: Version) -> bo
 /// Returns a clinic's copy. A copy that was only in memory is gone while the clinic is down.
 fn copy_at(now: &Now, id: NodeId) -> Copy {
     let slot = now.world.slot(id);
-    match slot.status == Status::Down && !now.protocol.is_enabled(Line::SaveFirst) {
-        true => Copy::default(),
-        false => slot.node.copy.clone(),
+    if slot.status == Status::Down && !now.protocol.is_enabled(Line::SaveFirst) {
+        Copy::default()
+    } else {
+        slot.node.copy.clone()
     }
 }
 

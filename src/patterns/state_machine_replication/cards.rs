@@ -67,9 +67,10 @@ pub(super) fn summary_card(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card
         Node::Desk(operators) => {
             let has_only_reply =
                 operators.client.told.is_some() && operators.subscriber.last.is_none();
-            let line = match operators.client.open.is_some() || has_only_reply {
-                true => words::request_status(&operators.client),
-                false => words::last_event(&operators.subscriber),
+            let line = if operators.client.open.is_some() || has_only_reply {
+                words::request_status(&operators.client)
+            } else {
+                words::last_event(&operators.subscriber)
             };
             Card { line, tone: client_tone(&operators.client), ..Card::default() }
         }
@@ -200,9 +201,8 @@ fn vote_count(voters: Voters, votes: &Votes) -> String {
 // Rows.
 
 fn server_rows(raft: &Raft, server: &Server, clock: &Clock) -> Vec<Row> {
-    let with_durability = |row: Row, durable: bool| match durable {
-        true => row,
-        false => Row { keep: Durability::Volatile, ..row },
+    let with_durability = |row: Row, durable: bool| {
+        if durable { row } else { Row { keep: Durability::Volatile, ..row } }
     };
     let mut rows = Vec::new();
     if raft.replication == Replication::Raft {
@@ -366,9 +366,12 @@ fn cells(server: &Server, labels: Labels) -> Vec<Cell> {
     let (log, disk) = (&server.log, &server.disk);
     let sound = disk.health == Health::Sound;
     let base = log.base().index;
-    let is_durable = |index| match index == base {
-        true => sound && disk.snapshot.last.index == base,
-        false => sound && index <= server.saved,
+    let is_durable = |index| {
+        if index == base {
+            sound && disk.snapshot.last.index == base
+        } else {
+            sound && index <= server.saved
+        }
     };
     log_cells(log, is_durable, labels)
 }

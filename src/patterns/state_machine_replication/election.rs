@@ -40,9 +40,10 @@ impl Raft {
             s.role = Role::Follower(None);
             return;
         }
-        match self.prevote == Switch::On && io.line(Line::AskFirst) {
-            true => self.become_pre_candidate(s, io),
-            false => self.become_candidate(s, io),
+        if self.prevote == Switch::On && io.line(Line::AskFirst) {
+            self.become_pre_candidate(s, io)
+        } else {
+            self.become_candidate(s, io)
         }
     }
 
@@ -119,9 +120,10 @@ impl Raft {
     ) {
         io.line(Line::OnVote);
         let contact = self.leader_contact(s, round, io);
-        let own_last = match self.is_enabled(Line::CompareLogs) {
-            true => s.last_for_voting(),
-            false => Position::default(),
+        let own_last = if self.is_enabled(Line::CompareLogs) {
+            s.last_for_voting()
+        } else {
+            Position::default()
         };
         let voter = Voter { term: s.term, vote: s.vote, last: own_last, hears: contact };
         let verdict = rules::vote(&voter, &Candidacy { from, term, last, round })
@@ -233,12 +235,11 @@ impl Raft {
         for peer in lead.peers.values_mut() {
             peer.heard = Answer::No;
         }
-        match rules::keeps_quorum(heard, voters.count()) {
-            true => io.arm(Timer::Quorum, self.election_most),
-            false => {
-                io.line(Line::QuorumCheck);
-                self.step_down(s, Why::NoQuorum, io);
-            }
+        if rules::keeps_quorum(heard, voters.count()) {
+            io.arm(Timer::Quorum, self.election_most)
+        } else {
+            io.line(Line::QuorumCheck);
+            self.step_down(s, Why::NoQuorum, io);
         }
     }
 }

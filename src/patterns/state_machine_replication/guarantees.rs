@@ -288,9 +288,10 @@ fn not_deposed(raft: &Raft, world: &World<Raft>) -> Outcome {
     let is_followed = followers + usize::from(voters.has(leader)) >= needed;
     let prevotes = world.history().prevote_count(deposed.term);
     let enough = if world.history().has_changed_voters() { needed.min(2) } else { needed };
-    match !is_followed || prevotes >= enough {
-        true => Ok(()),
-        false => Err(broken::not_deposed(leader, term, prevotes)),
+    if !is_followed || prevotes >= enough {
+        Ok(())
+    } else {
+        Err(broken::not_deposed(leader, term, prevotes))
     }
 }
 
@@ -332,9 +333,10 @@ fn elected(raft: &Raft, world: &World<Raft>) -> Outcome {
     let groups = world.groups(voters.iter(), |id| voters.iter().filter(|it| *it != id).collect());
     let is_majority = |group: &&Vec<NodeId>| group.len() >= voters.majority();
     let Some(group) = groups.iter().find(is_majority) else { return Ok(()) };
-    match leaders(raft, world).any(|(id, _)| group.contains(&id)) {
-        true => Ok(()),
-        false => Err(broken::elected(group.len(), voters.count())),
+    if leaders(raft, world).any(|(id, _)| group.contains(&id)) {
+        Ok(())
+    } else {
+        Err(broken::elected(group.len(), voters.count()))
     }
 }
 
@@ -388,13 +390,15 @@ fn durable(raft: &Raft, world: &World<Raft>) -> Outcome {
     // After a membership change, the leader may have committed the entry under a configuration that
     // is newer than `voters`. So do not require a majority of `voters`. Require only enough copies
     // that every such majority includes at least one.
-    let needed = match history.has_changed_voters() {
-        true => nodes + 1 - voters.majority(),
-        false => voters.majority(),
+    let needed = if history.has_changed_voters() {
+        nodes + 1 - voters.majority()
+    } else {
+        voters.majority()
     };
-    match have >= needed {
-        true => Ok(()),
-        false => Err(broken::durable(position.index, (have, nodes), voters.majority())),
+    if have >= needed {
+        Ok(())
+    } else {
+        Err(broken::durable(position.index, (have, nodes), voters.majority()))
     }
 }
 
@@ -425,16 +429,14 @@ pub(super) fn voters_before(raft: &Raft, server: &Server, index: u32) -> Voters 
 }
 
 fn led(_: &Raft, world: &World<Raft>) -> Outcome {
-    match world.history().leaders.is_empty() {
-        true => Err(broken::NOT_LED.to_string()),
-        false => Ok(()),
-    }
+    if world.history().leaders.is_empty() { Err(broken::NOT_LED.to_string()) } else { Ok(()) }
 }
 
 fn committed(_: &Raft, world: &World<Raft>) -> Outcome {
-    match world.history().committed().is_empty() {
-        true => Err(broken::NOT_COMMITTED.to_string()),
-        false => Ok(()),
+    if world.history().committed().is_empty() {
+        Err(broken::NOT_COMMITTED.to_string())
+    } else {
+        Ok(())
     }
 }
 
@@ -443,8 +445,9 @@ fn stopped(raft: &Raft, world: &World<Raft>) -> Outcome {
     let is_shut_down = |(id, server, _): (NodeId, &Server, _)| {
         !voters.has(id) || server.machine.view.status == Status::ShutDown
     };
-    match servers(raft, world).all(is_shut_down) {
-        true => Ok(()),
-        false => Err(broken::NOT_STOPPED.to_string()),
+    if servers(raft, world).all(is_shut_down) {
+        Ok(())
+    } else {
+        Err(broken::NOT_STOPPED.to_string())
     }
 }

@@ -231,16 +231,12 @@ impl Raft {
     /// current term.
     pub(super) fn maybe_commit(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let Role::Leader(lead) = &s.role else { return };
-        let matched = |id: NodeId| match id == io.me() {
-            true => Some(s.saved),
-            false => lead.peers.get(&id)?.matched,
-        };
+        let matched =
+            |id: NodeId| if id == io.me() { Some(s.saved) } else { lead.peers.get(&id)?.matched };
         let indexes: Vec<_> = self.voters(s).iter().map(matched).collect();
         let index = rules::acknowledged(&indexes).unwrap_or(0);
-        let entry_term = match self.is_enabled(Line::OwnTerm) {
-            true => s.log.term(index),
-            false => Some(s.term),
-        };
+        let entry_term =
+            if self.is_enabled(Line::OwnTerm) { s.log.term(index) } else { Some(s.term) };
         let commit = rules::commit_index(s.commit, index, entry_term, s.term);
         if commit > s.commit {
             io.line(Line::OwnTerm);

@@ -88,9 +88,8 @@ impl Raft {
         }
         let (voters, me, now) = (self.voters(s), io.me(), io.monotonic_now());
         let Role::Leader(lead) = &mut s.role else { return };
-        let answered = |id: NodeId| match id == me {
-            true => Some(lead.round),
-            false => lead.peers.get(&id).map(|peer| peer.round),
+        let answered = |id: NodeId| {
+            if id == me { Some(lead.round) } else { lead.peers.get(&id).map(|peer| peer.round) }
         };
         let rounds: Vec<_> = voters.iter().map(answered).collect();
         let last = rules::acknowledged(&rounds).unwrap_or(0);
@@ -100,9 +99,10 @@ impl Raft {
         lease.rounds.drain(..=at);
         io.line(Line::HoldLease);
         let from = if io.line(Line::LeaseStart) { began } else { now };
-        let span = match io.line(Line::LeaseMargin) {
-            true => lease_duration(self.election, self.drift),
-            false => self.election,
+        let span = if io.line(Line::LeaseMargin) {
+            lease_duration(self.election, self.drift)
+        } else {
+            self.election
         };
         let until = LocalTime(from.0.saturating_add_unsigned(span.0));
         lease.until = lease.until.max(Some(until));

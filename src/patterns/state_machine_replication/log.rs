@@ -176,9 +176,10 @@ impl Log {
         if base.index <= self.base.index {
             return;
         }
-        match self.term(base.index) == Some(base.term) {
-            true => drop(self.entries.drain(..(base.index - self.base.index) as usize)),
-            false => self.entries.clear(),
+        if self.term(base.index) == Some(base.term) {
+            drop(self.entries.drain(..(base.index - self.base.index) as usize))
+        } else {
+            self.entries.clear()
         }
         self.base = base;
         self.update_last_config();

@@ -183,9 +183,10 @@ impl Raft {
         };
         io.line(Line::CommittedOnly);
         let is_duplicate = s.machine.has_applied(request.client, request.sequence);
-        let occurrence = match is_duplicate && io.line(Line::ApplyOnce) {
-            true => Occurrence::Again,
-            false => Occurrence::First,
+        let occurrence = if is_duplicate && io.line(Line::ApplyOnce) {
+            Occurrence::Again
+        } else {
+            Occurrence::First
         };
         io.note(Note::Applied { index, request, turn: occurrence });
         if occurrence == Occurrence::First {

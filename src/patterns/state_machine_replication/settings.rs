@@ -174,8 +174,5 @@ choice! {
 /// standby nodes and leases are disabled.
 pub(super) fn read(values: &Values) -> Raft {
     let raft = Raft::set(values);
-    match replicated(values) {
-        true => raft,
-        false => Raft { standby: 0, reads: ReadsBy::Index, ..raft },
-    }
+    if replicated(values) { raft } else { Raft { standby: 0, reads: ReadsBy::Index, ..raft } }
 }

@@ -79,9 +79,12 @@ pub(super) fn lasting(
     let names = Names::Words(lesson, world.history());
     let prepared =
         bank.held.iter().filter(|(_, prepared_tx)| prepared_tx.stage != Stage::Preparing);
-    let prepared = prepared.map(|(tx, prepared_tx)| match prepared_tx.is_in_doubt() {
-        true => Lasting::new(names.state(*tx, words::IN_DOUBT), Tone::Warn),
-        false => Lasting::new(names.state(*tx, words::READY), Tone::Active),
+    let prepared = prepared.map(|(tx, prepared_tx)| {
+        if prepared_tx.is_in_doubt() {
+            Lasting::new(names.state(*tx, words::IN_DOUBT), Tone::Warn)
+        } else {
+            Lasting::new(names.state(*tx, words::READY), Tone::Active)
+        }
     });
     let waits =
         bank.queue.keys().map(|tx| Lasting::new(words::waits(&names.numbered(*tx)), Tone::Active));
@@ -128,9 +131,10 @@ pub(super) fn card(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, id: N
 fn account(bank: &Bank) -> Picture {
     let changes = bank.held.values().map(|prepared_tx| prepared_tx.change);
     let last = bank.log.records().filter(|record| record.decision().is_some()).last();
-    let change = match bank.held.is_empty() {
-        false => Some(words::promised(changes.sum())),
-        true => last.map(words::done),
+    let change = if bank.held.is_empty() {
+        last.map(words::done)
+    } else {
+        Some(words::promised(changes.sum()))
     };
     Picture::Money { amount: money(bank.balance), change, is_locked: bank.lock.is_some() }
 }
@@ -153,10 +157,7 @@ fn account_with_transit(bank: &Bank, amount: i64) -> Picture {
 /// Returns an inspector row, marked as volatile if a crash would lose the value, and as durable
 /// otherwise.
 fn row(name: &str, value: String, is_volatile: bool) -> Row {
-    match is_volatile {
-        true => Row::volatile(name, value),
-        false => Row::durable(name, value),
-    }
+    if is_volatile { Row::volatile(name, value) } else { Row::durable(name, value) }
 }
 
 /// Returns a participant's card. `pending` holds the credits that it cannot spend yet.

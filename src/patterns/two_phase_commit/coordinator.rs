@@ -114,9 +114,10 @@ impl Transaction {
 
     /// Returns the reason to commit, based on the votes received.
     pub(super) fn commit_reason(&self) -> Why {
-        match self.all_yes() {
-            true => Why::AllYes,
-            false => Why::SomeYes { had: self.yes.len() as u16, of: self.changes.len() as u16 },
+        if self.all_yes() {
+            Why::AllYes
+        } else {
+            Why::SomeYes { had: self.yes.len() as u16, of: self.changes.len() as u16 }
         }
     }
 

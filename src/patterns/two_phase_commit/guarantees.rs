@@ -290,8 +290,9 @@ pub(super) fn is_committed(world: &World<TwoPhaseCommit>, tx: Tx, tx_history: &T
 }
 
 fn some_transfer_commits(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    match transfers(world).any(|(tx, tx_history)| is_committed(world, tx, tx_history)) {
-        true => Ok(()),
-        false => Err(broken::PROGRESS.to_string()),
+    if transfers(world).any(|(tx, tx_history)| is_committed(world, tx, tx_history)) {
+        Ok(())
+    } else {
+        Err(broken::PROGRESS.to_string())
     }
 }

@@ -98,10 +98,7 @@ impl Protocol for TwoPhaseCommit {
             (_, None) => Node::Bank(self.replay_log(Log::default())),
             (_, Some(Node::Desk(coordinator))) => Node::Desk(Coordinator {
                 boot: Boot::Again,
-                log: match self.reads_log() {
-                    true => coordinator.log.after_crash(),
-                    false => Log::default(),
-                },
+                log: if self.reads_log() { coordinator.log.after_crash() } else { Log::default() },
                 numbered: coordinator.numbered,
                 before: coordinator.numbered,
                 deals: SortedMap::new(),

@@ -423,9 +423,10 @@ impl TwoPhaseCommit {
         if !lazy && self.skips_rule(Line::LogThenAck, io) {
             io.send(COORDINATOR, Message::Ack { tx, decision });
         }
-        match lazy {
-            true => bank.log.write(Record::Abort { tx }),
-            false => bank.log.force(Record::Abort { tx }, io),
+        if lazy {
+            bank.log.write(Record::Abort { tx })
+        } else {
+            bank.log.force(Record::Abort { tx }, io)
         }
         self.finish(bank, tx, decision, why, io);
     }

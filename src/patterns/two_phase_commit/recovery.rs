@@ -143,9 +143,10 @@ impl TwoPhaseCommit {
     /// its prepared transactions.
     pub(super) fn restarted(&self, log: Log) -> Bank {
         let bank = Bank { boot: Boot::Again, ..self.replay_log(log) };
-        match self.is_enabled(Line::LockAgain) {
-            true => bank,
-            false => Bank { lock: None, held: SortedMap::new(), ..bank },
+        if self.is_enabled(Line::LockAgain) {
+            bank
+        } else {
+            Bank { lock: None, held: SortedMap::new(), ..bank }
         }
     }
 

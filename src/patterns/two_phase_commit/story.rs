@@ -156,9 +156,10 @@ const FINALITY_RULES: [Line; 6] = [
 
 /// Whether all rules that make a decision final are enabled under these settings.
 pub(super) fn is_decision_final(lesson: &TwoPhaseCommit) -> bool {
-    let deciding: &[Line] = match lesson.is_replicated() {
-        true => &[Line::ByMajority, Line::AskMajority],
-        false => &[Line::CommitPoint],
+    let deciding: &[Line] = if lesson.is_replicated() {
+        &[Line::ByMajority, Line::AskMajority]
+    } else {
+        &[Line::CommitPoint]
     };
     FINALITY_RULES.iter().chain(deciding).all(|line| lesson.is_enabled(*line))
 }

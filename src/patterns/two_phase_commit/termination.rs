@@ -263,9 +263,10 @@ impl TwoPhaseCommit {
         for peer in &others {
             io.send(*peer, Message::Ask { tx });
         }
-        match others.is_empty() {
-            true => self.apply_termination_rule(bank, tx, io),
-            false => io.arm(Timer::Tally(tx), self.retry),
+        if others.is_empty() {
+            self.apply_termination_rule(bank, tx, io)
+        } else {
+            io.arm(Timer::Tally(tx), self.retry)
         }
     }
 

@@ -149,9 +149,10 @@ pub(super) fn card(lesson: &VectorClocks, world: &World<VectorClocks>, node: Nod
     };
     // A server has two vectors. The event clock goes into the card's `cells`, and the diagram shows
     // it on request. The version vector comes from `badge`, and the main view shows it.
-    let (line, cells, picture) = match lost {
-        true => (words::DISK_LOST.to_string(), Vec::new(), None),
-        false => (likes(count), clock, Some(Picture::Likes { count: count as i64 })),
+    let (line, cells, picture) = if lost {
+        (words::DISK_LOST.to_string(), Vec::new(), None)
+    } else {
+        (likes(count), clock, Some(Picture::Likes { count: count as i64 }))
     };
     Card { line, tone, rows, cells, picture, ..Card::default() }
 }

@@ -87,9 +87,10 @@ impl VectorClocks {
             let next = server.held.values().find(|comment| ready(comment, thread));
             let Some(dot) = next.map(|comment| comment.dot) else { return };
             let comment = server.held.remove(&dot).expect("just found");
-            let early = match comment.answers.is_none_or(|dot| thread.shows(&dot)) {
-                true => Early::No,
-                false => Early::Yes,
+            let early = if comment.answers.is_none_or(|dot| thread.shows(&dot)) {
+                Early::No
+            } else {
+                Early::Yes
             };
             thread.show(comment.clone());
             server.changes += 1;

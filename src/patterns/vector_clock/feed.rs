@@ -60,9 +60,10 @@ impl Post {
 
     /// Compares the version of `other` with this post's version, with the rules in `off` disabled.
     pub fn compare(&self, other: &Post, off: Lines) -> VersionOrder {
-        let relation = match off.meets(Line::ByEntry.into()) {
-            true => Some(other.clock.sum().cmp(&self.clock.sum())),
-            false => other.clock.relation(&self.clock),
+        let relation = if off.meets(Line::ByEntry.into()) {
+            Some(other.clock.sum().cmp(&self.clock.sum()))
+        } else {
+            other.clock.relation(&self.clock)
         };
         match relation {
             Some(Ordering::Equal) => VersionOrder::Same,

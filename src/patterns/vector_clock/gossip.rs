@@ -75,9 +75,10 @@ impl VectorClocks {
         let post = &server.feed.post;
         let (received, clock) = (feed.post.clock.clone(), post.clock.clone());
         let count = post.likes.count();
-        let merges = match self.is_enabled(Line::KeepLarger) {
-            true => MergeAction::By(self.merge),
-            false => MergeAction::Replaces,
+        let merges = if self.is_enabled(Line::KeepLarger) {
+            MergeAction::By(self.merge)
+        } else {
+            MergeAction::Replaces
         };
         io.note(Note::Compared(Comparison {
             from,
@@ -124,9 +125,10 @@ impl VectorClocks {
     /// Keeps the gossip timer armed while any neighbor is behind, and disarms it otherwise.
     pub(super) fn update_gossip_timer(&self, server: &mut Server, io: &mut Context<'_, Self>) {
         let Some(period) = self.gossip_period() else { return };
-        let next = match self.stale_neighbors(server, io.me()).is_empty() {
-            true => Round::Idle,
-            false => Round::Armed,
+        let next = if self.stale_neighbors(server, io.me()).is_empty() {
+            Round::Idle
+        } else {
+            Round::Armed
         };
         match (server.round, next) {
             (Round::Idle, Round::Armed) => {

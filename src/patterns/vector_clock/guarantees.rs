@@ -181,10 +181,7 @@ fn ordered(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> 
 fn agreement_reached(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
     let posts: Vec<&Post> = world.nodes().map(|(_, node)| &node.feed.post).collect();
     let equal = posts.windows(2).all(|pair| pair[0] == pair[1]);
-    match equal && world.history().likes() > 0 {
-        true => Ok(()),
-        false => Err(broken::MET.to_string()),
-    }
+    if equal && world.history().likes() > 0 { Ok(()) } else { Err(broken::MET.to_string()) }
 }
 
 /// Groups the running servers by mutual reachability.

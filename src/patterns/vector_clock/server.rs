@@ -190,10 +190,7 @@ impl VectorClocks {
     /// Returns the version vector entry in which the server counts a click: its own, or Server 1's
     /// if the `own-entry` rule is off.
     fn slot(&self, server: &Server, io: &mut Context<'_, Self>) -> Slot {
-        match io.line(Line::OwnEntry) {
-            true => server.slot,
-            false => Slot::first(NodeId(0)),
-        }
+        if io.line(Line::OwnEntry) { server.slot } else { Slot::first(NodeId(0)) }
     }
 
     fn like(&self, server: &mut Server, user: String, io: &mut Context<'_, Self>) {
@@ -218,9 +215,10 @@ impl VectorClocks {
         let post = &mut server.feed.post;
         let ordinal = post.clock.counts().get(slot) + 1;
         let counts_apart = self.merge != Merge::PerSlotMax || io.line(Line::CountApart);
-        let change = match counts_apart {
-            true => post.likes.unlike(&user, slot, ordinal, io.now()),
-            false => Some(post.likes.decrement_in_place(slot)),
+        let change = if counts_apart {
+            post.likes.unlike(&user, slot, ordinal, io.now())
+        } else {
+            Some(post.likes.decrement_in_place(slot))
         };
         let Some(change) = change else {
             io.note(Note::NotLiked { user });

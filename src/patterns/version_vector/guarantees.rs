@@ -85,10 +85,7 @@ pub(super) fn prunes(lesson: &VersionVectors) -> bool {
 }
 
 fn not_pruned(lesson: &VersionVectors) -> Result<(), String> {
-    match prunes(lesson) {
-        true => Err(unless::PRUNED.to_string()),
-        false => Ok(()),
-    }
+    if prunes(lesson) { Err(unless::PRUNED.to_string()) } else { Ok(()) }
 }
 
 fn prevents_lost_updates(lesson: &VersionVectors) -> Result<(), String> {
@@ -236,9 +233,10 @@ fn not_oversold(lesson: &VersionVectors, world: &World<VersionVectors>) -> Resul
 }
 
 fn agreement_reached(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
-    match world.history().last_write_at().is_some() && have_same_versions(lesson, world) {
-        true => Ok(()),
-        false => Err(broken::MET.to_string()),
+    if world.history().last_write_at().is_some() && have_same_versions(lesson, world) {
+        Ok(())
+    } else {
+        Err(broken::MET.to_string())
     }
 }
 

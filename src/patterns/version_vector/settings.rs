@@ -160,9 +160,6 @@ pub(super) fn read(values: &Values) -> VersionVectors {
     let set = VersionVectors::set(values);
     // Switching off the `keep-both` rule, which keeps concurrent versions as siblings, is
     // equivalent to selecting last-writer-wins.
-    let scheme = match set.is_enabled(Line::KeepBoth) {
-        true => set.scheme,
-        false => Scheme::LastWriterWins,
-    };
+    let scheme = if set.is_enabled(Line::KeepBoth) { set.scheme } else { Scheme::LastWriterWins };
     VersionVectors { scheme, ..set }
 }

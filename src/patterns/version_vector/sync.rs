@@ -46,9 +46,10 @@ impl VersionVectors {
     /// Keeps the sync timer armed while any warehouse is behind, and disarms it otherwise.
     pub(super) fn update_sync_timer(&self, warehouse: &mut Warehouse, io: &mut Context<'_, Self>) {
         let Some(period) = self.sync_period() else { return };
-        let next = match self.stale_peers(warehouse, io.me()).is_empty() {
-            true => Round::Idle,
-            false => Round::Armed,
+        let next = if self.stale_peers(warehouse, io.me()).is_empty() {
+            Round::Idle
+        } else {
+            Round::Armed
         };
         match (warehouse.round, next) {
             (Round::Idle, Round::Armed) => {

@@ -45,9 +45,10 @@ impl VersionVectors {
     ) {
         io.line(Line::OnMovement);
         let versions = warehouse.record.versions();
-        let seen = match self.is_enabled(Line::SayWhatYouRead) {
-            true => self.value(io.me(), &versions),
-            false => None,
+        let seen = if self.is_enabled(Line::SayWhatYouRead) {
+            self.value(io.me(), &versions)
+        } else {
+            None
         };
         // `seen` is `None` if the siblings await manual resolution, or if `say-what-you-read` is
         // off. The movement is then a blind write: it starts from the opening stock and does not
@@ -199,9 +200,10 @@ impl VersionVectors {
         writer: Option<NodeId>,
         io: &Context<'_, Self>,
     ) -> Option<Note> {
-        let max_entries = match self.is_enabled(Line::KeepEntries) {
-            true => self.prune?,
-            false => self.prune.unwrap_or(DEFAULT_MAX_ENTRIES),
+        let max_entries = if self.is_enabled(Line::KeepEntries) {
+            self.prune?
+        } else {
+            self.prune.unwrap_or(DEFAULT_MAX_ENTRIES)
         };
         if self.scheme == Scheme::LastWriterWins {
             return None;

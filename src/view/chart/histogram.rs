@@ -65,9 +65,10 @@ pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Scene 
     let [left, right] = ends;
     shapes.push(axis_label(0.0, Anchor::Start, left));
     shapes.push(axis_label(width, Anchor::End, right));
-    let description = match heights.is_empty() {
-        true => "nothing observed yet",
-        false => "bars for what was observed, a line for what was fitted to it",
+    let description = if heights.is_empty() {
+        "nothing observed yet"
+    } else {
+        "bars for what was observed, a line for what was fitted to it"
     };
     let label = format!("{}: {description}. {}", distribution.title, distribution.words);
     Scene { width, height, label, shapes }

@@ -95,9 +95,10 @@ pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
     Some(Group {
         class: class(plot, id, message).into(),
         target: Some(target),
-        label: (detail == ArrowDetail::Full).then(|| match is_revealed {
-            true => labels::message_label(plot.trace, message),
-            false => {
+        label: (detail == ArrowDetail::Full).then(|| {
+            if is_revealed {
+                labels::message_label(plot.trace, message)
+            } else {
                 let now = plot.trace.record(plot.last_revealed).time;
                 labels::message_label_so_far(plot.trace, message, now, false)
             }
@@ -154,9 +155,10 @@ pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
     let start = Point::new(routes::span(plot, message).0, plot.lane_y(message.name.from));
     let x = scale.x_time(plot.trace, time).max(start.x);
     let end = Point::new(x, plot.lane_y(message.name.to));
-    let path = match message.name.from == message.name.to {
-        true => routes::arc(plot, start, end, false),
-        false => vec![start, end],
+    let path = if message.name.from == message.name.to {
+        routes::arc(plot, start, end, false)
+    } else {
+        vec![start, end]
     };
     let mut pen = Pen::new(plot, f64::INFINITY, ArrowDetail::Full);
     pen.line(&path, "arrow");
@@ -261,9 +263,10 @@ impl<'p> Pen<'p> {
             return;
         }
         let length = before.distance(*tip);
-        let (dx, dy) = match length > 0.01 {
-            true => ((tip.x - before.x) / length, (tip.y - before.y) / length),
-            false => (1.0, 0.0),
+        let (dx, dy) = if length > 0.01 {
+            ((tip.x - before.x) / length, (tip.y - before.y) / length)
+        } else {
+            (1.0, 0.0)
         };
         let along = |back: f64, aside: f64| {
             let x = tip.x - dx * back - dy * aside;

@@ -19,10 +19,7 @@ pub fn axis(plot: &Plot<'_>) -> Vec<Shape> {
         let (top, bottom) = (Point::new(x, RAIL), Point::new(x, plot.bottom()));
         shapes.push(Shape::line(top, bottom, "grid"));
         // Keep a label at the right end inside the drawing.
-        let anchor = match x > right - 16.0 {
-            true => Anchor::End,
-            false => Anchor::Middle,
-        };
+        let anchor = if x > right - 16.0 { Anchor::End } else { Anchor::Middle };
         let x = if anchor == Anchor::End { right + 10.0 } else { x };
         // In a narrow drawing, the first label would overlap the name of the axis.
         if x - text_width(&text, SMALL, Face::Sans) / 2.0 > name_right {

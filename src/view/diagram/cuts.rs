@@ -28,9 +28,10 @@ pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let cut = plot.options.cut.as_ref()?;
     let consistency = plot.focus.cut_verdict.as_ref()?;
     let points = crossings(plot, cut);
-    let (class, text) = match consistency.consistent {
-        true => ("cut consistent", "consistent"),
-        false => ("cut inconsistent", "not consistent"),
+    let (class, text) = if consistency.consistent {
+        ("cut consistent", "consistent")
+    } else {
+        ("cut inconsistent", "not consistent")
     };
     let sentence = consistency.sentence(plot.trace);
     let d: String = line(plot, &points).into();

@@ -85,9 +85,10 @@ fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (PathData, PathData) {
         let start =
             Point::new(x_event(plot, other, message.sent_by), plot.lane_y(message.name.from));
         let goal = Point::new(x_event(plot, other, end), plot.arrow_end_y(message));
-        let path = match message.name.from == message.name.to {
-            true => arc(plot, start, goal, lost),
-            false => vec![start, goal],
+        let path = if message.name.from == message.name.to {
+            arc(plot, start, goal, lost)
+        } else {
+            vec![start, goal]
         };
         let shown = clip(&path, scale.left, scale.right);
         if shown.len() > 1 {

@@ -139,10 +139,8 @@ pub(super) fn split_at_playhead(
     left: f64,
     right: f64,
 ) -> Vec<(f64, f64, bool)> {
-    let now = match stretch.from > plot.last_past {
-        true => left,
-        false => plot.now_x.clamp(left.min(right), right),
-    };
+    let now =
+        if stretch.from > plot.last_past { left } else { plot.now_x.clamp(left.min(right), right) };
     let halves = [(left, now, false), (now, right, true)];
     halves.into_iter().filter(|(from, to, _)| to > from).collect()
 }

@@ -91,13 +91,15 @@ impl<'t> Plot<'t> {
         let rows = chip_rows(gap);
         let last_revealed =
             options.until.map_or(trace.last(), |until| until.clamp(cursor, trace.last()));
-        let revealed_x = match last_revealed == trace.last() {
-            true => scale.right,
-            false => scale.x_event(trace, last_revealed).min(scale.right),
+        let revealed_x = if last_revealed == trace.last() {
+            scale.right
+        } else {
+            scale.x_event(trace, last_revealed).min(scale.right)
         };
-        let (past, now) = match trace.is_imported() {
-            true => (trace.last(), f64::INFINITY),
-            false => (cursor, scale.x_event(trace, cursor)),
+        let (past, now) = if trace.is_imported() {
+            (trace.last(), f64::INFINITY)
+        } else {
+            (cursor, scale.x_event(trace, cursor))
         };
         Plot {
             trace,
@@ -267,10 +269,7 @@ pub fn relation_class(relation: Option<Relation>) -> &'static str {
 
 /// Returns the requested width of the drawing, corrected if it is too small or not finite.
 pub fn width(options: &SpacetimeOptions) -> f64 {
-    match options.width.is_finite() {
-        true => options.width.max(160.0),
-        false => 760.0,
-    }
+    if options.width.is_finite() { options.width.max(160.0) } else { 760.0 }
 }
 
 /// Returns the left and right edges of the plot within the drawing.
@@ -319,10 +318,7 @@ pub fn lane_height(lanes: usize, height: f64) -> f64 {
 }
 
 fn lane_gap(options: &SpacetimeOptions) -> f64 {
-    match options.lane_height.is_finite() {
-        true => options.lane_height.clamp(4.0, 400.0),
-        false => 42.0,
-    }
+    if options.lane_height.is_finite() { options.lane_height.clamp(4.0, 400.0) } else { 42.0 }
 }
 
 #[cfg(test)]

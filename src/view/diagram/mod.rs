@@ -104,9 +104,8 @@ pub fn with_labels(
         draw_clocks(&plot, &visible, &mut placer, &mut shapes);
     }
     shapes.extend(cuts::cut(&plot).map(Shape::Group));
-    let when = |before: &str, at: u32| match trace.is_timed() {
-        true => format!("{before}{}", trace.record(at).time),
-        false => String::new(),
+    let when = |before: &str, at: u32| {
+        if trace.is_timed() { format!("{before}{}", trace.record(at).time) } else { String::new() }
     };
     Scene {
         width: layout::width(options),

@@ -48,9 +48,8 @@ struct VisibleOverlap {
 fn visible_overlaps(plot: &Plot<'_>) -> Vec<VisibleOverlap> {
     let last_revealed = if plot.options.discreet { plot.cursor } else { plot.last_revealed };
     let now = plot.trace.record(last_revealed).time;
-    let until = |it: Overlap| match last_revealed == plot.trace.last() {
-        true => it,
-        false => Overlap { to: it.to.min(now), ..it },
+    let until = |it: Overlap| {
+        if last_revealed == plot.trace.last() { it } else { Overlap { to: it.to.min(now), ..it } }
     };
     let to_visible = |overlap: Overlap| {
         let bars = [overlap.bars.0, overlap.bars.1];

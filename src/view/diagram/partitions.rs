@@ -47,10 +47,8 @@ pub fn partitions(plot: &Plot<'_>) -> Vec<Shape> {
             inner.push(symbols::cross(Point::new(left, RAIL), 4.0, "cross"));
             inner.extend(cut_arrows(plot, &one_way, left));
         }
-        let mut class = match one_way.is_empty() {
-            true => "split".to_string(),
-            false => "split one-way".to_string(),
-        };
+        let mut class =
+            if one_way.is_empty() { "split".to_string() } else { "split one-way".to_string() };
         let target = Target::Event(stretch.from);
         plot.push_state_classes(&mut class, target, stretch.from, None);
         shapes.push(Shape::Group(Group {

@@ -21,10 +21,7 @@ pub fn event_near(trace: &Trace, options: &SpacetimeOptions, point: Point) -> u3
             let after = trace.records.partition_point(|r| (r.time.0 as f64) < value);
             let before = after.saturating_sub(1);
             let after = after.min(last);
-            let nearest = match value - time(before) <= time(after) - value {
-                true => before,
-                false => after,
-            };
+            let nearest = if value - time(before) <= time(after) - value { before } else { after };
             trace.event_at(trace.records[nearest].time)
         }
     }

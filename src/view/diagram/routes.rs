@@ -92,9 +92,8 @@ pub fn clip(points: &[Point], left: f64, right: f64) -> Vec<Point> {
         if to.x < left || from.x > right {
             continue;
         }
-        let at = |x: f64| match to.x > from.x {
-            true => from.toward(to, (x - from.x) / (to.x - from.x)),
-            false => from,
+        let at = |x: f64| {
+            if to.x > from.x { from.toward(to, (x - from.x) / (to.x - from.x)) } else { from }
         };
         let first = if from.x < left { at(left) } else { from };
         let last = if to.x > right { at(right) } else { to };

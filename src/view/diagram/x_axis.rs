@@ -80,12 +80,11 @@ impl Scale {
             Axis::Time => self.x(time.0 as f64),
             Axis::Steps => {
                 let start = trace.record(before).time;
-                let fraction = match before == trace.last() {
-                    true => f64::from(u8::from(time > start)),
-                    false => {
-                        let whole = trace.record(before + 1).time.since(start).0.max(1);
-                        time.since(start).0 as f64 / whole as f64
-                    }
+                let fraction = if before == trace.last() {
+                    f64::from(u8::from(time > start))
+                } else {
+                    let whole = trace.record(before + 1).time.since(start).0.max(1);
+                    time.since(start).0 as f64 / whole as f64
                 };
                 self.x(f64::from(before) + fraction)
             }
@@ -161,9 +160,8 @@ pub fn share_of(trace: &Trace, axis: Axis, at: u32) -> f64 {
 
 /// Normalizes a window, so that it is within 0 to 1 and has a positive width.
 fn normalize_window((from, to): (f64, f64)) -> (f64, f64) {
-    let fraction = |value: f64, otherwise: f64| match value.is_finite() {
-        true => value.clamp(0.0, 1.0),
-        false => otherwise,
+    let fraction = |value: f64, otherwise: f64| {
+        if value.is_finite() { value.clamp(0.0, 1.0) } else { otherwise }
     };
     let (from, to) = (fraction(from, 0.0), fraction(to, 1.0));
     if to - from >= NARROWEST {

@@ -188,14 +188,16 @@ pub fn card(
         && !badge.is_empty()
         && low - top > SMALL
         && text_width(name, NAME_SIZE, Face::Sans) > name_width;
-    let (name_width, line_width) = match is_badge_below {
-        true => (room - dial - 8.0, room - badge_width - 8.0),
-        false => (name_width, room),
+    let (name_width, line_width) = if is_badge_below {
+        (room - dial - 8.0, room - badge_width - 8.0)
+    } else {
+        (name_width, room)
     };
     let name = fit(name, name_width, NAME_SIZE, Face::Sans);
-    let line = match is_badge_below && text_width(&line, LINE_SIZE, Face::Sans) > line_width {
-        true => String::new(),
-        false => fit(&line, line_width, LINE_SIZE, Face::Sans),
+    let line = if is_badge_below && text_width(&line, LINE_SIZE, Face::Sans) > line_width {
+        String::new()
+    } else {
+        fit(&line, line_width, LINE_SIZE, Face::Sans)
     };
     let icon_position = Point::new(half - dial - 5.0, top - 4.5);
     let mut shapes = vec![Shape::text(Point::new(-half, top), Anchor::Start, name, "node-name")];

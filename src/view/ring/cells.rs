@@ -57,11 +57,11 @@ impl Widths {
     /// Drops the labels if all cells fit into `room` only without them.
     pub(super) fn fit_to(self, room: f64) -> Widths {
         let bare = Widths { label: 0.0, ..self };
-        match self.fitting_count(room) < self.cell_count
-            && bare.fitting_count(room) >= self.cell_count
+        if self.fitting_count(room) < self.cell_count && bare.fitting_count(room) >= self.cell_count
         {
-            true => bare,
-            false => self,
+            bare
+        } else {
+            self
         }
     }
 }

@@ -264,9 +264,8 @@ impl Ring {
         if self.form == Form::Disc {
             return self.width / 2.0 + pad;
         }
-        let across = |half: f64, part: f64| match part.abs() < 1e-9 {
-            true => f64::INFINITY,
-            false => (half + pad) / part.abs(),
+        let across = |half: f64, part: f64| {
+            if part.abs() < 1e-9 { f64::INFINITY } else { (half + pad) / part.abs() }
         };
         across(self.width / 2.0, dx).min(across(self.height / 2.0, dy))
     }

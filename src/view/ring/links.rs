@@ -46,9 +46,10 @@ fn cut_link(stage: &Stage<'_>, a: NodeId, b: NodeId, one_way: bool) -> Shape {
     let (from, to) = (stage.ring.centers[a.index()], stage.ring.centers[b.index()]);
     let (name, other) = (stage.trace.name(a), stage.trace.name(b));
     // The cross of a one-way cut is nearer to the node that cannot receive.
-    let (class, fraction, label) = match one_way {
-        true => ("link cut one-way", 0.66, format!("cut: nothing gets from {name} to {other}")),
-        false => ("link cut", 0.5, format!("cut: nothing gets between {name} and {other}")),
+    let (class, fraction, label) = if one_way {
+        ("link cut one-way", 0.66, format!("cut: nothing gets from {name} to {other}"))
+    } else {
+        ("link cut", 0.5, format!("cut: nothing gets between {name} and {other}"))
     };
     let r = if stage.ring.form == Form::Disc { 2.5 } else { 5.0 };
     Shape::Group(Group {

@@ -95,10 +95,7 @@ pub fn draw(stage: &Stage<'_>, mean_latency: Span, placer: &mut Placer) -> Messa
         let hidden = name.from != name.to
             && stage.ring.passes_behind_node(name.from.index(), name.to.index());
         let group = Shape::Group(group(stage, flight, label));
-        match hidden {
-            true => layers.above.push(group),
-            false => layers.below.push(group),
-        }
+        if hidden { layers.above.push(group) } else { layers.below.push(group) }
     }
     layers
 }
@@ -152,10 +149,7 @@ fn end_point(stage: &Stage<'_>, message: &Message) -> Point {
 
 /// Returns −1 if the outside of the ring is above this node, and 1 if it is below.
 fn outward(ring: &Ring, node: usize) -> f64 {
-    match ring.centers[node].y > ring.center.y + 1.0 {
-        true => 1.0,
-        false => -1.0,
-    }
+    if ring.centers[node].y > ring.center.y + 1.0 { 1.0 } else { -1.0 }
 }
 
 fn loop_path(ring: &Ring, node: usize) -> Shape {
@@ -211,12 +205,11 @@ fn group(stage: &Stage<'_>, flight: &Flight<'_>, label: Option<Shape>) -> Group 
         shapes.push(Shape::text(at, Anchor::Middle, "held", "held-label"));
     }
     let ended = matches!(flight.state, State::Arrived | State::Lost);
-    let text = match ended {
-        true => labels::message_label(stage.trace, message),
-        false => {
-            let is_waiting = flight.state == State::Waiting;
-            labels::message_label_so_far(stage.trace, message, stage.now(), is_waiting)
-        }
+    let text = if ended {
+        labels::message_label(stage.trace, message)
+    } else {
+        let is_waiting = flight.state == State::Waiting;
+        labels::message_label_so_far(stage.trace, message, stage.now(), is_waiting)
     };
     // A message that has just ended keeps its motion, so that single-stepping shows it arriving.
     let moving = !matches!(flight.state, State::Held | State::Waiting);
@@ -296,10 +289,7 @@ fn label(
     let is_steep = (to.y - from.y).abs() > (to.x - from.x).abs() * 0.8;
     // Two more positions, above and below but behind the message. On a flat path, they do not cover
     // the path.
-    let (back, behind) = match to.x > from.x {
-        true => (2.0, Anchor::End),
-        false => (-2.0, Anchor::Start),
-    };
+    let (back, behind) = if to.x > from.x { (2.0, Anchor::End) } else { (-2.0, Anchor::Start) };
     let (over, under) = ((Point::new(back, up), behind), (Point::new(back, down), behind));
     let order = match (loops, is_steep) {
         (true, _) if to.y > stage.ring.center.y => [below, right, left, above, under, over],

@@ -73,10 +73,7 @@ pub fn tag(
         shapes.extend(strip_of(&with_own_marks(card), old, status, (entry, room - below), left));
         return shapes;
     }
-    let strip = match stage.options.compact {
-        true => mini_cells(card, status, room),
-        false => Vec::new(),
-    };
+    let strip = if stage.options.compact { mini_cells(card, status, room) } else { Vec::new() };
     let top = Point::new(0.0, if strip.is_empty() { -4.0 } else { -6.0 });
     let low = Point::new(0.0, if strip.is_empty() { 8.0 } else { 4.0 });
     let mut shapes = vec![Shape::text(top, Anchor::Middle, code, "node-name")];

@@ -100,10 +100,8 @@ fn side_by_side(trace: &Trace, line: &[NodeId], size: Point) -> Ring {
     let count = line.len().max(1) as f64;
     let room = (size.x - 2.0 * MARGIN - GAP * (count - 1.0)) / count;
     let is_card = room >= CARD_WIDTHS.0 && size.y >= pictures::COMPACT_CARD.y + 2.0 * GAP;
-    let (form, largest) = match is_card {
-        true => (Form::Card, pictures::COMPACT_CARD),
-        false => (Form::Tag, pictures::TAG),
-    };
+    let (form, largest) =
+        if is_card { (Form::Card, pictures::COMPACT_CARD) } else { (Form::Tag, pictures::TAG) };
     let width = room.min(largest.x);
     // Spare width goes between the nodes, so that messages are visible there.
     let free = size.x - 2.0 * MARGIN - width * count;

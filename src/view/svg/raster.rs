@@ -26,9 +26,12 @@ impl Pixels {
         let max_scale =
             (AREA_MAX / width / height).sqrt().min(SIDE_MAX / width).min(SIDE_MAX / height);
         let fewer = max_scale < SCALE;
-        let side = |length: f64| match fewer {
-            true => (length * max_scale).floor().max(1.0) as u32,
-            false => ((length * SCALE).ceil()).min(SIDE_MAX) as u32,
+        let side = |length: f64| {
+            if fewer {
+                (length * max_scale).floor().max(1.0) as u32
+            } else {
+                ((length * SCALE).ceil()).min(SIDE_MAX) as u32
+            }
         };
         Pixels { width: side(width), height: side(height), fewer }
     }

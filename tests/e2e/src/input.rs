@@ -140,9 +140,10 @@ impl Page {
         self.once(goal, async |client| {
             let mut actions = KeyActions::new("keyboard".to_owned());
             for &(value, down) in keys {
-                actions = actions.then(match down {
-                    true => KeyAction::Down { value },
-                    false => KeyAction::Up { value },
+                actions = actions.then(if down {
+                    KeyAction::Down { value }
+                } else {
+                    KeyAction::Up { value }
                 });
             }
             client.perform_actions(actions).await

@@ -507,9 +507,12 @@ fn a_missing_rule_is_denied_only_where_nothing_broke() {
         pattern: "state-machine-replication",
         oracles: &[RULE],
         needs_all_oracles: false,
-        adjust: |link, number| match link.params.iter().any(|(name, _)| name == "mistake") {
-            true => link,
-            false => link.with_param("mistake", Some(MISTAKES[number as usize % MISTAKES.len()])),
+        adjust: |link, number| {
+            if link.params.iter().any(|(name, _)| name == "mistake") {
+                link
+            } else {
+                link.with_param("mistake", Some(MISTAKES[number as usize % MISTAKES.len()]))
+            }
         },
         ..DEFAULTS
     });

@@ -37,9 +37,10 @@ fn relative_name(folder: &Path, path: &Path) -> Result<String> {
     let name = path.strip_prefix(folder).unwrap_or(path).to_string_lossy().replace('\\', "/");
     let is_plain =
         |character: char| character.is_ascii_alphanumeric() || "-_./".contains(character);
-    match name.chars().all(is_plain) {
-        true => Ok(name),
-        false => Err(format!("The file name `{name}` would need escaping in a URL.")),
+    if name.chars().all(is_plain) {
+        Ok(name)
+    } else {
+        Err(format!("The file name `{name}` would need escaping in a URL."))
     }
 }
 

@@ -91,9 +91,10 @@ impl Handler<'_, '_> {
         let first = first.filter(|_| self.line(Line::TellSuspect));
         let first = first.map(|status| Update { about: to, standing: status, by });
         let has_updates = self.member.gossip.queued().next().is_some();
-        let limit = match has_updates && self.line(Line::SpreadNews) {
-            true => retransmit_limit(self.config().gossip, self.member.group_size()),
-            false => 0,
+        let limit = if has_updates && self.line(Line::SpreadNews) {
+            retransmit_limit(self.config().gossip, self.member.group_size())
+        } else {
+            0
         };
         self.member.gossip.take_piggyback(first, limit)
     }

@@ -124,10 +124,7 @@ fn requires_suspicion(protocol: &FailureDetector) -> CheckResult {
 fn time_to_refute(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     let Some((after, who, about)) = world.history().swim.shortest else { return Ok(()) };
     let min_timeout = suspicion::min_timeout(protocol.swim.suspicion, 1, protocol.swim.period);
-    match after >= min_timeout {
-        true => Ok(()),
-        false => Err(broken::time(who, about, after, min_timeout)),
-    }
+    if after >= min_timeout { Ok(()) } else { Err(broken::time(who, about, after, min_timeout)) }
 }
 
 fn requires_round_robin(protocol: &FailureDetector) -> CheckResult {
@@ -141,10 +138,7 @@ fn requires_round_robin(protocol: &FailureDetector) -> CheckResult {
 fn probe_wait_is_bounded(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     let Some((by, who, waited)) = world.history().swim.longest else { return Ok(()) };
     let limit = 2 * u32::from(protocol.swim.members) - 1;
-    match waited <= limit {
-        true => Ok(()),
-        false => Err(broken::wait(by, who, waited, limit)),
-    }
+    if waited <= limit { Ok(()) } else { Err(broken::wait(by, who, waited, limit)) }
 }
 
 fn requires_endless_probing(protocol: &FailureDetector) -> CheckResult {
@@ -240,9 +234,10 @@ fn death_spreads_in_time(protocol: &FailureDetector, world: &Cluster) -> CheckRe
     let Some(declared) = crash.declared else { return Ok(()) };
     let periods = u64::from(config.members.next_power_of_two().trailing_zeros());
     let known = crash.known_to_all_at(config.members);
-    match known.unwrap_or(history.now).since(declared) <= config.period.times(periods) {
-        true => Ok(()),
-        false => Err(broken::soon(crash.who, periods)),
+    if known.unwrap_or(history.now).since(declared) <= config.period.times(periods) {
+        Ok(())
+    } else {
+        Err(broken::soon(crash.who, periods))
     }
 }
 

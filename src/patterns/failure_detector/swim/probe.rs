@@ -76,10 +76,7 @@ impl Handler<'_, '_> {
             return false;
         }
         let blames_no_other = self.line(Line::BlameNoOther);
-        self.note(match blames_no_other {
-            true => Note::Asleep { late },
-            false => Note::Overlooks { late },
-        });
+        self.note(if blames_no_other { Note::Asleep { late } } else { Note::Overlooks { late } });
         blames_no_other
     }
 

@@ -119,9 +119,10 @@ pub mod card {
 
     /// Formats φ, or the elapsed percentage of a timeout.
     pub fn reading(detector: &FailureDetector, level: f64) -> String {
-        match detector.model.is_graded() {
-            true => format!("φ {}", format_level(level)),
-            false => format!("{}%", (level * 100.0) as u64),
+        if detector.model.is_graded() {
+            format!("φ {}", format_level(level))
+        } else {
+            format!("{}%", (level * 100.0) as u64)
         }
     }
 

@@ -59,10 +59,7 @@ pub const PARTS: &[Phrase] = &[
 
 /// Formats a suspicion level with one decimal place.
 pub fn format_level(level: f64) -> String {
-    match level.is_finite() {
-        true => format!("{level:.1}"),
-        false => "∞".to_string(),
-    }
+    if level.is_finite() { format!("{level:.1}") } else { "∞".to_string() }
 }
 
 /// Formats 10^φ, rounded to three significant digits: "1,000" for φ = 3. One in that many gaps is
@@ -100,9 +97,10 @@ pub fn services(detector: &FailureDetector) -> String {
         1 => ("1 service sends".to_string(), "it"),
         _ => (format!("{services} services send"), "one of them"),
     };
-    let suspicion = match detector.model.is_graded() {
-        true => "The longer it lasts, the higher the monitor's suspicion, called φ.",
-        false => "If it lasts too long, the monitor suspects a crash.",
+    let suspicion = if detector.model.is_graded() {
+        "The longer it lasts, the higher the monitor's suspicion, called φ."
+    } else {
+        "If it lasts too long, the monitor suspects a crash."
     };
     format!(
         "{send} a heartbeat every {heartbeat}. When {one} falls silent, has it crashed, or is it \
@@ -130,9 +128,10 @@ pub fn first_heartbeat(detector: &FailureDetector, service: NodeId, gaps: &Gaps)
 
 pub fn slows(service: NodeId, slow: Span, is_sending: bool) -> String {
     let service = name(service);
-    let late = match is_sending {
-        true => format!(" {service} is still running, but its heartbeats are delayed, too."),
-        false => String::new(),
+    let late = if is_sending {
+        format!(" {service} is still running, but its heartbeats are delayed, too.")
+    } else {
+        String::new()
     };
     format!("Everything that {service} sends now takes {slow} longer.{late}")
 }
@@ -198,13 +197,15 @@ pub fn late(service: NodeId, gap: Span, was: Level, gaps: &Gaps, model: Model) -
 }
 
 pub fn crash(service: NodeId, clients_wait: bool, is_watched: bool) -> String {
-    let clients = match clients_wait {
-        true => "its clients get no answers",
-        false => "the standby already answers its clients",
+    let clients = if clients_wait {
+        "its clients get no answers"
+    } else {
+        "the standby already answers its clients"
     };
-    let notices = match is_watched {
-        true => "The monitor cannot see the crash. All it notices is the silence.",
-        false => "The monitor is not running either, so for now the crash goes unnoticed.",
+    let notices = if is_watched {
+        "The monitor cannot see the crash. All it notices is the silence."
+    } else {
+        "The monitor is not running either, so for now the crash goes unnoticed."
     };
     format!("{} crashes: it sends no more heartbeats, and {clients}. {notices}", name(service))
 }
@@ -229,10 +230,7 @@ pub fn suspected(
         Model::Adaptive => format!(". The timeout {of} is {limit}, so the"),
         _ => format!(", and {}. The", reaches(detector.threshold())),
     };
-    let wrong = match is_wrong {
-        true => " But the service is alive, so this is a false alarm.",
-        false => "",
-    };
+    let wrong = if is_wrong { " But the service is alive, so this is a false alarm." } else { "" };
     format!("{}{why} monitor suspects a crash.{wrong}", silent(service, silence, since))
 }
 
@@ -259,15 +257,16 @@ pub fn failover(service: NodeId, waited: Span, is_served: bool) -> String {
 /// suspected instance.
 pub fn start(service: NodeId, startup_time: Span, was_heard: bool) -> String {
     let service = name(service);
-    let starts = match was_heard {
-        true => format!(
+    let starts = if was_heard {
+        format!(
             "The monitor suspected a crash, so the orchestrator replaces {service} with a new \
              instance."
-        ),
-        false => format!(
+        )
+    } else {
+        format!(
             "The orchestrator keeps every service running, so it starts a new instance of \
              {service}."
-        ),
+        )
     };
     format!(
         "{starts} The start takes {startup_time}, and until then the new instance answers no \
@@ -312,15 +311,16 @@ pub fn suspect_was_alive(service: NodeId) -> String {
 pub fn restored(at: Time, waited: &[(NodeId, Span)]) -> String {
     let waited: Vec<String> =
         waited.iter().map(|(service, span)| format!("{span} for {}", name(*service))).collect();
-    match waited.is_empty() {
-        true => format!(
+    if waited.is_empty() {
+        format!(
             "At {at}, all services answer their own clients. Until then, no client had to wait."
-        ),
-        false => format!(
+        )
+    } else {
+        format!(
             "At {at}, all services answer their own clients again. Time without answers until \
              then: {}.",
             waited.join(", ")
-        ),
+        )
     }
 }
 

@@ -92,9 +92,10 @@ impl Placer<'_> {
         let union = self.make_local(Placement::Remote(branches, schema))?;
         let keys = keys.iter().map(|key| key.reference().named(&key.name)).collect();
         let merged = Plan::Aggregate(Rc::new(union), keys, finals.into());
-        Ok(Placement::Local(match has_average && !is_rule_off {
-            true => Plan::Project(Rc::new(merged), columns.into()),
-            false => merged,
+        Ok(Placement::Local(if has_average && !is_rule_off {
+            Plan::Project(Rc::new(merged), columns.into())
+        } else {
+            merged
         }))
     }
 
@@ -184,9 +185,10 @@ impl Placer<'_> {
             branch.plan = Plan::Limit(Rc::new(ordered(branch.plan.clone())), limit);
         }
         let union = ordered(self.make_local(Placement::Remote(branches, schema))?);
-        Ok(Placement::Local(match self.limits_again() {
-            true => plan.with_inputs(vec![union]),
-            false => union,
+        Ok(Placement::Local(if self.limits_again() {
+            plan.with_inputs(vec![union])
+        } else {
+            union
         }))
     }
 
@@ -197,9 +199,10 @@ impl Placer<'_> {
 
     fn explain_limit(&mut self, branches: &[Branch], take: u64, keys: Option<&[SortKey]>) {
         let names = self.names(branches);
-        let text = match self.limits_again() {
-            true => words::limits_again(&names, take, keys.is_some()),
-            false => words::limits_once(&names, take, keys.is_some()),
+        let text = if self.limits_again() {
+            words::limits_again(&names, take, keys.is_some())
+        } else {
+            words::limits_once(&names, take, keys.is_some())
         };
         self.record_decision(Rule::Limit, text);
     }

@@ -380,11 +380,8 @@ fn frequency(common: &[(Value, u64)], value: &Value) -> Option<Selectivity> {
 
 /// Returns `some / all` in millionths.
 fn ratio(some: u64, all: u64) -> Selectivity {
-    match all > u64::MAX / ALL_ROWS {
-        true => some / (all / ALL_ROWS),
-        false => some * ALL_ROWS / all.max(1),
-    }
-    .min(ALL_ROWS)
+    if all > u64::MAX / ALL_ROWS { some / (all / ALL_ROWS) } else { some * ALL_ROWS / all.max(1) }
+        .min(ALL_ROWS)
 }
 
 /// Maps a number or a time to an integer, for locating it between a column's minimum and maximum.

@@ -87,14 +87,14 @@ impl CostModel<'_> {
             matches!(fragment.abilities.filters, Filters::Key(_) | Filters::KeyOnly(_))
         });
         let filtered = part.plan.operators().iter().any(|plan| matches!(plan, Plan::Filter(..)));
-        let rows_read = match by_key && filtered {
-            true => stats.rows,
-            false => part
-                .fragments
+        let rows_read = if by_key && filtered {
+            stats.rows
+        } else {
+            part.fragments
                 .iter()
                 .filter_map(fragment)
                 .map(|fragment| fragment.statistics.rows)
-                .sum(),
+                .sum()
         };
         let bytes = stats.bytes().saturating_add(keys.saturating_mul(8));
         let transfer_us = bytes.saturating_mul(1_000) / source.bytes_per_ms.max(1);

@@ -43,10 +43,7 @@ impl HashJoin {
             }
         }
         let both = left.concat(&right)?;
-        let residual = match rest.is_empty() {
-            true => None,
-            false => Some(Expr::all(rest).bind(&both)?.0),
-        };
+        let residual = if rest.is_empty() { None } else { Some(Expr::all(rest).bind(&both)?.0) };
         Ok(HashJoin {
             kind: join.kind,
             keys,

@@ -136,9 +136,8 @@ fn marked(plan: &Plan, tables: &mut Vec<Name>) -> Result<(Plan, Vec<Name>), Erro
                 marks.extend(branch_marks);
             }
             let branch = |(mut all, input, branch_marks): (Vec<Named>, Plan, Vec<Name>)| {
-                all.extend(marks.iter().map(|mark| match branch_marks.contains(mark) {
-                    true => identity(mark),
-                    false => null().named(mark),
+                all.extend(marks.iter().map(|mark| {
+                    if branch_marks.contains(mark) { identity(mark) } else { null().named(mark) }
                 }));
                 Plan::Project(Rc::new(input), all.into())
             };

@@ -318,10 +318,7 @@ impl fmt::Display for Plan {
                     aggregates.iter().map(|a| format!("{a} AS {}", a.name)).collect();
                 f.write_str("Aggregate ")?;
                 f.write_str(&aggregates.join(", "))?;
-                match keys.is_empty() {
-                    true => Ok(()),
-                    false => write!(f, " BY {}", list(keys)),
-                }
+                if keys.is_empty() { Ok(()) } else { write!(f, " BY {}", list(keys)) }
             }
             Plan::Sort(_, keys) => {
                 let keys: Vec<String> = keys.iter().map(SortKey::to_string).collect();

@@ -178,9 +178,10 @@ impl Placer<'_> {
         let has_ranges = table.fragments.iter().any(|fragment| fragment.range.is_some());
         if has_ranges && table.fragments.len() > 1 && self.catalog.is_stale() {
             let layouts = (self.catalog.version, self.catalog.newest);
-            let text = match self.trusts_ranges() {
-                true => words::trusts_stale(layouts),
-                false => words::proves_nothing(layouts, &scan.table),
+            let text = if self.trusts_ranges() {
+                words::trusts_stale(layouts)
+            } else {
+                words::proves_nothing(layouts, &scan.table)
             };
             self.record_decision(Rule::Sources, text);
         }
@@ -211,9 +212,10 @@ impl Placer<'_> {
         let conditions = predicate.conjuncts();
         let mut queried = self.pruned(branches, &conditions);
         let is_pushable = |part: &Expr| queried.iter().all(|branch| branch.can_filter(part));
-        let (below, stay) = match self.is_pushdown_on() {
-            true => partition(conditions, is_pushable),
-            false => (Vec::new(), conditions),
+        let (below, stay) = if self.is_pushdown_on() {
+            partition(conditions, is_pushable)
+        } else {
+            (Vec::new(), conditions)
         };
         if !below.is_empty() {
             let all = Expr::all(below);
@@ -230,9 +232,10 @@ impl Placer<'_> {
         }
         let all = Expr::all(stay);
         if !queried.is_empty() {
-            let text = match self.is_pushdown_on() {
-                true => words::cannot_filter(&self.names(&queried), &all),
-                false => words::engine_filters(&all),
+            let text = if self.is_pushdown_on() {
+                words::cannot_filter(&self.names(&queried), &all)
+            } else {
+                words::engine_filters(&all)
             };
             self.record_decision(Rule::Filter, text);
         }

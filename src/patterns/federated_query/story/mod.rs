@@ -87,16 +87,18 @@ fn fallback_parts(it: &Federation) -> Vec<Beat<Federation>> {
         // Ask the question "whose rows count?" only if the `count-once` rule is on. With the rule
         // off, the answer depends on timing, because the result may be computed before the second
         // reply arrives.
-        all.push(match it.is_enabled(Line::CountOnce) {
-            true => hedge.asking(text::WHOSE_ROWS, |_| true, whose_rows),
-            false => hedge,
+        all.push(if it.is_enabled(Line::CountOnce) {
+            hedge.asking(text::WHOSE_ROWS, |_| true, whose_rows)
+        } else {
+            hedge
         });
     }
     if is_replicated {
         all.push(part("next-replica", next_replica));
-        all.push(match it.is_enabled(Line::CountOnce) {
-            true => part("late", late_reply),
-            false => part("doubled", counted_twice),
+        all.push(if it.is_enabled(Line::CountOnce) {
+            part("late", late_reply)
+        } else {
+            part("doubled", counted_twice)
         });
     }
     all.push(part("missing", missing));

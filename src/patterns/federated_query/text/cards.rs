@@ -42,9 +42,10 @@ pub fn queries(numbers: impl Iterator<Item = u32>) -> String {
 }
 
 pub fn result(result: &Answer) -> String {
-    match result.reads.is_empty() {
-        true => "no data".to_string(),
-        false => format!("data up to {} old", short_duration(result.age())),
+    if result.reads.is_empty() {
+        "no data".to_string()
+    } else {
+        format!("data up to {} old", short_duration(result.age()))
     }
 }
 

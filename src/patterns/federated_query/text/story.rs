@@ -208,11 +208,10 @@ pub fn queue(workers: u32, waiting: usize) -> String {
 pub fn cache(sources: &[String], age: Span, is_data_age: bool) -> String {
     let is = if sources.len() == 1 { "this source is" } else { "these sources are" };
     let (sources, age) = (listed(sources), short_duration(age));
-    let old = match is_data_age {
-        true => format!("These rows are up to {age} old."),
-        false => {
-            format!("These rows came up to {age} ago, and the engine takes that for their age.")
-        }
+    let old = if is_data_age {
+        format!("These rows are up to {age} old.")
+    } else {
+        format!("These rows came up to {age} ago, and the engine takes that for their age.")
     };
     format!("The engine reuses the rows that {sources} sent before, so {is} not queried. {old}")
 }
@@ -251,15 +250,16 @@ pub fn hedges(source: &str, next: &str) -> String {
 /// rows, and false if the engine had given up on it.
 pub fn late_reply(who: &str, had_rows: bool) -> String {
     let who = capitalize(who);
-    match had_rows {
-        true => format!(
+    if had_rows {
+        format!(
             "{who} sends rows for a sub-query that already has its rows, so the engine ignores \
              them."
-        ),
-        false => format!(
+        )
+    } else {
+        format!(
             "{who} sends its rows, but the engine has given up on that sub-query. They are not in \
              the result."
-        ),
+        )
     }
 }
 
@@ -272,15 +272,16 @@ pub fn counted_twice(who: &str) -> String {
 }
 
 pub fn missing(source: &str, is_reported: bool) -> String {
-    match is_reported {
-        true => format!(
+    if is_reported {
+        format!(
             "The engine gets no rows from {source}, so it goes on without them and marks that \
              source as missing."
-        ),
-        false => format!(
+        )
+    } else {
+        format!(
             "The engine gets no rows from {source}, so it goes on without them. The rule that \
              marks a missing source is off."
-        ),
+        )
     }
 }
 

@@ -128,10 +128,7 @@ impl Lease {
             }
             return;
         }
-        let tenure = match renews == Some(token) {
-            true => Tenure::Renewed,
-            false => Tenure::New,
-        };
+        let tenure = if renews == Some(token) { Tenure::Renewed } else { Tenure::New };
         self.hold(client, Holding { token, window }, (sent, tenure), io);
     }
 

@@ -86,9 +86,10 @@ pub fn overwrote(replaced: i64) -> String {
 }
 
 pub fn copy(own: i64, current: i64) -> String {
-    match own == current {
-        true => format!("{}, up to date", price(own)),
-        false => format!("{}, stale: the price is {}", price(own), price(current)),
+    if own == current {
+        format!("{}, up to date", price(own))
+    } else {
+        format!("{}, stale: the price is {}", price(own), price(current))
     }
 }
 

@@ -71,9 +71,10 @@ pub(crate) const PARTS: &[Phrase] = &[
 pub(crate) fn one_price(lease: &Lease) -> String {
     let span = lease.lease;
     let numbered = format!("Each lease has a number, its token, starting at {}.", FIRST_TOKEN + 1);
-    let only = match lease.is_enabled(Line::CheckFirst) {
-        true => "Only the node that holds the lease may change it.",
-        false => "Only the lease holder should change it, but no node checks that.",
+    let only = if lease.is_enabled(Line::CheckFirst) {
+        "Only the node that holds the lease may change it."
+    } else {
+        "Only the lease holder should change it, but no node checks that."
     };
     let rule = match (lease.coordination, lease.keeping) {
         (Coordination::None, _) => {
@@ -277,12 +278,13 @@ pub(crate) fn step_down(who: NodeId, token: u32, why: Loss, dropped: &[i64]) -> 
         Loss::Fenced => "the store has seen a higher token",
     };
     let dropped: Vec<String> = dropped.iter().map(|one| price(*one)).collect();
-    let prepared = match dropped.is_empty() {
-        true => String::new(),
-        false => format!(
+    let prepared = if dropped.is_empty() {
+        String::new()
+    } else {
+        format!(
             " It was about to set the price to {}, and it does not send that any more.",
             listed(&dropped)
-        ),
+        )
     };
     format!("{who} stops using token {token}, because {why}.{prepared}")
 }
@@ -335,9 +337,10 @@ pub(crate) fn restart(lease: &Lease, holder: Option<NodeId>, waits: Option<Span>
 /// Narrates a takeover. `sends_token` is true if the store receives the new token and checks
 /// tokens.
 pub(crate) fn takeover(who: NodeId, token: u32, sends_token: bool) -> String {
-    let first = match sends_token {
-        true => "It sends the token to the store and asks for the current price.",
-        false => "It asks the store for the current price.",
+    let first = if sends_token {
+        "It sends the token to the store and asks for the current price."
+    } else {
+        "It asks the store for the current price."
     };
     format!("{} now holds the lease, with token {token}. {first}", node(who))
 }

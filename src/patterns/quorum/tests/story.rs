@@ -54,9 +54,10 @@ struct Oracle {
 /// Counts the distinct nodes in `all`. If the rule `CountOnce` is off, repeated nodes count again.
 fn count(quorum: &Quorum, all: Option<&Vec<NodeId>>) -> u16 {
     let all = all.map(Vec::as_slice).unwrap_or_default();
-    match quorum.is_enabled(Line::CountOnce) {
-        true => all.iter().collect::<BTreeSet<_>>().len() as u16,
-        false => all.len() as u16,
+    if quorum.is_enabled(Line::CountOnce) {
+        all.iter().collect::<BTreeSet<_>>().len() as u16
+    } else {
+        all.len() as u16
     }
 }
 
@@ -79,9 +80,10 @@ impl Oracle {
             Some(Event::Timer { node, timer: Timer::Deadline(number) }) => {
                 let op = OpId { at: *node, number: *number };
                 let sent = self.writes.contains_key(&op);
-                let (received, needs) = match sent {
-                    true => (count(quorum, self.acks.get(&op)), quorum.w),
-                    false => (count(quorum, self.responders.get(&op)), quorum.replies_needed()),
+                let (received, needs) = if sent {
+                    (count(quorum, self.acks.get(&op)), quorum.w)
+                } else {
+                    (count(quorum, self.responders.get(&op)), quorum.replies_needed())
                 };
                 self.allow("write-fails", text::write_fails(received, needs, sent));
             }

@@ -64,16 +64,18 @@ pub(crate) fn record(quorum: &Quorum) -> String {
         0 => "waits for no acknowledgement".to_string(),
         _ => format!("waits for W = {}", pluralize(acks, "acknowledgement")),
     };
-    let answers = match answers == r {
-        true => format!("for R = {}", pluralize(r, "answer")),
-        false => "for the first answer only".to_string(),
+    let answers = if answers == r {
+        format!("for R = {}", pluralize(r, "answer"))
+    } else {
+        "for the first answer only".to_string()
     };
-    let risk = match quorum.quorums_overlap() {
-        true => String::new(),
-        false => format!(
+    let risk = if quorum.quorums_overlap() {
+        String::new()
+    } else {
+        format!(
             " R + W = {} is not more than N = {n}, so a read can miss the latest confirmed write.",
             r + w
-        ),
+        )
     };
     format!("{keep}, version v1: no allergies. A write {acks}, a read {answers}.{risk}")
 }
@@ -157,17 +159,18 @@ pub(super) fn timeout_clause(received: u16, prefix: &str, needs: u16, noun: &str
 }
 
 pub(crate) fn write_fails(received: u16, needs: u16, sent: bool) -> String {
-    match sent {
-        true => format!(
+    if sent {
+        format!(
             "{}, so the doctor gets an error. The outcome is unknown: a clinic may have the write, \
              and a later read may find it.",
             timeout_clause(received, "W = ", needs, "acknowledgement")
-        ),
-        false => format!(
+        )
+    } else {
+        format!(
             "{} when the clinic asked for the highest version. The write was never sent, so it \
              changes nothing.",
             timeout_clause(received, "", needs, "answer")
-        ),
+        )
     }
 }
 
@@ -175,12 +178,13 @@ pub(crate) fn write_fails(received: u16, needs: u16, sent: bool) -> String {
 /// disk.
 pub(crate) fn restart(node: NodeId, copy: &Copy, saved: bool) -> String {
     let (node, copy) = (clinic(node), contents(copy));
-    match saved {
-        true => format!(
+    if saved {
+        format!(
             "{node} is back with the version on its disk, {copy}. It cannot know yet whether it \
              has missed anything."
-        ),
-        false => format!("{node} is back, but its disk has no copy. It starts again with {copy}."),
+        )
+    } else {
+        format!("{node} is back, but its disk has no copy. It starts again with {copy}.")
     }
 }
 
@@ -197,9 +201,10 @@ pub(crate) fn read(quorum: &Quorum, node: NodeId, own: Option<&Copy>) -> String 
         Contact::All => "asks every clinic that has a copy".to_string(),
         Contact::Quorum => format!("asks {}, chosen at random,", pluralize(quorum.r, "clinic")),
     };
-    let answers = match quorum.replies_needed() == quorum.r {
-        true => format!("waits for R = {}", pluralize(quorum.r, "answer")),
-        false => "takes the first answer".to_string(),
+    let answers = if quorum.replies_needed() == quorum.r {
+        format!("waits for R = {}", pluralize(quorum.r, "answer"))
+    } else {
+        "takes the first answer".to_string()
     };
     format!("A doctor opens the record at {}{own} {asks} and {answers}.", clinic(node))
 }

@@ -24,8 +24,5 @@ pub fn acknowledged(indexes: &[Option<u32>]) -> Option<u32> {
 /// entry from an earlier term can be lost even when a majority has it (Figure 8 of the paper), so
 /// it is committed only indirectly, by a later entry.
 pub fn commit_index(commit: u32, acknowledged: u32, entry_term: Option<u32>, term: u32) -> u32 {
-    match entry_term == Some(term) {
-        true => commit.max(acknowledged),
-        false => commit,
-    }
+    if entry_term == Some(term) { commit.max(acknowledged) } else { commit }
 }

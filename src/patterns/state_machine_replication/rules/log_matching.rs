@@ -38,9 +38,12 @@ pub fn append_entries(
     leader_commit: u32,
 ) -> AppendCheck {
     // Entries in a snapshot are committed, so they match every leader's log.
-    let known = |position: Position| match position.index < log.first() - 1 {
-        true => true,
-        false => log.term(position.index) == Some(position.term),
+    let known = |position: Position| {
+        if position.index < log.first() - 1 {
+            true
+        } else {
+            log.term(position.index) == Some(position.term)
+        }
     };
     if !known(prev) {
         let end = log.last().index;

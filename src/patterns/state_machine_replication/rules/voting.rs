@@ -129,8 +129,5 @@ pub fn vote(voter: &Voter, candidacy: &Candidacy) -> Result<(), Refusal> {
     if let Some(other) = voter.vote.filter(|other| same && *other != candidacy.from) {
         return Err(Refusal::Voted(other));
     }
-    match up_to_date(candidacy.last, voter.last) {
-        true => Ok(()),
-        false => Err(Refusal::LogBehind),
-    }
+    if up_to_date(candidacy.last, voter.last) { Ok(()) } else { Err(Refusal::LogBehind) }
 }

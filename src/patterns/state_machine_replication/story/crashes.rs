@@ -298,10 +298,8 @@ fn caught_up(now: &Now<'_>) -> Option<String> {
         _ => None,
     })?;
     let index = caught_up_index(now, who)?;
-    let how = match now.world.history().has_installed(who) {
-        true => CaughtUp::BySnapshot,
-        false => CaughtUp::ByLog,
-    };
+    let how =
+        if now.world.history().has_installed(who) { CaughtUp::BySnapshot } else { CaughtUp::ByLog };
     let status = |id: NodeId| Some(now.world.node(id).server()?.machine.view.status);
     let own_status = status(who)?;
     let mut up = now.protocol.servers().filter(|id| now.world.is_up(*id));

@@ -100,9 +100,12 @@ fn waits_for_others(now: &Now<'_>) -> bool {
 fn known_replicas(now: &Now<'_>, leader: NodeId, index: u32) -> Option<usize> {
     let server = now.world.node(leader).server()?;
     let peers = &server.lead()?.peers;
-    let has = |id: &NodeId| match *id == leader {
-        true => server.saved >= index,
-        false => peers.get(id).is_some_and(|peer| peer.matched >= Some(index)),
+    let has = |id: &NodeId| {
+        if *id == leader {
+            server.saved >= index
+        } else {
+            peers.get(id).is_some_and(|peer| peer.matched >= Some(index))
+        }
     };
     Some(now.protocol.voters(server).iter().filter(has).count())
 }

@@ -140,9 +140,10 @@ fn changes_are_accounted_for(now: &Now<'_>, queued: &mut [usize]) -> Result<(), 
         let settles = |(_, note): &(NodeId, &Note)| {
             matches!(note, Note::Counts { .. } | Note::Reconfigures { .. })
         };
-        let is_silent = match has_crashed {
-            true => held > 0 && !is_reported(),
-            false => before > held + now.notes().filter(settles).count(),
+        let is_silent = if has_crashed {
+            held > 0 && !is_reported()
+        } else {
+            before > held + now.notes().filter(settles).count()
         };
         if is_silent {
             return Err(format!("a change queued at {id:?} is dropped silently"));

@@ -62,12 +62,11 @@ impl TwoPhaseCommit {
         transaction.phase = Phase::Planning;
         let begin =
             Record::Begin { tx, task: transaction.task, changes: transaction.changes.clone() };
-        match self.skips_rule(Line::LogThenStep, io) {
-            true => {
-                coordinator.log.write(begin);
-                self.take_step(coordinator, tx, io);
-            }
-            false => coordinator.log.force(begin, io),
+        if self.skips_rule(Line::LogThenStep, io) {
+            coordinator.log.write(begin);
+            self.take_step(coordinator, tx, io);
+        } else {
+            coordinator.log.force(begin, io)
         }
     }
 
@@ -247,9 +246,12 @@ impl TwoPhaseCommit {
         let open = steps
             .into_iter()
             .filter(|(who, change)| (undoes || *change > 0) && !transaction.answered.contains(who));
-        let to_send = open.map(|(who, change)| match undoes {
-            true => (who, Message::Compensate { tx, change: -change }),
-            false => (who, Message::Release { tx }),
+        let to_send = open.map(|(who, change)| {
+            if undoes {
+                (who, Message::Compensate { tx, change: -change })
+            } else {
+                (who, Message::Release { tx })
+            }
         });
         to_send.collect()
     }

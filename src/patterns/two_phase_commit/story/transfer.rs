@@ -286,9 +286,10 @@ fn locked_until_applied(now: &Now, tx: Tx) -> Vec<NodeId> {
     let all = transfer.into_iter().flat_map(|tx_history| tx_history.changes.keys());
     let banks: Vec<_> = all.map(|id| (*id, bank_state(now.protocol, now.world, *id))).collect();
     let open = || banks.iter().filter(|(_, bank)| !bank.done.contains_key(&tx));
-    match open().all(|(_, bank)| bank.lock == Some(tx)) {
-        true => open().map(|(id, _)| *id).collect(),
-        false => Vec::new(),
+    if open().all(|(_, bank)| bank.lock == Some(tx)) {
+        open().map(|(id, _)| *id).collect()
+    } else {
+        Vec::new()
     }
 }
 

@@ -97,10 +97,7 @@ fn claim_4_a_crash_during_prepare_aborts() {
         let query = format!("latency=constant&do=20ms.crash.N2~500ms.restart.N2&seed={seed}");
         let trace = run(&query);
         assert_metrics(&trace, &[("aborted", 1.0), ("undecided", 0.0), ("money", 5_000.0)]);
-        match has_note(&query, &one_open) {
-            true => prepared += 1,
-            false => empty += 1,
-        }
+        if has_note(&query, &one_open) { prepared += 1 } else { empty += 1 }
     }
     assert!(empty > 0 && prepared > 0, "{empty} without, {prepared} with the record");
 }

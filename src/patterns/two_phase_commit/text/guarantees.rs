@@ -130,14 +130,13 @@ pub mod open {
     /// Describes money in transit. `amount` is negative if a debit has been compensated while its
     /// credit is still in effect. The accounts then hold more than at the start.
     pub fn in_transit(tx: &str, amount: i64) -> String {
-        match amount < 0 {
-            true => {
-                format!("{} of {tx} is in two accounts until one step is undone", money(-amount))
-            }
-            false => format!(
+        if amount < 0 {
+            format!("{} of {tx} is in two accounts until one step is undone", money(-amount))
+        } else {
+            format!(
                 "{} of {tx} is in no account, and the coordinator's log says where it belongs",
                 money(amount)
-            ),
+            )
         }
     }
 }
@@ -197,9 +196,10 @@ pub mod broken {
     }
 
     pub fn wrong_total(sum: i64, initial: i64) -> String {
-        match sum < initial {
-            true => format!("{} of {} is missing", money(initial - sum), money(initial)),
-            false => format!("there is {} more than at the start", money(sum - initial)),
+        if sum < initial {
+            format!("{} of {} is missing", money(initial - sum), money(initial))
+        } else {
+            format!("there is {} more than at the start", money(sum - initial))
         }
     }
 

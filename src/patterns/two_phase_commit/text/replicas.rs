@@ -15,9 +15,10 @@ pub fn proposal(tx: &str, coordinators: u16, majority: usize) -> String {
 /// Narrates the commit point. `is_final` is whether all rules that make a decision final are
 /// enabled.
 pub fn commit_point(tx: &str, is_final: bool) -> String {
-    let then = match is_final {
-        true => "Any coordinator that takes over finds it, so no single crash can change that.",
-        false => "But a rule is broken here, so a node may still decide otherwise.",
+    let then = if is_final {
+        "Any coordinator that takes over finds it, so no single crash can change that."
+    } else {
+        "But a rule is broken here, so a node may still decide otherwise."
     };
     format!("A majority of the coordinators has COMMIT on disk, so {tx} is committed. {then}")
 }

@@ -10,9 +10,10 @@ use crate::sim::NodeId;
 
 /// Narrates the first debit.
 pub fn step(who: NodeId, tx: &str, amount: i64, is_coordinator_down: bool) -> String {
-    let then = match is_coordinator_down {
-        true => " The coordinator is down, so it sends no further step for now.",
-        false => "",
+    let then = if is_coordinator_down {
+        " The coordinator is down, so it sends no further step for now."
+    } else {
+        ""
     };
     format!(
         "{} takes {} from {} for {tx} and commits that at once, so it locks nothing. Until the \

@@ -41,9 +41,10 @@ pub fn entry(slot: Slot, count: u64, is_own: bool, was_own: bool) -> String {
 /// belongs to that server.
 pub fn events(who: NodeId, count: u64, is_own: bool) -> String {
     let events = pluralize(count, "event");
-    match is_own {
-        true => format!("it has had {events} itself"),
-        false => format!("it has heard of {events} at {}", server(who)),
+    if is_own {
+        format!("it has had {events} itself")
+    } else {
+        format!("it has heard of {events} at {}", server(who))
     }
 }
 

@@ -93,10 +93,7 @@ impl fmt::Display for Message {
                 write!(f, "COMMENT {} “{text}”", dotted(*dot))?;
                 let after: Vec<String> =
                     after.0.entries().map(|(who, count)| dotted(Dot { who, count })).collect();
-                match after.is_empty() {
-                    true => Ok(()),
-                    false => write!(f, " after {}", after.join(", ")),
-                }
+                if after.is_empty() { Ok(()) } else { write!(f, " after {}", after.join(", ")) }
             }
         }
     }

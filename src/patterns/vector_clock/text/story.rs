@@ -88,9 +88,10 @@ pub fn concurrent_likes(
     (a, version_a, count_a): ServerState<'_>,
     (b, version_b, count_b): ServerState<'_>,
 ) -> String {
-    let shown = match count_a == count_b {
-        true => format!("Each shows {}", likes(count_a)),
-        false => format!("They show {} and {}", likes(count_a), likes(count_b)),
+    let shown = if count_a == count_b {
+        format!("Each shows {}", likes(count_a))
+    } else {
+        format!("They show {} and {}", likes(count_a), likes(count_b))
     };
     format!(
         "User {user} likes the post on {}. Now {} is at version {version_a}, and {} is at \
@@ -149,9 +150,10 @@ pub fn merge(who: NodeId, comparison: &Comparison) -> String {
         MergeAction::By(Merge::LastWriterWins) => "it keeps the number that was written later",
         MergeAction::By(Merge::Add) => "it adds the number that arrived to its own",
     };
-    let shown = match had == count {
-        true => format!("still shows {}, now", likes(*count)),
-        false => format!("showed {} and now shows {},", likes(*had), likes(*count)),
+    let shown = if had == count {
+        format!("still shows {}, now", likes(*count))
+    } else {
+        format!("showed {} and now shows {},", likes(*had), likes(*count))
     };
     format!(
         "{theirs} arrives from {} at {}, which is at {mine}. Each has counted something that the \
@@ -184,9 +186,10 @@ pub fn newer(who: NodeId, comparison: &Comparison, newer: NewerReason, adds: boo
         }
         NewerReason::ByEntries => format!("looks newer than {mine} of {who}"),
     };
-    let then = match adds {
-        true => format!("{who} adds the number in that copy to its own {had} all the same"),
-        false => format!("{who} takes it over"),
+    let then = if adds {
+        format!("{who} adds the number in that copy to its own {had} all the same")
+    } else {
+        format!("{who} takes it over")
     };
     format!(
         "{from} has sent {who} its copy, at {theirs}. That version {why}. {then} and now shows {}.",

@@ -213,16 +213,20 @@ fn describe_comparison(comparison: &Comparison) -> String {
     let (mine, theirs) = (tag_label(mine.as_ref()), tag_label(theirs.as_ref()));
     match (by, found) {
         (CompareBy::Time, CausalOrder::Same) => "Both records are the same".to_string(),
-        (CompareBy::Time, CausalOrder::After) => match had.is_empty() {
-            true => format!("{} replaces the opening stock", dots(came)),
-            false => {
+        (CompareBy::Time, CausalOrder::After) => {
+            if had.is_empty() {
+                format!("{} replaces the opening stock", dots(came))
+            } else {
                 format!("{} counts as later, at {theirs}, and replaces {}", dots(came), dots(had))
             }
-        },
-        (CompareBy::Time, _) => match came.is_empty() {
-            true => "The sender has no writes".to_string(),
-            false => format!("{} counts as earlier, at {theirs}", dots(came)),
-        },
+        }
+        (CompareBy::Time, _) => {
+            if came.is_empty() {
+                "The sender has no writes".to_string()
+            } else {
+                format!("{} counts as earlier, at {theirs}", dots(came))
+            }
+        }
         (_, CausalOrder::Same) if mine == theirs => format!("Both records are at {mine}"),
         (_, CausalOrder::Same) => format!("{theirs} and its own {mine} have the same sum"),
         (CompareBy::Sum, CausalOrder::After) => {

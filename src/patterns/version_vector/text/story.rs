@@ -408,9 +408,10 @@ pub fn newer(who: NodeId, comparison: &Comparison) -> String {
 
 pub fn nothing_new(who: NodeId, comparison: &Comparison) -> String {
     let Comparison { had, held, .. } = comparison;
-    let then = match held.dots == *had {
-        true => "so nothing changes".to_string(),
-        false => format!("but it now holds {}", dots(&held.dots)),
+    let then = if held.dots == *had {
+        "so nothing changes".to_string()
+    } else {
+        format!("but it now holds {}", dots(&held.dots))
     };
     format!("{} already knows every write in this record, {then}.", warehouse(who))
 }
@@ -555,12 +556,11 @@ pub fn rejected(who: Writer, asked: i64, known: i64) -> String {
 /// Describes overselling. `was_checked` says whether every warehouse checked each shipment against
 /// its own record.
 pub fn oversold(who: NodeId, shows: &ShownStock, was_checked: bool) -> String {
-    let looked = match was_checked {
-        true => {
-            " Each warehouse shipped only items that it saw in its own record. A version vector \
+    let looked = if was_checked {
+        " Each warehouse shipped only items that it saw in its own record. A version vector \
              makes this visible afterwards, but it cannot prevent it."
-        }
-        false => "",
+    } else {
+        ""
     };
     format!("{} shows a stock of {shows}.{looked}", warehouse(who))
 }

@@ -146,10 +146,7 @@ fn note((note, is_blank): (&str, bool), at: Point, width: f64, height: f64) -> S
 fn likes(count: i64, area: Area) -> Vec<Shape> {
     let (middle, high) = (area.middle(), (area.height * 0.78).clamp(22.0, 30.0));
     let number = count.to_string().replace('-', "−");
-    let (size, large) = match high > 24.0 {
-        true => (28.0, "node-number"),
-        false => (20.0, "node-number low"),
-    };
+    let (size, large) = if high > 24.0 { (28.0, "node-number") } else { (20.0, "node-number low") };
     let wide = high + 8.0 + text_width(&number, size, Face::Sans);
     let (heart, scale) = (middle.x - wide / 2.0 + high / 2.0, high / 13.0);
     let at = |x: f64, y: f64| Point::new(heart + x * scale, middle.y + (y + 1.0) * scale);

@@ -154,9 +154,10 @@ fn in_flight(trace: &Trace, at: u32) -> impl Iterator<Item = &Message> {
 fn effect(trace: &Trace, message: &Message) -> i64 {
     let Ending::Arrived(event) = message.ending else { return 0 };
     let facts = || trace.record(event).notes.iter().map(|note| note.fact);
-    match facts().any(|fact| ["credits", "compensates"].contains(&fact)) {
-        true => dollars(&message.label).expect("an amount"),
-        false => 0,
+    if facts().any(|fact| ["credits", "compensates"].contains(&fact)) {
+        dollars(&message.label).expect("an amount")
+    } else {
+        0
     }
 }
 
@@ -181,9 +182,10 @@ fn money_at_crash(trace: &Trace) -> Option<bool> {
     let (at, text) = part(trace, "crash").filter(|(_, text)| text.contains(LEFT_ACCOUNT))?;
     let mut messages = in_flight(trace, at)
         .filter(|message| transaction(&message.label) == transaction_named_in(trace, text));
-    Some(match text.contains(IN_FLIGHT) {
-        true => messages.any(|it| ["CREDIT", "COMPENSATE"].iter().any(|w| it.label.starts_with(w))),
-        false => messages.all(|message| effect(trace, message) <= 0),
+    Some(if text.contains(IN_FLIGHT) {
+        messages.any(|it| ["CREDIT", "COMPENSATE"].iter().any(|w| it.label.starts_with(w)))
+    } else {
+        messages.all(|message| effect(trace, message) <= 0)
     })
 }
 

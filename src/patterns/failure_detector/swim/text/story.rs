@@ -79,26 +79,26 @@ pub fn group(config: &Config) -> String {
 }
 
 pub fn probe(who: NodeId, target: NodeId, at_random: bool) -> String {
-    let next = match at_random {
-        true => "It chooses at random in every period, so the same member may come again.",
-        false => {
-            "It takes the other members in turn, in a random order that it shuffles again after \
+    let next = if at_random {
+        "It chooses at random in every period, so the same member may come again."
+    } else {
+        "It takes the other members in turn, in a random order that it shuffles again after \
              each round."
-        }
     };
     format!("{} pings {}. {next}", member(who), member(target))
 }
 
 pub fn crash(who: NodeId, sends_heartbeats: bool) -> String {
     let who = member(who);
-    match sends_heartbeats {
-        true => format!(
+    if sends_heartbeats {
+        format!(
             "{who} crashes, so its heartbeats stop. Each other member has to notice that by itself."
-        ),
-        false => format!(
+        )
+    } else {
+        format!(
             "{who} crashes, and no other member is told. They can notice it only when one of them \
              pings it and gets no answer."
-        ),
+        )
     }
 }
 
@@ -138,14 +138,13 @@ pub fn suspect(who: NodeId, about: NodeId, time: Span, audience: Audience) -> St
 /// Describes how `who` learns that `by` also suspects `about`. `by` may be `who` itself.
 pub fn second_suspicion(who: NodeId, by: NodeId, about: NodeId, left: Span) -> String {
     let about = member(about);
-    let found = match who == by {
-        true => format!(
+    let found = if who == by {
+        format!(
             "{} had heard that {about} is suspected, and now its own ping gets no answer either.",
             member(who)
-        ),
-        false => {
-            format!("{} hears that {} got no answer from {about} either.", member(who), member(by))
-        }
+        )
+    } else {
+        format!("{} hears that {} got no answer from {about} either.", member(who), member(by))
     };
     let left = match left {
         Span(0) => ", and it is already over".to_string(),
@@ -202,11 +201,10 @@ pub fn new_instance(who: NodeId, life: u32) -> String {
 }
 
 pub fn joins(who: NodeId, about: NodeId, is_gossiped: bool) -> String {
-    let dissemination = match is_gossiped {
-        true => {
-            " The news rides on pings and acks, and a member that hears it adds it to its round."
-        }
-        false => "",
+    let dissemination = if is_gossiped {
+        " The news rides on pings and acks, and a member that hears it adds it to its round."
+    } else {
+        ""
     };
     format!(
         "{} lets {} in and sends it its list of members.{dissemination}",
@@ -225,9 +223,10 @@ pub fn pause(who: NodeId) -> String {
 
 /// Describes a refutation. `ack_clears_suspicion` is true only if a rule is switched off.
 pub fn refutes(who: NodeId, of: Incarnation, ack_clears_suspicion: bool) -> String {
-    let why = match ack_clears_suspicion {
-        true => "",
-        false => " An ack alone would not clear it: only a higher incarnation does.",
+    let why = if ack_clears_suspicion {
+        ""
+    } else {
+        " An ack alone would not clear it: only a higher incarnation does."
     };
     format!(
         "{0} hears that it is suspected. It raises its incarnation to {of} and says that it is \

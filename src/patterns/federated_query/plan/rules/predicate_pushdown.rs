@@ -186,10 +186,7 @@ impl PredicatePushdown<'_> {
 
 /// Wraps `plan` in a filter on `conditions`. Returns it unchanged if there are no conditions.
 fn filtered(plan: Plan, conditions: Vec<Expr>) -> Plan {
-    match conditions.is_empty() {
-        true => plan,
-        false => Plan::Filter(Rc::new(plan), Expr::all(conditions)),
-    }
+    if conditions.is_empty() { plan } else { Plan::Filter(Rc::new(plan), Expr::all(conditions)) }
 }
 
 /// Returns `expr` with each reference to one of `columns` replaced by its definition.

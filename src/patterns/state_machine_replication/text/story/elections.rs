@@ -54,10 +54,7 @@ pub fn leads(
             "{who} {COUNTED} {voters}, so it leads term {term}. No node had to save its vote first."
         ),
     };
-    match empty_entry {
-        true => format!("{elected} It {EMPTY_ENTRY}."),
-        false => elected,
-    }
+    if empty_entry { format!("{elected} It {EMPTY_ENTRY}.") } else { elected }
 }
 
 /// The way in which a candidacy fails.

@@ -20,9 +20,10 @@ pub fn figure_8_c(have: usize) -> String {
 }
 
 pub fn figure_8_d(have: usize, was_committed: bool) -> String {
-    let lost = match was_committed {
-        true => "Node A had counted that one as committed, and it is lost.",
-        false => "No node had counted that one as committed, so nothing is lost.",
+    let lost = if was_committed {
+        "Node A had counted that one as committed, and it is lost."
+    } else {
+        "No node had counted that one as committed, so nothing is lost."
     };
     format!(
         "Node E leads term 5, because its last entry was of term 3 and those of its voters were of \
@@ -105,9 +106,7 @@ pub fn figure_7_repair(
         0 => String::new(),
         _ => format!("cuts off {}, of {term} {}, and ", entries(count), listed(&terms)),
     };
-    let appended = match first == last {
-        true => format!("entry {first}"),
-        false => format!("entries {first} to {last}"),
-    };
+    let appended =
+        if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") };
     format!("{} {asked}. Now it {cut}appends {appended}.", node(who))
 }

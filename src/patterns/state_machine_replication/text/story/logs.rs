@@ -48,9 +48,10 @@ pub fn truncation(
     replaced: bool,
     effect: TruncationEffect,
 ) -> String {
-    let because = match replaced {
-        true => "because the leader has other entries there",
-        false => "because the leader's message ends before them",
+    let because = if replaced {
+        "because the leader has other entries there"
+    } else {
+        "because the leader's message ends before them"
     };
     let (they, were) = if count == 1 { ("It", "was") } else { ("They", "were") };
     let effect = match effect {

@@ -34,16 +34,14 @@ pub fn voters(leader: NodeId, voters: Voters, index: u32) -> String {
 /// Narrates that the leader has appended a configuration at `index` that removes the node
 /// `removed_node`.
 pub fn removed(leader: NodeId, removed_node: NodeId, voters: Voters, index: u32) -> String {
-    let (whom, then) = match leader == removed_node {
-        true => (
+    let (whom, then) = if leader == removed_node {
+        (
             "itself".to_string(),
             "It no longer counts its own disk, and has to step down once this entry is committed."
                 .to_string(),
-        ),
-        false => (
-            node(removed_node),
-            format!("The leader stops sending its log to {}.", node(removed_node)),
-        ),
+        )
+    } else {
+        (node(removed_node), format!("The leader stops sending its log to {}.", node(removed_node)))
     };
     let vote = if voters.count() == 1 { "votes" } else { "vote" };
     format!(

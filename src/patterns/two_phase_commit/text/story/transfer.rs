@@ -60,9 +60,10 @@ pub fn order(command: &Command, first_action: FirstAction) -> String {
 /// Narrates a debit with `protocol=none`. `is_known` is whether the coordinator still remembers the
 /// transfer.
 pub fn debit(who: NodeId, tx: &str, amount: i64, is_known: bool) -> String {
-    let where_to = match is_known {
-        true => "only the memory of the coordinator says where it belongs",
-        false => "the coordinator has forgotten where it belongs",
+    let where_to = if is_known {
+        "only the memory of the coordinator says where it belongs"
+    } else {
+        "the coordinator has forgotten where it belongs"
     };
     format!(
         "{} has taken {} from {} for {tx}. Until it is added to another account, the money is in \
@@ -98,16 +99,16 @@ pub fn prepare(who: NodeId, tx: &str, role: AccountRole, locks: bool, saves_firs
         AccountRole::Read => format!("{node} can read the balance of {account}"),
     };
     let record = entry("PREPARED", tx);
-    let writes = match locks {
-        true => format!("It locks the account and writes its promise, {record}, to its log"),
-        false => format!("It writes its promise, {record}, to its log without locking the account"),
+    let writes = if locks {
+        format!("It locks the account and writes its promise, {record}, to its log")
+    } else {
+        format!("It writes its promise, {record}, to its log without locking the account")
     };
-    let then = match saves_first {
-        true => {
-            "It may vote yes only when that record is on disk, because the promise must survive a \
+    let then = if saves_first {
+        "It may vote yes only when that record is on disk, because the promise must survive a \
              crash."
-        }
-        false => "It does not wait for its disk, but votes yes at once.",
+    } else {
+        "It does not wait for its disk, but votes yes at once."
     };
     format!("{role}. {writes}. {then}")
 }
@@ -165,9 +166,10 @@ pub(in crate::patterns::two_phase_commit::text) fn refusal_clause(
 /// Narrates a no vote. `has_promised` is whether the node voted yes before a crash and, because of
 /// a broken rule, forgot that vote.
 pub fn no(who: NodeId, tx: &str, refusal: Option<Refusal>, has_promised: bool) -> String {
-    let then = match has_promised {
-        true => "It has forgotten that it voted yes before its crash.",
-        false => "It is free to do so, because it has not voted yes.",
+    let then = if has_promised {
+        "It has forgotten that it voted yes before its crash."
+    } else {
+        "It is free to do so, because it has not voted yes."
     };
     format!(
         "{} does not take part in {tx}{}. It has written REFUSED to its log, aborts on its own \
@@ -223,16 +225,17 @@ pub fn commit_point(tx: &str, finality: Finality) -> String {
 }
 
 pub fn commits_alone(who: NodeId, tx: &str, all_yes: bool) -> String {
-    match all_yes {
-        true => format!(
+    if all_yes {
+        format!(
             "{} commits {tx} without the coordinator. It may do so, because every node has voted \
              yes.",
             node(who)
-        ),
-        false => format!(
+        )
+    } else {
+        format!(
             "{} commits {tx} without the coordinator, although not every node has voted yes.",
             node(who)
-        ),
+        )
     }
 }
 
@@ -282,11 +285,10 @@ pub fn aborts(
     is_presumed: bool,
     committed_at: CommittedAt,
 ) -> String {
-    let does = match is_presumed {
-        true => {
-            format!("aborts {tx}: the coordinator finds no decision in its log, so it says ABORT")
-        }
-        false => decision_clause(tx, Decision::Abort, why),
+    let does = if is_presumed {
+        format!("aborts {tx}: the coordinator finds no decision in its log, so it says ABORT")
+    } else {
+        decision_clause(tx, Decision::Abort, why)
     };
     format!("{} {does}. {}", capitalize(&node(who)), commit_conflict(tx, committed_at))
 }
@@ -306,21 +308,20 @@ pub fn decision_applied(
         Decision::Abort => ("aborts", "still holds"),
     };
     let (node, account, balance) = (node(who), account(who), money(balance));
-    match unlocks {
-        true => {
-            let hidden = match still_locked {
-                [] => String::new(),
-                [one] => format!(
-                    " {} stays locked until it has changed, too, so no audit sees half a transfer.",
-                    self::account(*one)
-                ),
-                _ => " The other accounts stay locked until they have changed, too, so no audit \
+    if unlocks {
+        let hidden = match still_locked {
+            [] => String::new(),
+            [one] => format!(
+                " {} stays locked until it has changed, too, so no audit sees half a transfer.",
+                self::account(*one)
+            ),
+            _ => " The other accounts stay locked until they have changed, too, so no audit \
                       sees half a transfer."
-                    .to_string(),
-            };
-            format!("{node} {does} {tx} and unlocks {account}, which {holds} {balance}.{hidden}")
-        }
-        false => format!("{node} {does} {tx}. Account {account} {holds} {balance}."),
+                .to_string(),
+        };
+        format!("{node} {does} {tx} and unlocks {account}, which {holds} {balance}.{hidden}")
+    } else {
+        format!("{node} {does} {tx}. Account {account} {holds} {balance}.")
     }
 }
 
@@ -362,9 +363,10 @@ pub fn end(tx: &str, ending: Ending, (sum, initial): (i64, i64)) -> String {
 pub fn audit(sum: i64, initial: i64) -> String {
     // If the sum differs from the initial total, do not call the difference lost money. With
     // `protocol=none`, some money may just have been in transit during the audit.
-    let then = match sum == initial {
-        true => "as much as the bank had at the start".to_string(),
-        false => format!("but the bank had {} at the start", money(initial)),
+    let then = if sum == initial {
+        "as much as the bank had at the start".to_string()
+    } else {
+        format!("but the bank had {} at the start", money(initial))
     };
     format!("An audit has read every account. What it has read adds up to {}, {then}.", money(sum))
 }
@@ -373,10 +375,9 @@ pub(in crate::patterns::two_phase_commit::text) fn total_sentence(
     sum: i64,
     initial: i64,
 ) -> String {
-    match sum == initial {
-        true => format!("The bank still has {} in all.", money(sum)),
-        false => {
-            format!("The bank has {} in all; at the start it had {}.", money(sum), money(initial))
-        }
+    if sum == initial {
+        format!("The bank still has {} in all.", money(sum))
+    } else {
+        format!("The bank has {} in all; at the start it had {}.", money(sum), money(initial))
     }
 }

@@ -62,9 +62,10 @@ pub fn run(program: &Path, args: &[&str]) -> Result<Samples, String> {
     let failed = |why: &str| format!("`{}` failed: {why}.", program.display());
     let output =
         Command::new(program).args(args).output().map_err(|error| failed(&error.to_string()))?;
-    match output.status.success() {
-        true => parse(&String::from_utf8_lossy(&output.stdout)),
-        false => Err(failed(&output.status.to_string())),
+    if output.status.success() {
+        parse(&String::from_utf8_lossy(&output.stdout))
+    } else {
+        Err(failed(&output.status.to_string()))
     }
 }
 

@@ -50,10 +50,8 @@ impl Target {
 
 impl Row {
     pub fn new(label: &str, unit: &'static str, samples: Vec<f64>) -> Self {
-        let samples = match samples.is_empty() {
-            true => Err("Nothing was measured.".to_owned()),
-            false => Ok(samples),
-        };
+        let samples =
+            if samples.is_empty() { Err("Nothing was measured.".to_owned()) } else { Ok(samples) };
         Self { label: label.to_owned(), unit, samples, target: None }
     }
 

@@ -25,14 +25,16 @@
 //! | Set a worksheet | [`worksheet`] reads and writes their files, links and hand-ins |
 //! | Read a real system's log | [`logs`] turns it into a trace |
 //!
-//! [`patterns::quorum`] is the smallest complete pattern.
+//! To write a pattern, follow `docs/adding-a-pattern.md` in the repository. It starts from the
+//! small pattern in `examples/sequence_number`.
 //!
 //! Some parts also work by themselves: the [relational engine](patterns::federated_query::plan),
 //! the [failure detectors](patterns::failure_detector::watch) and the
 //! [CRDTs](patterns::vector_clock::crdt).
 //!
 //! The modules that only the page and the command-line program use are public, but hidden from this
-//! documentation: `session`, `guide`, `native` and parts of `view`.
+//! documentation: `session`, `guide`, `native` and parts of `view`. So are the page's helpers in
+//! other modules.
 //!
 //! # Further reading
 //!

@@ -391,26 +391,28 @@ impl LinkBuilder<'_> {
 
     /// Returns the link for the moves so far, with the messages in `held` held.
     fn link(&self, held: &SortedSet<Name>) -> Link {
-        let mut acts = Vec::new();
+        let mut texts = Vec::new();
         let all = held.iter().map(|name| format!("0.hold.{name}"));
-        acts.extend(all.chain(self.dropped.iter().map(|name| format!("0.drop.{name}"))));
+        texts.extend(all.chain(self.dropped.iter().map(|name| format!("0.drop.{name}"))));
         for (name, (sent, times)) in &self.arrivals {
             match times.as_slice() {
-                [once] => acts.push(format!("0.delay.{name}.{}", once.since(*sent).exact())),
+                [once] => texts.push(format!("0.delay.{name}.{}", once.since(*sent).exact())),
                 // To deliver a message twice, first hold it. Duplicate it at the moment of the
                 // first arrival, because a duplicate arrives immediately. Release the original at
                 // the moment of the second arrival.
                 [first, again] => {
-                    acts.push(format!("0.hold.{name}"));
-                    acts.push(format!("{}.dup.{name}", first.exact()));
-                    acts.push(format!("{}.deliver.{name}", again.exact()));
+                    texts.push(format!("0.hold.{name}"));
+                    texts.push(format!("{}.dup.{name}", first.exact()));
+                    texts.push(format!("{}.deliver.{name}", again.exact()));
                 }
                 _ => unreachable!("a message arrives once or twice"),
             }
         }
         let mut interventions: Vec<&(Time, String)> = self.interventions.iter().collect();
         sort_by_key(&mut interventions, |(time, _)| *time);
-        acts.extend(interventions.into_iter().map(|(time, act)| format!("{}.{act}", time.exact())));
-        Link { acts, ..self.base.clone() }
+        texts.extend(
+            interventions.into_iter().map(|(time, text)| format!("{}.{text}", time.exact())),
+        );
+        Link { acts: texts, ..self.base.clone() }
     }
 }

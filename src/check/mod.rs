@@ -1,6 +1,4 @@
-//! Bounded model checks of a pattern's guarantees (**All orderings** in the lab). This file also
-//! sets the default limit on the number of states. That limit applies in the browser. The command
-//! line has its own limit, which is in `src/native/model_check.rs`.
+//! Bounded model checks of a pattern's guarantees (**All orderings** in the lab).
 //!
 //! A check specifies the settings, the client commands and the maximum number of faults. The model
 //! checker then explores every interleaving of message deliveries, timers and faults. A violation
@@ -9,6 +7,7 @@
 //! The checkers themselves are in [`crate::sim::checker`] and [`crate::sim::timed_checker`].
 
 mod counterexample;
+mod limits;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod parallel;
 mod plan;
@@ -17,6 +16,7 @@ mod spec;
 mod start;
 
 pub use crate::sim::checker::DeliveryMode;
+pub use limits::STATES_MAX;
 #[cfg(not(target_arch = "wasm32"))]
 pub use parallel::run_on_threads;
 pub use plan::describe_commands;
@@ -40,6 +40,3 @@ pub trait Checking {
         None
     }
 }
-
-/// The default limit on the number of distinct states that a check visits.
-pub const STATES_MAX: u32 = 200_000;

@@ -15,7 +15,7 @@ pub fn describe_commands<L: Lesson>(check: &Check) -> Vec<String> {
     let lesson = L::new(&L::params().resolve(&base.params).0);
     let cast = crate::run::recorder::cast(&lesson);
     let describe = |text: &&str| match intervention::parse(&lesson, &cast, &format!("0.{text}")) {
-        Ok((_, act)) => describe_intervention(&act, &cast),
+        Ok((_, intervention)) => describe_intervention(&intervention, &cast),
         Err(why) => why,
     };
     check.commands.iter().map(describe).collect()

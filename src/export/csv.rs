@@ -27,11 +27,14 @@ pub(crate) fn table(records: impl IntoIterator<Item = Vec<String>>) -> String {
 
 /// Escapes one field. A possible formula gets a leading apostrophe.
 pub(crate) fn escape(text: &str) -> String {
-    let text = format!("{}{text}", if is_formula(text) { "'" } else { "" });
-    if text.contains([',', ';', '\t', '"', '\n', '\r']) {
-        return format!("\"{}\"", text.replace('"', "\"\""));
+    // The writer quotes a lone empty field, so that the record is not a blank line.
+    if text.is_empty() {
+        return String::new();
     }
-    text
+    let mut record = line(&[text.to_string()]);
+    // Remove the line terminator.
+    record.pop();
+    record
 }
 
 /// Formats one record. A possible formula gets a leading apostrophe.
@@ -169,6 +172,14 @@ mod tests {
         for plain in ["Zoë", "a=b", "'t Hart", ""] {
             assert_eq!((escape(plain).as_str(), unescape_formula(plain)), (plain, plain));
         }
+    }
+
+    #[test]
+    fn fields_with_a_delimiter_quote_or_line_break_are_quoted() {
+        for text in ["a,b", "a;b", "a\tb", "a\rb", "a\n"] {
+            assert_eq!(escape(text), format!("\"{text}\""));
+        }
+        assert_eq!(escape("a\"b"), "\"a\"\"b\"");
     }
 
     #[test]

@@ -220,6 +220,7 @@ impl Algorithm {
 
     /// Returns whether the listing uses the freer pseudocode format, in which some lines have no
     /// id.
+    #[doc(hidden)]
     pub fn is_pseudocode(&self) -> bool {
         self.all_lines().any(|line| !line.is_named())
     }
@@ -307,6 +308,7 @@ impl Algorithm {
 
 /// The lines of a listing to highlight, because the given steps ran them.
 #[derive(Copy, Clone, Debug)]
+#[doc(hidden)]
 pub struct Highlights {
     first: Lines,
     /// Lines that ran at their second occurrence.

@@ -160,6 +160,7 @@ impl Catalog {
     }
 
     /// Returns the name or alias of which `name` is most likely a typo.
+    #[doc(hidden)]
     pub fn nearest(&self, name: &str) -> Option<&'static str> {
         let names = self.entries.iter().map(|entry| entry.about.name);
         let aliases =
@@ -168,6 +169,7 @@ impl Catalog {
     }
 
     /// Returns the complaint for an unknown pattern `name`.
+    #[doc(hidden)]
     pub fn unknown(&self, name: &str) -> Complaint {
         let why = match self.nearest(name) {
             Some(near) => format!("there is no pattern of this name; did you mean {near}?"),

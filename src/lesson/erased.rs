@@ -256,6 +256,7 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
 /// Returns the statement that the guarantee with this title was broken. It takes a title instead of
 /// an id, because surveys and comparisons identify guarantees by title.
+#[doc(hidden)]
 pub fn violation_by_title(lesson: &dyn AnyLesson, title: &str) -> String {
     let phrase = lesson.phrases().guarantees.iter().find(|phrase| phrase.title == title);
     lesson.statements().violation(phrase.map_or(title, |phrase| phrase.id), title)

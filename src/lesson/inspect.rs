@@ -99,6 +99,7 @@ impl Cell {
     }
 
     /// Whether the label, value and group equal those of `other`, regardless of durability.
+    #[doc(hidden)]
     pub fn has_same_content(&self, other: &Cell) -> bool {
         (&self.label, &self.value, self.group) == (&other.label, &other.value, other.group)
     }
@@ -150,6 +151,7 @@ impl Mark {
     }
 
     /// Returns the mark in `others` with the same name and node.
+    #[doc(hidden)]
     pub fn among<'m>(&self, others: &'m [Mark]) -> Option<&'m Mark> {
         others.iter().find(|other| (&other.name, &other.whose) == (&self.name, &self.whose))
     }

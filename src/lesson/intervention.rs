@@ -13,7 +13,7 @@ pub fn parse<L: Lesson>(
     cast: &[Actor],
     text: &str,
 ) -> Result<(Time, Intervention<L>), String> {
-    parse_with_warning(lesson, cast, text).map(|(time, act, _)| (time, act))
+    parse_with_warning(lesson, cast, text).map(|(time, intervention, _)| (time, intervention))
 }
 
 /// Like `parse`, but also returns a warning if `text` is ambiguous.
@@ -23,12 +23,12 @@ pub fn parse_with_warning<L: Lesson>(
     text: &str,
 ) -> Result<(Time, Intervention<L>, Option<String>), String> {
     let Parsed { time, raw, warning, .. } = parse_with_fallback(&|| lesson.commands(), cast, text)?;
-    let act = match raw {
+    let intervention = match raw {
         RawIntervention::Command(node, verb, args) => {
             Intervention::Command(node, lesson.command(verb, &args)?)
         }
         RawIntervention::Fault(fault) => Intervention::Fault(fault),
         RawIntervention::MessageFault(message, fate) => Intervention::Fate(message, fate),
     };
-    Ok((time, act, warning))
+    Ok((time, intervention, warning))
 }

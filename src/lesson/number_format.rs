@@ -4,7 +4,11 @@
 /// Formats a number with at most three decimals, and a narrow space between thousands. `None`
 /// becomes a dash.
 pub fn format_number(value: Option<f64>) -> String {
-    let Some(value) = value else { return "–".to_string() };
+    value.map_or_else(|| "–".to_string(), |value| format_grouped(value, '\u{202f}'))
+}
+
+/// Formats a number with at most three decimals, and `separator` between thousands.
+pub(super) fn format_grouped(value: f64, separator: char) -> String {
     let text = format!("{value:.3}");
     let text = text.trim_end_matches('0').trim_end_matches('.');
     let (whole, rest) = text.split_at(text.find('.').unwrap_or(text.len()));
@@ -17,7 +21,7 @@ pub fn format_number(value: Option<f64>) -> String {
     let mut out = sign.to_string();
     for (at, digit) in digits.chars().enumerate() {
         if at > 0 && (digits.len() - at).is_multiple_of(3) {
-            out.push('\u{202f}');
+            out.push(separator);
         }
         out.push(digit);
     }

@@ -11,7 +11,7 @@
 //! settings.
 
 pub use super::erased::violation_by_title;
-use super::metric::format_number;
+use super::number_format::format_grouped;
 use super::text::capitalize;
 use crate::run::verdict::Verdict;
 
@@ -121,7 +121,7 @@ impl Quantity {
     /// rounded to three significant digits, a time that just misses a goal would read the same as
     /// the goal.
     pub(crate) fn amount(&self, value: f64) -> String {
-        let digits = |value: f64| format_number(Some(value)).replace('\u{202f}', ",");
+        let digits = |value: f64| format_grouped(value, ',');
         match self.unit {
             Unit::Count(..) => digits(value),
             Unit::Millis if value >= 1_000.0 => format!("{}\u{a0}s", digits(value / 1_000.0)),
@@ -146,6 +146,7 @@ impl Statements {
 
     /// Returns the most important verdict: the one whose guarantee is listed first. A guarantee
     /// that is not listed at all ranks before the listed ones.
+    #[doc(hidden)]
     pub fn most_important<'v>(
         &self,
         verdicts: impl Iterator<Item = &'v Verdict>,
@@ -172,6 +173,7 @@ impl Statements {
 
     /// Returns the statement that the guarantee of `verdict` was broken, with its first letter
     /// capitalized.
+    #[doc(hidden)]
     pub fn headline(&self, verdict: &Verdict) -> String {
         capitalize(&self.violation(verdict.name, verdict.title))
     }

@@ -34,17 +34,17 @@ pub enum Cue<P: Protocol> {
 
 impl<P: Protocol> Cue<P> {
     /// Schedules `act` at `time`.
-    pub fn at(time: Time, act: Intervention<P>) -> Cue<P> {
-        Cue::At(time, act)
+    pub fn at(time: Time, intervention: Intervention<P>) -> Cue<P> {
+        Cue::At(time, intervention)
     }
 
     /// Schedules `act` with the delay `wait` after the first step at which `when` holds.
     pub fn once(
         when: impl Fn(&Moment<'_, P>) -> bool + 'static,
         wait: Span,
-        act: Intervention<P>,
+        intervention: Intervention<P>,
     ) -> Cue<P> {
-        Cue::Once(Box::new(when), wait, act)
+        Cue::Once(Box::new(when), wait, intervention)
     }
 
     /// Applies the fault `fate` to the first message that matches `pick`. `description` describes
@@ -61,11 +61,14 @@ impl<P: Protocol> Cue<P> {
     pub fn due(&self, moment: &Moment<'_, P>) -> Option<(Intervention<P>, Span)> {
         match self {
             Cue::At(..) => None,
-            Cue::Once(when, wait, act) => when(moment).then(|| (act.clone(), *wait)),
+            Cue::Once(when, wait, intervention) => {
+                when(moment).then(|| (intervention.clone(), *wait))
+            }
             Cue::Sent(pick, fate, _) => {
                 let mut sent = moment.step.sent.iter().map(|id| &moment.flights[*id as usize]);
-                let picked =
-                    sent.find(|flight| pick(flight.name.from, flight.name.to, &flight.message))?;
+                let picked = sent.find(|envelope| {
+                    pick(envelope.name.from, envelope.name.to, &envelope.message)
+                })?;
                 Some((Intervention::Fate(picked.name, *fate), Span(0)))
             }
         }

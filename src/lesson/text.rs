@@ -128,8 +128,11 @@ pub const TOO_MANY_AT_ONCE: &str = "so many operations overlap that not every or
 // Interventions.
 
 /// Describes an intervention: "Clinic E crashes".
-pub fn describe_intervention<P: Protocol>(act: &Intervention<P>, cast: &[Actor]) -> String {
-    match act {
+pub fn describe_intervention<P: Protocol>(
+    intervention: &Intervention<P>,
+    cast: &[Actor],
+) -> String {
+    match intervention {
         Intervention::Command(node, command) => describe_command(*node, command, cast),
         Intervention::Fault(fault) => describe_fault(fault, cast),
         Intervention::Fate(message, fate) => describe_message_fault(*message, *fate, cast),

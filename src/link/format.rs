@@ -44,16 +44,19 @@ impl Link {
                 encode_value(value, &unescaped_in_values)
             ));
         }
-        for (name, acts) in [("given", &self.given), ("do", &self.acts)] {
-            if acts.is_empty() {
+        for (name, interventions) in [("given", &self.given), ("do", &self.acts)] {
+            if interventions.is_empty() {
                 continue;
             }
-            let all: Vec<String> = acts.iter().map(|act| encode(act, unescaped)).collect();
+            let all: Vec<String> =
+                interventions.iter().map(|intervention| encode(intervention, unescaped)).collect();
             let mut all = all.join("~");
             // A literal `~` tells the parser that the separators are intact. Without one, it
             // assumes that other software encoded them, and also splits at `%7E`. So prepend a `~`
             // if the parser would otherwise misread this list.
-            if all.contains('%') && !all.contains('~') && split::split_interventions(&all) != *acts
+            if all.contains('%')
+                && !all.contains('~')
+                && split::split_interventions(&all) != *interventions
             {
                 all.insert(0, '~');
             }

@@ -115,7 +115,7 @@ pub(super) fn split_interventions(value: &str) -> Vec<String> {
         }
         all.push(text[start..].to_string());
     }
-    all.retain(|act| !act.is_empty());
+    all.retain(|intervention| !intervention.is_empty());
     all
 }
 
@@ -128,9 +128,10 @@ pub(super) fn ends_with_text(link: &str) -> bool {
     if last.is_some_and(|(name, _)| matches!(reserved_name(name.trim()), Some("task" | "note"))) {
         return true;
     }
-    let acts = last.filter(|(name, _)| is_intervention_list(name));
-    acts.and_then(|(_, value)| self::split_interventions(value).pop())
-        .is_some_and(|act| may_have_free_text(&act))
+    let interventions = last.filter(|(name, _)| is_intervention_list(name));
+    interventions
+        .and_then(|(_, value)| self::split_interventions(value).pop())
+        .is_some_and(|intervention| may_have_free_text(&intervention))
 }
 
 /// Returns the start and end offsets of each separator between two interventions in `text`, which

@@ -43,16 +43,14 @@ pub(super) fn add_message(draft: &mut Draft, row: Entry, to: &str, senders: &[St
         }
         // Only the first receipt copies the whole row. Further ones get just the time and the start
         // of the text, so that a long list of receivers cannot multiply the log's size.
-        let receipt = match is_delivered {
-            true if draft.entries.len() >= EVENTS_MAX => {
-                draft.omitted += 1;
-                continue;
-            }
-            true => {
-                let (text, when) = (prefix(&row.text).into(), prefix(&row.when).into());
-                Entry { line: row.line, text, when, ..Entry::default() }
-            }
-            false => Entry { clock: None, ..row.clone() },
+        let receipt = if !is_delivered {
+            Entry { clock: None, ..row.clone() }
+        } else if draft.entries.len() < EVENTS_MAX {
+            let (text, when) = (prefix(&row.text).into(), prefix(&row.when).into());
+            Entry { line: row.line, text, when, ..Entry::default() }
+        } else {
+            draft.omitted += 1;
+            continue;
         };
         if name == row.host {
             draft.notes.add_remark(TO_ITSELF, row.line, || format!("this message {TO_ITSELF}."));

@@ -41,6 +41,7 @@ mod order;
 mod read_text;
 mod reader;
 mod request_ids;
+#[doc(hidden)]
 pub mod search;
 mod table;
 #[cfg(all(test, not(target_arch = "wasm32")))]

@@ -33,17 +33,26 @@ impl Note {
     /// Returns the event of `execution` that this note is about, if it is shown.
     pub fn event(&self, execution: &Execution) -> Option<u32> {
         let in_file = |fields: &[(String, String)]| match fields.last() {
-            Some((name, file)) if name == FILE && self.text.starts_with(IN_FILE) => {
-                self.text.starts_with(&format!("{IN_FILE}{file}”"))
-            }
+            Some((name, file)) if name == FILE => self.may_be_about(file),
             _ => true,
         };
         let mut events = (0..).zip(&execution.told).filter(|_| self.line > 0);
         events.find(|(_, it)| it.line == self.line && in_file(&it.fields)).map(|(at, _)| at)
     }
+
+    /// Whether the note names `file`, or no file at all. This has to read the text, because `Note`
+    /// is a released struct and cannot get a field for the file.
+    fn may_be_about(&self, file: &str) -> bool {
+        !self.text.starts_with(IN_FILE) || self.text.starts_with(&file_prefix(file))
+    }
 }
 
 const IN_FILE: &str = "in “";
+
+/// Returns the start of a note about a line in `file`, for a log that consists of several files.
+fn file_prefix(file: &str) -> String {
+    format!("{IN_FILE}{file}”, ")
+}
 
 /// The files that make up a log. During reading, line numbers run on from one file to the next.
 /// This type maps such a number back to a file and a line within it.
@@ -159,7 +168,7 @@ impl Notes {
     pub(super) fn finish(self) -> Vec<Note> {
         let remark = |(line, text): (u32, String)| {
             let (line, file) = self.files.locate(line);
-            let file = file.map_or(String::new(), |name| format!("{IN_FILE}{name}”, "));
+            let file = file.map_or(String::new(), file_prefix);
             Note { line, text: file + &text, is_wrong: false }
         };
         let mut contradictions = self.contradictions;
@@ -179,5 +188,32 @@ impl Notes {
             all.extend(listed.into_iter().map(remark));
         }
         all
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const NAMES: [&str; 2] = ["a.log", "a.log.1"];
+
+    /// Returns the local line of a note about `line`, and whether it may be about each of `NAMES`.
+    fn locate_note(files: &Files, line: u32) -> (u32, [bool; 2]) {
+        let mut notes = Notes { files: Rc::new(files.clone()), ..Notes::default() };
+        notes.add_line(line, "a remark.");
+        let note = notes.finish().remove(0);
+        (note.line, NAMES.map(|name| note.may_be_about(name)))
+    }
+
+    #[test]
+    fn a_note_matches_only_the_file_of_its_line() {
+        let files = Files { starts: vec![(0, NAMES[0].into()), (10, NAMES[1].into())] };
+        assert_eq!(locate_note(&files, 2), (2, [true, false]));
+        assert_eq!(locate_note(&files, 12), (2, [false, true]));
+    }
+
+    #[test]
+    fn a_note_about_a_single_file_matches_any_file_field() {
+        assert_eq!(locate_note(&Files::default(), 12), (12, [true, true]));
     }
 }

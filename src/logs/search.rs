@@ -7,6 +7,7 @@ use super::Execution;
 pub use crate::compat::renamed::logs_search::*;
 
 /// Returns the events that contain `text` in their text, host, time or any field, ignoring case.
+#[doc(hidden)]
 pub fn matching_events(execution: &Execution, text: &str) -> Vec<u32> {
     let wanted = text.trim().to_lowercase();
     if wanted.is_empty() {

@@ -74,6 +74,7 @@ impl Trace {
     }
 
     /// Returns the events that are faults or first violate a property, in order.
+    #[doc(hidden)]
     pub fn faults_and_violations(&self) -> &[u32] {
         self.cache.faults_and_violations.get_or_init(|| {
             let is_notable = |at: &u32| {

@@ -51,11 +51,15 @@ impl Trace {
     /// before `b`.
     pub fn relation(&self, a: u32, b: u32) -> Relation {
         let (first, second) = (a.min(b), a.max(b));
-        match self.past_mask(second, first)[first.min(self.last()) as usize] {
-            _ if a == b => Relation::Same,
-            false => Relation::Concurrent,
-            true if a < b => Relation::Before,
-            true => Relation::After,
+        let is_ordered = self.past_mask(second, first)[first.min(self.last()) as usize];
+        if a == b {
+            Relation::Same
+        } else if !is_ordered {
+            Relation::Concurrent
+        } else if a < b {
+            Relation::Before
+        } else {
+            Relation::After
         }
     }
 

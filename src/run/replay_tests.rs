@@ -82,8 +82,8 @@ fn run_live<L: Lesson>(
             due.extend(cue.due(&moment));
             cue.due(&moment).is_none()
         });
-        for (act, wait) in due {
-            simulation.post((step.time.after(wait), Priority::Script), act, 0, None);
+        for (intervention, wait) in due {
+            simulation.post((step.time.after(wait), Priority::Script), intervention, 0, None);
         }
         visit(hash(simulation.world()))?;
     }
@@ -94,15 +94,17 @@ fn run_live<L: Lesson>(
 fn plan<L: Lesson>(lesson: &L, link: &Link, simulation: &mut Simulation<'_, L>) -> Vec<Cue<L>> {
     let cast = super::recorder::cast(lesson);
     for text in link.acts.iter().take(ACTS_MAX) {
-        let (time, act) =
-            intervention::parse(lesson, &cast, text).expect("only good acts are drawn");
-        simulation.post((time, Priority::Person), act, 0, None);
+        let (time, intervention) =
+            intervention::parse(lesson, &cast, text).expect("only good interventions are drawn");
+        simulation.post((time, Priority::Person), intervention, 0, None);
     }
     let mut waiting = Vec::new();
     let skipped = |line: usize| link.skips.iter().any(|s| s == "all" || *s == line.to_string());
     for (_, cue) in (1..).zip(lesson.script()).filter(|(line, _)| !skipped(*line)) {
         match cue {
-            Cue::At(time, act) => simulation.post((time, Priority::Script), act, 0, None),
+            Cue::At(time, intervention) => {
+                simulation.post((time, Priority::Script), intervention, 0, None)
+            }
             cue => waiting.push(cue),
         }
     }
@@ -122,7 +124,7 @@ fn random_link(lesson: &dyn AnyLesson, number: u64) -> Link {
         let time = trace.records[pick(trace.records.len())].time.0 + 1;
         let (a, b) = (&trace.cast[pick(trace.cast.len())], &trace.cast[pick(trace.cast.len())]);
         let (a, b, k) = (&a.code, &b.code, pick(6) + 1);
-        let act = match number % 16 {
+        let intervention = match number % 16 {
             0 => format!("crash.{a}"),
             1 => format!("crash.{a}.{k}"),
             2 | 3 => format!("restart.{a}"),
@@ -139,7 +141,7 @@ fn random_link(lesson: &dyn AnyLesson, number: u64) -> Link {
             14 => format!("disk.{a}.normal"),
             _ => format!("drop.{a}-{b}.{k}"),
         };
-        link.acts.push(format!("{time}us.{act}"));
+        link.acts.push(format!("{time}us.{intervention}"));
     }
     link
 }

@@ -1,7 +1,7 @@
 //! The untimed model checker. It decides which moves are possible in a state. A move is one step,
 //! such as a delivery, a timeout or a crash. The checker also counts the moves, so that they stay
 //! within the check's bounds. The search loop is in `search.rs`. The maximum number of states for a
-//! check in the browser is set in `src/check/mod.rs`.
+//! check in the browser is set in `src/check/limits.rs`.
 //!
 //! The checker tries every enabled event to find the shortest run that violates a property.
 //!

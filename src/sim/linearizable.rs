@@ -1,7 +1,7 @@
 //! Checks whether a history of operations is linearizable. If the history is not, this file finds a
 //! minimal set of operations that proves the violation. It limits the work that is spent on
 //! minimizing that set. The maximum length of a history and the maximum number of search steps are
-//! in `src/patterns/kit/history.rs`.
+//! in `src/patterns/kit/linearizability.rs`.
 //!
 //! The search algorithm is due to Wing and Gong (1993). It repeatedly picks an operation that has
 //! no predecessor among the remaining operations. It then applies that operation to a sequential

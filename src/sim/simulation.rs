@@ -106,7 +106,7 @@ enum Item<P: Protocol> {
     Message(u32),
     Timer { node: NodeId, timer: P::Timer },
     Fsync(PendingFsync),
-    Intervention { act: Intervention<P>, number: u32, cause: Option<u32> },
+    Intervention { intervention: Intervention<P>, number: u32, cause: Option<u32> },
 }
 
 /// A pending fsync.
@@ -140,7 +140,7 @@ pub struct Simulation<'p, P: Protocol> {
     steps: u32,
     queue: EventQueue<Item<P>>,
     timers: SortedMap<(NodeId, P::Timer), ArmedTimer>,
-    flights: Vec<Envelope<P>>,
+    envelopes: Vec<Envelope<P>>,
     ordinals: SortedMap<(NodeId, NodeId), u32>,
     pending_faults: SortedMap<MessageName, Vec<MessageFault>>,
     backlogs: Vec<Vec<Item<P>>>,
@@ -167,7 +167,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             steps: 0,
             queue: EventQueue::new(),
             timers: SortedMap::new(),
-            flights: Vec::with_capacity(INITIAL_CAPACITY),
+            envelopes: Vec::with_capacity(INITIAL_CAPACITY),
             ordinals: SortedMap::new(),
             pending_faults: SortedMap::new(),
             backlogs: node_rngs.iter().map(|_| Vec::new()).collect(),
@@ -184,7 +184,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         (self.now, self.last_intervention, self.steps) = (Time(0), Time(0), 0);
         self.queue.clear();
         self.timers.clear();
-        self.flights.clear();
+        self.envelopes.clear();
         self.ordinals.values_mut().for_each(|ordinal| *ordinal = 0);
         self.pending_faults.clear();
         self.backlogs.iter_mut().for_each(Vec::clear);
@@ -217,12 +217,12 @@ impl<'p, P: Protocol> Simulation<'p, P> {
 
     /// Returns every message sent so far.
     pub fn flights(&self) -> &[Envelope<P>] {
-        &self.flights
+        &self.envelopes
     }
 
     /// Consumes the simulation and returns its messages.
     pub fn into_flights(self) -> Vec<Envelope<P>> {
-        self.flights
+        self.envelopes
     }
 
     /// Schedules the intervention `act` at `time`, with `priority` among simultaneous events. A
@@ -231,11 +231,15 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     pub fn post(
         &mut self,
         (time, priority): (Time, Priority),
-        act: Intervention<P>,
+        intervention: Intervention<P>,
         number: u32,
         cause: Option<u32>,
     ) {
-        self.schedule(time.max(self.now), priority, Item::Intervention { act, number, cause });
+        self.schedule(
+            time.max(self.now),
+            priority,
+            Item::Intervention { intervention, number, cause },
+        );
     }
 
     /// Executes the next step, or returns the reason why the run has ended.
@@ -260,7 +264,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         let (node, event) = match item {
             Item::Message(id) => {
                 let Envelope { name, message, pending_loss: None, .. } =
-                    &self.flights[*id as usize]
+                    &self.envelopes[*id as usize]
                 else {
                     return;
                 };
@@ -278,21 +282,21 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         if self.steps >= self.limits.events {
             return Err(End::Events);
         }
-        if self.flights.len() >= self.limits.messages as usize {
+        if self.envelopes.len() >= self.limits.messages as usize {
             return Err(End::Messages);
         }
         let Some((key, item)) = self.queue.first() else {
-            let stuck = |flight: &Envelope<P>| {
-                matches!(flight.journey, DeliveryStatus::Held | DeliveryStatus::Waiting)
+            let stuck = |envelope: &Envelope<P>| {
+                matches!(envelope.journey, DeliveryStatus::Held | DeliveryStatus::Waiting)
             };
-            let stuck = self.flights.iter().any(stuck);
+            let stuck = self.envelopes.iter().any(stuck);
             return Err(if stuck { End::Waiting } else { End::Quiet });
         };
         if key.0 > self.limits.time {
             return Err(End::Time);
         }
-        if is_background(self.protocol, &self.flights, item) && key.0 > self.settle_deadline() {
-            let background = |item| is_background(self.protocol, &self.flights, item);
+        if is_background(self.protocol, &self.envelopes, item) && key.0 > self.settle_deadline() {
+            let background = |item| is_background(self.protocol, &self.envelopes, item);
             if self.queue.items().all(background) {
                 return Err(End::Settled);
             }
@@ -310,9 +314,9 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     /// is paused.
     fn dispatch(&mut self, item: Item<P>) -> Option<Step<P>> {
         let target = match &item {
-            Item::Message(id) => Some(self.flights[*id as usize].name.to),
+            Item::Message(id) => Some(self.envelopes[*id as usize].name.to),
             Item::Timer { node, .. } | Item::Fsync(PendingFsync { node, .. }) => Some(*node),
-            Item::Intervention { act: Intervention::Command(node, _), .. } => Some(*node),
+            Item::Intervention { intervention: Intervention::Command(node, _), .. } => Some(*node),
             Item::Intervention { .. } => None,
         };
         if let Some(node) = target
@@ -334,20 +338,20 @@ impl<'p, P: Protocol> Simulation<'p, P> {
                 let applied = self.apply(&event, node);
                 self.finish(Some(event), None, Some(cause), None, applied)
             }
-            Item::Intervention { act, number, cause } => {
-                self.apply_intervention(act, number, cause)
+            Item::Intervention { intervention, number, cause } => {
+                self.apply_intervention(intervention, number, cause)
             }
         })
     }
 
     fn apply_intervention(
         &mut self,
-        act: Intervention<P>,
+        intervention: Intervention<P>,
         number: u32,
         cause: Option<u32>,
     ) -> Step<P> {
         self.last_intervention = self.now;
-        let event = match act {
+        let event = match intervention {
             Intervention::Command(node, command) => Event::Command { node, command },
             Intervention::Fault(fault) => Event::Fault(fault),
             Intervention::Fate(name, fate) => {
@@ -396,9 +400,9 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     fn finish(
         &mut self,
         event: Option<Event<P>>,
-        flight: Option<u32>,
+        message_id: Option<u32>,
         cause: Option<u32>,
-        act: Option<u32>,
+        intervention: Option<u32>,
         applied: Applied<P>,
     ) -> Step<P> {
         let mut sent = Vec::new();
@@ -418,7 +422,17 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         }
         let index = self.steps;
         self.steps += 1;
-        Step { index, time: self.now, event, fate: None, flight, cause, act, applied, sent }
+        Step {
+            index,
+            time: self.now,
+            event,
+            fate: None,
+            flight: message_id,
+            cause,
+            act: intervention,
+            applied,
+            sent,
+        }
     }
 
     /// Returns a fresh random stream for the simulator's next draw on behalf of `node`.
@@ -435,11 +449,11 @@ fn node_rngs(seed: u64, nodes: usize) -> Vec<Random> {
     (0..nodes as u64).map(stream).collect()
 }
 
-fn is_background<P: Protocol>(protocol: &P, flights: &[Envelope<P>], item: &Item<P>) -> bool {
+fn is_background<P: Protocol>(protocol: &P, envelopes: &[Envelope<P>], item: &Item<P>) -> bool {
     match item {
         Item::Timer { timer, .. } => protocol.background(PendingActivity::Timer(timer)),
         Item::Message(id) => {
-            protocol.background(PendingActivity::Message(&flights[*id as usize].message))
+            protocol.background(PendingActivity::Message(&envelopes[*id as usize].message))
         }
         Item::Fsync(_) | Item::Intervention { .. } => false,
     }

@@ -35,7 +35,7 @@ fn runs() -> Vec<(String, Trace)> {
         let cast = lesson.run(&Link::of(about.name)).cast;
         let code = |at: usize| cast[at % cast.len()].code.as_str();
         let (a, b, c) = (code(0), code(1), code(2));
-        for acts in [
+        for interventions in [
             format!(
                 "1ms.hold.{a}-{b}.1~1ms.dup.{a}-{c}.1~1ms.drop.{b}-{a}.1~60ms.deliver.{a}-{b}.1"
             ),
@@ -44,7 +44,7 @@ fn runs() -> Vec<(String, Trace)> {
             format!("0ms.pause.{b}~12ms.crash.{a}.1~40ms.cut.{a}-{c}~80ms.restart.{a}"),
             format!("3ms.clock.{a}.200ms,150%~9ms.crash.{b}.5~40ms.clock.{a}.0ms,100%"),
         ] {
-            links.push(format!("{}?do={acts}", about.name));
+            links.push(format!("{}?do={interventions}", about.name));
         }
         for link in links {
             let trace = lesson.run(&Link::parse(&link));
@@ -60,7 +60,7 @@ fn long_run(lesson: &dyn AnyLesson, commands: usize) -> Trace {
     let (values, _) = lesson.params().resolve(&[]);
     let specs = lesson.commands(&values);
     let cast = lesson.run(&Link::of(name)).cast;
-    let mut acts = Vec::new();
+    let mut interventions = Vec::new();
     for k in 0..commands {
         let spec = &specs[k % specs.len()];
         let to: Vec<&str> = cast
@@ -68,22 +68,22 @@ fn long_run(lesson: &dyn AnyLesson, commands: usize) -> Trace {
             .filter(|actor| actor.kind == spec.to)
             .map(|actor| actor.code.as_str())
             .collect();
-        let mut act = format!("{}ms.{}.{}", 7 * k + 1, spec.verb, to[k % to.len()]);
+        let mut intervention = format!("{}ms.{}.{}", 7 * k + 1, spec.verb, to[k % to.len()]);
         for arg in spec.args {
-            act.push('.');
+            intervention.push('.');
             match arg.kind {
-                ArgKind::Word(words) => act.push_str(words.first().unwrap_or(&"x")),
-                ArgKind::Row(_, example) => act.push_str(example),
-                ArgKind::Number(.., default) => act.push_str(&default.to_string()),
+                ArgKind::Word(words) => intervention.push_str(words.first().unwrap_or(&"x")),
+                ArgKind::Row(_, example) => intervention.push_str(example),
+                ArgKind::Number(.., default) => intervention.push_str(&default.to_string()),
                 ArgKind::Node(kind) => {
                     let node = cast.iter().find(|actor| actor.kind == kind);
-                    act.push_str(&node.expect("a node of this kind").code);
+                    intervention.push_str(&node.expect("a node of this kind").code);
                 }
             }
         }
-        acts.push(act);
+        interventions.push(intervention);
     }
-    lesson.run(&Link::parse(&format!("{name}?skip=all&do={}", acts.join("~"))))
+    lesson.run(&Link::parse(&format!("{name}?skip=all&do={}", interventions.join("~"))))
 }
 
 #[test]

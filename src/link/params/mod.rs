@@ -209,6 +209,7 @@ impl Params {
     }
 
     /// Returns the parameters that apply under `values`.
+    #[doc(hidden)]
     pub fn applying(&self, values: &Values) -> impl Iterator<Item = &Param> {
         self.0.iter().filter(|param| param.applies(values))
     }
@@ -219,6 +220,7 @@ impl Params {
     }
 
     /// Returns the values that differ from their defaults, as name and text pairs for a link.
+    #[doc(hidden)]
     pub fn differing(&self, values: &Values) -> Vec<(String, String)> {
         self.0
             .iter()

@@ -63,7 +63,7 @@ fn assert_consistent(execution: &Execution) {
     let trace = &execution.trace;
     assert_eq!(execution.told.len(), trace.records.len());
     assert!(trace.records.is_sorted_by_key(|record| record.time));
-    assert!(trace.letters.is_sorted_by_key(|letter| letter.sent_by));
+    assert!(trace.letters.is_sorted_by_key(|message| message.sent_by));
     for at in 0..=trace.last() {
         assert!(trace.predecessors(at).all(|reason| reason < at), "event {at}");
     }

@@ -1,23 +1,11 @@
-//! Sets two limits on the linearizability check of a pattern's history: the number of operations
-//! and the number of search steps. The search itself is in `src/sim/`. This file also defines
-//! `DisplayOnly`, a wrapper for data that is ignored when two histories are compared.
+//! Defines `DisplayOnly`, a wrapper for data that is ignored when two histories are compared. Also
+//! re-exports the linearizability check and its limits from `linearizability.rs`.
 
-use crate::lesson::text;
-use crate::sim::linearizable::{History, Model, Verdict, check_linearizable};
+pub use super::linearizability::{MAX_CHECKED_OPS, SHORT, judged, non_linearizable_ops};
 use std::hash::{Hash, Hasher};
 
 #[doc(hidden)]
 pub use crate::compat::renamed::kit_history::*;
-
-/// Maximum number of search steps in one linearizability check. It is enough for any history that a
-/// user creates by hand.
-const MAX_STEPS: u32 = 5_000;
-/// A history of up to this many operations never reaches the step limit. There are 1,957 ways to
-/// order a subset of six operations, which is below the limit, and the search visits each at most
-/// once.
-pub const SHORT: usize = 6;
-/// Maximum number of operations in a history that is checked for linearizability.
-pub const MAX_CHECKED_OPS: usize = 150;
 
 /// A wrapper for display-only data. `Eq` and `Hash` ignore it, so histories that differ only in
 /// this data are equal.
@@ -34,22 +22,4 @@ impl<T> Eq for DisplayOnly<T> {}
 
 impl<T> Hash for DisplayOnly<T> {
     fn hash<H: Hasher>(&self, _: &mut H) {}
-}
-
-/// Returns the indices of a minimal set of operations that is not linearizable. The result is empty
-/// if the history is linearizable. It is also empty if the check reached its step limit; call
-/// [`judged`] to tell the two cases apart.
-pub fn non_linearizable_ops<M: Model>(model: &M, history: &History<M>) -> Vec<usize> {
-    match check_linearizable(model, history, MAX_STEPS) {
-        Verdict::Linearizable | Verdict::Unknown => Vec::new(),
-        Verdict::Not(ops) => ops,
-    }
-}
-
-/// Returns an error if the check of `history` reaches its step limit.
-pub fn judged<M: Model>(model: &M, history: &History<M>) -> Result<(), String> {
-    match check_linearizable(model, history, MAX_STEPS) {
-        Verdict::Unknown => Err(text::TOO_MANY_AT_ONCE.to_string()),
-        Verdict::Linearizable | Verdict::Not(_) => Ok(()),
-    }
 }

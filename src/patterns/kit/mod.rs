@@ -5,6 +5,7 @@ mod experiments;
 pub mod faults;
 pub mod guarantees;
 pub mod history;
+mod linearizability;
 mod model_checks;
 pub mod names;
 pub mod settings;

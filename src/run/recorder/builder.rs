@@ -132,9 +132,9 @@ impl TraceBuilder {
     }
 
     /// Adds a complaint if there are more than `ACTS_MAX` interventions.
-    pub(super) fn report_excess(&mut self, acts: &[(Source, &String)]) {
-        if let Some((_, first)) = acts.get(ACTS_MAX) {
-            let excess = match acts.len() - ACTS_MAX - 1 {
+    pub(super) fn report_excess(&mut self, interventions: &[(Source, &String)]) {
+        if let Some((_, first)) = interventions.get(ACTS_MAX) {
+            let excess = match interventions.len() - ACTS_MAX - 1 {
                 0 => "this one is".to_string(),
                 more => format!("this and {more} more are"),
             };
@@ -170,11 +170,11 @@ impl TraceBuilder {
             Some(_) if kind == RecordKind::Lost => None,
             Some(node) => self.last_event_by_node[node.index()].replace(step.index).or(Some(0)),
         };
-        if let Some(act) = step.act {
-            let act = &mut self.interventions[act as usize];
-            act.event = Some(step.index);
+        if let Some(intervention) = step.intervention {
+            let intervention = &mut self.interventions[intervention as usize];
+            intervention.event = Some(step.index);
             if let Outcome::Void(why) | Outcome::Lost(why) = step.outcome {
-                act.void = Some(why);
+                intervention.void = Some(why);
             }
         }
         let chained = self.records.last().map_or(0, |record| record.chain);
@@ -190,7 +190,7 @@ impl TraceBuilder {
             notes: details.notes,
             chip: details.badge,
             clock: details.clock,
-            act: step.act,
+            act: step.intervention,
             lines: step.lines,
             breaks: Vec::new(),
             chain: extend_chain(chained, &step.facts(details.states)),

@@ -38,8 +38,8 @@ pub(super) fn take_triggered<L: Lesson>(
 ) -> Vec<TriggeredCue<L>> {
     let mut due = Vec::new();
     waiting.retain(|waiting| match waiting.cue.due(moment) {
-        Some((act, delay)) => {
-            due.push((act, delay, waiting.number));
+        Some((intervention, delay)) => {
+            due.push((intervention, delay, waiting.number));
             false
         }
         None => true,
@@ -57,8 +57,8 @@ pub(super) fn skipped_lines(text: &str, count: u32) -> Option<RangeInclusive<u32
 }
 
 impl<L: Lesson> Recorder<'_, L> {
-    fn plan(&mut self, source: Source, act: &Intervention<L>, time: Option<Time>) -> u32 {
-        let text = describe_intervention(act, &self.builder.cast);
+    fn plan(&mut self, source: Source, intervention: &Intervention<L>, time: Option<Time>) -> u32 {
+        let text = describe_intervention(intervention, &self.builder.cast);
         self.builder.add_intervention(source, text, time)
     }
 
@@ -67,11 +67,11 @@ impl<L: Lesson> Recorder<'_, L> {
         let all: Vec<_> = given.chain((0..).map(Source::Link).zip(&link.acts)).collect();
         for (source, text) in all.iter().copied().take(ACTS_MAX) {
             match intervention::parse_with_warning(self.lesson, &self.builder.cast, text) {
-                Ok((time, act, warning)) => {
+                Ok((time, intervention, warning)) => {
                     let warning = warning.map(|warning| Complaint::new(text, &warning));
                     self.builder.complaints.extend(warning);
-                    let number = self.plan(source, &act, Some(time));
-                    simulation.post((time, Priority::Person), act, number, None);
+                    let number = self.plan(source, &intervention, Some(time));
+                    simulation.post((time, Priority::Person), intervention, number, None);
                 }
                 Err(why) => self.builder.add_invalid(source, text, why),
             }
@@ -85,8 +85,8 @@ impl<L: Lesson> Recorder<'_, L> {
         for (line, cue) in (1..).zip(script) {
             let source = Source::Script(line);
             let number = match &cue {
-                Cue::At(time, act) => self.plan(source, act, Some(*time)),
-                Cue::Once(_, _, act) => self.plan(source, act, None),
+                Cue::At(time, intervention) => self.plan(source, intervention, Some(*time)),
+                Cue::Once(_, _, intervention) => self.plan(source, intervention, None),
                 Cue::Sent(_, _, description) => {
                     self.builder.add_intervention(source, description.clone(), None)
                 }
@@ -95,7 +95,9 @@ impl<L: Lesson> Recorder<'_, L> {
                 _ if skipped.contains(&line) => {
                     self.builder.interventions[number as usize].skipped = true
                 }
-                Cue::At(time, act) => simulation.post((time, Priority::Script), act, number, None),
+                Cue::At(time, intervention) => {
+                    simulation.post((time, Priority::Script), intervention, number, None)
+                }
                 cue => self.waiting.push(PendingCue { number, cue: Rc::new(cue) }),
             }
         }
@@ -108,10 +110,10 @@ impl<L: Lesson> Recorder<'_, L> {
         step: &Step<L>,
         simulation: &mut Simulation<'_, L>,
     ) {
-        for (act, delay, number) in due {
+        for (intervention, delay, number) in due {
             let time = step.time.after(delay);
             self.builder.interventions[number as usize].time = Some(time);
-            simulation.post((time, Priority::Script), act, number, Some(step.index));
+            simulation.post((time, Priority::Script), intervention, number, Some(step.index));
         }
     }
 }

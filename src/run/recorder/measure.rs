@@ -105,9 +105,9 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
                 monitor.set(property, status, world);
             }
             cost_counter.count(*lesson, &moment);
-            for (act, delay, number) in take_triggered(&mut waiting, &moment) {
+            for (intervention, delay, number) in take_triggered(&mut waiting, &moment) {
                 let at = (step.time.after(delay), Priority::Script);
-                simulation.post(at, act, number, Some(step.index));
+                simulation.post(at, intervention, number, Some(step.index));
             }
         };
         let (world, flights) = (simulation.world(), simulation.flights());
@@ -131,10 +131,10 @@ impl<L: Lesson> Plan<L> {
     pub(super) fn new(lesson: &L, link: &Link) -> Self {
         let cast = LazyCell::new(|| cast(lesson));
         let mut numbers = 0..;
-        let (mut acts, mut waiting) = (Vec::new(), Vec::new());
+        let (mut interventions, mut waiting) = (Vec::new(), Vec::new());
         for (text, number) in link.given.iter().chain(&link.acts).take(ACTS_MAX).zip(&mut numbers) {
-            if let Ok((time, act)) = intervention::parse(lesson, &cast, text) {
-                acts.push(((time, Priority::Person), act, number));
+            if let Ok((time, intervention)) = intervention::parse(lesson, &cast, text) {
+                interventions.push(((time, Priority::Person), intervention, number));
             }
         }
         let script = lesson.script();
@@ -146,18 +146,20 @@ impl<L: Lesson> Plan<L> {
         for ((line, cue), number) in (1..).zip(script).zip(numbers) {
             match cue {
                 _ if is_skipped(line) => {}
-                Cue::At(time, act) => acts.push(((time, Priority::Script), act, number)),
+                Cue::At(time, intervention) => {
+                    interventions.push(((time, Priority::Script), intervention, number))
+                }
                 cue => waiting.push(PendingCue { number, cue: Rc::new(cue) }),
             }
         }
-        Plan { interventions: acts, waiting }
+        Plan { interventions, waiting }
     }
 
     /// Schedules the interventions that have a fixed time, and returns those that wait for a
     /// trigger.
     pub(super) fn schedule(&self, simulation: &mut Simulation<'_, L>) -> Vec<PendingCue<L>> {
-        for (at, act, number) in &self.interventions {
-            simulation.post(*at, act.clone(), *number, None);
+        for (at, intervention, number) in &self.interventions {
+            simulation.post(*at, intervention.clone(), *number, None);
         }
         self.waiting.clone()
     }

@@ -71,8 +71,13 @@ async fn record_run<L: Lesson>(link: Link, events: u32, progress: SharedProgress
     let mut simulation = new_simulation(&lesson, &values, events);
     recorder.plan_link(&link, &mut simulation);
     recorder.plan_script(&link, &mut simulation);
-    let planned =
-        recorder.builder.interventions.iter().filter_map(|act| act.time).max().unwrap_or(Time(0));
+    let planned = recorder
+        .builder
+        .interventions
+        .iter()
+        .filter_map(|intervention| intervention.time)
+        .max()
+        .unwrap_or(Time(0));
     let end = loop {
         if lesson.is_slow() {
             retry_until_complete(|| simulation.dry_run()).await;

@@ -67,11 +67,11 @@ pub fn run_probe<L: Lesson>(
             break;
         }
     }
-    let sent = simulation.flights().iter().filter(|flight| flight.copy_of.is_none());
-    let summarize = |flight: &Envelope<L>| ProbeMessage {
-        name: flight.name,
-        sent: flight.sent,
-        label: flight.message.to_string(),
+    let sent = simulation.flights().iter().filter(|envelope| envelope.copy_of.is_none());
+    let summarize = |envelope: &Envelope<L>| ProbeMessage {
+        name: envelope.name,
+        sent: envelope.sent,
+        label: envelope.message.to_string(),
     };
     sent.map(summarize).collect()
 }

@@ -97,9 +97,9 @@ impl<'l, L: Lesson> PropertyMonitor<'l, L> {
 
 /// Whether a message in flight may still restore `property`.
 fn may_be_restored<L: Lesson>(moment: &Moment<'_, L>, property: &'static str) -> bool {
-    let mut in_flight = moment.flights.iter().filter(|flight| flight.journey.is_in_flight());
-    in_flight.any(|flight| {
-        moment.protocol.may_restore(moment.world, property, flight.name.to, &flight.message)
+    let mut in_flight = moment.flights.iter().filter(|envelope| envelope.journey.is_in_flight());
+    in_flight.any(|envelope| {
+        moment.protocol.may_restore(moment.world, property, envelope.name.to, &envelope.message)
     })
 }
 

@@ -53,7 +53,7 @@ impl<L: Lesson> Replay<L> {
         if L::storyboard().is_some() {
             self.notes.extend(moment.notes().map(|(node, note)| (step.index, node, note.clone())));
             let sent = &moment.flights[self.payloads.len()..];
-            self.payloads.extend(sent.iter().map(|flight| flight.message.clone()));
+            self.payloads.extend(sent.iter().map(|envelope| envelope.message.clone()));
         }
         let event = step.event.clone().filter(|_| step.may_have_changed_world());
         if self.log.len().is_multiple_of(key_frame_interval(after)) {

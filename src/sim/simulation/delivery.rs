@@ -85,8 +85,8 @@ impl<P: Protocol> Simulation<'_, P> {
         let duplicate_latency = is_duplicated.then(|| delay.draw(&mut rng));
         let cut = !self.world.reaches(from, to);
         let pending_loss = if cut { Some(Loss::Cut) } else { is_lost.then_some(Loss::Weather) };
-        let id = self.flights.len() as u32;
-        self.flights.push(Envelope {
+        let id = self.envelopes.len() as u32;
+        self.envelopes.push(Envelope {
             name,
             message: message.clone(),
             sent_by: self.steps,
@@ -101,7 +101,7 @@ impl<P: Protocol> Simulation<'_, P> {
         self.schedule_delivery(id, self.now.after(latency));
         if let Some(duplicate_latency) = duplicate_latency {
             let copy = self.copy(id);
-            self.flights[copy as usize].pending_loss = cut.then_some(Loss::Cut);
+            self.envelopes[copy as usize].pending_loss = cut.then_some(Loss::Cut);
             self.schedule_delivery(copy, self.now.after(duplicate_latency));
             sent.push(copy);
         }
@@ -109,7 +109,7 @@ impl<P: Protocol> Simulation<'_, P> {
             if self.holds_new_messages { vec![MessageFault::Hold] } else { Vec::new() };
         for fate in self.pending_faults.remove(&name).unwrap_or(default_faults) {
             if fate == MessageFault::Drop {
-                self.flights[id as usize].pending_loss = Some(Loss::Dropped);
+                self.envelopes[id as usize].pending_loss = Some(Loss::Dropped);
             } else {
                 sent.extend(self.apply_fault_to_copy(id, fate));
             }
@@ -117,10 +117,10 @@ impl<P: Protocol> Simulation<'_, P> {
     }
 
     pub(super) fn arrive(&mut self, id: u32) -> Step<P> {
-        let flight = &self.flights[id as usize];
-        let MessageName { from, to, .. } = flight.name;
-        let (cause, pending_loss) = (Some(flight.sent_by), flight.pending_loss);
-        let event = Event::Deliver { from, to, message: flight.message.clone() };
+        let envelope = &self.envelopes[id as usize];
+        let MessageName { from, to, .. } = envelope.name;
+        let (cause, pending_loss) = (Some(envelope.sent_by), envelope.pending_loss);
+        let event = Event::Deliver { from, to, message: envelope.message.clone() };
         let (applied, loss) = match pending_loss {
             Some(loss) => (lost(loss), Some(loss)),
             None if !self.world.reaches(from, to) => (lost(Loss::Cut), Some(Loss::Cut)),
@@ -130,9 +130,9 @@ impl<P: Protocol> Simulation<'_, P> {
                 (applied, down)
             }
         };
-        let flight = &mut self.flights[id as usize];
-        flight.key = None;
-        flight.journey = match loss {
+        let envelope = &mut self.envelopes[id as usize];
+        envelope.key = None;
+        envelope.journey = match loss {
             Some(loss) => DeliveryStatus::Lost(self.steps, loss),
             None => DeliveryStatus::Arrived(self.steps),
         };
@@ -141,7 +141,7 @@ impl<P: Protocol> Simulation<'_, P> {
 
     /// Returns the index of the first message with this name, which is the original.
     pub(super) fn find(&self, name: MessageName) -> Option<u32> {
-        let at = self.flights.iter().position(|flight| flight.name == name)?;
+        let at = self.envelopes.iter().position(|envelope| envelope.name == name)?;
         u32::try_from(at).ok()
     }
 
@@ -157,12 +157,12 @@ impl<P: Protocol> Simulation<'_, P> {
             self.pending_faults.entry(name).or_default().push(fate);
             return (Outcome::Done, Vec::new());
         }
-        let is_pending = |flight: &Envelope<P>| {
-            flight.name == name
-                && matches!(flight.journey, DeliveryStatus::Due(_) | DeliveryStatus::Held)
+        let is_pending = |envelope: &Envelope<P>| {
+            envelope.name == name
+                && matches!(envelope.journey, DeliveryStatus::Due(_) | DeliveryStatus::Held)
         };
         let ids: Vec<u32> =
-            (0..).zip(&self.flights).filter(|(_, f)| is_pending(f)).map(|(id, _)| id).collect();
+            (0..).zip(&self.envelopes).filter(|(_, f)| is_pending(f)).map(|(id, _)| id).collect();
         if ids.is_empty() {
             return (Outcome::Void("it is no longer on its way"), Vec::new());
         }
@@ -182,20 +182,21 @@ impl<P: Protocol> Simulation<'_, P> {
     /// duplicate, if it makes one.
     pub(super) fn apply_fault_to_copy(&mut self, id: u32, fate: MessageFault) -> Option<u32> {
         let now = self.now;
-        let old = self.flights[id as usize].clone();
+        let old = self.envelopes[id as usize].clone();
         if fate != MessageFault::Duplicate
-            && let Some(key) = self.flights[id as usize].key.take()
+            && let Some(key) = self.envelopes[id as usize].key.take()
         {
             self.queue.remove(&key);
         }
         match fate {
             MessageFault::Drop => {
-                self.flights[id as usize].journey = DeliveryStatus::Lost(self.steps, Loss::Dropped);
+                self.envelopes[id as usize].journey =
+                    DeliveryStatus::Lost(self.steps, Loss::Dropped);
             }
             MessageFault::Hold => {
-                let flight = &mut self.flights[id as usize];
-                flight.journey = DeliveryStatus::Held;
-                flight.held.get_or_insert(now);
+                let envelope = &mut self.envelopes[id as usize];
+                envelope.journey = DeliveryStatus::Held;
+                envelope.held.get_or_insert(now);
             }
             MessageFault::Deliver => self.redeliver(id, now),
             MessageFault::Delay(span) => self.redeliver(id, now.after(span)),
@@ -205,8 +206,8 @@ impl<P: Protocol> Simulation<'_, P> {
                     _ => Span(0),
                 };
                 let copy = self.copy(id);
-                self.flights[copy as usize].sent = now;
-                self.flights[copy as usize].sent_by = self.steps;
+                self.envelopes[copy as usize].sent = now;
+                self.envelopes[copy as usize].sent_by = self.steps;
                 self.schedule_delivery(copy, now.after(latency));
                 return Some(copy);
             }
@@ -217,25 +218,25 @@ impl<P: Protocol> Simulation<'_, P> {
     /// Reschedules a message at the user's request. If random loss was going to drop the message,
     /// it now arrives.
     pub(super) fn redeliver(&mut self, id: u32, due: Time) {
-        let pending_loss = &mut self.flights[id as usize].pending_loss;
+        let pending_loss = &mut self.envelopes[id as usize].pending_loss;
         *pending_loss = pending_loss.filter(|loss| *loss != Loss::Weather);
         self.schedule_delivery(id, due);
     }
 
     pub(super) fn copy(&mut self, id: u32) -> u32 {
-        let mut copy = self.flights[id as usize].clone();
+        let mut copy = self.envelopes[id as usize].clone();
         copy.copy_of = Some(copy.copy_of.unwrap_or(id));
         copy.key = None;
         copy.held = None;
-        self.flights.push(copy);
-        self.flights.len() as u32 - 1
+        self.envelopes.push(copy);
+        self.envelopes.len() as u32 - 1
     }
 
     pub(super) fn schedule_delivery(&mut self, id: u32, due: Time) {
         let key = self.schedule(due, Priority::Protocol, Item::Message(id));
-        let flight = &mut self.flights[id as usize];
-        flight.journey = DeliveryStatus::Due(due);
-        flight.key = Some(key);
+        let envelope = &mut self.envelopes[id as usize];
+        envelope.journey = DeliveryStatus::Due(due);
+        envelope.key = Some(key);
     }
 }
 

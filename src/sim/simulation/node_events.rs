@@ -34,9 +34,9 @@ impl<P: Protocol> Simulation<'_, P> {
     pub(super) fn defer(&mut self, node: NodeId, item: Item<P>) {
         match &item {
             Item::Message(id) => {
-                let flight = &mut self.flights[*id as usize];
-                flight.journey = DeliveryStatus::Waiting;
-                flight.key = None;
+                let envelope = &mut self.envelopes[*id as usize];
+                envelope.journey = DeliveryStatus::Waiting;
+                envelope.key = None;
             }
             Item::Timer { node, timer } => {
                 self.timers.get_mut(&(*node, *timer)).expect("the timer is armed").key = None;
@@ -69,9 +69,9 @@ impl<P: Protocol> Simulation<'_, P> {
             let key = self.schedule(self.now, Priority::Protocol, item.clone());
             match item {
                 Item::Message(id) => {
-                    let flight = &mut self.flights[id as usize];
-                    flight.journey = DeliveryStatus::Due(self.now);
-                    flight.key = Some(key);
+                    let envelope = &mut self.envelopes[id as usize];
+                    envelope.journey = DeliveryStatus::Due(self.now);
+                    envelope.key = Some(key);
                 }
                 Item::Timer { timer, .. } => {
                     self.timers.get_mut(&(node, timer)).expect("the timer is armed").key =

@@ -199,10 +199,12 @@ impl Frame<'_> {
     /// Returns the y-coordinate of the top of the row of event marks for line `at`. Returns `None`
     /// if the lines share one row and another line is highlighted.
     fn row(&self, at: usize) -> Option<f64> {
-        let row = match self.chart.lines.len() > ROWS_MAX {
-            false => at,
-            true if self.chart_options.chosen.is_none_or(|chosen| chosen == at) => 0,
-            true => return None,
+        let row = if self.chart.lines.len() <= ROWS_MAX {
+            at
+        } else if self.chart_options.chosen.is_none_or(|chosen| chosen == at) {
+            0
+        } else {
+            return None;
         };
         Some(self.y_axis.floor + 1.0 + ROW_HEIGHT * row as f64)
     }

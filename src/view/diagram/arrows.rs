@@ -69,7 +69,7 @@ pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
     if let (Ending::Arrived(_), Some(last), true) =
         (message.ending, route.paths.last(), is_revealed)
     {
-        pen.head(last, message.look, ended, Some(id));
+        pen.head(last, message.look, Some(id));
     }
     if let (Ending::Lost(event, _), Some(last), true) =
         (message.ending, route.paths.last(), is_revealed)
@@ -78,7 +78,7 @@ pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
         // for a message that the user dropped.
         let is_dropped_by_user = plot.trace.record(event).message != Some(id);
         if is_dropped_by_user {
-            pen.cross(last, ended);
+            pen.cross(last);
         }
     }
     let mut shapes = pen.shapes;
@@ -156,13 +156,13 @@ pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
     let x = scale.x_time(plot.trace, time).max(start.x);
     let end = Point::new(x, plot.lane_y(message.name.to));
     let path = if message.name.from == message.name.to {
-        routes::arc(plot, start, end, false)
+        routes::arc(plot, start, end, routes::Extent::Whole)
     } else {
         vec![start, end]
     };
     let mut pen = Pen::new(plot, f64::INFINITY, ArrowDetail::Full);
     pen.line(&path, "arrow");
-    pen.head(&path, message.look, true, None);
+    pen.head(&path, message.look, None);
     let mut shapes = pen.shapes;
     let text = labels::rounded(time).to_string();
     let width = labels::text_width(&text, labels::SMALL, labels::Face::Mono);
@@ -217,6 +217,11 @@ impl<'p> Pen<'p> {
         Pen { plot, now, until, detail, shapes: Vec::new(), hit_path: String::new() }
     }
 
+    /// Whether the whole arrow is in the past.
+    fn has_ended(&self) -> bool {
+        self.now == f64::INFINITY
+    }
+
     fn line(&mut self, points: &[Point], class: &'static str) {
         let (left, right) = (self.plot.scale.left, self.until);
         let before = clip(points, left, right.min(self.now));
@@ -249,15 +254,15 @@ impl<'p> Pen<'p> {
         self.shapes.get_mut(at)
     }
 
-    fn cross(&mut self, path: &[Point], ended: bool) {
+    fn cross(&mut self, path: &[Point]) {
         if let Some(end) = path.last().filter(|end| self.plot.scale.contains(end.x)) {
-            let class = if ended { "cross" } else { "cross future" };
+            let class = if self.has_ended() { "cross" } else { "cross future" };
             self.shapes.push(symbols::cross(*end, 4.0, class));
         }
     }
 
     /// Draws an arrowhead. With a message `id`, it is draggable.
-    fn head(&mut self, path: &[Point], role: MessageRole, ended: bool, id: Option<u32>) {
+    fn head(&mut self, path: &[Point], role: MessageRole, id: Option<u32>) {
         let [.., before, tip] = path else { return };
         if !self.plot.scale.contains(tip.x) {
             return;
@@ -284,7 +289,7 @@ impl<'p> Pen<'p> {
         if role != MessageRole::Answer {
             d.push('Z');
         }
-        let head = Shape::path(d, if ended { "head" } else { "head future" });
+        let head = Shape::path(d, if self.has_ended() { "head" } else { "head future" });
         let Some(id) = id else {
             self.shapes.push(head);
             return;

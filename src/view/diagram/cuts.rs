@@ -58,11 +58,13 @@ pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let left_of_both = divergence_x
         .map_or(bottom_x, |x| bottom_x.min(x - DIVERGENCE_FLAG_WIDTH))
         .max(plot.scale.left + width);
-    let (x, anchor) = match left {
-        true => (bottom_x - 6.0, Anchor::End),
+    let (x, anchor) = if left {
+        (bottom_x - 6.0, Anchor::End)
+    } else if right_x + width > plot.scale.right {
         // If the text does not fit on the right either, put it left of both the line and the flag.
-        false if right_x + width > plot.scale.right => (left_of_both - 6.0, Anchor::End),
-        false => (right_x, Anchor::Start),
+        (left_of_both - 6.0, Anchor::End)
+    } else {
+        (right_x, Anchor::Start)
     };
     let at = Point::new(x, plot.bottom() - 2.0);
     shapes.push(Shape::text(at, anchor, text, "cut-text"));

@@ -4,7 +4,7 @@
 
 use super::fold;
 use super::layout::Plot;
-use super::routes::{arc, clip};
+use super::routes::{Extent, arc, clip};
 use super::{Axis, Ghost};
 use crate::run::trace::{Ending, Message, Record, RecordKind, Trace};
 use crate::sim::time::NodeId;
@@ -86,7 +86,7 @@ fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (PathData, PathData) {
             Point::new(x_event(plot, other, message.sent_by), plot.lane_y(message.name.from));
         let goal = Point::new(x_event(plot, other, end), plot.arrow_end_y(message));
         let path = if message.name.from == message.name.to {
-            arc(plot, start, goal, lost)
+            arc(plot, start, goal, if lost { Extent::FirstHalf } else { Extent::Whole })
         } else {
             vec![start, goal]
         };

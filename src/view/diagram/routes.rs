@@ -21,10 +21,12 @@ pub fn route(plot: &Plot<'_>, message: &Message) -> Route {
     let start = Point::new(begin, plot.lane_y(message.name.from));
     let target = Point::new(end, plot.arrow_end_y(message));
     if message.name.from == message.name.to {
-        return Route {
-            paths: vec![arc(plot, start, target, matches!(message.ending, Ending::Lost(..)))],
-            wait: None,
+        let extent = if matches!(message.ending, Ending::Lost(..)) {
+            Extent::FirstHalf
+        } else {
+            Extent::Whole
         };
+        return Route { paths: vec![arc(plot, start, target, extent)], wait: None };
     }
     let stop = match (message.held, message.ending) {
         (Some(held), _) => Point::new(scale.x_time(trace, held), plot.held_y(message)),
@@ -67,11 +69,21 @@ pub fn near_window<'p>(plot: &'p Plot<'_>) -> impl Iterator<Item = u32> + 'p {
     blocks.flat_map(|block| block.ids.clone())
 }
 
-/// Returns the arc above a lane for a message that a node sends to itself, or its first half if the
-/// message is lost.
-pub fn arc(plot: &Plot<'_>, start: Point, target: Point, half: bool) -> Vec<Point> {
+/// The part of an arc to draw.
+#[derive(Copy, Clone)]
+pub(super) enum Extent {
+    Whole,
+    /// For a message that is lost.
+    FirstHalf,
+}
+
+/// Returns the arc above a lane for a message that a node sends to itself.
+pub(super) fn arc(plot: &Plot<'_>, start: Point, target: Point, extent: Extent) -> Vec<Point> {
     const STEPS: u8 = 8;
-    let until = if half { 0.5 } else { 1.0 };
+    let until = match extent {
+        Extent::Whole => 1.0,
+        Extent::FirstHalf => 0.5,
+    };
     let point = |k: u8| {
         let fraction = f64::from(k) / f64::from(STEPS);
         let turn = fraction * until;
@@ -117,8 +129,8 @@ mod tests {
     #[test]
     fn a_window_visits_its_own_messages_and_few_others() {
         let reads = (1..=200).map(|number| format!("~{}ms.read.A", number * 20));
-        let acts = format!("1ms.hold.A-B.1{}", reads.collect::<String>());
-        let link = Link::parse(&format!("quorum?skip=all&do={acts}"));
+        let interventions = format!("1ms.hold.A-B.1{}", reads.collect::<String>());
+        let link = Link::parse(&format!("quorum?skip=all&do={interventions}"));
         let trace = catalog().run(&link).expect("a known pattern");
         assert!(trace.letters.len() > 1_500 && trace.letters.iter().any(|it| it.held.is_some()));
         for axis in [Axis::Time, Axis::Steps] {

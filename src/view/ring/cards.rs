@@ -240,10 +240,12 @@ pub fn card(
         }
         Status::Up => {}
     }
-    let (at, anchor) = match is_badge_below {
-        true if no_line => (Point::new(-half, low), Anchor::Start),
-        true => (Point::new(half, low), Anchor::End),
-        false => (Point::new(end, top), Anchor::End),
+    let (at, anchor) = if !is_badge_below {
+        (Point::new(end, top), Anchor::End)
+    } else if no_line {
+        (Point::new(-half, low), Anchor::Start)
+    } else {
+        (Point::new(half, low), Anchor::End)
     };
     shapes.push(Shape::text(at, anchor, badge, badge_class(card)));
     shapes

@@ -30,7 +30,7 @@ const LOOP_HALF_WIDTH: f64 = 20.0;
 const LOOP_DISTANCE: f64 = 13.0;
 
 /// A message's position and state at the cursor.
-struct Flight<'t> {
+struct Marker<'t> {
     id: u32,
     message: &'t Message,
     motion: Motion,
@@ -59,11 +59,11 @@ pub struct MessageLayers {
 /// `mean_latency` is assumed for a message that has no end time.
 pub fn draw(stage: &Stage<'_>, mean_latency: Span, placer: &mut Placer) -> MessageLayers {
     let trace = stage.trace;
-    let mut flights: Vec<Flight<'_>> = trace
+    let mut markers: Vec<Marker<'_>> = trace
         .in_flight(stage.cursor)
         .filter(|(_, message)| stage.shows_message(message.name))
         .take(MESSAGES_MAX)
-        .map(|(id, message)| flight(stage, id, message, mean_latency))
+        .map(|(id, message)| place(stage, id, message, mean_latency))
         .collect();
     // Scan all messages instead of using the event's `message`, because an intervention can end a
     // message that the event does not refer to.
@@ -77,30 +77,30 @@ pub fn draw(stage: &Stage<'_>, mean_latency: Span, placer: &mut Placer) -> Messa
             continue;
         }
         let at = end_point(stage, message);
-        let flight = flight(stage, id, message, mean_latency);
-        flights.push(Flight { state, at, ..flight });
+        let marker = place(stage, id, message, mean_latency);
+        markers.push(Marker { state, at, ..marker });
     }
-    let labels = labels(stage, &flights, placer);
+    let labels = labels(stage, &markers, placer);
     let mut layers = MessageLayers { below: Vec::new(), above: Vec::new() };
     let mut looping: Vec<u16> = Vec::new();
-    for flight in &flights {
-        let name = flight.message.name;
+    for marker in &markers {
+        let name = marker.message.name;
         if name.from == name.to && !looping.contains(&name.from.0) {
             looping.push(name.from.0);
             layers.below.push(loop_path(&stage.ring, name.from.index()));
         }
     }
-    for (flight, label) in flights.iter().zip(labels) {
-        let name = flight.message.name;
+    for (marker, label) in markers.iter().zip(labels) {
+        let name = marker.message.name;
         let hidden = name.from != name.to
             && stage.ring.passes_behind_node(name.from.index(), name.to.index());
-        let group = Shape::Group(group(stage, flight, label));
+        let group = Shape::Group(group(stage, marker, label));
         if hidden { layers.above.push(group) } else { layers.below.push(group) }
     }
     layers
 }
 
-fn flight<'t>(stage: &Stage<'_>, id: u32, message: &'t Message, mean_latency: Span) -> Flight<'t> {
+fn place<'t>(stage: &Stage<'_>, id: u32, message: &'t Message, mean_latency: Span) -> Marker<'t> {
     let (start, end) = endpoints(stage, message);
     let now = stage.now();
     let motion =
@@ -119,7 +119,7 @@ fn flight<'t>(stage: &Stage<'_>, id: u32, message: &'t Message, mean_latency: Sp
             (motion, state)
         }
     };
-    Flight { id, message, at: motion.at(now), motion, state }
+    Marker { id, message, at: motion.at(now), motion, state }
 }
 
 /// Returns the endpoints of a message's full path, from the sender's border to the receiver's.
@@ -170,10 +170,10 @@ fn mark_radius(ring: &Ring) -> f64 {
     }
 }
 
-fn group(stage: &Stage<'_>, flight: &Flight<'_>, label: Option<Shape>) -> Group {
-    let message = flight.message;
+fn group(stage: &Stage<'_>, marker: &Marker<'_>, label: Option<Shape>) -> Group {
+    let message = marker.message;
     let role_class = labels::look_class(message.look);
-    let mut class = match flight.state {
+    let mut class = match marker.state {
         State::InFlight => format!("letter {role_class}"),
         State::Held => format!("letter {role_class} held"),
         State::Waiting => format!("letter {role_class} waiting"),
@@ -186,39 +186,39 @@ fn group(stage: &Stage<'_>, flight: &Flight<'_>, label: Option<Shape>) -> Group 
     if message.is_routine {
         class.push_str(" routine");
     }
-    let target = Target::Letter(flight.id);
+    let target = Target::Letter(marker.id);
     stage.mark(&mut class, target);
     let r = mark_radius(&stage.ring);
     let mut shapes = Vec::new();
     if message.name.from != message.name.to {
-        let from = flight.motion.from;
-        let back = Point::new(from.x - flight.at.x, from.y - flight.at.y);
+        let from = marker.motion.from;
+        let back = Point::new(from.x - marker.at.x, from.y - marker.at.y);
         shapes.push(Shape::line(back, Point::default(), "trail"));
     }
     shapes.push(symbols::role_mark(message.look, r));
-    if flight.state == State::Lost {
+    if marker.state == State::Lost {
         shapes.push(symbols::cross(Point::default(), r * 1.3, "cross"));
     }
     shapes.extend(label);
-    if flight.state == State::Held && stage.ring.form != Form::Disc {
+    if marker.state == State::Held && stage.ring.form != Form::Disc {
         let at = Point::new(0.0, r + 12.0);
         shapes.push(Shape::text(at, Anchor::Middle, "held", "held-label"));
     }
-    let ended = matches!(flight.state, State::Arrived | State::Lost);
+    let ended = matches!(marker.state, State::Arrived | State::Lost);
     let text = if ended {
         labels::message_label(stage.trace, message)
     } else {
-        let is_waiting = flight.state == State::Waiting;
+        let is_waiting = marker.state == State::Waiting;
         labels::message_label_so_far(stage.trace, message, stage.now(), is_waiting)
     };
     // A message that has just ended keeps its motion, so that single-stepping shows it arriving.
-    let moving = !matches!(flight.state, State::Held | State::Waiting);
+    let moving = !matches!(marker.state, State::Held | State::Waiting);
     Group {
-        at: flight.at,
+        at: marker.at,
         class: class.into(),
         target: Some(target),
         label: Some(text),
-        motion: moving.then_some(flight.motion),
+        motion: moving.then_some(marker.motion),
         grip: None,
         shapes,
     }
@@ -226,41 +226,41 @@ fn group(stage: &Stage<'_>, flight: &Flight<'_>, label: Option<Shape>) -> Group 
 
 /// Labels each message where there is room. Identical labels at the same position are merged into
 /// one, with "×2".
-fn labels(stage: &Stage<'_>, flights: &[Flight<'_>], placer: &mut Placer) -> Vec<Option<Shape>> {
-    let mut labels = vec![None; flights.len()];
-    if stage.ring.form == Form::Disc || flights.len() > LABELS_MAX {
+fn labels(stage: &Stage<'_>, markers: &[Marker<'_>], placer: &mut Placer) -> Vec<Option<Shape>> {
+    let mut labels = vec![None; markers.len()];
+    if stage.ring.form == Form::Disc || markers.len() > LABELS_MAX {
         return labels;
     }
     let r = mark_radius(&stage.ring);
-    for flight in flights {
-        placer.reserve(BoundingBox::around(flight.at, 2.0 * r, 2.0 * r));
+    for marker in markers {
+        placer.reserve(BoundingBox::around(marker.at, 2.0 * r, 2.0 * r));
     }
     // Group the messages that would look the same. The key is (sender, receiver, approximate
     // distance traveled, title).
     let mut alike: SortedMap<(u16, u16, i64, &str), Vec<usize>> = SortedMap::new();
-    for (number, flight) in flights.iter().enumerate().filter(|(_, it)| !it.message.is_routine) {
-        let name = flight.message.name;
-        let start = flight.motion.from.distance(flight.at);
+    for (number, marker) in markers.iter().enumerate().filter(|(_, it)| !it.message.is_routine) {
+        let name = marker.message.name;
+        let start = marker.motion.from.distance(marker.at);
         let distance_bucket = (start / 24.0).floor() as i64;
-        let label = stage.trace.message_title(flight.message);
+        let label = stage.trace.message_title(marker.message);
         let key = (name.from.0, name.to.0, distance_bucket, label);
         alike.entry(key).or_default().push(number);
     }
     let mut groups: Vec<&Vec<usize>> = alike.values().collect();
     // Messages that have just ended get the first choice of label positions.
     sort_by_key(&mut groups, |group| {
-        let state = flights[group[group.len() - 1]].state;
+        let state = markers[group[group.len() - 1]].state;
         (!matches!(state, State::Arrived | State::Lost), group[0])
     });
     for group in groups {
         let last = group[group.len() - 1];
-        let title = stage.trace.message_title(flights[last].message);
+        let title = stage.trace.message_title(markers[last].message);
         let text = fit(title, LABEL_WIDTH_MAX, LABEL_SIZE, Face::Mono);
         let text = match group.len() {
             1 => text,
             many => format!("{text} ×{many}"),
         };
-        labels[last] = label(stage, &flights[last], text, placer);
+        labels[last] = label(stage, &markers[last], text, placer);
     }
     labels
 }
@@ -272,7 +272,7 @@ fn labels(stage: &Stage<'_>, flights: &[Flight<'_>], placer: &mut Placer) -> Vec
 /// Positions where that would happen are tried last.
 fn label(
     stage: &Stage<'_>,
-    flight: &Flight<'_>,
+    marker: &Marker<'_>,
     text: String,
     placer: &mut Placer,
 ) -> Option<Shape> {
@@ -284,8 +284,8 @@ fn label(
     let below = (Point::new(0.0, down), Anchor::Middle);
     let right = (Point::new(side, 4.2), Anchor::Start);
     let left = (Point::new(-side, 4.2), Anchor::End);
-    let (from, to) = (flight.motion.from, flight.motion.to);
-    let loops = flight.message.name.from == flight.message.name.to;
+    let (from, to) = (marker.motion.from, marker.motion.to);
+    let loops = marker.message.name.from == marker.message.name.to;
     let is_steep = (to.y - from.y).abs() > (to.x - from.x).abs() * 0.8;
     // Two more positions, above and below but behind the message. On a flat path, they do not cover
     // the path.
@@ -306,14 +306,14 @@ fn label(
         let at = Point::new(here.x + middle, here.y + offset.y - 4.2);
         BoundingBox::around(at, width + 4.0, 14.0)
     };
-    let bounds = |candidate: &(Point, Anchor)| bounds_at(flight.at, candidate);
+    let bounds = |candidate: &(Point, Anchor)| bounds_at(marker.at, candidate);
     let inside = |bounds: &BoundingBox| {
         bounds.left > 0.0
             && bounds.right < stage.options.width
             && bounds.top > 0.0
             && bounds.bottom < stage.options.height
     };
-    let positions = adjacent_positions(stage, flight);
+    let positions = adjacent_positions(stage, marker);
     let clear = |candidate: &(Point, Anchor)| {
         positions.iter().all(|spot| !stage.covers(&bounds_at(*spot, candidate)))
     };
@@ -325,13 +325,13 @@ fn label(
 }
 
 /// Returns a message's positions at the previous and the next event.
-fn adjacent_positions(stage: &Stage<'_>, flight: &Flight<'_>) -> Vec<Point> {
-    if matches!(flight.state, State::Held | State::Waiting) {
+fn adjacent_positions(stage: &Stage<'_>, marker: &Marker<'_>) -> Vec<Point> {
+    if matches!(marker.state, State::Held | State::Waiting) {
         return Vec::new();
     }
     let time = |at: u32| stage.trace.record(at).time;
     let around = [stage.cursor.saturating_sub(1), stage.cursor + 1];
-    around.into_iter().map(|at| flight.motion.at(time(at))).collect()
+    around.into_iter().map(|at| marker.motion.at(time(at))).collect()
 }
 
 const _: () = assert!(LOOP_DISTANCE + 7.0 + 14.0 < LOOP_MARGIN, "a loop and its label fit");

@@ -15,6 +15,7 @@ const FONTS: &str = "'Noto Sans', 'Segoe UI', Roboto, Helvetica, Arial, sans-ser
 
 /// An SVG element.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[doc(hidden)]
 pub struct Element<'s> {
     /// Its tag name.
     pub tag: &'static str,
@@ -25,6 +26,7 @@ pub struct Element<'s> {
 }
 
 /// Converts `shape` to an SVG element. `paint` converts a color to its attribute value.
+#[doc(hidden)]
 pub fn element<'s>(shape: &'s Shape, paint: &dyn Fn(Color) -> String) -> Element<'s> {
     let fill = ("fill", shape.fill.map_or_else(|| "none".to_string(), paint));
     let mut element = Element { tag: "path", attributes: vec![fill], text: None };
@@ -88,6 +90,7 @@ fn arc(center: Point, radius: f64, (start, end): (f64, f64)) -> String {
 
 impl Item {
     /// Returns its `opacity` attribute, or `None` if it is opaque.
+    #[doc(hidden)]
     pub fn opacity_attribute(&self) -> Option<String> {
         (self.opacity < 1.0).then(|| hundredths(self.opacity))
     }
@@ -101,6 +104,7 @@ fn hundredths(value: f64) -> String {
 /// Returns `scene` as a standalone SVG file. Each color variable takes its first definition in
 /// `css`.
 pub fn to_svg(scene: &Scene, css: &str) -> String {
+    // `simplecss` cannot read variables: it rejects property names that start with `--`.
     let value = |variable: &str| {
         let declared = css.split_once(&format!("{variable}:")).map_or("", |(_, rest)| rest);
         declared.split(';').next().unwrap_or_default().trim().to_string()

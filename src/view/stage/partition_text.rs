@@ -48,14 +48,14 @@ mod tests {
 
     #[test]
     fn splits_and_one_way_cuts_are_named_once() {
-        for (acts, expected) in [
+        for (interventions, expected) in [
             ("1ms.split.A,B", vec!["A, B | C, D, E"]),
             ("1ms.cut.A-C", vec!["A → C"]),
             ("1ms.split.A~2ms.heal", vec![]),
         ] {
-            let link = Link::parse(&format!("quorum?skip=all&do={acts}"));
+            let link = Link::parse(&format!("quorum?skip=all&do={interventions}"));
             let trace = catalog().run(&link).expect("a known pattern");
-            assert_eq!(describe_cuts(&trace, trace.last()), expected, "{acts}");
+            assert_eq!(describe_cuts(&trace, trace.last()), expected, "{interventions}");
         }
     }
 }

@@ -134,10 +134,10 @@ fn a_clock_that_is_set_has_ticks_in_every_pattern() {
 
 #[test]
 fn extreme_clocks_are_cheap() {
-    let acts: Vec<String> = (0..200)
+    let interventions: Vec<String> = (0..200)
         .map(|k| format!("{}ms.clock.A.{}s,{}%", 40 * k, k % 7, [10, 1_000][k % 2]))
         .collect();
-    let trace = run(&format!("lease?skip=all&do={}", acts.join("~")));
+    let trace = run(&format!("lease?skip=all&do={}", interventions.join("~")));
     for (from, to, width) in [(0.0, 1.0, 1_400.0), (0.3, 0.3001, 390.0), (0.0, 1.0, 160.0)] {
         let options = SpacetimeOptions { from, to, width, ..SpacetimeOptions::default() };
         let scene = spacetime(&trace, trace.last() / 2, &options);

@@ -72,10 +72,21 @@ pub fn draw(stage: &Stage<'_>, node: NodeId, picture: &Picture, area: Area) -> V
     }
 }
 
-/// Draws a number in the largest of `SIZES` at which it fits into the width `room`. The first entry
-/// of `SIZES` is used only if `large` is set.
-fn numeral(text: &str, at: Point, room: f64, large: bool, anchor: Anchor) -> Shape {
-    let sizes = if large { &SIZES[..] } else { &SIZES[1..] };
+/// The largest font size that a number may have.
+#[derive(Copy, Clone)]
+enum MaxSize {
+    /// The first entry of `SIZES`.
+    Large,
+    /// The second entry of `SIZES`.
+    Medium,
+}
+
+/// Draws a number in the largest of `SIZES`, up to `max`, at which it fits into the width `room`.
+fn numeral(text: &str, at: Point, room: f64, max: MaxSize, anchor: Anchor) -> Shape {
+    let sizes = match max {
+        MaxSize::Large => &SIZES[..],
+        MaxSize::Medium => &SIZES[1..],
+    };
     let fits = |(size, _): &&(f64, &str)| text_width(text, *size, Face::Sans) * 1.06 <= room;
     let (size, class) = sizes.iter().find(fits).unwrap_or(&SIZES[2]);
     let text = fit(text, room, *size, Face::Sans);
@@ -113,10 +124,11 @@ fn note((note, is_blank): (&str, bool), at: Point, width: f64, height: f64) -> S
     let size = if width > 100.0 { NOTE_SIZE } else { SMALL };
     let room = width - 12.0;
     let text_length = text_width(note, size, Face::Sans);
-    let text = match is_blank && text_length > room {
+    let text = if is_blank && text_length > room {
         // Shorten "allergies: none" to "none" if it does not fit.
-        true => note.rsplit(": ").next().unwrap_or(note).to_string(),
-        false => fit(note, room, size, Face::Sans),
+        note.rsplit(": ").next().unwrap_or(note).to_string()
+    } else {
+        fit(note, room, size, Face::Sans)
     };
     // If a note that is not blank does not fit, show only the warning sign.
     let is_icon_only = !is_blank && text_length > room;
@@ -170,7 +182,7 @@ fn money((amount, change): (&str, Option<&str>), is_locked: bool, area: Area) ->
     let is_above = area.is_tag();
     let wide = area.width - if is_locked && !is_above { LOCK + 4.0 } else { 0.0 };
     let mut shapes =
-        vec![numeral(amount, Point::new(area.at.x, middle), wide, false, Anchor::Start)];
+        vec![numeral(amount, Point::new(area.at.x, middle), wide, MaxSize::Medium, Anchor::Start)];
     if let Some(change) = change {
         let text = fit(change, wide, SMALL, Face::Mono);
         let at = Point::new(area.at.x, area.bottom() - 4.0);
@@ -282,7 +294,7 @@ fn crates(piles: &[i64], area: Area) -> Vec<Shape> {
     }
     if is_single {
         let at = Point::new(area.right(), area.bottom() - size * 0.36 - 1.0);
-        shapes.push(numeral(&number, at, taken, false, Anchor::End));
+        shapes.push(numeral(&number, at, taken, MaxSize::Medium, Anchor::End));
     }
     shapes
 }
@@ -301,7 +313,8 @@ fn price_tag(
     let with_bar = time.is_some();
     let high = if with_bar { area.height - bar - 1.0 } else { area.height };
     let at = Point::new(area.at.x, area.at.y + high / 2.0);
-    let mut shapes = vec![numeral(price, at, area.width, high > 36.0, Anchor::Start)];
+    let max_size = if high > 36.0 { MaxSize::Large } else { MaxSize::Medium };
+    let mut shapes = vec![numeral(price, at, area.width, max_size, Anchor::Start)];
     let Some(time) = time else { return shapes };
     let at = Point::new(area.at.x, area.bottom() - bar);
     let track = "level-track".into();

@@ -8,9 +8,8 @@
 //! pseudocode. They share one enum of lines, because links use the same parameter, `off`, to switch
 //! off lines in both.
 
-use super::guarantees::{
-    ACCURATE, AWAKE, COMPLETE, FOUNDED, LATEST, LEARNT, NEWER, RISES, SERVED, TIMERS,
-};
+use super::guarantees::{ACCURATE, AWAKE, COMPLETE, FOUNDED, LATEST, LEARNT, NEWER, RISES, SERVED};
+use super::model_checks::TIMERS;
 use super::settings::SIGMA_FLOOR_MIN;
 use super::swim::guarantees::{FORWARD, HASTY, LIVE, LIVES, OWNER, REFUTES, REUNITED, SOON, WAIT};
 use super::swim::{self, Order};

@@ -1,13 +1,6 @@
 //! Judges the guarantees of the heartbeat monitor and its failovers, including completeness and
-//! accuracy. In a run, each guarantee holds, breaks, or is not judged. This file also defines the
-//! model checks for these guarantees. The wording is in `text/guarantees.rs` and `verdicts.rs`.
-//!
-//! The model checker tries every interleaving of messages, timers and crashes. It does not model
-//! time, so a timer may fire after any silence. Guarantees that depend on durations, such as when
-//! suspicion begins, are therefore checked only in simulated runs and by tests.
-//!
-//! No check here is exhaustive: heartbeat sequence numbers grow without bound, so there are
-//! infinitely many states. `tests/runs/checker` explores many of them and finds no violation.
+//! accuracy. In a run, each guarantee holds, breaks, or is not judged. The wording is in
+//! `text/guarantees.rs` and `verdicts.rs`.
 
 use super::algorithm::Line;
 use super::history::{Evidence, ServiceHistory, Truth, Violation};
@@ -15,12 +8,10 @@ use super::message::{GATEWAY, Level, MONITOR, ORCHESTRATOR, STANDBY, Site};
 use super::monitor::{Confirmed, Incident, Monitor, TIMER_TOLERANCE};
 use super::protocol::Node;
 use super::service::Process;
-use super::text::{broken, check, unless};
+use super::text::{broken, unless};
 use super::watch::Watch;
 use super::{Action, FailureDetector, Mistake};
-use crate::lesson::{Bounds, Check, Timers};
 use crate::patterns::kit::guarantees::guarantee;
-use crate::patterns::kit::tables::breaks;
 use crate::sim::When::{Always, Finally, Sometimes};
 use crate::sim::{NodeId, Property, Span, World};
 
@@ -299,34 +290,3 @@ fn crash_detected(_: &FailureDetector, world: &Cluster) -> CheckResult {
         Err(broken::PROGRESS.to_string())
     }
 }
-
-/// Bounds that allow messages and timers to interleave in any order.
-pub(super) const TIMERS: Bounds = Bounds { timers: Timers::Any, ..Bounds::CALM };
-
-/// Checks that find the shortest counterexample when a rule of the monitor is switched off.
-pub(super) const CHECKS: &[Check] = &[
-    breaks(
-        check("skip-outage"),
-        "services=1&workload=empty&model=timeout&timeout=500ms&mistake=learns-outage",
-        &[],
-        TIMERS,
-        LEARNT,
-        5,
-    ),
-    breaks(
-        check("two-thresholds"),
-        "services=1&workload=empty&mistake=acts-on-alert",
-        &[],
-        TIMERS,
-        FOUNDED,
-        3,
-    ),
-    breaks(
-        check("newer-only"),
-        "services=1&workload=empty&mistake=counts-duplicates",
-        &[],
-        Bounds { duplicates: 1, ..TIMERS },
-        NEWER,
-        4,
-    ),
-];

@@ -27,7 +27,7 @@
 //!   sampling window, which holds the most recent gaps.
 //! - [`swim::member_status`]: which of two membership updates wins. [`swim::suspicion`]: the
 //!   suspicion timeout. [`swim::gossip::retransmit_limit`]: how often an update is retransmitted.
-//!   [`swim::round`]: the round-robin choice of the next member to probe.
+//!   [`swim::probe_order`]: the round-robin choice of the next member to probe.
 //! - [`swim::theory`]: the expected time to the first probe of a crashed member, and the false
 //!   positive rate.
 //!
@@ -36,11 +36,12 @@
 //! | Part | Files |
 //! |---|---|
 //! | Vocabulary | `settings`, `message`, `commands`, `network` |
-//! | Detection | `service`, `monitor`, `monitor_pause`, `watch`, `gaps`, `suspicion`, `phi` |
+//! | Detection | `service`, `monitor`, `monitor_pause`, `watch` |
+//! | Suspicion level | `gaps`, `suspicion_level`, `phi`, `adaptive_timeout` |
 //! | Response to a suspicion | `dispatcher`, `gateway`, `orchestrator` |
 //! | Engine and its rules | `protocol`, `algorithm`, `pseudocode` |
-//! | Judging a run | `history`, `guarantees`, `measures`, `verdicts` |
-//! | Teaching | `about`, `chapters`, `story`, `experiments`, `guide`, `text` |
+//! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
+//! | Teaching | `about`, `chapters`, `script`, `story`, `experiments`, `guide`, `text` |
 //! | Display | `scene`, `cards`, `chart` |
 //!
 //! Not modeled: a second monitor that watches the first, individual client requests, and the state
@@ -68,6 +69,9 @@ pub(super) mod guide;
 #[doc(hidden)]
 pub mod history;
 mod measures;
+mod model_checks;
+mod script;
+mod adaptive_timeout;
 pub mod message;
 #[doc(hidden)]
 pub mod monitor;
@@ -84,7 +88,7 @@ pub mod service;
 mod settings;
 #[doc(hidden)]
 pub mod story;
-pub mod suspicion;
+pub mod suspicion_level;
 #[doc(hidden)]
 pub mod swim;
 #[cfg(test)]
@@ -108,9 +112,6 @@ use crate::lesson::{
 use crate::sim::{Delay, Event, Network, NodeId, Span, Time, World};
 use message::{Command, Message, Note};
 use text::{PHRASES, both};
-
-/// The model checks of both detectors.
-const CHECKS: &[Check] = both!(guarantees::CHECKS, swim::guarantees::CHECKS);
 
 /// Alternative runs in which a question of the story has a different answer than in the default
 /// run.
@@ -178,7 +179,7 @@ impl Lesson for FailureDetector {
     }
 
     fn checks() -> &'static [Check] {
-        CHECKS
+        model_checks::CHECKS
     }
 
     fn new(values: &Values) -> FailureDetector {
@@ -210,7 +211,7 @@ impl Lesson for FailureDetector {
 
     fn script(&self) -> Vec<Cue<Self>> {
         match self.detector {
-            Detector::Phi => story::script(self),
+            Detector::Phi => script::script(self),
             Detector::Swim => swim::script(self),
         }
     }

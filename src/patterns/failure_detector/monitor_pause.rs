@@ -41,10 +41,12 @@ impl FailureDetector {
             }
             return false;
         }
-        io.note(match now < last_step {
-            true => Note::SetBack { span: last_step.since(now) },
-            false if jump > TIMER_TOLERANCE => Note::SetForward { span: jump },
-            false => Note::Slept { span: elapsed },
+        io.note(if now < last_step {
+            Note::SetBack { span: last_step.since(now) }
+        } else if jump > TIMER_TOLERANCE {
+            Note::SetForward { span: jump }
+        } else {
+            Note::Slept { span: elapsed }
         });
         let shift = now.0.saturating_sub(last_step.0);
         for (service, watch) in monitor.watches.iter_mut() {

@@ -1,42 +1,23 @@
 //! The story of the φ accrual detector, in which a connection slows down and a service crashes. The
 //! story is told in parts, and each part appears when its condition is met. This file defines the
-//! scripted events, the condition of each part, and the questions for the learner.
+//! condition of each part, and the questions for the learner.
 //!
 //! The conditions depend only on observed events, so the parts can narrate any run. The wording is
 //! in `text/story.rs`.
 
 use super::history::{ServiceHistory, Truth};
-use super::message::{
-    Command, FIRST, GapHandling, Level, LinkQuality, MONITOR, Message, Note, Site,
-};
+use super::message::{GapHandling, Level, LinkQuality, MONITOR, Message, Note, Site};
 use super::monitor::Recovered;
 use super::service::Process;
 use super::watch::Watch;
-use super::{FailureDetector, Workload, text};
-use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
+use super::{FailureDetector, text};
+use crate::lesson::{AlternateAnswer, Beat, Moment};
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
-use crate::sim::{Event, Intervention, NodeId, Outcome, Span, Time};
+use crate::sim::{Event, NodeId, Outcome, Span};
 
 type Now<'m> = Moment<'m, FailureDetector>;
-
-/// Returns the default script. Its events are timed in heartbeat intervals, so the story is the
-/// same for any interval.
-pub(super) fn script(detector: &FailureDetector) -> Vec<Cue<FailureDetector>> {
-    if detector.workload != Workload::Scenario {
-        return Vec::new();
-    }
-    let service = |number: u16| NodeId(FIRST + number.min(detector.services) - 1);
-    let at = |tenths: u64, node, command| {
-        Cue::at(Time(detector.heartbeat.0 * tenths / 10), Intervention::Command(node, command))
-    };
-    vec![
-        at(41, service(2), Command::Link(LinkQuality::Slow)),
-        at(61, service(2), Command::Link(LinkQuality::Calm)),
-        at(87, service(3), Command::Stop),
-    ]
-}
 
 /// Returns the parts of the story.
 pub(super) fn parts() -> Vec<Beat<FailureDetector>> {

@@ -1,19 +1,15 @@
-//! Defines the guarantees, such as "No purchase is charged twice", and has the text of the
-//! guarantees and their verdicts. Decides which settings and faults excuse a violation. For
-//! example, a violation can be excused because keys expire too soon. This file also defines the
-//! model checks of **All orderings**, with their bounds.
+//! The guarantees, such as "No purchase is charged twice", with their text. This file also decides
+//! which settings and faults excuse a violation. For example, a violation can be excused because
+//! keys expire too soon.
 
 use super::Idempotency;
-use super::message::{ChargeId, Key, Note, Timer};
+use super::message::{ChargeId, Timer};
 use super::phone::{Phase, Purchase};
 use super::protocol::{ANA, SERVICE, can_relay, phones, service, warehouse};
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::statement::{Statement, statement};
-use crate::lesson::{Bounds, Check, DeliveryMode, Phrase, Timers, phrase, pluralize};
+use crate::lesson::{Phrase, phrase, pluralize};
 use crate::patterns::kit::guarantees::{Finding, guarantee, require};
-use crate::patterns::kit::tables::{CRASH, Commands, LOSS, TWICE, breaks, holds};
 use crate::sim::When::{Always, Finally};
-use crate::sim::{OpId, Property, SortedSet, World};
+use crate::sim::{OpId, Property, World};
 
 pub(super) const ONCE: &str = "once";
 pub(super) const PAID: &str = "paid";
@@ -50,31 +46,6 @@ pub(super) const PHRASES: &[Phrase] = &[
         "However often OrderPaid arrives, the warehouse ships at most once for it.",
     ),
 ];
-
-/// The facts about a run that the guarantees need and that no node keeps.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct History {
-    charged: SortedSet<OpId>,
-    /// The first purchase that was charged twice.
-    pub(super) charged_twice: Option<OpId>,
-    pub(super) expired: SortedSet<Key>,
-    /// The purchases for which a request arrived after its key had expired.
-    late: SortedSet<OpId>,
-}
-
-impl History {
-    pub(super) fn record(&mut self, note: &Note) {
-        match *note {
-            Note::Charges(key, _) => {
-                let is_repeat = !self.charged.insert(key.purchase);
-                self.charged_twice = self.charged_twice.or(is_repeat.then_some(key.purchase));
-            }
-            Note::Expires(key) => self.expired.extend([key]),
-            Note::Starts(key) if self.expired.contains(&key) => self.late.extend([key.purchase]),
-            _ => {}
-        }
-    }
-}
 
 pub(super) fn all() -> Vec<Property<Idempotency>> {
     vec![
@@ -177,69 +148,3 @@ pub(super) fn excuse(
         _ => None,
     }
 }
-
-pub(super) const PAY: Commands = &["pay.Ana"];
-
-/// Lets timers fire at any moment, so that a result holds for every timeout and every backoff. The
-/// number of firings needs a bound, because the timer that resends the outbox is periodic.
-pub(super) const fn with_timers(bounds: Bounds) -> Bounds {
-    Bounds { timers: Timers::AtMost(5), ..bounds }
-}
-
-/// Any message may be lost, delayed or delivered any number of times, and one node may crash.
-const ANY_NETWORK: Bounds = Bounds { mail: DeliveryMode::Kept, timers: Timers::Any, ..CRASH };
-pub(super) const LOSS_AND_CRASH: Bounds = Bounds { drops: 1, timers: Timers::AtMost(4), ..CRASH };
-/// The search starts after a purchase has shipped, with a copy of its request still in flight.
-const LATE_COPY: Bounds = Bounds {
-    opening: &[
-        "Ana's phone: pay $40",
-        "Ana's phone → Payment service: CHARGE 7f3a try 1 is doubled",
-        "Ana's phone → Payment service: CHARGE 7f3a try 1 arrives",
-        "Payment service, timer: the work on a request is done",
-        "Payment service → Warehouse: ORDER-PAID 1 arrives",
-        "Warehouse → Payment service: ACK 1 arrives",
-    ],
-    ..with_timers(TWICE)
-};
-const THREE_ATTEMPTS: &str = "attempts=3&backoff=none&key_ttl=off";
-
-pub(super) const CHECK_TITLES: &[Phrase] = &[
-    phrase("once", "One charge despite any losses, any duplicates and a crash", ""),
-    phrase("one-parcel", "One parcel despite any losses, any duplicates and a crash", ""),
-    phrase(
-        "shipped",
-        "Every charge ships or is still being resent, despite a loss and a crash",
-        "",
-    ),
-    phrase("no-keys", "Without keys, a retry charges twice", ""),
-    phrase("duplicate", "Without keys, even a single attempt can charge twice", ""),
-    phrase("expiry", "If keys expire, a late enough request charges twice", ""),
-];
-
-const fn title(id: &str) -> &'static str {
-    phrase_by_id(id, CHECK_TITLES).title
-}
-
-pub(super) const CHECKS: &[Check] = &[
-    holds(title("once"), THREE_ATTEMPTS, PAY, ANY_NETWORK, ONCE, 10_053),
-    holds(title("one-parcel"), THREE_ATTEMPTS, PAY, ANY_NETWORK, ONE_PARCEL, 10_053),
-    holds(
-        title("shipped"),
-        "attempts=2&backoff=none&key_ttl=off",
-        PAY,
-        LOSS_AND_CRASH,
-        SHIPPED,
-        9_507,
-    ),
-    breaks(title("no-keys"), "keys=off&backoff=none", PAY, with_timers(LOSS), ONCE, 6),
-    breaks(title("duplicate"), "keys=off&attempts=1", PAY, with_timers(TWICE), ONCE, 6),
-    breaks(title("expiry"), "attempts=1&timeout=10s&key_ttl=1s", PAY, LATE_COPY, ONCE, 9),
-];
-
-/// The sentences with which summaries and exercises report a guarantee.
-pub(super) const STATEMENTS: &[Statement] = &[
-    statement("once", "a purchase was charged twice", "no purchase has been charged twice"),
-    statement("shipped", "a charge never got its parcel", "every charge got its parcel"),
-    statement("one_parcel", "a charge got two parcels", "no charge has had two parcels"),
-    statement("paid", "a customer was left without an answer", "every customer saw “Paid”"),
-];

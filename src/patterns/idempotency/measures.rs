@@ -1,14 +1,11 @@
 //! Computes and labels the metrics of a run, such as the number of requests sent. Computes the
-//! values that theory predicts for the metrics. Also holds the sentences that exercises use to
-//! report a metric.
+//! values that theory predicts for the metrics.
 
 use super::message::{Answer, Message};
 use super::protocol::{phones, service, warehouse};
 use super::service::WORKERS;
 use super::settings::{Backoff, Workload};
 use super::{DELAY, Idempotency};
-use crate::lesson::statement::Unit::{Count, Millis};
-use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Metric, Run, Theory};
 use crate::sim::{DeliveryStatus, SortedSet, Span};
 
@@ -32,7 +29,7 @@ pub(super) fn metrics(settings: &Idempotency, run: &Run<'_, Idempotency>) -> Vec
 /// Returns the time from the first request until the last purchase got its first “Paid”.
 fn time_to_confirm(run: &Run<'_, Idempotency>) -> Option<Span> {
     let arrivals: SortedSet<_> = (run.flights.iter())
-        .filter_map(|flight| match (flight.message, flight.journey) {
+        .filter_map(|envelope| match (envelope.message, envelope.journey) {
             (
                 Message::Reply(to, Answer::Paid(_) | Answer::Stored(_)),
                 DeliveryStatus::Arrived(event),
@@ -103,15 +100,3 @@ fn in_waves(settings: &Idempotency, round_trip: Span) -> Vec<Theory> {
     }
     all
 }
-
-/// The sentences with which exercises report a metric.
-pub(super) const QUANTITIES: &[Quantity] = &[
-    quantity("paid", Count("purchase", "purchases"), "the phones show “Paid” for {}")
-        .if_zero("no customer has seen a confirmation yet"),
-    quantity("requests", Count("request", "requests"), "the phones sent {}"),
-    quantity("charges", Count("charge", "charges"), "the service made {}")
-        .if_zero("no card has been charged yet"),
-    quantity("parcels", Count("parcel", "parcels"), "the warehouse shipped {}")
-        .if_zero("no parcel has been shipped yet"),
-    quantity("retry_window_ms", Millis, "a phone may keep retrying for {}"),
-];

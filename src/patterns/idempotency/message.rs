@@ -1,12 +1,12 @@
-//! Defines the messages, with their names and their sizes in bytes. Defines the Pay command, with
-//! its label and price. Formats an idempotency key as hex digits. Also has the captions of timers
-//! and notes, such as "It ships a parcel".
+//! Defines the messages, with their names and their sizes in bytes. Defines the Pay command and its
+//! price. Formats an idempotency key as hex digits. Also has the captions of timers and notes, such
+//! as "It ships a parcel".
 //!
 //! A note is something that a node reports during a step.
 
 use super::Idempotency;
 use super::protocol::CROWD;
-use crate::lesson::{CommandSpec, MessageRole, Milestone, pluralize};
+use crate::lesson::{MessageRole, Milestone, pluralize};
 use crate::sim::{OpId, Span};
 use std::fmt::{self, Display};
 
@@ -166,12 +166,6 @@ impl Display for Timer {
 /// The only command: start a new purchase.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Pay;
-
-impl Pay {
-    /// The command's entry in a phone's menu.
-    pub(super) const SPEC: CommandSpec =
-        CommandSpec { verb: "pay", label: "Pay $40", to: "phone", args: &[] };
-}
 
 impl Display for Pay {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -26,6 +26,12 @@ mod fingerprint;
 mod guarantees;
 pub(super) mod guide;
 mod measures;
+mod commands;
+mod history;
+mod verdicts;
+mod model_checks;
+mod pseudocode;
+mod script;
 mod message;
 mod phone;
 mod protocol;
@@ -72,7 +78,7 @@ impl Lesson for Idempotency {
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        story::script(self)
+        script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
@@ -84,11 +90,11 @@ impl Lesson for Idempotency {
     }
 
     fn commands(&self) -> Vec<CommandSpec> {
-        vec![Pay::SPEC]
+        commands::specs()
     }
 
     fn command(&self, verb: &str, _: &[Arg]) -> Result<Pay, String> {
-        if verb == "pay" { Ok(Pay) } else { Err(format!("there is no command “{verb}”")) }
+        commands::parse(verb)
     }
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
@@ -116,13 +122,13 @@ impl Lesson for Idempotency {
             guarantees: guarantees::PHRASES,
             parts: story::PARTS,
             experiments: experiments::PHRASES,
-            checks: guarantees::CHECK_TITLES,
+            checks: model_checks::CHECK_TITLES,
             ..Phrases::exported(guarantees::EXPORTED)
         }
     }
 
     fn statements() -> Statements {
-        Statements::new(guarantees::STATEMENTS, measures::QUANTITIES)
+        verdicts::STATEMENTS
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
@@ -170,7 +176,7 @@ impl Lesson for Idempotency {
     }
 
     fn algorithm(&self) -> Algorithm {
-        algorithm::algorithm(self)
+        pseudocode::algorithm(self)
     }
 
     fn exercises() -> &'static str {
@@ -186,7 +192,7 @@ impl Lesson for Idempotency {
     }
 
     fn checks() -> &'static [Check] {
-        guarantees::CHECKS
+        model_checks::CHECKS
     }
 
     fn milestone(&self, note: &Note) -> Option<Milestone> {

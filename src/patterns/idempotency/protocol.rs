@@ -2,7 +2,8 @@
 //! each input from the simulator to the node that handles it.
 
 use super::Idempotency;
-use super::guarantees::{self, History};
+use super::guarantees;
+use super::history::History;
 use super::message::{Message, Note, Pay, Timer};
 use super::phone::Phone;
 use super::service::Service;

@@ -1,32 +1,15 @@
-//! Defines the default script, in which Ana pays and the first “Paid” reply is lost. Also has the
-//! text of the story parts that narrate any run other than a chapter's run. Decides when each of
-//! these parts appears.
-//!
-//! The script lists the commands and faults that happen without any action by the learner.
+//! The story parts that narrate any run other than a chapter's run. This file has the text of each
+//! part, and decides when the part appears.
 
 use super::Idempotency;
 use super::algorithm::Line;
-use super::message::{Answer, Message, Note, Pay};
-use super::phone::PURCHASE_DELAY;
+use super::message::Note;
 use super::protocol::{ANA, SERVICE, service, warehouse};
 use super::service::WORKERS;
-use super::settings::Workload;
-use crate::lesson::{Beat, Cue, Moment, Phrase, phrase};
+use crate::lesson::{Beat, Moment, Phrase, phrase};
 use crate::patterns::kit::faults::crashed;
-use crate::patterns::kit::story::{command_at, find_note, part};
-use crate::sim::{Event, Fault, MessageFault, NodeId};
-
-pub(super) fn script(settings: &Idempotency) -> Vec<Cue<Idempotency>> {
-    let mut script = vec![command_at(PURCHASE_DELAY, ANA, Pay)];
-    if settings.workload == Workload::Scenario {
-        let is_paid = |_, to: NodeId, message: &Message| {
-            to == ANA && matches!(message, Message::Reply(_, Answer::Paid(_)))
-        };
-        let description = "the first “Paid” for Ana is lost".to_string();
-        script.push(Cue::sent(is_paid, MessageFault::Drop, description));
-    }
-    script
-}
+use crate::patterns::kit::story::{find_note, part};
+use crate::sim::{Event, Fault};
 
 /// The titles of the story parts. Each part's text is empty here, which hides the part in runs
 /// where it does not occur.

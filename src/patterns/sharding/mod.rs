@@ -32,6 +32,9 @@ mod guarantees;
 pub(super) mod guide;
 mod history;
 mod measures;
+mod model_checks;
+mod pseudocode;
+mod script;
 mod message;
 mod placement;
 mod protocol;
@@ -95,7 +98,7 @@ impl Lesson for Sharding {
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        story::script(self)
+        script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
@@ -184,11 +187,11 @@ impl Lesson for Sharding {
     }
 
     fn algorithm(&self) -> Algorithm {
-        algorithm::algorithm(&self.settings)
+        pseudocode::algorithm(&self.settings)
     }
 
     fn checks() -> &'static [Check] {
-        guarantees::CHECKS
+        model_checks::CHECKS
     }
 
     fn storyboard() -> Option<&'static Storyboard> {

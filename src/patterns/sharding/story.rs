@@ -1,49 +1,15 @@
-//! Defines the default script, in which the shopper Ana adds tea while her cart moves to another
-//! node. Also defines the story that is shown outside the chapters. This file has the trigger and
-//! the text of each part of that story, such as the part about a long queue.
+//! The story that is shown outside the chapters, which have their own text. This file has the
+//! trigger and the text of each part of that story, such as the part about a long queue.
 //!
-//! The script lists the commands and faults that occur in a run without user input. A story part is
-//! a caption that appears when a certain event occurs. The guided chapters have their own text, so
-//! the story parts in this file appear only outside the chapters.
+//! A story part is a caption that appears when a certain event occurs.
 
 use super::Sharding;
-use super::message::{Change, Command, Message, Note, Origin, describe_carts};
-use super::placement::{APP, COORDINATOR, name};
+use super::message::{Note, Origin, describe_carts};
+use super::placement::name;
 use super::protocol::shards;
 use super::shard::CAPACITY;
-use crate::lesson::{Beat, Cue, Moment, Phrase, phrase, pluralize};
-use crate::patterns::kit::story::{command_at, find_note, part};
-use crate::sim::{MessageFault, Span};
-
-/// Returns the default script. The shopper Ana views her cart, and then adds tea while the cart is
-/// moving to a node that has joined. The script is empty if the `traffic` setting generates the
-/// requests.
-pub(super) fn script(store: &Sharding) -> Vec<Cue<Sharding>> {
-    let Some(spare) = store.grown_map().joined().filter(|_| store.settings.traffic == 0) else {
-        return Vec::new();
-    };
-    let key = store.hashing.ana_cart;
-    let carries_cart = move |message: &Message| match message {
-        Message::Handoff { carts, .. } => carts.contains_key(&key),
-        _ => false,
-    };
-    vec![
-        command_at(Span::ms(100), APP, Command::View(key)),
-        command_at(Span::ms(200), COORDINATOR, Command::Change(Change::Join(spare))),
-        Cue::sent(
-            |from, to, _| (from, to) == (COORDINATOR, APP),
-            MessageFault::Drop,
-            "the new map for the app server is lost".to_string(),
-        ),
-        Cue::sent(
-            move |_, _, message| carries_cart(message),
-            MessageFault::Delay(Span::ms(350)),
-            "the handoff of Ana's cart is slow".to_string(),
-        ),
-        command_at(Span::ms(420), APP, Command::Add(key, "tea".to_string())),
-        command_at(Span::ms(650), APP, Command::View(key)),
-    ]
-}
+use crate::lesson::{Beat, Moment, Phrase, phrase, pluralize};
+use crate::patterns::kit::story::{find_note, part};
 
 /// The titles of the story parts. Each part's text is empty here, which hides the part in runs
 /// where it does not occur.

@@ -3,6 +3,8 @@
 
 mod methods;
 
+pub use super::suspicion_level as suspicion;
+
 /// The first release's name for `guarantees`.
 #[deprecated(note = "now called `guarantees`")]
 pub mod properties {

@@ -15,7 +15,7 @@ use super::row::MonitorView;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 use crate::patterns::failure_detector::gaps::Gaps;
-use crate::patterns::failure_detector::suspicion::Fit;
+use crate::patterns::failure_detector::suspicion_level::Fit;
 use crate::patterns::failure_detector::{FailureDetector, Model, phi};
 use crate::sim::Span;
 

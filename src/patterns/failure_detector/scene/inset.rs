@@ -10,7 +10,7 @@
 use super::fleet::Fleet;
 use super::labels::{caption, label, seconds};
 use super::layout::BRIEF_HEIGHT;
-use super::monitor::{format_threshold, reading};
+use super::monitor::{format_threshold, phi_equation};
 use super::row::{MonitorView, Row};
 use super::{INSET, cue, curve};
 use crate::draw::text::{MIN_SIZE, first_fitting};
@@ -68,10 +68,8 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> It
             view.map(|view| curve::bare_plot(fleet, view, frame.part(7.0, 2.0, 84.0, 20.0)));
         let sketch_width = if sketch.is_some() { 92.0 } else { 0.0 };
         let room = frame.part(sketch_width, 0.0, frame.width - sketch_width, frame.height);
-        let named = |text: &String| {
-            if text.starts_with(&service) { text.clone() } else { format!("{service}: {text}") }
-        };
-        let wordings: Vec<String> = wordings.iter().map(named).collect();
+        let wordings: Vec<String> =
+            wordings.iter().map(|text| format!("{service}: {text}")).collect();
         let text = first_fitting(&wordings, MIN_SIZE, room.width - 4.0);
         return Item::new(INSET, frame)
             .shapes([plate, label(room.center(), text, color)])
@@ -85,7 +83,7 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> It
 }
 
 fn phi_conclusion(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Conclusion {
-    let phi = reading(fleet.detector, view).replace("φ ", "φ = ").replace("= >", ">");
+    let phi = phi_equation(view);
     let (gaps, has) = (&view.watch.gaps, |cue: &str| fleet.shot.has_cue(cue));
     let bootstrapped = curve::bootstrap_count(fleet.detector, gaps);
     let wordings = match view.suspicion {

@@ -20,6 +20,8 @@ use crate::sim::Span;
 /// The value of φ at the end of a gauge. It is fixed rather than derived from the thresholds, so
 /// that changing a threshold visibly moves its mark.
 const PHI_MAX: f64 = 17.0;
+/// The text that stands for a value of φ that is too large to show.
+const PHI_OFF_SCALE: &str = "φ > 99";
 /// The position of the timeout mark, as a fraction of the gauge's length.
 const TIMEOUT_FRACTION: f64 = 0.8;
 /// The distance that a heart slides in one heartbeat interval: (in the layout with rows, in the
@@ -38,15 +40,27 @@ struct ThresholdMark {
 
 /// Formats a threshold without a trailing zero.
 pub(super) fn format_threshold(level: f64) -> String {
-    format_level(level).trim_end_matches(".0").to_string()
+    if level.fract() == 0.0 { format!("{level:.0}") } else { format_level(level) }
+}
+
+/// Formats the current value of φ, or returns `None` if it is too large to show.
+fn phi_value(view: &MonitorView<'_>) -> Option<String> {
+    // The absolute value turns a negative zero into zero.
+    if view.suspicion >= 99.9 { None } else { Some(format_level(view.suspicion.abs())) }
+}
+
+/// Formats the current value of φ for use in a sentence: "φ = 2.5".
+pub(super) fn phi_equation(view: &MonitorView<'_>) -> String {
+    phi_value(view).map_or_else(|| PHI_OFF_SCALE.to_string(), |value| format!("φ = {value}"))
 }
 
 /// Returns the text beside a gauge.
 pub(super) fn reading(detector: &FailureDetector, view: &MonitorView<'_>) -> String {
     match view.watch.level {
-        _ if detector.model.is_graded() && view.suspicion >= 99.9 => "φ > 99".to_string(),
-        // The absolute value turns a negative zero into zero.
-        _ if detector.model.is_graded() => format!("φ {}", format_level(view.suspicion.abs())),
+        _ if detector.model.is_graded() => match phi_value(view) {
+            Some(value) => format!("φ {value}"),
+            None => PHI_OFF_SCALE.to_string(),
+        },
         Level::Suspected => "dead".to_string(),
         _ if view.was_late => "late".to_string(),
         Level::Trusted | Level::Alerted => "alive".to_string(),

@@ -6,9 +6,9 @@
 //! gossip or refutation. Each member declares a peer dead after more than three periods of silence.
 //! The peer counts as alive again when its next heartbeat arrives.
 
-use super::handler::Handler;
 use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Message, Note};
+use super::protocol::Handler;
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::sim::NodeId;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! Keeps old paths and names working for items that were moved or renamed after a release. The
 //! project itself uses only the new paths and names.
 
-pub use super::{ProbeOutcome as Last, member_status as standing};
+pub use super::{ProbeOutcome as Last, member_status as standing, probe_order as round};
 
 /// The former name of `guarantees`.
 #[deprecated(note = "now called `guarantees`")]

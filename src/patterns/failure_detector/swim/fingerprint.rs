@@ -9,7 +9,7 @@ use super::gossip::{Gossip, Update};
 use super::member::{IndirectProbe, Member, Phase, Probe, Route, Suspicion};
 use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::Message;
-use super::round::Round;
+use super::probe_order::Round;
 use crate::sim::fingerprint::fingerprints;
 
 fingerprints! {

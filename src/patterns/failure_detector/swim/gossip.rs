@@ -9,8 +9,8 @@
 //! multiplier and n is the group size. The updates that have been sent the fewest times go first.
 //! The logarithm's base and rounding follow HashiCorp's memberlist library: λ·⌈log10(n + 1)⌉.
 
-use super::handler::Handler;
 use super::member_status::{MemberStatus, State};
+use super::protocol::Handler;
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::sim::NodeId;
 use crate::sim::sorted::{SortedMap, sort_by_key};

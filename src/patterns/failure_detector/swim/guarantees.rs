@@ -1,24 +1,17 @@
-//! Decides whether each guarantee of SWIM holds, is broken or is not judged. Defines the model
-//! checks. Also computes the worst-case time until all members detect a crash. The wording is in
-//! `text/guarantees.rs`.
+//! Decides whether each guarantee of SWIM holds, is broken or is not judged. Also computes the
+//! worst-case time until all members detect a crash. The wording is in `text/guarantees.rs`.
 //!
 //! In this file's formulas, n is the group size.
-//!
-//! The tests in `tests/runs/checker` run larger model checks, which would be too slow in the
-//! browser.
 
 use super::all_to_all::MAX_SILENT_PERIODS;
 use super::history::Violations;
 use super::member::{Member, Phase};
 use super::member_status::MemberStatus;
-use super::text::{broken, check, unless};
+use super::text::{broken, unless};
 use super::{Config, Order, suspicion};
-use crate::lesson::{Bounds, Check};
 use crate::patterns::failure_detector::FailureDetector;
-use crate::patterns::failure_detector::guarantees::TIMERS;
 use crate::patterns::failure_detector::protocol::Node;
 use crate::patterns::kit::guarantees::guarantee;
-use crate::patterns::kit::tables::{CRASH, breaks, holds};
 use crate::sim::When::{Always, Finally};
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{NodeId, Property, Span, Status, World};
@@ -252,55 +245,3 @@ fn reunited(_: &FailureDetector, world: &Cluster) -> CheckResult {
     }
     Ok(())
 }
-
-/// Model checks: exhaustive ones, and searches for the shortest counterexample to a broken rule.
-pub(in crate::patterns::failure_detector) const CHECKS: &[Check] = &[
-    holds(
-        check("lives"),
-        "detector=swim&members=3",
-        &[],
-        Bounds { crashes: 3, restarts: 3, ..Bounds::CALM },
-        LIVES,
-        2853,
-    ),
-    holds(
-        check("forward"),
-        "detector=swim&members=3&k=0&gossip=0&suspicion=0&periods=1",
-        &[],
-        TIMERS,
-        FORWARD,
-        45229,
-    ),
-    breaks(
-        check("own-incarnation"),
-        "detector=swim&members=3&k=0&periods=3&mistake=raise-others",
-        &[],
-        TIMERS,
-        OWNER,
-        4,
-    ),
-    breaks(
-        check("refute"),
-        "detector=swim&members=3&k=0&periods=3&mistake=no-refutation&seed=2",
-        &[],
-        TIMERS,
-        REFUTES,
-        4,
-    ),
-    breaks(
-        check("later-wins"),
-        "detector=swim&members=3&k=0&periods=3&mistake=alive-again",
-        &[],
-        TIMERS,
-        FORWARD,
-        4,
-    ),
-    breaks(
-        check("new-instance"),
-        "detector=swim&members=3&periods=1&mistake=same-life",
-        &[],
-        CRASH,
-        LIVES,
-        2,
-    ),
-];

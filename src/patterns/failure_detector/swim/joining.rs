@@ -24,11 +24,11 @@
 
 use super::Order;
 use super::gossip::Update;
-use super::handler::Handler;
 use super::member::{Member, Phase};
 use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Message, Note, Source, Timer};
-use super::round::pick;
+use super::probe_order::pick;
+use super::protocol::Handler;
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::sim::NodeId;
 use std::rc::Rc;
@@ -46,10 +46,11 @@ impl Handler<'_, '_> {
             _ if self.config().probe == Order::Everybody => self.start_probing(),
             _ => {
                 self.line(Line::WasDown);
-                match self.line(Line::NewInstance) {
-                    true => self.persist_new_instance(),
+                if self.line(Line::NewInstance) {
+                    self.persist_new_instance();
+                } else {
                     // With the `new-instance` rule off, the member reuses its old instance number.
-                    false => self.start_instance(self.member.life_on_disk),
+                    self.start_instance(self.member.life_on_disk);
                 }
             }
         }

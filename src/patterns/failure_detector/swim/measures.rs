@@ -3,7 +3,7 @@
 //! in `theory.rs`.
 
 use super::history::Crash;
-use super::story::CRASH_AFTER;
+use super::script::CRASH_AFTER;
 use super::theory::{first_probe_random, first_probe_round_robin, unanswered};
 use super::{Order, text};
 use crate::lesson::{Metric, Run, Theory};
@@ -21,7 +21,7 @@ pub fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>) -> Ve
     let known = crash.and_then(|crash| {
         Some(crash.periods_until(crash.known_to_all_at(config.members)?, config.period) as f64)
     });
-    let sent = run.flights.iter().filter(|flight| flight.copy_of.is_none()).count();
+    let sent = run.flights.iter().filter(|envelope| envelope.copy_of.is_none()).count();
     let (completed, silent) = (history.judged as f64, history.unanswered as f64);
     let number = |value: u32| Some(f64::from(value));
     let values = [

@@ -4,7 +4,7 @@
 
 use super::gossip::Gossip;
 use super::member_status::{Incarnation, MemberStatus};
-use super::round::Round;
+use super::probe_order::Round;
 use super::suspicion;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{LocalTime, NodeId, Span};

@@ -6,10 +6,10 @@
 //! `refutation.rs`.
 
 use super::gossip::Update;
-use super::handler::Handler;
 use super::member::Phase;
 use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Note, Source, Timer};
+use super::protocol::Handler;
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::sim::NodeId;
 use std::rc::Rc;

@@ -1,7 +1,6 @@
 //! SWIM, a failure detector without a central monitor. The members of a group probe (ping) each
-//! other, and piggyback membership updates on the probes. This file lists the commands that make a
-//! member leave or join the group. It also sets how long a run continues after the last
-//! intervention.
+//! other, and piggyback membership updates on the probes. This file sets how long a run continues
+//! after the last intervention.
 //!
 //! Each update about a member carries a version number, called that member's *incarnation*. For
 //! example, this is what happens when member M8, in incarnation 0, stops answering:
@@ -31,17 +30,20 @@ mod compat;
 mod fingerprint;
 pub mod gossip;
 pub mod guarantees;
-mod handler;
+mod protocol;
+mod model_checks;
 mod history;
 mod joining;
 mod measures;
+mod commands;
+mod script;
 pub mod member;
 pub mod member_status;
 mod membership_updates;
 mod message;
 mod probe;
 mod refutation;
-pub mod round;
+pub mod probe_order;
 mod settings;
 mod story;
 pub mod suspicion;
@@ -50,24 +52,27 @@ mod tests;
 pub(super) mod text;
 pub mod theory;
 
-pub use handler::Input;
 pub use history::History;
 pub use member::Member;
 pub use message::{Message, Note, ProbeOutcome, Source, Timer};
+pub use protocol::Input;
 pub use settings::{Config, Order};
 
 pub(super) use cards::{badge, card, glance, lasting};
-pub(super) use handler::{boot, cast, step};
+pub(super) use commands::commands;
 pub(super) use measures::{expected, metrics};
 pub(super) use message::{bytes, fact, message_role};
+pub(super) use model_checks::CHECKS;
+pub(super) use protocol::{boot, cast, step};
+pub(super) use script::script;
 pub(super) use settings::{params, read};
-pub(super) use story::{ELSEWHERE, describe_step, parts, script};
+pub(super) use story::{ELSEWHERE, describe_step, parts};
 
 #[doc(hidden)]
 pub use compat::*;
 
 use super::FailureDetector;
-use crate::lesson::{CommandSpec, Moment};
+use crate::lesson::Moment;
 use crate::patterns::kit::faults::fault;
 use crate::sim::{Fault, Span};
 
@@ -91,11 +96,4 @@ pub(super) fn is_corrected(now: &Moment<'_, FailureDetector>) -> bool {
 pub(super) fn settling_time(protocol: &FailureDetector) -> Span {
     let slack = protocol.swim.period.times(5);
     Span(guarantees::bound(&protocol.swim).0 + slack.0)
-}
-
-/// Returns the commands that the user can give to a member. Crashes, pauses and the like are not
-/// listed, because the simulator provides them as faults.
-pub(super) fn commands() -> Vec<CommandSpec> {
-    let spec = |verb, label| CommandSpec { verb, label, to: "member", args: &[] };
-    vec![spec("leave", text::LEAVE), spec("join", text::JOIN)]
 }

@@ -15,11 +15,11 @@
 
 use super::Order;
 use super::gossip::Update;
-use super::handler::Handler;
 use super::member::{IndirectProbe, Phase, Probe, Route};
 use super::member_status::{Incarnation, State};
 use super::message::{Message, Note, ProbeOutcome, Timer};
-use super::round::pick;
+use super::probe_order::pick;
+use super::protocol::Handler;
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::patterns::failure_detector::message;
 use crate::sim::{NodeId, Span};
@@ -97,10 +97,12 @@ impl Handler<'_, '_> {
     fn ping_next(&mut self, last: ProbeOutcome) {
         let living = self.member.living();
         let io = &mut *self.io;
-        let target = match io.line(Line::ShuffledRound) {
-            true => self.member.round.next(&living, |sides| io.roll(sides)),
-            false if living.is_empty() => None,
-            false => Some(living[io.roll(living.len() as u32) as usize]),
+        let target = if io.line(Line::ShuffledRound) {
+            self.member.round.next(&living, |sides| io.roll(sides))
+        } else if living.is_empty() {
+            None
+        } else {
+            Some(living[io.roll(living.len() as u32) as usize])
         };
         let (Some(target), Some((longest, waited))) = (target, self.member.longest_wait()) else {
             return;

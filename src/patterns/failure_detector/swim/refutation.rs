@@ -9,10 +9,10 @@
 //! *instance*, as it would after a restart.
 
 use super::gossip::Update;
-use super::handler::Handler;
 use super::member::Phase;
 use super::member_status::{MemberStatus, State};
 use super::message::Note;
+use super::protocol::Handler;
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::sim::NodeId;
 

@@ -1,7 +1,7 @@
 //! The SWIM story: a member crashes, the group detects the crash, and the member rejoins. Then
 //! another member is merely slow. The story is told in parts, and each part appears when its
-//! condition is met. This file defines the scripted events, the condition of each part, and the
-//! questions for the learner.
+//! condition is met. This file defines the condition of each part, and the questions for the
+//! learner.
 //!
 //! The conditions depend only on observed events, so the parts can narrate any run. The wording is
 //! in `text/story.rs`.
@@ -11,60 +11,16 @@ use super::member_status::{MemberStatus, State};
 use super::message::{Message, Note, Source};
 use super::text::{self, Audience};
 use super::{Member, Order};
-use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
+use crate::lesson::{AlternateAnswer, Beat, Moment};
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::patterns::failure_detector::protocol::Node;
-use crate::patterns::failure_detector::{FailureDetector, Workload, message};
+use crate::patterns::failure_detector::{FailureDetector, message};
 use crate::patterns::kit::faults::{crashed, fault};
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
-use crate::sim::{Event, Fault, Intervention, NodeId, Outcome, Span, Status, Time};
+use crate::sim::{Event, Fault, NodeId, Outcome, Status};
 
-type Now<'m> = Moment<'m, FailureDetector>;
-
-/// Number of periods before the scripted crash.
-pub(super) const CRASH_AFTER: u64 = 2;
-
-/// The member that is paused later in the story.
-const SLOW: NodeId = NodeId(1);
-
-/// Returns the member that crashes, which has the highest id.
-fn victim(protocol: &FailureDetector) -> NodeId {
-    NodeId(protocol.swim.members - 1)
-}
-
-/// Returns the default script. Its events are timed in periods, so the story is the same for any
-/// period length.
-pub fn script(protocol: &FailureDetector) -> Vec<Cue<FailureDetector>> {
-    let (period, victim) = (protocol.swim.period, victim(protocol));
-    let fault = |fault| Intervention::Fault(fault);
-    let all_know = move |now: &Now| {
-        notes(now).any(|(_, note)| marked_dead(note) == Some(victim)) && is_dead_to_all(now, victim)
-    };
-    let has_rejoined = move |now: &Now| {
-        notes(now).any(|(who, note)| {
-            let joined = matches!(note, Note::Joined { .. } | Note::Founds);
-            let heard = matches!(note, Note::HearsAgain { about } if *about == victim);
-            (joined && who == victim) || heard
-        })
-    };
-    let crash = Cue::at(Time(period.0 * CRASH_AFTER), fault(Fault::Crash(victim)));
-    match protocol.workload {
-        Workload::Scenario => {}
-        Workload::Probe => return vec![crash],
-        Workload::Empty => return Vec::new(),
-    }
-    vec![
-        crash,
-        Cue::once(all_know, period, fault(Fault::Restart(victim))),
-        Cue::once(has_rejoined, period.times(3), fault(Fault::Pause(SLOW))),
-        Cue::once(
-            |now| !now.world.is_up(SLOW) && is_newly_suspected(now, SLOW),
-            Span(period.0 / 2),
-            fault(Fault::Resume(SLOW)),
-        ),
-    ]
-}
+pub(super) type Now<'m> = Moment<'m, FailureDetector>;
 
 /// Returns the parts of the story.
 pub fn parts() -> Vec<Beat<FailureDetector>> {
@@ -121,7 +77,7 @@ pub const ELSEWHERE: &[AlternateAnswer] = &[
 // Helpers that inspect the current step.
 
 /// Returns the SWIM notes of this step.
-fn notes<'m>(now: &Now<'m>) -> impl Iterator<Item = (NodeId, &'m Note)> {
+pub(super) fn notes<'m>(now: &Now<'m>) -> impl Iterator<Item = (NodeId, &'m Note)> {
     now.notes().filter_map(|(who, note)| match note {
         message::Note::Swim(note) => Some((who, note)),
         _ => None,
@@ -133,7 +89,7 @@ fn find<T>(now: &Now, pick: fn(NodeId, &Note) -> Option<T>) -> Option<T> {
 }
 
 /// Returns the member that `note` marks as dead, if any.
-fn marked_dead(note: &Note) -> Option<NodeId> {
+pub(super) fn marked_dead(note: &Note) -> Option<NodeId> {
     match note {
         Note::Learns { about, is, .. } if is.state == State::Dead => Some(*about),
         Note::Misses { about, .. } => Some(*about),
@@ -151,18 +107,9 @@ fn members<'m>(now: &Now<'m>) -> impl Iterator<Item = (NodeId, &'m Member)> + us
 }
 
 /// Returns whether all other members consider `who` dead.
-fn is_dead_to_all(now: &Now, who: NodeId) -> bool {
+pub(super) fn is_dead_to_all(now: &Now, who: NodeId) -> bool {
     members(now).filter(|(id, _)| *id != who).all(|(_, member)| {
         member.roster.get(&who).is_none_or(|entry: &MemberStatus| entry.state == State::Dead)
-    })
-}
-
-/// Returns whether a member stopped listing `who` as alive in this step.
-fn is_newly_suspected(now: &Now, who: NodeId) -> bool {
-    notes(now).any(|(_, note)| match note {
-        Note::Learns { about, is, .. } => *about == who && is.state != State::Alive,
-        Note::Misses { about, .. } => *about == who,
-        _ => false,
     })
 }
 
@@ -260,8 +207,9 @@ fn new_instance(now: &Now) -> Option<String> {
 
 fn joins(now: &Now) -> Option<String> {
     let sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
-    let mut welcomes = sent
-        .filter(|flight| matches!(flight.message, message::Message::Swim(Message::Welcome { .. })));
+    let mut welcomes = sent.filter(|envelope| {
+        matches!(envelope.message, message::Message::Swim(Message::Welcome { .. }))
+    });
     let name = welcomes.next()?.name;
     let join_update = find(now, |_, note| match note {
         Note::Learns { from: Source::Joins, .. } => Some(()),

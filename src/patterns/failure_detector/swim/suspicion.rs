@@ -27,10 +27,10 @@
 //! declares the suspect dead when the timeout expires.
 
 use super::gossip::Update;
-use super::handler::Handler;
 use super::member::Suspicion;
 use super::member_status::{MemberStatus, State};
 use super::message::{Note, Source, Timer};
+use super::protocol::Handler;
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::sim::sorted::SortedSet;
 use crate::sim::{NodeId, Span};

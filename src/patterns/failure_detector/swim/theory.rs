@@ -82,7 +82,7 @@ fn miss_probability(others: u32, elapsed: u32, j: u32) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::patterns::failure_detector::swim::round::Round;
+    use crate::patterns::failure_detector::swim::probe_order::Round;
     use crate::sim::NodeId;
     use crate::sim::random::{Random, Tag};
 

@@ -27,15 +27,16 @@ fn unheard(query: &str) -> Vec<NodeId> {
 
 #[test]
 fn a_service_that_is_never_heard_is_suspected() {
-    for act in ["0.crash.S1", "100ms.stop.S1", "0.stop.S1", "300ms.gc.S1.60000"] {
+    for intervention in ["0.crash.S1", "100ms.stop.S1", "0.stop.S1", "300ms.gc.S1.60000"] {
         for model in MODELS {
-            let services = if act == "0.crash.S1" { 2 } else { 1 };
-            let query = format!("services={services}&workload=empty&model={model}&do={act}");
+            let services = if intervention == "0.crash.S1" { 2 } else { 1 };
+            let query =
+                format!("services={services}&workload=empty&model={model}&do={intervention}");
             let trace = run(&query);
             assert!(unheard(&query).contains(&trace.node("S1").expect("a service")), "{query}");
             assert_eq!(count(&trace, "suspects"), 1, "{query}");
             assert_no_violations(&trace);
-            if !act.contains("gc") {
+            if !intervention.contains("gc") {
                 assert_eq!(metric(&trace, "detected"), Some(1.0), "{query}");
                 assert_holds(&trace, COMPLETE);
                 assert_holds(&trace, SERVED);
@@ -162,13 +163,13 @@ fn the_pause_guard_covers_external_and_gc_pauses() {
             let (from, ms) = (5_200 + 330 * seed, 20_000);
             let pause = format!("do={from}ms.pause.M~{}ms.resume.M", from + ms);
             let freeze = format!("do={from}ms.freeze.M.{ms}");
-            for act in [pause, freeze] {
-                let guarded = run(&format!("{base}&{act}"));
-                assert_eq!(metric(&guarded, "false_alarms"), Some(0.0), "{model} {act}");
-                let unguarded = run(&format!("mistake=no-pause-guard&{base}&{act}"));
-                assert_eq!(metric(&unguarded, "false_alarms"), Some(4.0), "{model} {act}");
+            for intervention in [pause, freeze] {
+                let guarded = run(&format!("{base}&{intervention}"));
+                assert_eq!(metric(&guarded, "false_alarms"), Some(0.0), "{model} {intervention}");
+                let unguarded = run(&format!("mistake=no-pause-guard&{base}&{intervention}"));
+                assert_eq!(metric(&unguarded, "false_alarms"), Some(4.0), "{model} {intervention}");
                 let at = first_time_of(&unguarded, "suspects");
-                assert_eq!(at, Time((from + ms) * 1_000), "{model} {act}");
+                assert_eq!(at, Time((from + ms) * 1_000), "{model} {intervention}");
             }
         }
     }

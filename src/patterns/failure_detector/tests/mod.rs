@@ -193,9 +193,9 @@ fn claim_8_a_paused_monitor_suspects_no_service() {
     let unguarded = run_experiment("own-pause");
     assert_eq!(metric(&unguarded, "false_alarms"), Some(4.0), "everybody");
     // An external pause or a forward clock jump causes no false alarm either.
-    for act in ["5200ms.pause.M~10200ms.resume.M", "5200ms.clock.M.5s,100%"] {
-        let trace = run(&format!("workload=empty&do={act}"));
-        assert_eq!(metric(&trace, "false_alarms"), Some(0.0), "{act}");
+    for intervention in ["5200ms.pause.M~10200ms.resume.M", "5200ms.clock.M.5s,100%"] {
+        let trace = run(&format!("workload=empty&do={intervention}"));
+        assert_eq!(metric(&trace, "false_alarms"), Some(0.0), "{intervention}");
         assert_no_violations(&trace);
     }
 }

@@ -8,7 +8,6 @@ use crate::patterns::failure_detector::gaps::Gaps;
 use crate::patterns::failure_detector::message::{GapHandling, Level, SilenceStart, name};
 use crate::patterns::failure_detector::{Action, FailureDetector, Model};
 use crate::patterns::kit::story::Question;
-use crate::patterns::kit::words::dollars;
 use crate::sim::{NodeId, Span, Time};
 
 // Story parts: the title of each, and a hint for runs in which it does not occur. A part without a
@@ -67,7 +66,16 @@ pub fn format_level(level: f64) -> String {
 pub fn odds(phi: f64) -> String {
     let precision = libm::pow(10.0, libm::floor(phi) - 2.0).max(1.0);
     let odds = libm::round(libm::pow(10.0, phi) / precision) * precision;
-    dollars(odds as i64).replace('$', "")
+    with_commas(odds as i64)
+}
+
+/// Formats a nonnegative number with commas between thousands. Odds reach 10^16, which on wasm32
+/// overflows the `usize` that `with_thousands_separators` takes.
+fn with_commas(number: i64) -> String {
+    match number / 1_000 {
+        0 => number.to_string(),
+        thousands => format!("{},{:03}", with_commas(thousands), number % 1_000),
+    }
 }
 
 /// Formats a phrase such as "φ reaches 3.0: only about 1 gap in 1,000 should last this long".
@@ -153,10 +161,12 @@ fn failover_clause(detector: &FailureDetector) -> String {
         Action::Alert => "suspects a crash",
     };
     let (alert, phi) = (detector.alert_threshold().unwrap_or_default(), detector.threshold());
-    match detector.is_enabled(Line::TwoThresholds) || detector.action == Action::Alert {
-        false => format!(", and {action} at once. It should wait for φ = {}.", format_level(phi)),
-        true if alert >= phi => format!(", and {action} at the same level."),
-        true => format!(", but {action} only at φ = {}.", format_level(phi)),
+    if !detector.is_enabled(Line::TwoThresholds) && detector.action != Action::Alert {
+        format!(", and {action} at once. It should wait for φ = {}.", format_level(phi))
+    } else if alert >= phi {
+        format!(", and {action} at the same level.")
+    } else {
+        format!(", but {action} only at φ = {}.", format_level(phi))
     }
 }
 

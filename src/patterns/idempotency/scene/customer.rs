@@ -140,11 +140,12 @@ pub(super) fn crowd_progress(view: &View<'_>) -> String {
 /// Draws one small figure for each other customer, colored by the state of the purchase.
 fn crowd(view: &View<'_>) -> Item {
     let (frame, count) = (view.layout.card, view.settings.customers - 1);
-    let (label, ink) = match things::outage(view.shot.status(CROWD)) {
-        Some((word, color, _)) => (word.to_string(), color),
-        None => (crowd_progress(view), Color::Ink),
+    let paid = protocol::phone(view.shot.world, CROWD).paid_count();
+    let (label, short, ink) = match things::outage(view.shot.status(CROWD)) {
+        Some((word, color, _)) => (word.to_string(), word.to_string(), color),
+        None => (crowd_progress(view), format!("{paid}/{count} paid"), Color::Ink),
     };
-    let candidates = [format!("Crowd: {label}"), label.clone(), label.replace(" of ", "/")];
+    let candidates = [format!("Crowd: {label}"), label, short];
     let label = text::first_fitting(&candidates, MIN_SIZE, frame.width - 6.0);
     let item = Item::new("crowd", frame).node(CROWD).shapes([
         casing(view, CROWD, Shape::rect(frame, 10.0)),

@@ -208,7 +208,10 @@ fn add_capsule(
 ) {
     let ([outward, back], mut content) = (view.layout.lane(lane), capsule_content(message));
     if count > 1 {
-        let short = if content.short.starts_with("Paid") { "Paid" } else { &content.short };
+        let short = match message {
+            Message::Reply(_, Answer::Paid(_) | Answer::Stored(_)) => "Paid",
+            _ => &content.short,
+        };
         content.short = format!("{count} × {short}");
         content.label = format!("{count} × {}", content.label);
     }

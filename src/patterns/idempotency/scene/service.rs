@@ -13,6 +13,9 @@ use crate::patterns::idempotency::protocol::SERVICE;
 use crate::patterns::idempotency::service::WORKERS;
 use crate::patterns::kit::words::{capitalize, pluralize};
 
+/// The index of the memory in `Rows::slots`.
+const MEMORY_ROW: usize = 3;
+
 /// The geometry of the service's interior.
 struct Rows {
     database: Rect,
@@ -74,27 +77,31 @@ pub(super) fn item(view: &View<'_>) -> Item {
             rows.push(("", 2, Entry::new(Icon::Blank, &["no outbox"], Color::Warn).dashed()));
         }
         match memory(view) {
-            Some(entry) => rows.push(("Memory", 3, entry)),
+            Some(entry) => rows.push(("Memory", MEMORY_ROW, entry)),
             None => {
-                item = item.child(workers(view, slots[3])).children(label(view, "Memory", slots[3]))
+                let slot = slots[MEMORY_ROW];
+                item = item
+                    .child(workers(view, slot))
+                    .children(label(view, "Memory", MEMORY_ROW, slot));
             }
         }
     }
     for (name, row, entry) in rows {
-        item = item.child(entry.item(name, slots[row])).children(label(view, name, slots[row]));
+        item =
+            item.child(entry.item(name, slots[row])).children(label(view, name, row, slots[row]));
     }
     item.node(SERVICE)
 }
 
 /// Returns the label of a row. The narrow layout has space only for the label "Memory".
-fn label(view: &View<'_>, name: &str, slot: Rect) -> Option<Item> {
+fn label(view: &View<'_>, name: &str, row: usize, slot: Rect) -> Option<Item> {
     let beside =
         |indent: f64| Shape::text(slot.at(-indent, slot.height / 2.0 + 5.0), name, MIN_SIZE);
     let text = match view.layout.room {
         _ if name.is_empty() => return None,
         Room::Wide => beside(68.0),
         Room::Presenting => beside(63.0),
-        Room::Narrow if name == "Memory" => Shape::text(slot.at(2.0, -5.0), name, MIN_SIZE).bold(),
+        Room::Narrow if row == MEMORY_ROW => Shape::text(slot.at(2.0, -5.0), name, MIN_SIZE).bold(),
         Room::Narrow => return None,
     };
     Some(Item::of_text(name, text.fill(Color::Soft)))
@@ -170,43 +177,35 @@ fn outbox(view: &View<'_>) -> Option<Entry> {
 
 /// Returns the content of the memory, or `None` if it is drawn as one slot for each worker.
 fn memory(view: &View<'_>) -> Option<Entry> {
-    let dashed_entry = |icon, subject: &str, wordings: [&str; 2], color| {
-        let [long, short] = wordings.map(|template| template.replace("{}", subject));
-        Entry::new(icon, &[&long, &short], color).dashed()
-    };
     let is_down = view.is_down(SERVICE);
     let jobs: Vec<_> = view.service.running.values().filter(|_| !is_down).collect();
     let unsaved =
         if view.settings.is_on(Line::Outbox) || is_down { 0 } else { view.service.outbox.len() };
     Some(match jobs[..] {
         [] if !view.lost_orders.is_empty() => {
-            let wordings = ["{}\nlost in the crash", "{} lost"];
-            dashed_entry(
-                Icon::Sign(Sign::Bolt),
-                &orders(view.lost_orders.len()),
-                wordings,
-                Color::Bad,
-            )
+            let orders = orders(view.lost_orders.len());
+            let (long, short) = (format!("{orders}\nlost in the crash"), format!("{orders} lost"));
+            Entry::new(Icon::Sign(Sign::Bolt), &[&long, &short], Color::Bad).dashed()
         }
         [] if is_down => {
-            dashed_entry(Icon::Sign(Sign::Bolt), "", ["erased by\nthe crash", "erased"], Color::Bad)
+            Entry::new(Icon::Sign(Sign::Bolt), &["erased by\nthe crash", "erased"], Color::Bad)
+                .dashed()
         }
-        [] if unsaved > 0 => dashed_entry(
-            Icon::Sign(Sign::Wait),
-            &orders(unsaved),
-            ["{}\nnot saved", "{}"],
-            Color::Warn,
-        ),
+        [] if unsaved > 0 => {
+            let orders = orders(unsaved);
+            let long = format!("{orders}\nnot saved");
+            Entry::new(Icon::Sign(Sign::Wait), &[&long, &orders], Color::Warn).dashed()
+        }
         _ if view.settings.has_crowd() => return None,
         [] => Entry::empty(&["nothing running"]),
         [job] if view.settings.keys => {
-            let unsaved_wordings = ["{}\nnot saved yet", "not saved"];
-            let wordings = if job.charge.is_some() {
-                unsaved_wordings
+            let key = job.request.key;
+            let (long, short) = if job.charge.is_some() {
+                (format!("{key}\nnot saved yet"), "not saved".to_string())
             } else {
-                ["{}\ncharge running", "{} running"]
+                (format!("{key}\ncharge running"), format!("{key} running"))
             };
-            dashed_entry(Icon::Key, &job.request.key.to_string(), wordings, Color::Warn)
+            Entry::new(Icon::Key, &[&long, &short], Color::Warn).dashed()
         }
         _ => Entry::new(Icon::Sign(Sign::Wait), &[&format!("{} running", jobs.len())], Color::Warn)
             .dashed(),

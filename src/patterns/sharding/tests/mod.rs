@@ -60,13 +60,13 @@ fn busy_store(number: u64) -> Link {
     for item in 0..10 {
         let node = ["A", "B", "C", "D", "E"][below(&mut rng, nodes + 1) as usize];
         let key = pick(&mut rng, &[63, 63, 55, 13, 7]);
-        let act = match below(&mut rng, 6) {
+        let intervention = match below(&mut rng, 6) {
             0 => format!("join.K.{node}"),
             1 => format!("leave.K.{node}"),
             2 | 3 => format!("add.R.{key}.item{item}"),
             _ => format!("view.R.{key}"),
         };
-        link.acts.push(format!("{}ms.{act}", 1 + below(&mut rng, 1_200)));
+        link.acts.push(format!("{}ms.{intervention}", 1 + below(&mut rng, 1_200)));
     }
     link
 }

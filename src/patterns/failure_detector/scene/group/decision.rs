@@ -4,7 +4,7 @@
 use super::{Group, add_chip, swim_note};
 use crate::draw::{Color, Room, Scene, Sign, things};
 use crate::patterns::failure_detector::swim::member_status::State;
-use crate::patterns::failure_detector::swim::text::member as member_name;
+use crate::patterns::failure_detector::swim::text::{member, member_number};
 use crate::patterns::failure_detector::swim::{Note, Source};
 use crate::sim::NodeId;
 
@@ -12,7 +12,9 @@ use crate::sim::NodeId;
 type Decision = (String, Color, Sign);
 
 /// Returns the chip for a note that reports a member's own decision.
-fn decision(note: &Note) -> Option<Decision> {
+fn decision(note: &Note, room: Room) -> Option<Decision> {
+    let member_name =
+        |id| if room == Room::Narrow { member_number(id).to_string() } else { member(id) };
     let dead = |about| (format!("Declares {} dead", member_name(about)), Color::Bad, Sign::Cross);
     Some(match note {
         Note::Learns { about, is, from: Source::Silence | Source::Unrefuted(_), .. } => {
@@ -37,7 +39,8 @@ impl Group<'_> {
     /// Returns the member that has just decided something, and its decision.
     pub(super) fn latest_decision(&self) -> Option<(NodeId, Decision)> {
         let latest = self.shot.notes().iter().rev().take_while(|it| it.0 == self.shot.event);
-        let decided = latest.filter_map(|(_, id, note)| Some((*id, decision(swim_note(note)?)?)));
+        let decided = latest
+            .filter_map(|(_, id, note)| Some((*id, decision(swim_note(note)?, self.ring.room)?)));
         decided.last()
     }
 
@@ -48,8 +51,6 @@ impl Group<'_> {
         (text, color, icon): Decision,
         scene: &mut Scene,
     ) {
-        let is_narrow = self.ring.room == Room::Narrow;
-        let text = if is_narrow { text.replace("Member ", "") } else { text };
         let (at, center) = (self.ring.position(id), self.ring.center);
         let half = things::chip_width(&text, Some(icon)) / 2.0;
         let (beside, apart) = (half + self.ring.radius + 10.0, self.ring.radius + 18.0);

@@ -24,12 +24,17 @@ use crate::sim::NodeId;
 
 /// Returns a member's code, such as "M3".
 pub fn code(id: NodeId) -> String {
-    format!("M{}", id.0 + 1)
+    format!("M{}", member_number(id))
+}
+
+/// Returns the number that a member is shown with, which counts from 1.
+pub fn member_number(id: NodeId) -> u16 {
+    id.0 + 1
 }
 
 /// Returns a member's display name, such as "Member 3".
 pub fn member(id: NodeId) -> String {
-    format!("Member {}", id.0 + 1)
+    format!("Member {}", member_number(id))
 }
 
 /// Formats a list such as "Member 3 and Member 4".

@@ -1,7 +1,6 @@
 //! Converts a silence (the time since the last heartbeat) to the monitor's suspicion level, and
-//! converts a level back to a silence. Computes the adaptive timeout from a percentile of the
-//! recent gaps between heartbeats, and sets that percentile. Also applies the settings "Minimum σ"
-//! and "Acceptable pause".
+//! converts a level back to a silence. Also applies the settings "Minimum σ" and "Acceptable
+//! pause".
 //!
 //! The level depends on the model, which is the kind of failure detector. The accrual models
 //! measure suspicion on a continuous scale. Their level is φ, which is computed from the recent
@@ -12,8 +11,8 @@
 //! second, lower threshold, at which the on-call team is alerted. A timeout gives a binary verdict,
 //! so it has no alert threshold.
 //!
-//! The formulas for φ are in `phi.rs`. The code in `monitor.rs` acts when a level reaches a
-//! threshold.
+//! The formulas for φ are in `phi.rs`, and the adaptive timeout is in `adaptive_timeout.rs`. The
+//! code in `monitor.rs` acts when a level reaches a threshold.
 
 use super::algorithm::Line;
 use super::gaps::Gaps;
@@ -31,9 +30,6 @@ pub struct Fit {
     /// The timeout, if the model is a fixed or adaptive timeout.
     pub limit: Option<Span>,
 }
-
-/// The percentile of the recent gaps to which the adaptive timeout adds its margin.
-const TIMEOUT_PERCENTILE: u32 = 99;
 
 impl FailureDetector {
     /// Returns the level at or above which a service is suspected.
@@ -67,10 +63,7 @@ impl FailureDetector {
     fn limit(&self, gaps: &Gaps) -> Option<Span> {
         match self.model {
             Model::Timeout => Some(self.timeout),
-            Model::Adaptive => {
-                let quantile = gaps.quantile(TIMEOUT_PERCENTILE).0;
-                Some(Span((quantile * u64::from(100 + self.margin) / 100).max(1)))
-            }
+            Model::Adaptive => Some(self.adaptive_timeout(gaps)),
             Model::Normal | Model::Logistic | Model::Exponential => None,
         }
     }

@@ -1,0 +1,24 @@
+//! The commands of the default run with a monitor: a connection slows down for a while, and then a
+//! service crashes. The script for SWIM is in `swim/script.rs`.
+
+use super::message::{Command, FIRST, LinkQuality};
+use super::{FailureDetector, Workload};
+use crate::lesson::Cue;
+use crate::sim::{Intervention, NodeId, Time};
+
+/// Returns the default script. Its events are timed in heartbeat intervals, so the story is the
+/// same for any interval.
+pub(super) fn script(detector: &FailureDetector) -> Vec<Cue<FailureDetector>> {
+    if detector.workload != Workload::Scenario {
+        return Vec::new();
+    }
+    let service = |number: u16| NodeId(FIRST + number.min(detector.services) - 1);
+    let at = |tenths: u64, node, command| {
+        Cue::at(Time(detector.heartbeat.0 * tenths / 10), Intervention::Command(node, command))
+    };
+    vec![
+        at(41, service(2), Command::Link(LinkQuality::Slow)),
+        at(61, service(2), Command::Link(LinkQuality::Calm)),
+        at(87, service(3), Command::Stop),
+    ]
+}

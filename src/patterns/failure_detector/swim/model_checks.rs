@@ -1,0 +1,62 @@
+//! The model checks of SWIM. Their titles are in `text/guarantees.rs`.
+//!
+//! The tests in `tests/runs/checker` run larger model checks, which would be too slow in the
+//! browser.
+
+use super::guarantees::{FORWARD, LIVES, OWNER, REFUTES};
+use super::text::check;
+use crate::lesson::{Bounds, Check};
+use crate::patterns::failure_detector::model_checks::TIMERS;
+use crate::patterns::kit::tables::{CRASH, breaks, holds};
+
+/// Model checks: exhaustive ones, and searches for the shortest counterexample to a broken rule.
+pub const CHECKS: &[Check] = &[
+    holds(
+        check("lives"),
+        "detector=swim&members=3",
+        &[],
+        Bounds { crashes: 3, restarts: 3, ..Bounds::CALM },
+        LIVES,
+        2853,
+    ),
+    holds(
+        check("forward"),
+        "detector=swim&members=3&k=0&gossip=0&suspicion=0&periods=1",
+        &[],
+        TIMERS,
+        FORWARD,
+        45229,
+    ),
+    breaks(
+        check("own-incarnation"),
+        "detector=swim&members=3&k=0&periods=3&mistake=raise-others",
+        &[],
+        TIMERS,
+        OWNER,
+        4,
+    ),
+    breaks(
+        check("refute"),
+        "detector=swim&members=3&k=0&periods=3&mistake=no-refutation&seed=2",
+        &[],
+        TIMERS,
+        REFUTES,
+        4,
+    ),
+    breaks(
+        check("later-wins"),
+        "detector=swim&members=3&k=0&periods=3&mistake=alive-again",
+        &[],
+        TIMERS,
+        FORWARD,
+        4,
+    ),
+    breaks(
+        check("new-instance"),
+        "detector=swim&members=3&periods=1&mistake=same-life",
+        &[],
+        CRASH,
+        LIVES,
+        2,
+    ),
+];

@@ -1,0 +1,79 @@
+//! The pseudocode that is shown beside a run, adapted to the run's settings.
+
+use super::algorithm::{Line, RULES};
+use super::settings::{Placement, Settings};
+use crate::lesson::Algorithm;
+use crate::lesson::algorithm::Pseudocode;
+use crate::sim::Lines;
+
+const LISTING: &str = "
+## App server
+on View(key) or Add(key, item):             # on-request
+  node = owner(map, key)                    # +route
+  send it with map.version to node          # route
+
+owner(map, key):
+  return next node clockwise of hash(key)   # owner
+
+on Cart(items):
+  show items to the shopper                 # on-cart
+
+on Moved(m) or NewMap(m):                   # on-moved
+  if m.version > map.version: map = m       # update-map
+  if Moved: route the request again         # route-again
+
+after 2 s without a reply:
+  show \"No answer\"                          # give-up
+
+## Coordinator
+on Join(node) or Leave(node):               # on-change
+  wait until pending is empty               # one-at-a-time
+  map = next version, with the change       # +send-map
+  pending = the old and the new nodes       # +send-map
+  send NewMap(map) to all                   # send-map
+
+on Done(map.version) from node:
+  pending.remove(node)                      # on-done
+
+## Node: each shard
+on Get or Add (key, version):               # on-get
+  wait until map.version >= version         # wait-for-map
+  if owner(map, key) != me:                 # check-owner
+    send Moved(map); return                 # +check-owner
+  wait until its old owner has sent it      # wait-for-cart
+  if Add: carts[key].add(item)              # apply
+  send Cart(carts[key])                     # reply
+
+on NewMap(m), if m is newer:                # on-map
+  map = m                                   # +on-map
+  expected = old owners of my new keys      # +hand-off
+  for each new owner n of my old keys:      # +hand-off
+    move those carts to outgoing[n]         # hand-off
+    send Handoff(outgoing[n]) to n          # send-handoff
+
+on Handoff(version, moved) from n:          # on-handoff
+  wait until map.version >= version
+  if same version and n in expected:        # import-once
+    store moved; expected.remove(n)         # import
+  send Ack(version)                         # send-ack
+
+on Ack from n:
+  delete outgoing[n], and no sooner         # keep-until-ack
+  delete it on sending                      # -keep-until-ack
+
+when expected and outgoing are empty:
+  send Done(map.version)                    # done
+
+## Coordinator and nodes
+after 500 ms without Done or Ack:
+  send NewMap or Handoff again              # resend
+";
+
+pub(super) fn algorithm(settings: &Settings) -> Algorithm {
+    let mut code = Pseudocode::<Line>::parse(LISTING, &RULES, settings.off);
+    if settings.placement == Placement::Mod {
+        code.reword(Line::Owner, "return nodes[hash(key) mod nodes.size]");
+    }
+    let asides = [Line::Reply, Line::SendAck, Line::Done];
+    code.finish(asides.into_iter().fold(Lines::NONE, |all, line| all.with(line.into())))
+}

@@ -6,9 +6,10 @@ use wasm_bindgen::prelude::*;
 #[wasm_bindgen(js_namespace = patternscope)]
 extern "C" {
     /// Whether the chunk with this name is loaded.
-    fn has(pattern: &str) -> bool;
+    fn has(chunk: &str) -> bool;
     /// Loads a chunk and calls `notify` with whether that succeeded.
-    pub fn bring(pattern: &str, notify: &JsValue);
+    #[wasm_bindgen(js_name = bring)]
+    pub fn load_chunk(chunk: &str, notify: &JsValue);
 }
 
 /// Whether the chunk with this name, such as a pattern, is loaded.
@@ -18,5 +19,5 @@ pub fn is_loaded(chunk: &str) -> bool {
 
 /// Loads a chunk if necessary, then calls `notify` with whether it is available.
 pub fn when_loaded(chunk: &str, notify: impl FnOnce(bool) + 'static) {
-    if has(chunk) { notify(true) } else { bring(chunk, &Closure::once_into_js(notify)) }
+    if has(chunk) { notify(true) } else { load_chunk(chunk, &Closure::once_into_js(notify)) }
 }

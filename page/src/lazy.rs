@@ -1,6 +1,6 @@
 //! Lists the views that load on demand, and names the chunk (wasm file) that each view needs. Shows
 //! "Loading…" in place of a view while its chunk loads. If loading fails, it shows "This part of
-//! the page did not arrive". `static/boot.js` decides when to prefetch panels and toolbars.
+//! the page did not arrive". `static/boot.js` decides when to prefetch panels and menus.
 //!
 //! In a release build, these views form a separate wasm file, or chunk (see xtask/split). The chunk
 //! is loaded when one of the views is first needed. static/boot.js loads it earlier if the browser
@@ -13,7 +13,7 @@ use crate::chunks::{is_loaded, when_loaded};
 use crate::context::AppContext;
 use crate::logs::save::SaveLogProps;
 use crate::panel::Panel;
-use crate::stage::menu::Place;
+use crate::stage::menu_box::Place;
 use crate::worksheet::View;
 use patternscope::link::Link;
 use patternscope::run::imported;
@@ -64,8 +64,8 @@ pub enum LazyView {
     /// Surveys, comparisons and model checks.
     Measure(Panel),
     /// The menu for the node or message that is selected on the stage. The fields are the arguments
-    /// of `stage::selection_toolbar::toolbar`.
-    Toolbar(Panel, Side, Option<Place>, Callback<()>),
+    /// of `stage::selection_menu::selection_menu`.
+    SelectionMenu(Panel, Side, Option<Place>, Callback<()>),
     /// The analysis of the selected event or the cut.
     Selection(Panel),
     /// The section below the story at the last event.
@@ -142,7 +142,7 @@ pub fn Lazy(Props { view }: &Props) -> Html {
     // for it.
     let class = classes!(
         "later",
-        matches!(view, LazyView::Toolbar(..) | LazyView::Ring(_)).then_some("coming")
+        matches!(view, LazyView::SelectionMenu(..) | LazyView::Ring(_)).then_some("coming")
     );
     match (*state, view) {
         (LoadState::Loaded, view) => RENDERER.get().expect("`mount` sets the renderer")(view),

@@ -139,17 +139,17 @@ fn marks(session: &Session) -> Vec<(u32, &'static str)> {
     let trace = &session.trace;
     let last_visible = session.until().unwrap_or(trace.last());
     let parts = trace.beats.iter().filter_map(|part| part.at).filter(|_| !session.hides_story());
-    let beats: Vec<u32> = parts.chain(session.notes().iter().map(|note| note.at)).collect();
+    let story_events: Vec<u32> = parts.chain(session.notes().iter().map(|note| note.at)).collect();
     let kind = |at: u32| {
         let record = trace.record(at);
         // Do not reveal violations that the reader has not reached.
         if at > last_visible {
-            beats.contains(&at).then_some("beat")
+            story_events.contains(&at).then_some("beat")
         } else if !record.breaks.is_empty() {
             Some("break")
         } else if record.kind == RecordKind::Fault {
             Some("fault")
-        } else if beats.contains(&at) {
+        } else if story_events.contains(&at) {
             Some("beat")
         } else {
             (trace.last() <= MARK_ALL).then_some("event")
@@ -160,7 +160,7 @@ fn marks(session: &Session) -> Vec<(u32, &'static str)> {
     } else {
         trace.faults_and_violations().iter().copied().take(MARKS_MAX).collect()
     };
-    candidates.extend(beats.iter().copied().filter(|at| *at <= trace.last()));
+    candidates.extend(story_events.iter().copied().filter(|at| *at <= trace.last()));
     let all = candidates.into_iter().filter_map(|at| Some((at, kind(at)?)));
     all.take(MARKS_MAX).collect()
 }

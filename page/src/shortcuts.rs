@@ -1,7 +1,7 @@
 //! Binds the keys for playback, selection, the cut (a snapshot line), the clocks, undo and redo.
 //! Decides when a key press goes to the focused field or button instead. Describes every key for
-//! the help dialog. The zoom keys are in `diagram/keys.rs`, and the keys for presentation mode are
-//! in `present.rs`.
+//! the help dialog. The diagram's keys (+, −, 0 and T) are in `diagram/shortcuts.rs`, and the keys
+//! for presentation mode are in `present.rs`.
 //!
 //! Every action can be reached by keyboard, either through a shortcut or with the Tab key.
 //!
@@ -61,6 +61,13 @@ pub const SHORTCUTS: [(&str, &[Line]); 3] = [
     ),
 ];
 
+/// The phase of a DOM event in which a listener runs.
+#[derive(Copy, Clone, PartialEq, Eq)]
+enum Phase {
+    Capture,
+    Bubble,
+}
+
 /// A `keydown` listener on the window. Dropping it removes the listener.
 pub struct Listener {
     closure: Closure<dyn FnMut(KeyboardEvent)>,
@@ -70,10 +77,11 @@ pub struct Listener {
 
 impl Listener {
     fn new(handler: impl FnMut(KeyboardEvent) + 'static) -> Listener {
-        Listener::with_capture(handler, false)
+        Listener::in_phase(handler, Phase::Bubble)
     }
 
-    fn with_capture(handler: impl FnMut(KeyboardEvent) + 'static, capture: bool) -> Listener {
+    fn in_phase(handler: impl FnMut(KeyboardEvent) + 'static, phase: Phase) -> Listener {
+        let capture = phase == Phase::Capture;
         let closure = Closure::new(handler);
         let function = closure.as_ref().unchecked_ref();
         let _ = window().add_event_listener_with_callback_and_bool("keydown", function, capture);
@@ -150,7 +158,7 @@ pub fn intercept(handler: Callback<Action, bool>) -> Listener {
             event.prevent_default();
         }
     };
-    Listener::with_capture(listener, true)
+    Listener::in_phase(listener, Phase::Capture)
 }
 
 /// Whether any element matches the selector.

@@ -21,7 +21,7 @@ impl Exercise {
         // applied twice.
         if link.exercise.is_none() && link.given.is_empty() {
             for given in &self.start.given {
-                if let Some(at) = run.acts.iter().position(|act| act == given) {
+                if let Some(at) = run.acts.iter().position(|intervention| intervention == given) {
                     run.acts.remove(at);
                 }
             }

@@ -101,8 +101,20 @@ pub fn noun(verb: &str, count: u32, commands: &[CommandSpec]) -> String {
     if let Some((_, one, many)) = NOUNS.iter().find(|(word, ..)| *word == verb) {
         return format!("{count} {}", if count == 1 { one } else { many });
     }
-    let label = commands.iter().find(|spec| spec.verb == verb).map_or(verb, |spec| spec.label);
-    format!("{count} × {label}")
+    format!("{count} × {}", command_label(verb, commands))
+}
+
+/// Names a kind of intervention without a count: "crashes", "lost messages", "Write".
+#[doc(hidden)]
+pub fn plural_noun<'a>(verb: &'a str, commands: &[CommandSpec]) -> &'a str {
+    match NOUNS.iter().find(|(word, ..)| *word == verb) {
+        Some((.., many)) => many,
+        None => command_label(verb, commands),
+    }
+}
+
+fn command_label<'a>(verb: &'a str, commands: &[CommandSpec]) -> &'a str {
+    commands.iter().find(|spec| spec.verb == verb).map_or(verb, |spec| spec.label)
 }
 
 impl Allowed {
@@ -183,9 +195,10 @@ impl Exercise {
         let canonical =
             |text: &String| intervention::canonicalize(vocabulary.commands, vocabulary.cast, text);
         let texts: Vec<String> = link.acts.iter().map(canonical).collect();
-        let acts: Vec<(&str, &str)> = texts.iter().filter_map(|it| verb_and_args(it)).collect();
-        for act in &acts {
-            spent.charge(self, *act, &acts, vocabulary);
+        let interventions: Vec<(&str, &str)> =
+            texts.iter().filter_map(|it| verb_and_args(it)).collect();
+        for intervention in &interventions {
+            spent.charge(self, *intervention, &interventions, vocabulary);
         }
         for name in self.changed_settings(link, vocabulary.params) {
             let allowed = self.may.iter().position(|one| one.settings().any(|(it, _)| it == name));
@@ -221,7 +234,7 @@ impl Spent {
         &mut self,
         exercise: &Exercise,
         (verb, args): (&str, &str),
-        acts: &[(&str, &str)],
+        interventions: &[(&str, &str)],
         vocabulary: &Vocabulary<'_>,
     ) {
         let fits = |one: &Allowed| one.covers(verb, args, vocabulary.cast);
@@ -248,7 +261,7 @@ impl Spent {
             repairs.is_some_and(|breaks| breaks.contains(&done))
                 && (verb == "heal" || verb == "deliver" && to == args || target(to) == target(args))
         };
-        if acts.iter().any(is_matching_fault) {
+        if interventions.iter().any(is_matching_fault) {
             return;
         }
         self.count += 1;
@@ -276,8 +289,8 @@ impl Spent {
 /// Returns an error message if the student repaired a fault that the exercise itself injects.
 pub(super) fn forbidden_repair(exercise: &Exercise, trace: &Trace) -> Option<String> {
     let source = |event: u32| {
-        let act = trace.record(event).act?;
-        trace.acts.get(act as usize).map(|planned| planned.source)
+        let index = trace.record(event).act?;
+        trace.acts.get(index as usize).map(|planned| planned.source)
     };
     let crashes = |event: u32| {
         trace.stretches.iter().any(|it| it.from == event && matches!(it.kind, StretchKind::Down(_)))

@@ -1,6 +1,7 @@
-//! Parses and checks an exercise's goals. A goal is to break a guarantee, to keep a guarantee, or
-//! to keep a metric within a bound. This file also has the text of the feedback on a missed goal,
-//! such as "but the task needs at least 2".
+//! Parses, checks and describes an exercise's goals. A goal is to break a guarantee, to keep a
+//! guarantee, or to keep a metric within a bound. Its description completes the sentence "Make a
+//! run in which …". This file also has the text of the feedback on a missed goal, such as "but the
+//! task needs at least 2".
 //!
 //! A goal has one of four forms. Its second part names a guarantee or a metric of the pattern:
 //!
@@ -14,7 +15,7 @@
 use super::attempt::Outcome;
 use crate::lesson::metric::format_number;
 use crate::lesson::statement::Statements;
-use crate::run::trace::{PropertyStatus, Verdict};
+use crate::run::trace::{PropertyStatus, Trace, Verdict};
 use std::fmt;
 
 /// A goal. An attempt must reach all the goals of its exercise.
@@ -175,4 +176,50 @@ impl fmt::Display for Goal {
             Goal::Most(name, amount) => write!(f, "most.{name}.{amount}"),
         }
     }
+}
+
+/// Describes `goals` as clauses that complete "Make a run in which …". Equal lower and upper bounds
+/// on a metric become one clause. A goal is left out if `trace` has no guarantee or metric with its
+/// name.
+#[doc(hidden)]
+pub fn describe_goals(goals: &[Goal], trace: &Trace) -> Vec<String> {
+    let describe = |goal: &Goal| match goal {
+        Goal::Break(name) => {
+            let verdict = verdict(trace, name)?;
+            Some(trace.statements().violation(verdict.name, verdict.title))
+        }
+        Goal::Keep(name) => Some(describe_keep(trace, verdict(trace, name)?)),
+        Goal::Least(name, bound) => {
+            let is_exact = goals.contains(&Goal::Most(name.clone(), *bound));
+            describe_bound(trace, name, if is_exact { "exactly" } else { "at least" }, *bound)
+        }
+        Goal::Most(name, bound) if goals.contains(&Goal::Least(name.clone(), *bound)) => None,
+        Goal::Most(name, bound) => describe_bound(trace, name, "at most", *bound),
+    };
+    goals.iter().filter_map(describe).collect()
+}
+
+/// Returns the verdict on the guarantee that a goal calls `name`.
+pub(crate) fn verdict<'t>(trace: &'t Trace, name: &str) -> Option<&'t Verdict> {
+    trace.verdicts.iter().find(|it| it.id == Some(name) || it.name == name)
+}
+
+fn describe_keep(trace: &Trace, verdict: &Verdict) -> String {
+    let statements = trace.statements();
+    let fact = match verdict.when {
+        "sometimes" => statements.happened(verdict.name),
+        _ => statements.absent(verdict.name),
+    };
+    let fact = fact.map_or_else(|| format!("“{}” holds", verdict.title), String::from);
+    format!("{fact}, and the settings guarantee that")
+}
+
+fn describe_bound(trace: &Trace, name: &str, qualifier: &str, bound: f64) -> Option<String> {
+    let metric = trace.metrics.iter().find(|metric| metric.name == name)?;
+    Some(match trace.statements().quantity(name) {
+        Some(quantity) => quantity.describe_bound(qualifier, bound),
+        None => {
+            format!("the figure “{}” is {qualifier} {}", metric.label, format_number(Some(bound)))
+        }
+    })
 }

@@ -28,7 +28,7 @@ pub(crate) mod identity;
 mod judge;
 pub(crate) mod links;
 pub(crate) mod list;
-mod results_csv;
+mod result_row;
 pub(crate) mod solution;
 
 use super::Exercise;
@@ -40,7 +40,7 @@ use list::List;
 
 pub(crate) use judge::{Judge, Judgment};
 pub use list::HandIn;
-pub use results_csv::{HEAD, Row, cell, csv};
+pub use result_row::{HEAD, Row, cell, csv};
 
 #[doc(hidden)]
 pub use crate::compat::renamed::exercise_hand_in::*;

@@ -22,8 +22,7 @@ mod budget;
 mod condition;
 mod custom;
 mod exercises_txt;
-mod goal;
-pub(crate) mod goal_text;
+pub(crate) mod goal;
 pub mod gradebook;
 pub mod hand_in;
 pub mod proof;
@@ -35,10 +34,9 @@ use condition::Condition;
 pub use altered::Altered;
 pub use attempt::{Attempt, Outcome};
 pub(crate) use budget::is_repair;
-pub use budget::{Allowed, Spent, Vocabulary, noun};
+pub use budget::{Allowed, Spent, Vocabulary, noun, plural_noun};
 pub use exercises_txt::{declared, has_practice_variants, named};
-pub use goal::Goal;
-pub use goal_text::describe_goals;
+pub use goal::{Goal, describe_goals};
 
 #[doc(hidden)]
 pub use crate::compat::renamed::exercise::*;
@@ -91,6 +89,7 @@ impl Exercise {
 
     /// Whether the task is to solve the exercise with as few interventions as possible. That number
     /// is then part of the answer, so it must not be shown before the exercise is solved.
+    #[doc(hidden)]
     pub fn asks_for_fewest(&self) -> bool {
         self.conditions.iter().any(Condition::is_fewest)
     }

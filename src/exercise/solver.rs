@@ -161,7 +161,7 @@ struct Generator<'t> {
 
 impl Generator<'_> {
     fn candidates(&self, allowed: &Allowed) -> Vec<Candidate> {
-        let act = |text: String| Candidate { acts: vec![text], ..Candidate::default() };
+        let single = |text: String| Candidate { acts: vec![text], ..Candidate::default() };
         let at = |time: Time, what: &str| format!("{}.{what}", time.exact());
         let verb = allowed.verb.as_str();
         let mut all = Vec::new();
@@ -176,11 +176,11 @@ impl Generator<'_> {
                 }
             }
             "drop" | "dup" | "hold" => {
-                all.extend(self.messages().map(|name| act(format!("0.{verb}.{name}"))));
+                all.extend(self.messages().map(|name| single(format!("0.{verb}.{name}"))));
             }
             "delay" => {
                 let delays = |name: String| {
-                    DELAYS_US.map(|us| act(format!("0.delay.{name}.{}", Span(us).exact())))
+                    DELAYS_US.map(|us| single(format!("0.delay.{name}.{}", Span(us).exact())))
                 };
                 all.extend(self.messages().flat_map(delays));
             }
@@ -194,7 +194,7 @@ impl Generator<'_> {
                 for target in self.targets(verb) {
                     for (number, time) in moments.iter().enumerate() {
                         let fault = at(*time, &format!("{verb}.{target}"));
-                        all.push(act(fault.clone()));
+                        all.push(single(fault.clone()));
                         let later = moments.iter().skip(number + 1).step_by(4);
                         let repair = match repair_verb {
                             "heal" => "heal".to_string(),
@@ -211,13 +211,13 @@ impl Generator<'_> {
                 let settings = ["-2s,100%", "2s,100%", "0,50%", "0,200%"];
                 let codes = self.trace.cast.iter().map(|actor| &actor.code);
                 all.extend(codes.flat_map(|code| {
-                    settings.map(|setting| act(format!("0.clock.{code}.{setting}")))
+                    settings.map(|setting| single(format!("0.clock.{code}.{setting}")))
                 }));
             }
             _ => {
                 let spec = self.commands.iter().find(|spec| spec.verb == verb);
                 for text in spec.map(|spec| self.sample_commands(spec)).unwrap_or_default() {
-                    all.extend(self.moments().into_iter().map(|time| act(at(time, &text))));
+                    all.extend(self.moments().into_iter().map(|time| single(at(time, &text))));
                 }
             }
         }

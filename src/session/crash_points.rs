@@ -39,7 +39,7 @@ impl Session {
         let count = sent(event);
         let code = &trace.cast[node.index()].code;
         let mut points = Vec::new();
-        let mut point = |words: String, act: String| points.push(CrashPoint { words, act });
+        let mut point = |words: String, text: String| points.push(CrashPoint { words, act: text });
         if let Some(before) = record.time.0.checked_sub(1).map(|us| Time(us).exact()) {
             point("before it".to_string(), format!("{before}.crash.{code}"));
             for sent_count in 0..count {

@@ -40,19 +40,23 @@ impl Session {
         self.exercise.as_ref().is_none_or(|exercise| exercise.allows(verb))
     }
 
-    /// Whether the exercise's budget has room for `act`, such as `crash.B` or `dup.A-B.1`. Outside
-    /// an exercise, every intervention is accepted.
-    pub fn accepts(&self, act: &str) -> bool {
+    /// Whether the exercise's budget has room for `intervention`, such as `crash.B` or `dup.A-B.1`.
+    /// Outside an exercise, every intervention is accepted.
+    pub fn accepts(&self, intervention: &str) -> bool {
         let Some(exercise) = &self.exercise else { return true };
         // Adjusting a clock or a delay replaces the earlier intervention, which costs nothing.
-        let is_adjustable = act.starts_with("clock.") || act.starts_with("delay.");
-        if is_adjustable && self.link.acts.iter().any(|it| it.contains(&format!(".{act}."))) {
+        let is_adjustable =
+            intervention.starts_with("clock.") || intervention.starts_with("delay.");
+        if is_adjustable
+            && self.link.acts.iter().any(|it| it.contains(&format!(".{intervention}.")))
+        {
             return true;
         }
         let (params, commands) = (&self.declared.params, &self.declared.commands);
         let vocabulary = Vocabulary { params, commands, cast: &self.trace.cast };
         let refusals = |link: &Link| exercise.spent(link, &vocabulary).refused.len();
-        refusals(&self.with_appended_intervention(self.intervention(act).1)) <= refusals(&self.link)
+        refusals(&self.with_appended_intervention(self.intervention(intervention).1))
+            <= refusals(&self.link)
     }
 
     /// Whether this is an exercise that allows no further intervention, except repairs.

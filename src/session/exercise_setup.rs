@@ -32,11 +32,11 @@ impl Session {
             allowed.verb != "set" && self.declared.commands.iter().all(|it| it.verb != allowed.verb)
         };
         let may_interfere = exercise.may.iter().any(is_fault);
-        let is_given = |act: u32| matches!(trace.acts[act as usize].source, Source::Given(_));
+        let is_given = |index: u32| matches!(trace.acts[index as usize].source, Source::Given(_));
         let is_delayed = |message: u32| {
             let delay =
                 format!(".delay.{}.", message_name(trace, &trace.letters[message as usize]));
-            exercise.start.given.iter().any(|act| act.contains(&delay))
+            exercise.start.given.iter().any(|intervention| intervention.contains(&delay))
         };
         let mut setup: Vec<u32> = Vec::new();
         for (event, record) in (0..).zip(&trace.records) {

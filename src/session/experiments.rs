@@ -40,9 +40,9 @@ pub(super) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Prese
 /// Returns the event of the link's first command or fault, or `None` if the link has neither. If a
 /// guarantee is violated earlier than that, returns the event of the earliest violation instead.
 fn first_own_event(trace: &Trace) -> Option<u32> {
-    let own = trace.acts.iter().filter(|act| matches!(act.source, Source::Link(_)));
+    let own = trace.acts.iter().filter(|planned| matches!(planned.source, Source::Link(_)));
     let is_visible = |event: &u32| trace.record(*event).kind != RecordKind::Fate;
-    let first = own.filter_map(|act| act.event).filter(is_visible).min()?;
+    let first = own.filter_map(|planned| planned.event).filter(is_visible).min()?;
     Some(first_violation(trace).map_or(first, |broken| broken.min(first)))
 }
 

@@ -24,27 +24,31 @@ impl Session {
         link
     }
 
-    pub(super) fn with_skip(&self, line: u32, skip: bool) -> Link {
-        let mut link = self.link.clone();
-        let text = line.to_string();
-        if link.skips.iter().any(|typed| typed == "all") {
-            let script = self.trace.acts.iter().filter_map(|act| match act.source {
-                Source::Script(line) => Some(line.to_string()),
-                Source::Link(_) | Source::Given(_) => None,
-            });
-            link.skips = script.collect();
-        }
-        link.skips.retain(|typed| *typed != text);
-        if skip {
-            link.skips.push(text);
-        }
+    pub(super) fn with_skip(&self, line: u32) -> Link {
+        let mut link = self.without_skip(line);
+        link.skips.push(line.to_string());
         link
     }
 
-    /// Prepares the intervention `act` for the current time. Returns the index that it will have in
+    pub(super) fn without_skip(&self, line: u32) -> Link {
+        let mut link = self.link.clone();
+        let text = line.to_string();
+        if link.skips.iter().any(|typed| typed == "all") {
+            let script =
+                self.trace.acts.iter().filter_map(|intervention| match intervention.source {
+                    Source::Script(line) => Some(line.to_string()),
+                    Source::Link(_) | Source::Given(_) => None,
+                });
+            link.skips = script.collect();
+        }
+        link.skips.retain(|typed| *typed != text);
+        link
+    }
+
+    /// Prepares `intervention` for the current time. Returns the index that it will have in
     /// `link.acts`, and its text with the time prepended.
-    pub(super) fn intervention(&self, act: &str) -> (usize, String) {
-        (self.link.acts.len(), format!("{}.{act}", self.act_time().exact()))
+    pub(super) fn intervention(&self, intervention: &str) -> (usize, String) {
+        (self.link.acts.len(), format!("{}.{intervention}", self.act_time().exact()))
     }
 
     /// Prepares an intervention that sets the clock of `node` at the current moment. Returns its
@@ -61,34 +65,34 @@ impl Session {
         let sign = if offset_us < 0 { "-" } else { "" };
         let offset = Span(offset_us.unsigned_abs()).exact();
         let rate = f64::from(rate_ppm) / 10_000.0;
-        let act = format!("{}.{prefix}{sign}{offset},{rate}%", time.exact());
+        let intervention = format!("{}.{prefix}{sign}{offset},{rate}%", time.exact());
         let earlier = |text: &String| {
             intervention::split_time(text)
                 .is_some_and(|(at, rest)| at == time && rest.starts_with(&prefix))
         };
         let index = self.link.acts.iter().position(earlier);
-        (index.unwrap_or(self.link.acts.len()), act)
+        (index.unwrap_or(self.link.acts.len()), intervention)
     }
 
-    /// Returns the link with `act` at position `index` of its interventions. It replaces the
-    /// intervention there, or is appended if there is none.
-    pub(super) fn with_intervention(&self, (index, act): (usize, String)) -> Link {
+    /// Returns the link with `intervention` at position `index` of its interventions. It replaces
+    /// the intervention there, or is appended if there is none.
+    pub(super) fn with_intervention(&self, (index, intervention): (usize, String)) -> Link {
         let mut link = self.link.clone();
         match link.acts.get_mut(index) {
-            Some(old) => *old = act,
-            None => link.acts.push(act),
+            Some(old) => *old = intervention,
+            None => link.acts.push(intervention),
         }
         link
     }
 
     /// Applies an intervention and moves to its effect: the intervention's own event, or the
     /// arrival of a message that it released.
-    pub(super) fn intervened(&self, catalog: &Catalog, act: (usize, String)) -> Session {
-        let index = act.0 as u32;
-        let next = self.rerun(catalog, self.with_intervention(act));
+    pub(super) fn intervened(&self, catalog: &Catalog, intervention: (usize, String)) -> Session {
+        let index = intervention.0 as u32;
+        let next = self.rerun(catalog, self.with_intervention(intervention));
         let planned = &next.trace.acts;
-        let own = planned.iter().find(|act| act.source == Source::Link(index));
-        let Some(event) = own.and_then(|act| act.event) else {
+        let own = planned.iter().find(|intervention| intervention.source == Source::Link(index));
+        let Some(event) = own.and_then(|intervention| intervention.event) else {
             return next;
         };
         let (record, after) = (next.trace.record(event), next.trace.record(event + 1));
@@ -103,10 +107,10 @@ impl Session {
         self.trace.record(self.cursor).time
     }
 
-    /// Returns the link with `act` appended. The text already includes its time.
-    pub(super) fn with_appended_intervention(&self, act: String) -> Link {
+    /// Returns the link with `intervention` appended. The text already includes its time.
+    pub(super) fn with_appended_intervention(&self, intervention: String) -> Link {
         let mut link = self.link.clone();
-        link.acts.push(act);
+        link.acts.push(intervention);
         link
     }
 
@@ -119,14 +123,15 @@ impl Session {
         let name = target_text::message_name(&self.trace, message);
         let span = Span(time.since(message.sent).0.max(1)).exact();
         let prefix = format!("delay.{name}.");
-        let act = format!("{}.{prefix}{span}", message.sent.exact());
+        let intervention = format!("{}.{prefix}{span}", message.sent.exact());
         let mut link = self.link.clone();
-        let earlier = |act: &&mut String| {
-            intervention::split_time(act).is_some_and(|(_, rest)| rest.starts_with(&prefix))
+        let earlier = |intervention: &&mut String| {
+            intervention::split_time(intervention)
+                .is_some_and(|(_, rest)| rest.starts_with(&prefix))
         };
         match link.acts.iter_mut().find(earlier) {
-            Some(existing) => *existing = act,
-            None => link.acts.push(act),
+            Some(existing) => *existing = intervention,
+            None => link.acts.push(intervention),
         }
         link
     }

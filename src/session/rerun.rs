@@ -29,9 +29,9 @@ impl Session {
                 self.with_edited_intervention(*index, Some(text.clone()))
             }
             Action::RemoveAct(index) => self.with_edited_intervention(*index, None),
-            Action::Skip(line) => self.with_skip(*line, true),
+            Action::Skip(line) => self.with_skip(*line),
             Action::SkipScript => Link { skips: vec!["all".to_string()], ..self.link.clone() },
-            Action::Unskip(line) => self.with_skip(*line, false),
+            Action::Unskip(line) => self.without_skip(*line),
             Action::Reset if self.exercise.is_some() => self.starting_link()?,
             Action::Reset => {
                 let (clocks, embed) = (self.link.clocks.clone(), self.link.embed.clone());

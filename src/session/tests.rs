@@ -118,8 +118,8 @@ fn an_intervention_is_made_now_and_changes_nothing_before() {
     let first = open("quorum?skip=all&do=6ms.write.A.penicillin");
     for at in 0..=first.trace.last() {
         let before = first.update(&catalog, Action::Go(at));
-        let act = Action::AddAct("crash.C".to_string());
-        let after = before.update(&catalog, act);
+        let intervention = Action::AddAct("crash.C".to_string());
+        let after = before.update(&catalog, intervention);
         let diverges = first_difference(&before.trace, &after.trace).expect("C crashes");
         assert!(diverges > at, "at event {at} the past changed from {diverges} on");
         assert_eq!(after.link.acts.len(), 2);
@@ -149,7 +149,7 @@ fn script_lines_are_left_out_and_put_back() {
     let session = session.update(&catalog(), Action::Unskip(2));
     assert_eq!(session.link.to_string(), "/quorum?skip=1");
     let none = open("quorum?skip=all");
-    assert_eq!(none.trace.acts.iter().filter(|act| act.skipped).count(), 5);
+    assert_eq!(none.trace.acts.iter().filter(|intervention| intervention.skipped).count(), 5);
     let one = none.update(&catalog(), Action::Unskip(3));
     assert_eq!(one.link.to_string(), "/quorum?skip=1~2~4~5");
     assert_eq!(session.update(&catalog(), Action::Reset).link, Link::of("quorum"));

@@ -72,6 +72,7 @@ impl Kind {
     }
 
     /// Whether an item of this kind can have points.
+    #[doc(hidden)]
     pub fn is_graded(&self) -> bool {
         !matches!(self, Kind::Chapter(_) | Kind::Run(_))
     }
@@ -118,6 +119,7 @@ impl Item {
             let start = || lesson.run_within(&catalog.normalize(link.clone()), 1);
             let complaint = || start().complaints.first().map(ToString::to_string);
             item.link_problem(link)
+                .map(|problem| problem.why)
                 .or_else(|| Some(format!("the link has an error: {}", complaint()?)))
         });
         why.map_or(Ok(item), Err)
@@ -133,6 +135,7 @@ impl Item {
 
     /// Returns the link that the student with this ID opens: the item's own link, or
     /// that student's variant of the exercise.
+    #[doc(hidden)]
     pub fn link_for(&self, student: &str) -> Option<Link> {
         let mut link = self.link()?.clone();
         if let Some(id) = link.exercise.as_mut().filter(|id| is_assignment(id)) {
@@ -144,6 +147,7 @@ impl Item {
     /// Whether `solution` is an attempt at the variant of this exercise that `student` gets. The
     /// attempt must have the same goal, budget and setup interventions (`given=`). This does not
     /// check whether the attempt succeeds, which would require running it.
+    #[doc(hidden)]
     pub fn is_attempted_by(&self, solution: &Link, student: &str) -> bool {
         let Some(own) = self.link_for(student).filter(|_| self.kind.is_graded()) else {
             return false;
@@ -159,6 +163,7 @@ impl Item {
     }
 
     /// Whether this is a multiple-choice question that has points but no right option.
+    #[doc(hidden)]
     pub fn lacks_key(&self) -> bool {
         matches!(self.kind, Kind::Choice { key: None, .. }) && self.points > 0
     }
@@ -169,6 +174,7 @@ impl Item {
     }
 
     /// Gives each student a variant of this built-in exercise.
+    #[doc(hidden)]
     pub fn assign_per_student(&mut self) {
         if let Kind::Exercise(Link { exercise: Some(id), .. }) = &mut self.kind {
             *id = assignment_id(id);
@@ -176,6 +182,7 @@ impl Item {
     }
 
     /// Gives all students the same version of this built-in exercise.
+    #[doc(hidden)]
     pub fn assign_to_all(&mut self) {
         if let Kind::Exercise(Link { exercise: Some(id), .. }) = &mut self.kind {
             *id = base_name(id).to_string();

@@ -84,6 +84,7 @@ impl Worksheet {
     }
 
     /// Parses a file that may be unfinished or over the limits, so that it can be edited.
+    #[doc(hidden)]
     pub fn from_draft(text: &str) -> Result<Worksheet, String> {
         file::read(text)
     }

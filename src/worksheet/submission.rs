@@ -12,7 +12,7 @@ use super::limits::{
 };
 use super::link_format::{self, HAND_IN, Query};
 use super::{Problem, Worksheet};
-use crate::exercise::assignment::normalize_id;
+use crate::exercise::assignment::{DEFAULT_ID_LABEL, normalize_labeled_id};
 use crate::link::Link;
 
 /// The answer to one item.
@@ -73,7 +73,8 @@ impl Answer {
 pub struct Submission {
     /// The [fingerprint](Worksheet::fingerprint) of the worksheet.
     pub worksheet: String,
-    /// The student ID, as the student entered it. Use [`normalize_id`] before comparing it.
+    /// The student ID, as the student entered it. Use
+    /// [`normalize_id`](crate::exercise::assignment::normalize_id) before comparing it.
     pub student: String,
     /// The student's name. May be empty.
     pub name: String,
@@ -105,6 +106,7 @@ impl Submission {
 
     /// Parses a hand-in without checking it against the limits, so the student ID may be missing
     /// and answers may be too long.
+    #[doc(hidden)]
     pub fn from_draft(text: &str) -> Result<Submission, String> {
         let Query { fields, end } = link_format::read(text, HAND_IN, "hand-in")?;
         let mut submission = Submission::default();
@@ -145,6 +147,7 @@ impl Submission {
 
     /// Whether the item at index `at` of `sheet` has an answer. A solution to a different exercise,
     /// such as another student's variant, does not count.
+    #[doc(hidden)]
     pub fn has_answered(&self, sheet: &Worksheet, at: usize) -> bool {
         match (self.answers.get(at), sheet.items.get(at)) {
             (Some(Answer::Solution(link)), Some(item)) => item.is_attempted_by(link, &self.student),
@@ -155,19 +158,24 @@ impl Submission {
 
     /// Returns the problems that prevent handing this in. Unanswered items are not a problem.
     pub fn problems(&self) -> Vec<Problem> {
-        let about =
-            [normalize_id(&self.student).err(), too_long("the name", &self.name, TITLE_MAX)];
-        let mut all: Vec<Problem> =
-            about.into_iter().flatten().map(|why| Problem { item: None, why }).collect();
+        self.problems_with_id_label(DEFAULT_ID_LABEL)
+    }
+
+    /// Like [`Submission::problems`], but refers to the student ID as `label`.
+    #[doc(hidden)]
+    pub fn problems_with_id_label(&self, label: &str) -> Vec<Problem> {
+        let id_error = normalize_labeled_id(&self.student, label).err();
+        let about = [id_error, too_long("the name", &self.name, TITLE_MAX)];
+        let mut all: Vec<Problem> = about.into_iter().flatten().map(Problem::new).collect();
         for (at, answer) in self.answers.iter().enumerate() {
             if let Answer::Text(text) = answer {
                 let why = too_long("the answer", text, TEXT_MAX);
-                all.extend(why.map(|why| Problem { item: Some(at), why }));
+                all.extend(why.map(|why| Problem::new(why).in_item(at)));
             }
         }
         if all.is_empty() {
             let why = too_large("the hand-in", &self.to_link(), HAND_IN_MAX);
-            all.extend(why.map(|why| Problem { item: None, why }));
+            all.extend(why.map(Problem::new));
         }
         all
     }

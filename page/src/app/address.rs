@@ -104,7 +104,7 @@ impl Address {
         let mut state = self.state.borrow_mut();
         let entry = Entry::read().unwrap_or_default();
         (state.entry, state.last) = (entry, entry.index);
-        write(&mut state, &text, false);
+        write(&mut state, &text, HistoryMode::Replace);
         state.known.clone_from(&text);
         text
     }
@@ -121,7 +121,7 @@ impl Address {
     pub fn go(&self, by: i32) {
         let mut state = self.state.borrow_mut();
         if let Some((_, pending_text)) = state.pending.take() {
-            write(&mut state, &pending_text, false);
+            write(&mut state, &pending_text, HistoryMode::Replace);
         }
         if let Ok(history) = window().history() {
             let _ = history.go_with_delta(by);
@@ -161,9 +161,9 @@ impl Address {
             return self.replace_soon(link);
         }
         if let Some((_, pending_text)) = state.pending.take() {
-            write(&mut state, &pending_text, false);
+            write(&mut state, &pending_text, HistoryMode::Replace);
         }
-        write(&mut state, &href(link), true);
+        write(&mut state, &href(link), HistoryMode::Push);
     }
 
     /// Records a press (`true`) or a release of a pointer or key. A release writes the pending
@@ -183,7 +183,7 @@ impl Address {
         }
         state.released_at = now;
         if let Some((_, text)) = state.pending.take() {
-            write(&mut state, &text, false);
+            write(&mut state, &text, HistoryMode::Replace);
         }
     }
 
@@ -199,7 +199,7 @@ impl Address {
         let timeout = Timeout::new(THROTTLE_MS, move || {
             let mut state = state.borrow_mut();
             if let Some((_, text)) = state.pending.take() {
-                write(&mut state, &text, false);
+                write(&mut state, &text, HistoryMode::Replace);
             }
         });
         self.state.borrow_mut().pending = Some((timeout, text));
@@ -218,7 +218,7 @@ fn record_navigation(state: &mut State, text: &str) {
             if !same {
                 state.entry.opened_at = state.entry.index;
             }
-            write(state, text, false);
+            write(state, text, HistoryMode::Replace);
         }
     }
     let Entry { index, opened_at: opened } = state.entry;
@@ -234,16 +234,23 @@ fn push_entry(state: &mut State) {
     state.opened.retain(|opened| *opened < index);
 }
 
-fn write(state: &mut State, text: &str, new_entry: bool) {
+/// Whether a new address adds a history entry or replaces the current one.
+#[derive(Copy, Clone, PartialEq, Eq)]
+enum HistoryMode {
+    Push,
+    Replace,
+}
+
+fn write(state: &mut State, text: &str, mode: HistoryMode) {
     let before = (state.entry, state.last);
-    if new_entry {
+    if mode == HistoryMode::Push {
         push_entry(state);
     }
     let entry = state.entry.state();
     // Pass no URL for an empty fragment, because an empty URL would refer to the document itself.
     let text = (!text.is_empty()).then_some(text);
     let written = window().history().and_then(|history| {
-        if new_entry {
+        if mode == HistoryMode::Push {
             history.push_state_with_url(&entry, "", text)
         } else {
             history.replace_state_with_url(&entry, "", text)

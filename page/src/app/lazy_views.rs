@@ -25,7 +25,7 @@ use crate::panels::print::Print;
 use crate::saved_progress::SaveProgress;
 use crate::share::Share;
 use crate::stage::ring;
-use crate::stage::selection_toolbar::toolbar;
+use crate::stage::selection_menu::selection_menu;
 use crate::story::closing::Closing;
 use crate::story::end;
 use crate::story::experiments::experiments;
@@ -59,8 +59,8 @@ fn render_view(view: &LazyView) -> Html {
         LazyView::State(panel) => inspect(panel),
         LazyView::Tree(panel) => html! { <TreePanel ..panel.clone() /> },
         LazyView::Measure(panel) => html! { <MeasurePanel ..panel.clone() /> },
-        LazyView::Toolbar(panel, side, place, inspect) => {
-            toolbar(panel, *side, place.clone(), inspect)
+        LazyView::SelectionMenu(panel, side, place, inspect) => {
+            selection_menu(panel, *side, place.clone(), inspect)
         }
         LazyView::Selection(panel) => selection(panel),
         LazyView::End(panel) => end(panel),

@@ -12,7 +12,7 @@
 use crate::app::background_run::derive;
 use crate::app::{App, Msg};
 use crate::browser::hash;
-use crate::chunks::{bring, is_loaded, when_loaded};
+use crate::chunks::{is_loaded, load_chunk, when_loaded};
 use crate::lazy;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
@@ -57,7 +57,7 @@ pub fn when_ready(on_ready: fn(Catalog)) {
             when_ready(on_ready)
         }
     };
-    bring(&pattern, &Closure::once_into_js(notify));
+    load_chunk(&pattern, &Closure::once_into_js(notify));
 }
 
 impl App {
@@ -99,7 +99,7 @@ impl App {
         }
         let pattern = link.pattern.clone();
         let notify = move |loaded: bool| scope.send_message(Msg::Loaded(pattern, loaded));
-        bring(&link.pattern, &Closure::once_into_js(notify));
+        load_chunk(&link.pattern, &Closure::once_into_js(notify));
         self.loading = Some(Loading { link, has_failed: false });
     }
 

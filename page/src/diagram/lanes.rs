@@ -100,7 +100,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
     let render = Render { props: props.clone(), options, viewport, set_viewport, dragged };
     use_wheel(&container, render.wheel());
     use_wheel(&chart_container, render.wheel());
-    use_keys(render.keys());
+    use_keys(render.shortcuts());
     let shown = use_state(|| 0);
     let charts = trace.charts.len();
     let (number, has_chart) = ((*shown).min(charts.max(1) - 1), charts > 0);

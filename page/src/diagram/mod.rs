@@ -8,7 +8,7 @@
 mod chart;
 mod chart_legend;
 mod gestures;
-mod keys;
+mod shortcuts;
 mod lanes;
 mod legend;
 pub mod selection;

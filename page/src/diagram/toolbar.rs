@@ -4,8 +4,8 @@
 //! `page.rs`. `static/scene.css` hides the toolbar in a short window.
 
 use super::Render;
-use super::keys::ZOOM_STEP;
 use super::legend::legend;
+use super::shortcuts::ZOOM_STEP;
 use super::viewport::Viewport;
 use crate::lazy::{LazyView, lazy};
 use crate::panel::{Memo, Panel};

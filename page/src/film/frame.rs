@@ -144,8 +144,7 @@ impl Renderer {
         let layout = size.layout();
         let [title, text] = layout.font_sizes;
         let css = drawing_css();
-        let fonts = css.split_once("--sans:").and_then(|(_, rest)| rest.split(';').next());
-        let fonts = fonts.unwrap_or("sans-serif").trim().to_string();
+        let fonts = css_variable(&css, "--sans").unwrap_or("sans-serif").to_string();
         let palette = css.split_inclusive('}').next().unwrap_or_default();
         let caption_css = format!(
             "{palette}
@@ -242,7 +241,7 @@ impl Renderer {
         let (area, scale) = (scene.room.area(), scene.room.scale_in(area_width, area_height));
         let (x, y) =
             ((area_width - area.width * scale) / 2.0, (area_height - area.height * scale) / 2.0);
-        let background = self.css.split_once("--bg:")?.1.split(';').next()?.trim();
+        let background = css_variable(&self.css, "--bg")?;
         Some(format!(
             "<g transform=\"translate({left} {top})\">\
              <rect width=\"{area_width}\" height=\"{area_height}\" fill=\"{background}\"/>\
@@ -309,6 +308,12 @@ impl Renderer {
         }
         scene
     }
+}
+
+/// Returns the value in the first declaration of a CSS variable, such as `--bg`.
+fn css_variable<'a>(css: &'a str, name: &str) -> Option<&'a str> {
+    let (_, rest) = css.split_once(format!("{name}:").as_str())?;
+    rest.split(';').next().map(str::trim)
 }
 
 /// Returns the diagram's options: the whole run, or the film's range if the run is long.

@@ -195,10 +195,12 @@ mod tests {
         let pixel = |index: usize| {
             let (x, y) = (index % 40, index / 40);
             let inside = (at..at + 5).contains(&x) && (10..15).contains(&y);
-            match inside {
-                true if x == at => [128, 179, 210, 255],
-                true => [0, 103, 168, 255],
-                false => [255, 254, 251, 255],
+            if !inside {
+                [255, 254, 251, 255]
+            } else if x == at {
+                [128, 179, 210, 255]
+            } else {
+                [0, 103, 168, 255]
             }
         };
         (0..40 * 30).flat_map(pixel).collect()

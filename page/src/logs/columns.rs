@@ -2,10 +2,9 @@
 //! the host, the event, the time and so on. The code in `src/logs/columns/` makes the initial
 //! guess.
 
-use super::{LogViewer, Msg};
+use super::msg::Msg;
 use patternscope::logs::{Columns, Meaning};
 use web_sys::HtmlSelectElement;
-use yew::html::Scope;
 use yew::prelude::*;
 
 /// Each role that a column can have, as (role, label of its selector, word used in the summary and
@@ -24,7 +23,7 @@ const ROLES: [(Meaning, &str, &str); 7] = [
 const REQUIRED: [Meaning; 2] = [Meaning::Host, Meaning::Event];
 
 /// A summary of the column mapping that expands into its controls.
-pub fn columns(link: &Scope<LogViewer>, columns: &Columns) -> Html {
+pub fn columns(send: &Callback<Msg>, columns: &Columns) -> Html {
     let assigned = columns.all().filter_map(|(name, meaning)| {
         let (_, _, word) = ROLES.iter().find(|(it, ..)| *it == meaning)?;
         Some(format!("“{name}” as the {word}"))
@@ -33,7 +32,7 @@ pub fn columns(link: &Scope<LogViewer>, columns: &Columns) -> Html {
         let chosen = columns.index_of(meaning);
         let free = columns.all().enumerate();
         let free = free.filter(|(_, (_, it))| *it == meaning || !REQUIRED.contains(it));
-        let onchange = link.callback(move |event: Event| {
+        let onchange = send.reform(move |event: Event| {
             let select: HtmlSelectElement = event.target_unchecked_into();
             Msg::Column(meaning, select.value().parse().ok())
         });

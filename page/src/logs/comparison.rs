@@ -2,15 +2,15 @@
 //! recorded run) that one pane shows. This file also lists the events that occur in only one of the
 //! two executions, and jumps to the first difference. `src/logs/compare.rs` finds the differences.
 
+use super::LogViewer;
 use super::event_links::{events, list};
+use super::msg::Msg;
 use super::pane::Pane;
-use super::{LogViewer, Msg};
 use patternscope::logs::Execution;
 use patternscope::logs::compare::{Difference, compare, flagged};
 use patternscope::session::{Action, Session};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
-use yew::html::Scope;
 use yew::prelude::*;
 
 /// The result of comparing two executions, prepared for display.
@@ -23,13 +23,13 @@ pub struct Comparison<'c> {
 
 /// Renders, for each of two compared executions, the events that the other one lacks. Renders
 /// nothing if `comparison` is `None`.
-pub fn comparison_lists(link: &Scope<LogViewer>, comparison: &Option<Comparison<'_>>) -> Html {
+pub fn comparison_lists(send: &Callback<Msg>, comparison: &Option<Comparison<'_>>) -> Html {
     let Some(Comparison { shared, only }) = comparison else { return html! {} };
     let list = |(at, (name, execution, only)): (usize, &(String, &Execution, &Vec<u32>))| {
         html! {
             <section class="card" data-test={format!("only-{at}")}>
                 <h2>{ format!("{} only in {name}", events(only.len())) }</h2>
-                { list(link, at, execution, only) }
+                { list(send, at, execution, only) }
             </section>
         }
     };

@@ -2,10 +2,9 @@
 //! appears in a comparison of two executions, and in an event's causal past and future. A different
 //! list, the scrollable one beside the diagram, is in `event_list.rs`.
 
-use super::{LogViewer, Msg};
+use super::msg::Msg;
 use patternscope::lesson::pluralize;
 use patternscope::logs::Execution;
-use yew::html::Scope;
 use yew::prelude::*;
 
 /// Maximum number of events in a list.
@@ -17,7 +16,7 @@ pub(super) fn events(count: usize) -> String {
 
 /// A list of events. Clicking one selects it in the diagram of the pane with index `pane`.
 pub(super) fn list(
-    link: &Scope<LogViewer>,
+    send: &Callback<Msg>,
     pane: usize,
     execution: &Execution,
     events: &[u32],
@@ -26,7 +25,7 @@ pub(super) fn list(
     let item = |event: &u32| {
         let (event, record) = (*event, trace.record(*event));
         let host = record.node.map_or("", |node| trace.name(node));
-        let go = link.callback(move |_: MouseEvent| Msg::Reveal(pane, event));
+        let go = send.reform(move |_: MouseEvent| Msg::Reveal(pane, event));
         html! {
             <li><button class="inline" onclick={go}>{ format!("Event {event}") }</button>
                 { " " }<b>{ host }</b>{ ": " }{ &record.text }</li>

@@ -20,6 +20,7 @@ mod columns;
 mod comparison;
 mod event_links;
 mod event_list;
+mod msg;
 mod open_form;
 mod opening;
 mod pane;
@@ -34,18 +35,18 @@ use crate::context::AppContext;
 use crate::shortcuts::{Listener, intercept};
 use comparison::comparison_lists;
 use gloo_timers::callback::Timeout;
-use open_form::{DropListener, RegexField, open_form};
+use msg::{Msg, RegexField};
+use open_form::{DropListener, FormState, open_form};
 use opening::{Job, Selection};
 use pane::Pane;
 use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::logs::compare::Difference;
-use patternscope::logs::{Columns, Execution, Expressions, Found, Meaning, Source};
-use patternscope::session::{Action, NodeId};
+use patternscope::logs::{Columns, Execution, Expressions, Source};
+use patternscope::session::Action;
 use patternscope::split_point;
 use patternscope::view::Target;
 use std::rc::Rc;
-use web_sys::File;
 use yew::prelude::*;
 
 fn render_viewer(context: &AppContext) -> Html {
@@ -61,44 +62,6 @@ struct OpenLog {
     columns: Option<Columns>,
     /// The log's files, kept so that they can be parsed again with a different column mapping.
     sources: Vec<Source>,
-}
-
-/// Messages of the log viewer. If a variant's first field is a `usize`, it is the index of the pane
-/// that the message concerns.
-pub enum Msg {
-    /// Files were chosen or dropped.
-    Files(Vec<File>),
-    /// The browser has loaded a file. The fields are the number of the file's selection
-    /// (`Selection::number`), the file's index in that selection, and its contents or an error.
-    Read(u32, usize, Result<Source, String>),
-    /// Parse the log for one more time slice.
-    Slice,
-    /// The text in the paste field has changed. Holds the beginning of that text, for the preview.
-    Sample(String),
-    /// Fill the event expression field with a regular expression that fits the log's first lines.
-    Suggest,
-    /// Open this pasted text as a log.
-    Pasted(String),
-    /// The user edited one of the two regular expression fields. Holds the field and its new text.
-    Edit(RegexField, String),
-    /// Parse the most recently opened files or pasted text again, with the current expressions.
-    Reparse,
-    /// Assign this role to the column with this index in the current log, or to no column.
-    Column(Meaning, Option<usize>),
-    /// The result of the regular expression search.
-    Found(Result<Found, String>),
-    /// Show the execution at (log index, execution index) in this pane. `None` closes the pane.
-    Show(usize, Option<(usize, usize)>),
-    /// The user performed an action in this pane's diagram or event list.
-    Do(usize, Action),
-    /// Go to this event, select it, and scroll the pane's diagram into view.
-    Reveal(usize, u32),
-    Search(usize, String),
-    Next(usize, bool),
-    ToggleHost(usize, NodeId),
-    FilterHosts(usize, String),
-    /// A keyboard action for the pane that was used last.
-    Key(Action),
 }
 
 /// The log viewer.
@@ -165,7 +128,7 @@ impl Component for LogViewer {
             Msg::Pasted(text) => {
                 self.open(ctx, vec![Source::new("Pasted log".to_string(), text.into_bytes())]);
             }
-            Msg::Slice => return self.slice(ctx),
+            Msg::Slice => return self.slice(),
             Msg::Sample(text) => self.sample = text.into(),
             Msg::Suggest => {
                 self.expressions.event = patternscope::logs::suggest_expression(&self.sample)
@@ -176,7 +139,7 @@ impl Component for LogViewer {
             Msg::Column(meaning, place) => self.remap_column(ctx, meaning, place),
             Msg::Found(found) => {
                 if let Some(job) = &mut self.job {
-                    job.loader.answer(found, ctx.link());
+                    job.loader.answer(found);
                 }
             }
             Msg::Show(pane, place) => self.set_pane(pane, place),
@@ -194,8 +157,8 @@ impl Component for LogViewer {
                     self.dispatch(pane, Action::Go(event));
                 }
             }
-            Msg::Next(pane, is_back) => {
-                if let Some(event) = self.panes.get(pane).and_then(|pane| pane.next(is_back)) {
+            Msg::Next(pane, direction) => {
+                if let Some(event) = self.panes.get(pane).and_then(|pane| pane.next(direction)) {
                     self.dispatch(pane, Action::Go(event));
                 }
             }
@@ -211,9 +174,15 @@ impl Component for LogViewer {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let link = ctx.link();
+        let send = ctx.link().callback(|msg: Msg| msg);
         let is_open = !self.panes.is_empty();
-        let form = open_form(link, self);
+        let state = FormState {
+            expressions: &self.expressions,
+            sample: &self.sample,
+            has_parse_failed: self.has_parse_failed,
+            can_reparse: !self.last_sources.is_empty(),
+        };
+        let form = open_form(&send, state);
         let class = (!self.status.is_empty()).then_some(if self.job.is_some() {
             "notice"
         } else {
@@ -228,14 +197,14 @@ impl Component for LogViewer {
                     if is_open {
                         { self.selectors(ctx) }
                         if let Some(mapping) = &self.logs[self.panes[0].place.0].columns {
-                            { columns::columns(link, mapping) }
+                            { columns::columns(&send, mapping) }
                         }
                         <div class={if self.panes.len() > 1 { "beside" } else { "" }}>
                             { for self.panes.iter().enumerate().map(|(at, pane)| {
-                                pane.view(link, at, &self.name(pane.place))
+                                pane.view(&send, at, &self.name(pane.place))
                             }) }
                         </div>
-                        { comparison_lists(link, &self.comparison()) }
+                        { comparison_lists(&send, &self.comparison()) }
                         <details class="card" data-test="log-more" open={self.has_parse_failed}>
                             <summary>{ "Open another log" }</summary>{ form }
                         </details>

@@ -3,25 +3,17 @@
 //! help text and its fields for regular expressions. It limits how much of the pasted text is
 //! searched for the preview.
 
+use super::msg::{Msg, RegexField};
 use super::regex_preview::Preview;
-use super::{LogViewer, Msg};
 use crate::browser::window;
+use patternscope::logs::Expressions;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
-use yew::html::Scope;
 use yew::prelude::*;
 
 /// Maximum number of bytes, from the beginning of a pasted text, that the preview searches.
 const SAMPLE_MAX: usize = 64 * 1024;
-
-/// One of the two regular expression fields: the one that matches an event, or the one that matches
-/// the separator between executions.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum RegexField {
-    Event,
-    Separator,
-}
 
 /// An example log: a shop receives two purchase orders for its last bicycle. The bank's clock runs
 /// behind the other hosts' clocks.
@@ -74,14 +66,31 @@ impl Drop for DropListener {
     }
 }
 
+/// The part of the viewer's state that the form shows.
+pub struct FormState<'a> {
+    pub expressions: &'a Expressions,
+    pub sample: &'a AttrValue,
+    pub has_parse_failed: bool,
+    /// Whether there is an earlier log that can be parsed again.
+    pub can_reparse: bool,
+}
+
+/// Returns the text in the paste field of the form whose button was clicked.
+fn pasted_text(click: &MouseEvent) -> Option<String> {
+    let button: web_sys::Element = click.target_unchecked_into();
+    let form = button.closest(".taking").ok()??;
+    let field = form.query_selector("textarea").ok()??;
+    Some(field.dyn_into::<HtmlTextAreaElement>().ok()?.value())
+}
+
 /// The form for opening a log.
-pub fn open_form(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
-    let LogViewer { expressions, sample, has_parse_failed, last_sources, .. } = viewer;
-    let edited = link.callback(|event: InputEvent| {
+pub fn open_form(send: &Callback<Msg>, state: FormState<'_>) -> Html {
+    let FormState { expressions, sample, has_parse_failed, can_reparse } = state;
+    let edited = send.reform(|event: InputEvent| {
         let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
         Msg::Sample(text[..text.floor_char_boundary(SAMPLE_MAX)].to_string())
     });
-    let chosen = link.callback(|event: Event| {
+    let chosen = send.reform(|event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let files = field.files();
         let files = files.iter().flat_map(|all| (0..all.length()).filter_map(|at| all.item(at)));
@@ -92,14 +101,16 @@ pub fn open_form(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
     });
     // Read the text from the DOM on click. The `<textarea>` is not bound to component state,
     // because a log is too long to re-render on every keystroke.
-    let pasted = link.batch_callback(|event: MouseEvent| {
-        let button: web_sys::Element = event.target_unchecked_into();
-        let form = button.closest(".taking").ok()??;
-        let field = form.query_selector("textarea").ok()??;
-        Some(Msg::Pasted(field.dyn_into::<HtmlTextAreaElement>().ok()?.value()))
-    });
+    let pasted = {
+        let send = send.clone();
+        Callback::from(move |event: MouseEvent| {
+            if let Some(text) = pasted_text(&event) {
+                send.emit(Msg::Pasted(text));
+            }
+        })
+    };
     let field = |which: RegexField, label: &'static str, value: &str, hint: &'static str, test| {
-        let oninput = link.callback(move |event: InputEvent| {
+        let oninput = send.reform(move |event: InputEvent| {
             Msg::Edit(which, event.target_unchecked_into::<HtmlInputElement>().value())
         });
         html! {
@@ -117,7 +128,7 @@ pub fn open_form(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
                 </label>
                 <span>{ "or drop them anywhere on this page. They stay in your browser." }</span>
                 <button class="button" data-test="log-example"
-                    onclick={link.callback(|_: MouseEvent| Msg::Pasted(EXAMPLE.to_string()))}>
+                    onclick={send.reform(|_: MouseEvent| Msg::Pasted(EXAMPLE.to_string()))}>
                     { "Show an example" }</button>
             </p>
             <label class="own">{ "Or paste the log" }
@@ -129,7 +140,7 @@ pub fn open_form(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
                 <button class="button" data-test="log-open" onclick={pasted}>
                     { "Show the diagram" }</button>
             </p>
-            <details open={*has_parse_failed}>
+            <details open={has_parse_failed}>
                 <summary>{ "How to read it" }</summary>
                 <ul class="said">
                     <li>{ "A table has a line for each event. Its first line names the columns: \
@@ -153,12 +164,12 @@ pub fn open_form(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
                 <p class="row">
                     if !sample.trim().is_empty() {
                         <button class="button" data-test="log-suggest"
-                            onclick={link.callback(|_: MouseEvent| Msg::Suggest)}>
+                            onclick={send.reform(|_: MouseEvent| Msg::Suggest)}>
                             { "Suggest an expression" }</button>
                     }
-                    if !last_sources.is_empty() {
+                    if can_reparse {
                         <button class="button" data-test="log-again"
-                            onclick={link.callback(|_: MouseEvent| Msg::Reparse)}>
+                            onclick={send.reform(|_: MouseEvent| Msg::Reparse)}>
                             { "Read the last log again" }</button>
                     }
                 </p>

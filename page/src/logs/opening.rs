@@ -2,8 +2,9 @@
 //! log or an error. Gives each log a name, and limits how many logs stay open. The limit on file
 //! size is in `src/logs/limits.rs`.
 
+use super::msg::Msg;
 use super::sliced_parsing::Loader;
-use super::{LogViewer, Msg, OpenLog};
+use super::{LogViewer, OpenLog};
 use crate::browser::read_file;
 use patternscope::logs::{Expressions, Log, LogReader, Meaning, Source, size_error};
 use std::rc::Rc;
@@ -119,12 +120,16 @@ impl LogViewer {
         replaces: Option<(usize, usize)>,
     ) {
         self.status = format!("Reading {name}…");
-        self.job = Some(Job { loader: Loader::start(reader, ctx.link()), name, replaces });
+        self.job = Some(Job {
+            loader: Loader::start(reader, ctx.link().callback(|msg: Msg| msg)),
+            name,
+            replaces,
+        });
     }
 
     /// Parses for one time slice, and returns whether the view needs to be rendered again.
-    pub(super) fn slice(&mut self, ctx: &Context<Self>) -> bool {
-        let result = self.job.as_mut().and_then(|job| job.loader.slice(ctx.link()));
+    pub(super) fn slice(&mut self) -> bool {
+        let result = self.job.as_mut().and_then(|job| job.loader.slice());
         let Some(result) = result else { return false };
         let Some(Job { name, replaces, .. }) = self.job.take() else { return false };
         self.has_parse_failed =

@@ -1,16 +1,15 @@
 //! Lists an event's causal past and future. The past consists of the events that may have
 //! influenced this event. The future consists of the events that this event may have influenced.
 
-use super::LogViewer;
 use super::event_links::{events, list};
+use super::msg::Msg;
 use patternscope::logs::Execution;
 use patternscope::run::trace::Relation;
-use yew::html::Scope;
 use yew::prelude::*;
 
 /// The causal past and future of an event, each with the nearest event first.
 pub fn past_and_future(
-    link: &Scope<LogViewer>,
+    send: &Callback<Msg>,
     pane: usize,
     execution: &Execution,
     event: u32,
@@ -24,11 +23,11 @@ pub fn past_and_future(
         <div class="beside">
             <section class="card" data-test="log-past">
                 <h2>{ format!("{} could have influenced event {event}", events(past.len())) }</h2>
-                { list(link, pane, execution, &past) }
+                { list(send, pane, execution, &past) }
             </section>
             <section class="card" data-test="log-future">
                 <h2>{ format!("Event {event} could have influenced {}", events(future.len())) }</h2>
-                { list(link, pane, execution, &future) }
+                { list(send, pane, execution, &future) }
             </section>
         </div>
     }

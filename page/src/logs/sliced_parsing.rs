@@ -1,11 +1,11 @@
 //! Parses a log in short time slices on the main thread, so that a large log never blocks the page.
 //! The parser itself is a [`LogReader`].
 
+use super::msg::Msg;
 use super::regex_search::RegexSearch;
-use super::{LogViewer, Msg};
 use gloo_timers::callback::Timeout;
 use patternscope::logs::{Found, Log, LogReader, Progress};
-use yew::html::Scope;
+use yew::Callback;
 
 /// Main-thread time slice, in milliseconds.
 const SLICE_MS: f64 = 12.0;
@@ -13,32 +13,33 @@ const SLICE_MS: f64 = 12.0;
 /// Drives the parsing of one log. Dropping it cancels the parsing.
 pub struct Loader {
     reader: LogReader,
+    send: Callback<Msg>,
     timer: Option<Timeout>,
     search: Option<RegexSearch>,
 }
 
 impl Loader {
     /// Schedules the first slice. Each slice is triggered by [`Msg::Slice`].
-    pub fn start(reader: LogReader, link: &Scope<LogViewer>) -> Loader {
-        let mut loader = Loader { reader, timer: None, search: None };
-        loader.schedule(link);
+    pub fn start(reader: LogReader, send: Callback<Msg>) -> Loader {
+        let mut loader = Loader { reader, send, timer: None, search: None };
+        loader.schedule();
         loader
     }
 
-    fn schedule(&mut self, link: &Scope<LogViewer>) {
-        let link = link.clone();
-        self.timer = Some(Timeout::new(0, move || link.send_message(Msg::Slice)));
+    fn schedule(&mut self) {
+        let send = self.send.clone();
+        self.timer = Some(Timeout::new(0, move || send.emit(Msg::Slice)));
     }
 
     /// Parses for one time slice. Returns the log or an error once parsing has finished, and `None`
     /// until then.
-    pub fn slice(&mut self, link: &Scope<LogViewer>) -> Option<Result<Log, String>> {
+    pub fn slice(&mut self) -> Option<Result<Log, String>> {
         let until = js_sys::Date::now() + SLICE_MS;
         match self.reader.advance(|| js_sys::Date::now() < until) {
             Progress::Done(log) => return Some(log),
-            Progress::Pending => self.schedule(link),
+            Progress::Pending => self.schedule(),
             Progress::Search(search) => {
-                self.search = RegexSearch::start(&search, &link.callback(Msg::Found));
+                self.search = RegexSearch::start(&search, &self.send.reform(Msg::Found));
                 if self.search.is_none() {
                     return Some(Err("This browser does not let the page search a log.".into()));
                 }
@@ -48,9 +49,9 @@ impl Loader {
     }
 
     /// Resumes parsing with the result of the regular expression search, which ran in a worker.
-    pub fn answer(&mut self, found: Result<Found, String>, link: &Scope<LogViewer>) {
+    pub fn answer(&mut self, found: Result<Found, String>) {
         self.search = None;
         self.reader.answer(found);
-        self.schedule(link);
+        self.schedule();
     }
 }

@@ -1,12 +1,12 @@
 //! Lays out the "Act" section of the Settings panel. In this section, the user injects a fault or
 //! sends a command at the current moment. This file also chooses the node to act on. Buttons such
-//! as "Crash" are in `stage/selection_toolbar.rs`.
+//! as "Crash" are in `stage/selection_menu.rs`.
 
 use crate::panel::Panel;
 use crate::panels::interventions::Interventions;
 use crate::panels::partition::Partition;
 use crate::stage::command_form::Command;
-use crate::stage::selection_toolbar::node_buttons;
+use crate::stage::selection_menu::node_buttons;
 use crate::text;
 use crate::widgets::node_picker::node_select;
 use patternscope::session::Action;

@@ -19,22 +19,24 @@ use yew::prelude::*;
 pub fn Interventions(panel: &Panel) -> Html {
     let session = &panel.session;
     let edited = use_state(|| None::<u32>);
-    let mut acts: Vec<&PlannedIntervention> = session.trace.acts.iter().collect();
-    sort_by_key(&mut acts, |act| (act.skipped, act.time.is_none(), act.time, act.event));
-    let row = |act: &PlannedIntervention| match act.source {
+    let mut interventions: Vec<&PlannedIntervention> = session.trace.acts.iter().collect();
+    sort_by_key(&mut interventions, |planned| {
+        (planned.skipped, planned.time.is_none(), planned.time, planned.event)
+    });
+    let row = |planned: &PlannedIntervention| match planned.source {
         Source::Link(index) if *edited == Some(index) => html! {
             <Editor key={format!("edit-{index}")} panel={panel.clone()} {index}
                 close={close(&edited)} />
         },
-        _ => item(panel, act, &edited),
+        _ => item(panel, planned, &edited),
     };
     html! {
         <>
-            if !acts.is_empty() {
+            if !interventions.is_empty() {
                 <h3>{ "What is done" }</h3>
             }
             <ul class="acts" data-test="acts">
-                { for acts.into_iter().map(row) }
+                { for interventions.into_iter().map(row) }
             </ul>
         </>
     }
@@ -45,37 +47,41 @@ fn close(edited: &UseStateHandle<Option<u32>>) -> Callback<()> {
     Callback::from(move |()| edited.set(None))
 }
 
-fn item(panel: &Panel, act: &PlannedIntervention, edited: &UseStateHandle<Option<u32>>) -> Html {
-    let (class, change, verb, icon_name) = match act.source {
-        Source::Script(line) if act.skipped => {
+fn item(
+    panel: &Panel,
+    planned: &PlannedIntervention,
+    edited: &UseStateHandle<Option<u32>>,
+) -> Html {
+    let (class, change, verb, icon_name) = match planned.source {
+        Source::Script(line) if planned.skipped => {
             ("act skipped", Action::Unskip(line), "Put back", "undo")
         }
         Source::Script(line) => ("act script", Action::Skip(line), "Leave out", "cross"),
         Source::Link(index) => ("act own", Action::RemoveAct(index), "Take back", "cross"),
         Source::Given(_) => ("act given", Action::Settle, "", ""),
     };
-    let is_given = matches!(act.source, Source::Given(_));
-    let test = if act.skipped { "unskip" } else { "remove-act" };
-    let past = act.event.is_some_and(|event| event <= panel.session.cursor);
-    let description = match act.unread {
-        Some(_) => act.text.clone(),
-        None => text::capitalize(&act.text),
+    let is_given = matches!(planned.source, Source::Given(_));
+    let test = if planned.skipped { "unskip" } else { "remove-act" };
+    let past = planned.event.is_some_and(|event| event <= panel.session.cursor);
+    let description = match planned.unread {
+        Some(_) => planned.text.clone(),
+        None => text::capitalize(&planned.text),
     };
     let label = format!("{verb}: {description}");
-    let text = match act.event {
+    let text = match planned.event {
         Some(event) => html! {
             <button class="plain" onclick={panel.on(Action::Go(event))}>{ &description }</button>
         },
         None => html! { <span>{ &description }</span> },
     };
-    let why = match (&act.unread, act.void, act.event) {
-        _ if act.skipped => Some("Left out.".to_string()),
+    let why = match (&planned.unread, planned.void, planned.event) {
+        _ if planned.skipped => Some("Left out.".to_string()),
         (Some(why), ..) => Some(format!("Not understood: {why}.")),
         (None, Some(why), _) => Some(format!("No effect: {why}.")),
         (None, None, None) => Some("Its moment did not come.".to_string()),
         _ => None,
     };
-    let edit = match act.source {
+    let edit = match planned.source {
         Source::Link(index) => {
             let edited = edited.setter();
             let label = format!("Change: {description}");
@@ -88,13 +94,13 @@ fn item(panel: &Panel, act: &PlannedIntervention, edited: &UseStateHandle<Option
         Source::Script(_) | Source::Given(_) => html! {},
     };
     let Highlight { enter, leave, class: highlight_class } =
-        panel.highlight(act.event.map(Target::Event));
+        panel.highlight(planned.event.map(Target::Event));
     html! {
         <li class={classes!(class, past.then_some("past"), highlight_class)}
-            data-test={if act.skipped { "skipped" } else { "act" }}
+            data-test={if planned.skipped { "skipped" } else { "act" }}
             onpointerenter={enter} onpointerleave={leave}>
             <span class="mono time">
-                { act.time.map_or_else(|| "–".to_string(), text::time) }
+                { planned.time.map_or_else(|| "–".to_string(), text::time) }
             </span>
             <span>{ text }
                 if let Some(why) = why {
@@ -126,8 +132,8 @@ struct EditorProps {
 #[component]
 fn Editor(props: &EditorProps) -> Html {
     let (time, what) = (use_node_ref(), use_node_ref());
-    let acts = &props.panel.session.link.acts;
-    let text = acts.get(props.index as usize).cloned().unwrap_or_default();
+    let interventions = &props.panel.session.link.acts;
+    let text = interventions.get(props.index as usize).cloned().unwrap_or_default();
     let (old_time, old_what) = match split_time(&text) {
         Some((_, rest)) => (text[..text.len() - rest.len() - 1].to_string(), rest.to_string()),
         None => (String::new(), text),

@@ -1,9 +1,9 @@
 //! Shows the selected message in the Inspect panel, with its sender and receiver. Also says when
 //! the message arrives, or why it was lost. The buttons that drop or hold the message are in
-//! `stage/selection_toolbar.rs`.
+//! `stage/selection_menu.rs`.
 
 use crate::panel::{Highlight, Panel, event_button};
-use crate::stage::selection_toolbar::message_buttons;
+use crate::stage::selection_menu::message_buttons;
 use crate::text;
 use patternscope::run::trace::{Ending, Message};
 use patternscope::session::Loss;

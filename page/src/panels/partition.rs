@@ -49,10 +49,10 @@ pub fn Partition(panel: &Panel) -> Html {
         .map(|node| trace.cast[node.index()].code.as_str())
         .collect();
     let (codes, others) = (codes.join(","), others.join(","));
-    let button = |label: &'static str, test: &'static str, act: String| {
+    let button = |label: &'static str, test: &'static str, intervention: String| {
         html! {
             <button class="button small" disabled={!has_two_sides} data-test={test}
-                onclick={panel.on(Action::AddAct(act))}>{ label }</button>
+                onclick={panel.on(Action::AddAct(intervention))}>{ label }</button>
         }
     };
     html! {

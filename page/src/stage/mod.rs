@@ -11,12 +11,12 @@ mod clock_form;
 pub mod command_form;
 mod disk_form;
 mod key_settings;
-pub mod menu;
+pub mod menu_box;
 mod partition_gesture;
 pub mod ring;
 mod scene;
 mod scene_patch;
-pub mod selection_toolbar;
+pub mod selection_menu;
 
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
@@ -27,7 +27,7 @@ use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
 use broken_guarantee::VerdictBanner;
 use key_settings::key_settings;
-use menu::Place;
+use menu_box::Place;
 use partition_gesture::{CutLine, cut_menu, draw_line, on_drag};
 use patternscope::draw::Room;
 use patternscope::session::{Action, NodeId, Session};
@@ -40,7 +40,7 @@ use yew::prelude::*;
 
 /// Approximate width and height of the menu for a selected message or a partition line, in CSS
 /// pixels.
-const TOOLBAR: (f64, f64) = (470.0, 44.0);
+const MENU_SIZE: (f64, f64) = (470.0, 44.0);
 /// The default minimum size of a scene's text on the screen, in CSS pixels.
 pub const TEXT_PX: f64 = 13.0;
 /// Maximum zoom factor of the ring of cards, which is shown when there is no scene.
@@ -128,7 +128,7 @@ pub fn Stage(props: &Props) -> Html {
     let drag = on_drag(session.trace.clone(), options.clone(), fitted.clone(), ring, line.setter());
     let gestures = Gestures { pick, hover: props.on_hover(), drag, pinch: Callback::from(|_| ()) };
     let panel = props.panel();
-    let menu = selection_toolbar::size(session).unwrap_or(TOOLBAR);
+    let menu = selection_menu::size(session).unwrap_or(MENU_SIZE);
     let size = (menu.0 / zoom, menu.1 / zoom);
     // Place the menu near the selection, where it covers the least.
     let menu_position = match (session.selected, &fitted) {
@@ -166,7 +166,8 @@ pub fn Stage(props: &Props) -> Html {
                 { cut_menu(&panel, cut_line, side, line.setter()) }
             }
         } else if session.selected.is_some() {
-            <Lazy view={LazyView::Toolbar(panel, side, menu_position, props.inspect.clone())} />
+            <Lazy view={LazyView::SelectionMenu(panel, side, menu_position,
+                props.inspect.clone())} />
         }
         </>
     }

@@ -79,11 +79,11 @@ pub fn cut_menu(
         let set = set.clone();
         Callback::from(move |_: MouseEvent| set.set(None))
     };
-    let button = |label: &'static str, title: String, test: &'static str, act: String| {
+    let button = |label: &'static str, title: String, test: &'static str, intervention: String| {
         let (send, set) = (panel.send.clone(), set.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             set.set(None);
-            send.emit(Action::AddAct(act.clone()));
+            send.emit(Action::AddAct(intervention.clone()));
         });
         html! {
             <button class="button small" data-test={test} aria-label={format!("{label}: {title}")}

@@ -108,15 +108,15 @@ fn handles(session: &Session, scene: &Scene) -> Rc<[Handle]> {
         handle(Target::Node(node), kind, labels::node(trace, node, &card, status, since))
     });
     let messages = scene.visible_capsules().map(|capsule| {
-        let (flight, now) = (capsule.flight, trace.record(cursor).time);
-        let message = &trace.letters[flight.id as usize];
-        let label = if flight.is_in_transit() {
-            labels::message_label_so_far(trace, message, now, flight.progress == Progress::Waiting)
+        let (transit, now) = (capsule.flight, trace.record(cursor).time);
+        let message = &trace.letters[transit.id as usize];
+        let label = if transit.is_in_transit() {
+            labels::message_label_so_far(trace, message, now, transit.progress == Progress::Waiting)
         } else {
             labels::message_label(trace, message)
         };
-        let kind = if flight.progress == Progress::Held { "letter held" } else { "letter" };
-        handle(Target::Letter(flight.id), kind, label)
+        let kind = if transit.progress == Progress::Held { "letter held" } else { "letter" };
+        handle(Target::Letter(transit.id), kind, label)
     });
     nodes.chain(messages).collect()
 }

@@ -33,15 +33,15 @@ fn recap_parts(session: &Session) -> Vec<KeyMoment> {
         let (title, text) = (part.title.to_string(), part.text.clone());
         Some(KeyMoment { title, text, at: part.at? })
     };
-    let beats = || session.trace.beats.iter();
+    let story_parts = || session.trace.beats.iter();
     let same: Vec<KeyMoment> = parts
         .iter()
-        .filter_map(|(_, name)| to_moment(beats().find(|beat| beat.name == *name)?))
+        .filter_map(|(_, name)| to_moment(story_parts().find(|part| part.name == *name)?))
         .collect();
     if same.len() == RECAP_PARTS {
         return same;
     }
-    let all: Vec<KeyMoment> = beats().filter_map(to_moment).collect();
+    let all: Vec<KeyMoment> = story_parts().filter_map(to_moment).collect();
     all[all.len().saturating_sub(RECAP_PARTS)..].to_vec()
 }
 

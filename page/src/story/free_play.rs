@@ -11,8 +11,9 @@ use yew::prelude::*;
 
 /// The column in free play, with buttons that return to the story.
 pub(super) fn free_play(panel: &Panel, page: &Page) -> Html {
-    let mut acts = panel.session.trace.acts.iter();
-    let is_scripted = acts.any(|act| matches!(act.source, Source::Script(_)) && !act.skipped);
+    let mut interventions = panel.session.trace.acts.iter();
+    let is_scripted = interventions
+        .any(|planned| matches!(planned.source, Source::Script(_)) && !planned.skipped);
     html! {
         <div class="telling free" data-test="free">
             <h2>{ "Free play" }</h2>

@@ -179,13 +179,13 @@ fn amount(editor: &Editor, value: Value, id: &str) -> Html {
                 }
                 if !off {
                     if !has_slider {
-                        { step_button(editor, value, false) }
+                        { step_button(editor, value, Step::Down) }
                     }
                     <input type="text" class="text mono" id={id.to_string()} autocomplete="off"
                         aria-describedby={format!("{id}-hint")} value={param.text(value)}
                         {onchange} />
                     if !has_slider {
-                        { step_button(editor, value, true) }
+                        { step_button(editor, value, Step::Up) }
                     }
                 }
             </div>
@@ -239,9 +239,16 @@ pub fn slider(editor: Editor, value: Value, (least, most): (i64, i64)) -> Html {
     }
 }
 
+/// The direction in which a button changes a value.
+#[derive(Copy, Clone, PartialEq, Eq)]
+enum Step {
+    Down,
+    Up,
+}
+
 /// A plus or minus button. It moves a duration to the next round value, and changes a number, such
 /// as a seed, by one.
-fn step_button(editor: &Editor, value: Value, up: bool) -> Html {
+fn step_button(editor: &Editor, value: Value, step: Step) -> Html {
     let param = &editor.param;
     let (least, most) = param.range_for(editor.values());
     let now = match value {
@@ -249,14 +256,17 @@ fn step_button(editor: &Editor, value: Value, up: bool) -> Html {
         Value::Span(span) => i64::try_from(span.0).unwrap_or(i64::MAX),
         _ => return html! {},
     };
-    let next = match (param.kind, up) {
-        (Kind::Span, true) => next_round(now),
-        (Kind::Span, false) => round_down(now - 1),
-        (_, true) => now.saturating_add(1),
-        (_, false) => now.saturating_sub(1),
+    let next = match (param.kind, step) {
+        (Kind::Span, Step::Up) => next_round(now),
+        (Kind::Span, Step::Down) => round_down(now - 1),
+        (_, Step::Up) => now.saturating_add(1),
+        (_, Step::Down) => now.saturating_sub(1),
     };
     let next = next.clamp(least, most);
-    let (icon_name, word) = if up { ("plus", "more") } else { ("bar", "less") };
+    let (icon_name, word) = match step {
+        Step::Up => ("plus", "more"),
+        Step::Down => ("bar", "less"),
+    };
     let label = format!("{}: {word}", param.label);
     let editor = editor.clone();
     let onclick = Callback::from(move |_: MouseEvent| editor.set(editor.param.of(next)));

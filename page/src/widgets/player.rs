@@ -76,6 +76,13 @@ impl Mover {
     }
 }
 
+/// The cause of an animation: playback, or a single step by the user.
+#[derive(Copy, Clone, PartialEq, Eq)]
+enum TweenKind {
+    Playback,
+    Step,
+}
+
 /// An interpolation between two simulated times.
 struct Tween {
     from_us: f64,
@@ -164,7 +171,7 @@ impl Player {
             let to_us = trace.record(cursor + 1).time.0 as f64;
             let whole = (to_us - here_us).max(1.0);
             let left = if same { ((to_us - from_us) / whole).max(0.1) } else { 1.0 };
-            state.start(from_us, to_us, session.gap_ms() * left, true);
+            state.start(from_us, to_us, session.gap_ms() * left, TweenKind::Playback);
         } else if same {
             // If playback was just paused, freeze the picture where it is between two events, as a
             // video player does.
@@ -175,7 +182,7 @@ impl Player {
             return;
         } else if previous_cursor.is_some_and(|at| at.abs_diff(cursor) == 1) && !reduced_motion() {
             let from_us = state.now_us;
-            state.start(from_us, here_us, STEP_MS, false);
+            state.start(from_us, here_us, STEP_MS, TweenKind::Step);
         } else {
             state.tween = None;
             state.now_us = here_us;
@@ -228,7 +235,8 @@ impl Inner {
 }
 
 impl State {
-    fn start(&mut self, from_us: f64, to_us: f64, duration_ms: f64, is_playback: bool) {
+    fn start(&mut self, from_us: f64, to_us: f64, duration_ms: f64, kind: TweenKind) {
+        let is_playback = kind == TweenKind::Playback;
         self.now_us = from_us;
         let (duration_ms, is_frozen) = (duration_ms.max(1.0), is_playback && reduced_motion());
         self.tween =

@@ -16,7 +16,8 @@ const SLICE_MS: f64 = 60.0;
 #[wasm_bindgen(js_namespace = patternscope)]
 extern "C" {
     /// Posts a message to the page (static/worker.js).
-    fn tell(answer: &JsValue);
+    #[wasm_bindgen(js_name = tell)]
+    fn post_message(message: &JsValue);
 }
 
 thread_local! {
@@ -31,7 +32,7 @@ pub fn on_message(message: &JsValue) {
         on_request(&text);
     } else if let Some(command) = message.dyn_ref::<Uint8Array>() {
         let reply = ENCODER.with_borrow_mut(|encoder| encoder.execute(&command.to_vec()));
-        tell(&reply.map_or(JsValue::NULL, |bytes| Uint8Array::from(&bytes[..]).into()));
+        post_message(&reply.map_or(JsValue::NULL, |bytes| Uint8Array::from(&bytes[..]).into()));
     }
 }
 
@@ -58,7 +59,7 @@ fn schedule_slice() {
         if let Some(report) =
             SCHEDULER.with_borrow_mut(|scheduler| scheduler.run_slice(&|| Date::now() < until))
         {
-            tell(&serde_json::to_string(&report).unwrap_or_default().into());
+            post_message(&serde_json::to_string(&report).unwrap_or_default().into());
             schedule_slice();
         }
     };

@@ -5,7 +5,6 @@
 use super::storage;
 use crate::browser::window;
 use patternscope::lesson::text::capitalize;
-use patternscope::worksheet::Worksheet;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -13,14 +12,6 @@ use yew::prelude::*;
 /// Turns an error message from the library into a sentence, with a capital letter and a period.
 pub fn sentence(why: &str) -> String {
     format!("{}.", capitalize(why).trim_end_matches('.'))
-}
-
-/// Rewrites a message about the student ID to use the lecturer's label for it, if there is one.
-pub fn with_id_label(sheet: &Worksheet, message: &str) -> String {
-    match sheet.id_label.as_str() {
-        "" => message.to_string(),
-        label => message.replacen("the student ID", &format!("the field “{label}”"), 1),
-    }
 }
 
 /// Formats a count with its noun: "1 point", "2 points".

@@ -5,7 +5,7 @@
 //!
 //! A hand-in is a link that holds all answers.
 
-use super::controls::{file_name, focus, sentence, url, with_id_label};
+use super::controls::{file_name, focus, sentence, url};
 use super::copy_link::CopyLink;
 use super::student::card_selector;
 use crate::save::save_text;
@@ -28,7 +28,7 @@ pub struct Props {
 #[component]
 pub fn HandIn(Props { sheet, submission, need_id, clear }: &Props) -> Html {
     let saved = use_state(String::new);
-    let problems = submission.problems();
+    let problems = submission.problems_with_id_label(&sheet.id_label_in_messages());
     let link = problems.is_empty().then(|| url(&submission.to_link()));
     let show_problem = {
         let (need_id, lacks_id) = (need_id.clone(), normalize_id(&submission.student).is_err());
@@ -52,8 +52,8 @@ pub fn HandIn(Props { sheet, submission, need_id, clear }: &Props) -> Html {
             <h2 id="hand-in">{ "Hand in" }</h2>
             { unanswered_items(sheet, submission) }
             <>{ for problems.iter().map(|problem| html! {
-                <p class="notice warn" data-test="problem">{ sentence(&with_id_label(sheet,
-                    &format!("you cannot hand in yet: {problem}"))) }</p>
+                <p class="notice warn" data-test="problem">
+                    { sentence(&format!("you cannot hand in yet: {problem}")) }</p>
             }) }</>
             <CopyLink label="Copy hand-in" url={link} onclick={show_problem}
                 copied="Copied. Send this link to your lecturer, because nothing is sent for you.">

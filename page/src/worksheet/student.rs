@@ -5,13 +5,13 @@
 //! "Hand in" section are in `hand_in.rs`.
 
 use super::controls::{
-    focus, on_text_area, pluralize, sentence, storage_warning, text_field, user_text, with_id_label,
+    focus, on_text_area, pluralize, sentence, storage_warning, text_field, user_text,
 };
 use super::hand_in::HandIn;
 use super::storage::{self, Slot, Watcher};
 use crate::browser::{href, set_title, window};
 use crate::widgets::icon::icon;
-use patternscope::exercise::assignment::normalize_id;
+use patternscope::exercise::assignment::{normalize_id, normalize_labeled_id};
 use patternscope::link::Link;
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::worksheet::limits::TEXT_MAX;
@@ -172,7 +172,8 @@ impl Student {
         let (submission, link) = (&self.submission, ctx.link());
         let is_due = self.needs_id || !submission.student.trim().is_empty();
         let sheet = &ctx.props().sheet;
-        let error = normalize_id(&submission.student).err().filter(|_| is_due);
+        let normalized = normalize_labeled_id(&submission.student, &sheet.id_label_in_messages());
+        let error = normalized.err().filter(|_| is_due);
         let label = if sheet.id_label.is_empty() { "Student ID" } else { &sheet.id_label };
         html! {
             <section class="card" aria-label="About you">
@@ -183,7 +184,7 @@ impl Student {
                         &link.callback(Msg::Name)) }
                 </div>
                 <p class="status error" role="alert" data-test="id-error">
-                    { error.map(|why| sentence(&with_id_label(sheet, &why))) }</p>
+                    { error.map(|why| sentence(&why)) }</p>
                 <p class="hint">
                     if sheet.items.iter().any(Item::is_per_student) {
                         { "Your exercises depend on your ID, so check it before you start. " }
@@ -261,7 +262,7 @@ impl Student {
                 } else {
                     <button class="button" data-test="need-id"
                         onclick={ctx.link().callback(|_: MouseEvent| Msg::NeedId)}>
-                        { with_id_label(sheet, "Fill in the student ID first") }</button>
+                        { format!("Fill in {} first", sheet.id_label_in_messages()) }</button>
                 }
                 if !is_exercise {
                     <label class="tick">

@@ -126,6 +126,7 @@ impl Grader {
     /// Appends `text`, the content of the file called `name`, to the list of hand-ins. If the file
     /// holds nothing but links to exercises, its name without the extension is taken as the
     /// student's name. The error is a message for the user.
+    #[doc(hidden)]
     pub fn load_file(&mut self, name: &str, text: &str) -> Result<(), String> {
         check_text(name, text)?;
         let words: Vec<&str> = text.split_whitespace().take(LINKS_MAX + 1).collect();

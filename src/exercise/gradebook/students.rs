@@ -38,6 +38,7 @@ impl Student {
     }
 
     /// Whether the student has an answer to any item, or points from the lecturer.
+    #[doc(hidden)]
     pub fn has_work(&self) -> bool {
         self.grades.iter().any(|it| it.status != Status::Missing || it.overruled.is_some())
     }

@@ -123,7 +123,9 @@ impl Judge {
     /// link belongs to when several of the same pattern are graded.
     pub(crate) fn similarity(&self, link: &Link) -> usize {
         let Exercise { id, start, .. } = &self.exercise;
-        let is_given = |act: &String| link.given.contains(act) || link.acts.contains(act);
+        let is_given = |intervention: &String| {
+            link.given.contains(intervention) || link.acts.contains(intervention)
+        };
         let signals = [
             link.exercise.as_ref() == Some(id),
             link.exercise.as_deref().and_then(student_of).is_some() && is_assignment(id),
@@ -281,7 +283,11 @@ impl Judge {
         {
             missing = Some("this variant is already solved at its start".to_string());
         }
-        let acts = link.acts.iter().map(|act| canonicalize(&commands, &trace.cast, act)).collect();
+        let acts = link
+            .acts
+            .iter()
+            .map(|intervention| canonicalize(&commands, &trace.cast, intervention))
+            .collect();
         let link = Link { acts, ..link.clone() };
         let solution = Solution::new(&link, &trace, &exercise.start, &baseline.event_times);
         let solution = Solution { is_solved: missing.is_none(), ..solution };
@@ -329,13 +335,13 @@ fn assigned_variant_id(
 
 /// Returns the interventions `acts` in canonical form, as the page would write them in a run with
 /// the settings of `link`.
-fn canonical(lesson: &dyn AnyLesson, link: &Link, acts: &[String]) -> Vec<String> {
-    if acts.is_empty() {
+fn canonical(lesson: &dyn AnyLesson, link: &Link, interventions: &[String]) -> Vec<String> {
+    if interventions.is_empty() {
         return Vec::new();
     }
     let cast = lesson.run_within(link, 1).cast;
     let commands = lesson.commands(&lesson.params().resolve(&link.params).0);
-    acts.iter().map(|act| canonicalize(&commands, &cast, act)).collect()
+    interventions.iter().map(|intervention| canonicalize(&commands, &cast, intervention)).collect()
 }
 
 fn truncated(text: &str) -> String {

@@ -196,9 +196,9 @@ fn fit(link: &str, piece: &str, cast: &[Actor]) -> Fit {
     }
 }
 
-/// Whether the last intervention in `acts`, which may be separated by commas or semicolons, takes a
+/// Whether the last of `interventions`, which may be separated by commas or semicolons, takes a
 /// list of nodes. Only `split` and `cut` do.
-fn takes_node_list(acts: &str) -> bool {
-    let last = acts.rsplit([',', ';']).find_map(intervention);
+fn takes_node_list(interventions: &str) -> bool {
+    let last = interventions.rsplit([',', ';']).find_map(intervention);
     last.is_some_and(|(verb, _)| matches!(verb, "split" | "cut"))
 }

@@ -69,9 +69,9 @@ impl Solution {
         let own = event_times(trace);
         let is_offered = |us: u64| [offered, &own].iter().any(|all| all.binary_search(&us).is_ok());
         let mut earlier = SortedSet::new();
-        for (us, act) in effective_interventions(link, trace) {
-            let verb = act.split('.').next().unwrap_or_default();
-            let (subject, duration) = split_duration(&act);
+        for (us, intervention) in effective_interventions(link, trace) {
+            let verb = intervention.split('.').next().unwrap_or_default();
+            let (subject, duration) = split_duration(&intervention);
             let mut choose = |suffix: &str, value: u64, origin: Origin| {
                 choices.push(Choice { subject: format!("{subject}{suffix}"), value, origin });
             };
@@ -103,7 +103,7 @@ impl Solution {
 /// Returns the times of the events that are not the student's own interventions, in microseconds
 /// and in ascending order.
 pub(super) fn event_times(trace: &Trace) -> Vec<u64> {
-    let is_own = |act: u32| matches!(trace.acts[act as usize].source, Source::Link(_));
+    let is_own = |index: u32| matches!(trace.acts[index as usize].source, Source::Link(_));
     let others = trace.records.iter().filter(|record| !record.act.is_some_and(is_own));
     let mut times: Vec<u64> = others.map(|record| record.time.0).collect();
     times.dedup();
@@ -124,12 +124,13 @@ fn effective_interventions(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
     let all = applied.filter_map(|planned| {
         let Source::Link(index) = planned.source else { return None };
         let text = link.acts.get(index as usize)?;
-        let (time, act) = split_time(text).filter(|_| message(text).is_none_or(was_sent))?;
+        let (time, intervention) =
+            split_time(text).filter(|_| message(text).is_none_or(was_sent))?;
         // The same partition can be written in many ways in a link. Use its description from the
         // trace, which is the same for all of them.
-        Some(match act.split_once('.') {
+        Some(match intervention.split_once('.') {
             Some((verb @ ("split" | "cut"), _)) => (time.0, format!("{verb}.{}", planned.text)),
-            _ => (time.0, act.to_string()),
+            _ => (time.0, intervention.to_string()),
         })
     });
     let mut all: Vec<(u64, String)> = all.take(ACTS_MAX).collect();
@@ -139,9 +140,11 @@ fn effective_interventions(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
 
 /// Splits a delay into its subject and its duration in microseconds: `delay.A-B.1.8ms` gives
 /// `delay.A-B.1` and 8,000. Other interventions are returned whole.
-fn split_duration(act: &str) -> (&str, Option<u64>) {
-    let dot = act.match_indices('.').nth(2).filter(|_| act.starts_with("delay."));
-    dot.map_or((act, None), |(at, _)| (&act[..at], parse_us(&act[at + 1..])))
+fn split_duration(intervention: &str) -> (&str, Option<u64>) {
+    let dot = intervention.match_indices('.').nth(2).filter(|_| intervention.starts_with("delay."));
+    dot.map_or((intervention, None), |(at, _)| {
+        (&intervention[..at], parse_us(&intervention[at + 1..]))
+    })
 }
 
 /// Returns the origin of a number that the page does not offer.

@@ -5,8 +5,8 @@
 //! A budget row names an intervention that students may use. Rows can be converted to and from
 //! their text in a link.
 
-use crate::exercise::goal_text::verdict;
-use crate::exercise::{Allowed, Goal, noun};
+use crate::exercise::goal::verdict;
+use crate::exercise::{Allowed, Goal, plural_noun};
 use crate::lesson::text::capitalize;
 use crate::link::intervention::VERBS;
 use crate::run::trace::{Actor, Trace};
@@ -152,8 +152,7 @@ pub struct BudgetRow {
 /// Returns each verb that a budget can allow, with its label in the form.
 pub fn budget_verbs(session: &Session) -> Vec<(&'static str, String)> {
     let commands = &session.declared.commands;
-    let fault =
-        |verb: &&'static str| (*verb, capitalize(noun(verb, 2, &[]).trim_start_matches("2 ")));
+    let fault = |verb: &&'static str| (*verb, capitalize(plural_noun(verb, &[])));
     let commands = commands.iter().map(|spec| (spec.verb, spec.label.to_string()));
     VERBS.iter().map(fault).chain(commands).collect()
 }

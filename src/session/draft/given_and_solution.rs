@@ -19,7 +19,7 @@ impl Draft {
     /// Returns the role of each intervention of `link`, in order.
     pub fn roles(&self, link: &Link) -> Vec<Role> {
         let mut given: Vec<&String> = self.given.iter().collect();
-        let role = |act: &String| match given.iter().position(|it| *it == act) {
+        let role = |intervention: &String| match given.iter().position(|it| *it == intervention) {
             Some(at) => {
                 given.swap_remove(at);
                 Role::Given
@@ -31,13 +31,14 @@ impl Draft {
 
     /// Sets the role of the intervention at `index` in `link`.
     pub fn set_role(&mut self, link: &Link, index: usize, role: Role) {
-        let (Some(act), Some(&old)) = (link.acts.get(index), self.roles(link).get(index)) else {
+        let (Some(intervention), Some(&old)) = (link.acts.get(index), self.roles(link).get(index))
+        else {
             return;
         };
         match (old, role) {
-            (Role::Solution, Role::Given) => self.given.push(act.clone()),
+            (Role::Solution, Role::Given) => self.given.push(intervention.clone()),
             (Role::Given, Role::Solution) => {
-                if let Some(at) = self.given.iter().position(|it| it == act) {
+                if let Some(at) = self.given.iter().position(|it| it == intervention) {
                     self.given.remove(at);
                 }
             }
@@ -95,11 +96,12 @@ impl Draft {
         if !self.makes_exercise(session) {
             return link;
         }
-        for (act, role) in std::mem::take(&mut link.acts).into_iter().zip(self.roles(&session.link))
+        for (intervention, role) in
+            std::mem::take(&mut link.acts).into_iter().zip(self.roles(&session.link))
         {
             match role {
-                Role::Given => link.given.push(act),
-                Role::Solution => link.acts.push(act),
+                Role::Given => link.given.push(intervention),
+                Role::Solution => link.acts.push(intervention),
             }
         }
         // Write each setting that students may change into the link, even if it has its default

@@ -3,7 +3,7 @@
 //! solution.
 
 use super::{BudgetRow, Draft, GoalKind, GoalRow, Runs, budget_verbs};
-use crate::exercise::goal_text::verdict;
+use crate::exercise::goal::verdict;
 use crate::exercise::is_repair;
 use crate::link::intervention::split_time;
 use crate::run::trace::{PropertyStatus, Trace, Verdict};
@@ -20,9 +20,11 @@ impl Draft {
         if let Some(rows) = &self.budget {
             return rows.clone();
         }
-        let acts = self.solution(session).acts;
-        let verbs: Vec<&str> =
-            acts.iter().filter_map(|act| split_time(act)?.1.split('.').next()).collect();
+        let interventions = self.solution(session).acts;
+        let verbs: Vec<&str> = interventions
+            .iter()
+            .filter_map(|intervention| split_time(intervention)?.1.split('.').next())
+            .collect();
         let row = |(verb, _): (&str, String)| {
             let count = verbs.iter().filter(|it| **it == verb).count();
             // A repair, such as `restart`, needs no budget entry. `deliver` counts as a repair only

@@ -40,13 +40,14 @@ fn an_intervention_is_accepted_only_on_an_allowed_target_and_within_the_budget()
     let accepted = |session: &Session| {
         ["crash.A", "crash.B", "restart.B", "dup.A-B.1", "drop.A-B.1", "clock.A", "clock.B"]
             .into_iter()
-            .filter(|act| session.accepts(act))
+            .filter(|intervention| session.accepts(intervention))
             .collect::<Vec<_>>()
     };
     assert_eq!(accepted(&start), ["crash.B", "dup.A-B.1", "clock.A", "clock.B"]);
-    let acts = ["1ms.crash.B", "1ms.dup.A-C.1", "1ms.clock.A.5ms,100%"];
-    let spent =
-        acts.iter().fold(start, |it, act| it.update(&catalog(), Action::Insert(act.to_string())));
+    let interventions = ["1ms.crash.B", "1ms.dup.A-C.1", "1ms.clock.A.5ms,100%"];
+    let spent = interventions.iter().fold(start, |it, intervention| {
+        it.update(&catalog(), Action::Insert(intervention.to_string()))
+    });
     assert_eq!(accepted(&spent), ["restart.B", "clock.A"]);
     assert_eq!(accepted(&open("quorum")).len(), 7);
 }

@@ -9,10 +9,10 @@ use super::*;
 #[test]
 fn releasing_a_message_moves_to_its_arrival() {
     let catalog = catalog();
-    let act = |text: &str| Action::AddAct(text.to_string());
+    let intervention = |text: &str| Action::AddAct(text.to_string());
     let session = after(
         "quorum?skip=all&do=6ms.write.A.penicillin",
-        &[Action::Go(1), act("hold.A-B.1"), Action::End, act("deliver.A-B.1")],
+        &[Action::Go(1), intervention("hold.A-B.1"), Action::End, intervention("deliver.A-B.1")],
     );
     let record = session.trace.record(session.cursor);
     assert_eq!(record.kind, crate::run::trace::RecordKind::Deliver);
@@ -49,13 +49,13 @@ fn setting_a_clock_again_at_one_moment_replaces_the_setting() {
     let catalog = catalog();
     let mut session = after("quorum?skip=all&do=6ms.write.A.penicillin", &[Action::Go(3)]);
     let (node, time) = (crate::sim::time::NodeId(1), session.act_time());
-    for (offset_us, rate_ppm, act) in [
+    for (offset_us, rate_ppm, intervention) in [
         (1_500_000, 1_000_000, "1.5s,100%"),
         (-2_000, 1_250_000, "-2ms,125%"),
         (0, 333_333, "0,33.3333%"),
     ] {
         session = session.update(&catalog, Action::SetClock(node, offset_us, rate_ppm));
-        assert_eq!(session.link.acts[1..], [format!("{}.clock.B.{act}", time.exact())]);
+        assert_eq!(session.link.acts[1..], [format!("{}.clock.B.{intervention}", time.exact())]);
         assert_eq!(session.complaints().count(), 0, "{}", session.link);
         let clock = session.trace.dials.after(node, session.cursor);
         assert_eq!((clock.offset_us(), clock.rate_ppm()), (offset_us, rate_ppm));
@@ -92,7 +92,12 @@ fn editing_a_past_intervention_keeps_the_current_moment() {
 fn an_invalid_intervention_is_listed_and_can_be_fixed() {
     let catalog = catalog();
     let session = open("quorum?do=12ms.crash.Z~40ms.restart.E");
-    let unread = session.trace.acts.iter().find(|act| act.unread.is_some()).expect("listed");
+    let unread = session
+        .trace
+        .acts
+        .iter()
+        .find(|intervention| intervention.unread.is_some())
+        .expect("listed");
     assert_eq!(unread.text, "12ms.crash.Z");
     let fixed = session.update(&catalog, Action::EditAct(0, "12ms.crash.E".to_string()));
     assert_eq!(fixed.complaints().count(), 0);

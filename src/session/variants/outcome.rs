@@ -51,8 +51,9 @@ impl Outcome {
         facts.push(fact(Topic::End, "events", plain(trace.last().to_string())));
         facts.push(fact(Topic::End, "lasts, ms", plain(format_number(Some(lasts_ms)))));
         facts.push(fact(Topic::End, "ends", plain(end_word(trace.end).to_string())));
-        let unused =
-            trace.acts.iter().filter_map(|act| Some((act.source, unused(link, trace, act)?)));
+        let unused = trace.acts.iter().filter_map(|intervention| {
+            Some((intervention.source, unused(link, trace, intervention)?))
+        });
         Outcome { facts, unused: unused.collect() }
     }
 

@@ -19,12 +19,13 @@ const ROLES: [(Role, &str, &str); 2] =
 pub(super) fn roles(form: &Form) -> Html {
     let session = &form.panel.session;
     let roles = form.draft.roles(&session.link);
-    let own = session.trace.acts.iter().filter_map(|act| match act.source {
-        Source::Link(index) => Some(item(form, index, act, *roles.get(index as usize)?)),
+    let own = session.trace.acts.iter().filter_map(|planned| match planned.source {
+        Source::Link(index) => Some(item(form, index, planned, *roles.get(index as usize)?)),
         Source::Script(_) | Source::Given(_) => None,
     });
-    let mut acts = session.trace.acts.iter();
-    let is_scripted = acts.any(|act| matches!(act.source, Source::Script(_)) && !act.skipped);
+    let mut interventions = session.trace.acts.iter();
+    let is_scripted = interventions
+        .any(|planned| matches!(planned.source, Source::Script(_)) && !planned.skipped);
     let all = |role: Role, label: &'static str, test: &'static str| {
         let onclick =
             form.on(move |draft, session, _: MouseEvent| draft.set_all_roles(&session.link, role));
@@ -56,8 +57,8 @@ pub(super) fn roles(form: &Form) -> Html {
     }
 }
 
-fn item(form: &Form, index: u32, act: &PlannedIntervention, now: Role) -> Html {
-    let text = capitalize(&act.text);
+fn item(form: &Form, index: u32, planned: &PlannedIntervention, now: Role) -> Html {
+    let text = capitalize(&planned.text);
     let button = |(role, label, test): (Role, &'static str, &'static str)| {
         let onclick = form.on(move |draft, session, _: MouseEvent| {
             draft.set_role(&session.link, index as usize, role);
@@ -71,7 +72,7 @@ fn item(form: &Form, index: u32, act: &PlannedIntervention, now: Role) -> Html {
     html! {
         <li>
             <span class="grow">
-                <span class="soft">{ act.time.map(time) }</span>{ " " }{ text.clone() }
+                <span class="soft">{ planned.time.map(time) }</span>{ " " }{ text.clone() }
             </span>
             <span class="segments" role="group" aria-label={text.clone()}>
                 { for ROLES.map(button) }</span>

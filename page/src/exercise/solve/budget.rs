@@ -4,7 +4,7 @@
 
 use crate::panel::Panel;
 use crate::widgets::field::field;
-use patternscope::exercise::{Allowed, Attempt, Exercise, noun};
+use patternscope::exercise::{Allowed, Attempt, Exercise, noun, plural_noun};
 use yew::prelude::*;
 
 /// The allowed interventions and the remaining budget.
@@ -27,10 +27,7 @@ pub(super) fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> H
             None if allowed.verb == "set" => {
                 ("the settings below".to_string(), Some(String::new()))
             }
-            None => {
-                let many = noun(&allowed.verb, 2, commands);
-                (many.trim_start_matches("2 ").trim_start_matches("× ").to_string(), None)
-            }
+            None => (plural_noun(&allowed.verb, commands).to_string(), None),
         };
         let is_used_up = allowed.most.is_some_and(|limit| *used >= limit);
         html! {

@@ -81,7 +81,7 @@ pub fn Solve(panel: &Panel) -> Html {
                 if !own.is_empty() {
                     <h3>{ "What you have done" }</h3>
                     <ul class="done" data-test="done">
-                        { for own.into_iter().map(|(index, act)| item(panel, index, act)) }
+                        { for own.into_iter().map(|(index, planned)| item(panel, index, planned)) }
                     </ul>
                 }
                 { settings(panel, exercise) }

@@ -9,23 +9,25 @@ use patternscope::run::trace::{PlannedIntervention, Source};
 use patternscope::session::Action;
 use yew::prelude::*;
 
-/// Returns `act` with its index in the link if the learner added it, or `None` if it comes from the
-/// story or the exercise.
-pub(super) fn own_intervention(act: &PlannedIntervention) -> Option<(u32, &PlannedIntervention)> {
-    match act.source {
-        Source::Link(index) => Some((index, act)),
+/// Returns `planned` with its index in the link if the learner added it, or `None` if it comes from
+/// the story or the exercise.
+pub(super) fn own_intervention(
+    planned: &PlannedIntervention,
+) -> Option<(u32, &PlannedIntervention)> {
+    match planned.source {
+        Source::Link(index) => Some((index, planned)),
         Source::Script(_) | Source::Given(_) => None,
     }
 }
 
-pub(super) fn item(panel: &Panel, index: u32, act: &PlannedIntervention) -> Html {
-    let label_text = capitalize(&act.text);
+pub(super) fn item(panel: &Panel, index: u32, planned: &PlannedIntervention) -> Html {
+    let label_text = capitalize(&planned.text);
     let label = format!("Take back: {label_text}");
-    let why = match (&act.unread, act.void) {
+    let why = match (&planned.unread, planned.void) {
         (Some(why), _) => Some(why.as_str()),
         (None, why) => why,
     };
-    let text = match act.event {
+    let text = match planned.event {
         Some(event) => html! {
             <button class="plain" onclick={panel.on(Action::Go(event))}>{ label_text }</button>
         },
@@ -33,7 +35,7 @@ pub(super) fn item(panel: &Panel, index: u32, act: &PlannedIntervention) -> Html
     };
     html! {
         <li>
-            <span class="mono soft">{ act.time.map_or_else(String::new, time) }</span>
+            <span class="mono soft">{ planned.time.map_or_else(String::new, time) }</span>
             <span>{ text }
                 if let Some(why) = why { <small>{ format!(" No effect: {why}.") }</small> }
             </span>

@@ -3,9 +3,8 @@
 //! shows notes, for example about lines that could not be used. Those notes come from `src/logs/`.
 
 use super::Pane;
-use crate::logs::{LogViewer, Msg};
+use crate::logs::msg::Msg;
 use patternscope::logs::Note;
-use yew::html::Scope;
 use yew::prelude::*;
 
 /// Number of contradictions that are always visible. Further ones are in a collapsed section. Notes
@@ -15,12 +14,12 @@ const CONTRADICTIONS_SHOWN: usize = 4;
 impl Pane {
     /// Lists the importer's notes: contradictions in the log, and remarks such as lines that could
     /// not be used.
-    pub(super) fn notes(&self, link: &Scope<LogViewer>, at: usize) -> Html {
+    pub(super) fn notes(&self, send: &Callback<Msg>, at: usize) -> Html {
         let notes = &self.execution.notes;
         let item = |note: &Note| {
             let event = note.event(&self.execution);
             let location = format!("Line {}", note.line);
-            let go = event.map(|event| link.callback(move |_: MouseEvent| Msg::Reveal(at, event)));
+            let go = event.map(|event| send.reform(move |_: MouseEvent| Msg::Reveal(at, event)));
             html! {
                 <li data-test={if note.is_wrong { "contradiction" } else { "remark" }}>
                     { match go {

@@ -2,13 +2,12 @@
 //! button "Show what could have influenced it".
 
 use super::Pane;
-use crate::logs::{LogViewer, Msg};
-use yew::html::Scope;
+use crate::logs::msg::Msg;
 use yew::prelude::*;
 
 impl Pane {
     /// The details of the current event.
-    pub(super) fn event(&self, link: &Scope<LogViewer>, pane: usize) -> Html {
+    pub(super) fn event(&self, send: &Callback<Msg>, pane: usize) -> Html {
         let (trace, at) = (&self.execution.trace, self.session.cursor);
         let (record, details) = (trace.record(at), &self.execution.told[at as usize]);
         let host = record.node.map(|node| trace.name(node));
@@ -25,7 +24,7 @@ impl Pane {
                     <span class="soft">{ " · " }{ name }{ ": " }{ value }</span>
                 }) }
                 { " " }<button class="inline" data-test="log-causes"
-                    onclick={link.callback(move |_: MouseEvent| Msg::Reveal(pane, at))}>
+                    onclick={send.reform(move |_: MouseEvent| Msg::Reveal(pane, at))}>
                     { "Show what could have influenced it" }</button>
             </p>
         }

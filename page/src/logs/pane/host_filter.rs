@@ -3,10 +3,9 @@
 //! hosts by name.
 
 use super::Pane;
-use crate::logs::{LogViewer, Msg};
+use crate::logs::msg::Msg;
 use patternscope::session::NodeId;
 use web_sys::HtmlInputElement;
-use yew::html::Scope;
 use yew::prelude::*;
 
 /// Maximum number of hosts that get a toggle button each. A log with more hosts gets a text field
@@ -41,10 +40,10 @@ impl Pane {
     }
 
     /// The host filter.
-    pub(super) fn hosts(&self, link: &Scope<LogViewer>, at: usize) -> Html {
+    pub(super) fn hosts(&self, send: &Callback<Msg>, at: usize) -> Html {
         let trace = &self.execution.trace;
         if trace.cast.len() > BUTTONS_MAX {
-            let oninput = link.callback(move |event: InputEvent| {
+            let oninput = send.reform(move |event: InputEvent| {
                 Msg::FilterHosts(at, event.target_unchecked_into::<HtmlInputElement>().value())
             });
             let named = match self.matching_hosts {
@@ -65,7 +64,7 @@ impl Pane {
             let is_shown = self.lanes.as_ref().is_none_or(|lanes| lanes.contains(&node));
             html! {
                 <button class="chip" aria-pressed={is_shown.to_string()} data-test="log-host"
-                    onclick={link.callback(move |_: MouseEvent| Msg::ToggleHost(at, node))}>
+                    onclick={send.reform(move |_: MouseEvent| Msg::ToggleHost(at, node))}>
                     { trace.name(node) }</button>
             }
         };

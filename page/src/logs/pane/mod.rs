@@ -12,9 +12,9 @@ mod host_filter;
 mod search;
 
 use super::event_list::EventList;
+use super::msg::Msg;
 use super::past_and_future::past_and_future;
 use super::save::SaveLogProps;
-use super::{LogViewer, Msg};
 use crate::browser::window;
 use crate::diagram::Diagram;
 use crate::lazy::{Lazy, LazyView};
@@ -26,7 +26,6 @@ use patternscope::logs::Execution;
 use patternscope::session::{Action, NodeId, Session};
 use patternscope::view::Target;
 use std::rc::Rc;
-use yew::html::Scope;
 use yew::prelude::*;
 
 const NO_ARROWS: &str = "No arrows are drawn, so an event seems to depend only on its own host. \
@@ -66,11 +65,11 @@ impl Pane {
     }
 
     /// Renders the pane with index `at`.
-    pub fn view(&self, link: &Scope<LogViewer>, at: usize, name: &str) -> Html {
+    pub fn view(&self, send: &Callback<Msg>, at: usize, name: &str) -> Html {
         let trace = &self.execution.trace;
         let props = Props {
             session: self.session.clone(),
-            send: link.callback(move |action| Msg::Do(at, action)),
+            send: send.reform(move |action| Msg::Do(at, action)),
             player: self.player.clone(),
             inspect: Callback::noop(),
             lanes: self.lanes.clone(),
@@ -92,20 +91,20 @@ impl Pane {
                     <span data-test="log-size">{ format!("{hosts}, {events}") }</span>
                     <Lazy view={LazyView::SaveLog(save_props)} />
                 </p>
-                { self.notes(link, at) }
+                { self.notes(send, at) }
                 if has_no_messages {
                     <p class="notice info" data-test="log-silent">{ NO_ARROWS }</p>
                 }
-                <div class="row">{ self.search(link, at) }{ self.hosts(link, at) }</div>
-                { self.event(link, at) }
+                <div class="row">{ self.search(send, at) }{ self.hosts(send, at) }</div>
+                { self.event(send, at) }
                 <div class="log-panes" style={format!("--high:clamp(340px,{height}px,66vh)")}>
                     <div class="frame"><Diagram ..props /></div>
                     <EventList execution={self.execution.clone()} cursor={self.session.cursor}
                         matches={(!self.query.trim().is_empty()).then(|| self.matches.clone())}
-                        on_select={link.callback(move |event| Msg::Do(at, Action::Go(event)))} />
+                        on_select={send.reform(move |event| Msg::Do(at, Action::Go(event)))} />
                 </div>
                 if let Some(Target::Event(event)) = self.session.selected {
-                    { past_and_future(link, at, &self.execution, event) }
+                    { past_and_future(send, at, &self.execution, event) }
                 }
             </section>
         }

@@ -3,11 +3,10 @@
 //! `src/logs/search.rs` decides which events match.
 
 use super::Pane;
-use crate::logs::{LogViewer, Msg};
+use crate::logs::msg::{Direction, Msg};
 use crate::widgets::icon::icon;
 use patternscope::logs::search::{matching_events, next};
 use web_sys::HtmlInputElement;
-use yew::html::Scope;
 use yew::prelude::*;
 
 impl Pane {
@@ -20,17 +19,24 @@ impl Pane {
     }
 
     /// Returns the next or the previous match.
-    pub fn next(&self, is_back: bool) -> Option<u32> {
-        next(&self.matches, self.session.cursor, is_back)
+    pub fn next(&self, direction: Direction) -> Option<u32> {
+        next(&self.matches, self.session.cursor, direction == Direction::Backward)
     }
 
-    pub(super) fn search(&self, link: &Scope<LogViewer>, at: usize) -> Html {
-        let oninput = link.callback(move |event: InputEvent| {
+    pub(super) fn search(&self, send: &Callback<Msg>, at: usize) -> Html {
+        let oninput = send.reform(move |event: InputEvent| {
             Msg::Search(at, event.target_unchecked_into::<HtmlInputElement>().value())
         });
-        let onkeydown = link.batch_callback(move |event: KeyboardEvent| {
-            (event.key() == "Enter").then(|| Msg::Next(at, event.shift_key()))
-        });
+        let onkeydown = {
+            let send = send.clone();
+            Callback::from(move |event: KeyboardEvent| {
+                if event.key() == "Enter" {
+                    let direction =
+                        if event.shift_key() { Direction::Backward } else { Direction::Forward };
+                    send.emit(Msg::Next(at, direction));
+                }
+            })
+        };
         let index = self.matches.binary_search(&self.session.cursor);
         let count = match (self.matches.len(), index) {
             _ if self.query.trim().is_empty() => String::new(),
@@ -39,22 +45,24 @@ impl Pane {
             (many, Ok(index)) => format!("{} of {many} events", index + 1),
             (many, Err(_)) => format!("{many} events"),
         };
-        let step =
-            |label: &'static str, icon_name: &'static str, is_back: bool, test: &'static str| {
-                html! {
-                    <button class="button square small" aria-label={label} title={label}
-                        data-test={test} disabled={self.matches.is_empty()}
-                        onclick={link.callback(move |_: MouseEvent| Msg::Next(at, is_back))}>
-                        { icon(icon_name) }</button>
-                }
-            };
+        let step = |label: &'static str,
+                    icon_name: &'static str,
+                    direction: Direction,
+                    test: &'static str| {
+            html! {
+                <button class="button square small" aria-label={label} title={label}
+                    data-test={test} disabled={self.matches.is_empty()}
+                    onclick={send.reform(move |_: MouseEvent| Msg::Next(at, direction))}>
+                    { icon(icon_name) }</button>
+            }
+        };
         html! {
             <>
                 <input class="text" type="search" placeholder="Search events"
                     aria-label="Search events" data-test="log-search" value={self.query.clone()}
                     {oninput} {onkeydown} />
-                { step("Event before that was found", "back", true, "log-before") }
-                { step("Next event that was found", "forward", false, "log-next") }
+                { step("Event before that was found", "back", Direction::Backward, "log-before") }
+                { step("Next event that was found", "forward", Direction::Forward, "log-next") }
                 <span role="status" class="soft" data-test="log-found">{ count }</span>
             </>
         }

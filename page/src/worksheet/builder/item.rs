@@ -60,8 +60,8 @@ fn listed<'c>(catalog: &'c Catalog, item: &Item) -> Option<&'c CatalogEntry> {
 pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<Msg>) -> Html {
     let (item, count) = (&builder.sheet.items[at], builder.sheet.items.len());
     let (is_open, listed) = (builder.expanded == Some(at), listed(&builder.listing, item));
-    let button = |name: &'static str, verb: &str, symbol, msg: Option<fn(usize) -> Msg>| {
-        let label = verb.replace('#', &format!("item {}", at + 1));
+    let number = at + 1;
+    let button = |name: &'static str, label: String, symbol, msg: Option<fn(usize) -> Msg>| {
         html! {
             <button class={classes!("button", "square", "bare", name)} data-test={name}
                 aria-label={label.clone()} title={label} disabled={msg.is_none()}
@@ -94,9 +94,11 @@ pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<M
                     </span>
                     { icon("pencil") }
                 </button>
-                { button("move-up", "Move # up", "right", (at > 0).then_some(up)) }
-                { button("move-down", "Move # down", "right", (at + 1 < count).then_some(down)) }
-                { button("remove", "Remove #", "cross", Some(Msg::Remove)) }
+                { button("move-up", format!("Move item {number} up"), "right",
+                    (at > 0).then_some(up)) }
+                { button("move-down", format!("Move item {number} down"), "right",
+                    (at + 1 < count).then_some(down)) }
+                { button("remove", format!("Remove item {number}"), "cross", Some(Msg::Remove)) }
             </div>
             if is_open { { form(&Editor { at, item, send }, listed) } }
             // Yew pairs unkeyed siblings from the end. Without this fragment, a change in the

@@ -162,7 +162,7 @@ impl Builder {
         let mut problems = self.sheet.problems();
         for (at, item) in self.sheet.items.iter().enumerate() {
             let unknown = item.unknown_target(&self.listing);
-            problems.extend(unknown.map(|why| Problem { item: Some(at), why }));
+            problems.extend(unknown.map(|why| Problem::new(why).in_item(at)));
         }
         problems
     }

@@ -1,13 +1,13 @@
-//! The buttons in the menu of a clicked node or message. A node has "Crash", "Pause" and "Cut off",
-//! and a message has "Hold", "Drop" and "Duplicate". This file sets how many commands come before
-//! "More". It decides when the forms for the clock and the disk appear. It also has the text of the
-//! hints for an exercise. These hints say that the exercise allows nothing here, or that no
-//! interventions are left.
+//! The menu of a clicked node or message. A node has "Crash", "Pause" and "Cut off", and a message
+//! has "Hold", "Drop" and "Duplicate". This file sets how many commands come before "More". It
+//! decides when the forms for the clock and the disk appear. It also has the text of the hints for
+//! an exercise. These hints say that the exercise allows nothing here, or that no interventions are
+//! left.
 
 use super::clock_form::Clock;
 use super::command_form::{Command, Fields};
 use super::disk_form::Disk;
-use super::menu::{Menu, Place};
+use super::menu_box::{MenuBox, Place};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use patternscope::lesson::CommandSpec;
@@ -22,7 +22,12 @@ use yew::prelude::*;
 const QUICK_COMMANDS: usize = 2;
 
 /// The menu for the selected node or message. Without a `place`, it is put at the edge `side`.
-pub fn toolbar(panel: &Panel, side: Side, place: Option<Place>, inspect: &Callback<()>) -> Html {
+pub fn selection_menu(
+    panel: &Panel,
+    side: Side,
+    place: Option<Place>,
+    inspect: &Callback<()>,
+) -> Html {
     let session = &panel.session;
     let trace = &session.trace;
     let Some(target) = session.selected else {
@@ -41,13 +46,13 @@ pub fn toolbar(panel: &Panel, side: Side, place: Option<Place>, inspect: &Callba
     };
     let inspect = inspect.reform(|_: MouseEvent| ());
     html! {
-        <Menu {place} {side}>
+        <MenuBox {place} {side}>
             <button class="name" data-test="show-state" title="Show its state"
                 onclick={inspect}>{ name }</button>
             { body }
             <button class="button square small bare close" aria-label="Select nothing" title="Esc"
                 onclick={panel.on(Action::Select(None))}>{ icon("cross") }</button>
-        </Menu>
+        </MenuBox>
     }
 }
 
@@ -130,14 +135,14 @@ fn nothing_allowed(session: &Session) -> Html {
 struct Fault {
     label: &'static str,
     test_id: &'static str,
-    act: String,
+    intervention: String,
 }
 
 impl Fault {
     fn button(self, panel: &Panel) -> Html {
         html! {
             <button class="button small" data-test={self.test_id}
-                onclick={panel.on(Action::AddAct(self.act))}>{ self.label }</button>
+                onclick={panel.on(Action::AddAct(self.intervention))}>{ self.label }</button>
         }
     }
 }
@@ -154,8 +159,12 @@ fn status_faults(session: &Session, node: NodeId) -> impl Iterator<Item = Fault>
         Status::Down => &[("Restart", "restart")],
     };
     let code = &session.trace.cast[node.index()].code;
-    let fault = move |&(label, verb)| Fault { label, test_id: verb, act: format!("{verb}.{code}") };
-    all.iter().map(fault).filter(|fault| session.accepts(&fault.act))
+    let fault = move |&(label, verb)| Fault {
+        label,
+        test_id: verb,
+        intervention: format!("{verb}.{code}"),
+    };
+    all.iter().map(fault).filter(|fault| session.accepts(&fault.intervention))
 }
 
 /// Returns the fault that cuts all connections of `node`. If any of them is cut already, returns
@@ -163,12 +172,17 @@ fn status_faults(session: &Session, node: NodeId) -> impl Iterator<Item = Fault>
 fn cut_off(session: &Session, node: NodeId) -> Option<Fault> {
     let trace = &session.trace;
     let cuts = trace.stage().cuts(session.cursor);
-    let (label, test, act) = if cuts.iter().any(|(from, to)| *from == node || *to == node) {
+    let (label, test, intervention) = if cuts.iter().any(|(from, to)| *from == node || *to == node)
+    {
         ("Reconnect", "reconnect", "heal".to_string())
     } else {
         ("Cut off", "cut-off", format!("split.{}", trace.cast[node.index()].code))
     };
-    (trace.cast.len() > 1 && session.accepts(&act)).then_some(Fault { label, test_id: test, act })
+    (trace.cast.len() > 1 && session.accepts(&intervention)).then_some(Fault {
+        label,
+        test_id: test,
+        intervention,
+    })
 }
 
 /// The fault buttons for the message with index `at`. If the message is in flight, a fault is added

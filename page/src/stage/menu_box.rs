@@ -1,6 +1,6 @@
 //! The box that holds the menu of the selected node or message. This file lists the widths at which
 //! the menu may wrap. It keeps the menu in place for as long as the menu fits there. The menu's
-//! buttons are in `selection_toolbar.rs`. `src/view/stage/placement.rs` chooses the menu's position
+//! buttons are in `selection_menu.rs`. `src/view/stage/placement.rs` chooses the menu's position
 //! in a scene.
 //!
 //! The size of a menu depends on its buttons and on the font, so the box measures itself before it
@@ -42,7 +42,7 @@ struct Placed {
 }
 
 #[component]
-pub fn Menu(Props { place, side, children }: &Props) -> Html {
+pub fn MenuBox(Props { place, side, children }: &Props) -> Html {
     let root = use_node_ref();
     let placed = use_mut_ref(|| None);
     {

@@ -1,7 +1,7 @@
 //! Handles the diagram's keyboard shortcuts. The + and − keys zoom by one step, and the 0 key shows
 //! the whole run. The T key switches between spacing the events by time and spacing them evenly.
 //! This file also sets the size of a zoom step, for both the keys and the toolbar's buttons. The
-//! keys for the cut (a snapshot line) and for the logical clocks are in `shortcuts.rs`.
+//! keys for the cut (a snapshot line) and for the logical clocks are in `page/src/shortcuts.rs`.
 
 use super::Render;
 use super::viewport::Viewport;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub(super) const ZOOM_STEP: f64 = 2.0;
 
 impl Render {
-    pub(super) fn keys(&self) -> Callback<String, bool> {
+    pub(super) fn shortcuts(&self) -> Callback<String, bool> {
         let me = self.clone();
         Callback::from(move |key: String| {
             let next = match key.as_str() {

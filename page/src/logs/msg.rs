@@ -1,0 +1,59 @@
+//! The messages that the log viewer's controls and its parser send to the viewer. `mod.rs` handles
+//! them.
+
+use patternscope::logs::{Found, Meaning, Source};
+use patternscope::session::{Action, NodeId};
+use web_sys::File;
+
+/// Messages of the log viewer. If a variant's first field is a `usize`, it is the index of the pane
+/// that the message concerns.
+pub enum Msg {
+    /// Files were chosen or dropped.
+    Files(Vec<File>),
+    /// The browser has loaded a file. The fields are the number of the file's selection
+    /// (`Selection::number`), the file's index in that selection, and its contents or an error.
+    Read(u32, usize, Result<Source, String>),
+    /// Parse the log for one more time slice.
+    Slice,
+    /// The text in the paste field has changed. Holds the beginning of that text, for the preview.
+    Sample(String),
+    /// Fill the event expression field with a regular expression that fits the log's first lines.
+    Suggest,
+    /// Open this pasted text as a log.
+    Pasted(String),
+    /// The user edited one of the two regular expression fields. Holds the field and its new text.
+    Edit(RegexField, String),
+    /// Parse the most recently opened files or pasted text again, with the current expressions.
+    Reparse,
+    /// Assign this role to the column with this index in the current log, or to no column.
+    Column(Meaning, Option<usize>),
+    /// The result of the regular expression search.
+    Found(Result<Found, String>),
+    /// Show the execution at (log index, execution index) in this pane. `None` closes the pane.
+    Show(usize, Option<(usize, usize)>),
+    /// The user performed an action in this pane's diagram or event list.
+    Do(usize, Action),
+    /// Go to this event, select it, and scroll the pane's diagram into view.
+    Reveal(usize, u32),
+    Search(usize, String),
+    Next(usize, Direction),
+    ToggleHost(usize, NodeId),
+    FilterHosts(usize, String),
+    /// A keyboard action for the pane that was used last.
+    Key(Action),
+}
+
+/// One of the two regular expression fields: the one that matches an event, or the one that matches
+/// the separator between executions.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum RegexField {
+    Event,
+    Separator,
+}
+
+/// The direction in which to look for the next search match.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub enum Direction {
+    Backward,
+    Forward,
+}

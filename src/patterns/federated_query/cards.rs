@@ -210,10 +210,12 @@ fn source_card(it: &Federation, world: &Cluster, id: NodeId, source: &Source) ->
         None if is_primary => words::PRIMARY.to_string(),
         None => words::REPLICA.to_string(),
     };
-    let tone = match source.serving.is_some() {
-        _ if stale => Tone::Warn,
-        true => Tone::Active,
-        false => Tone::Plain,
+    let tone = if stale {
+        Tone::Warn
+    } else if source.serving.is_some() {
+        Tone::Active
+    } else {
+        Tone::Plain
     };
     let value = match price {
         Some((_, price)) => price,

@@ -1,25 +1,18 @@
-//! Lists the nodes, each with a code (such as `FB1`) that identifies the node in a link. Passes
-//! each input to the handler of the node that receives it. Decides which messages are delayed by
-//! the replication lag, and which messages count as background activity. The display names of the
-//! nodes are in `text/mod.rs`. The names of the sources are in `data.rs`.
+//! Defines the nodes, each with an id and a code (such as `FB1`) that identifies the node in a
+//! link. The display names of the nodes are in `text/mod.rs`. The names of the sources are in
+//! `data.rs`.
 //!
 //! The nodes are a portfolio manager, the query engine, and the data sources. Each source has a
 //! primary and may have replicas.
 
 use super::algorithm::{Line, switched_off};
 use super::engine::Engine;
-use super::history::{History, INITIAL_TICK};
 use super::manager::Manager;
-use super::message::{Command, Message, Note, Timer};
 use super::relation::Tables;
 use super::source::Source;
-use super::{Federation, guarantees, text};
+use super::{Federation, text};
 use crate::patterns::kit::names::letter;
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::{
-    Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Time, World,
-};
-use std::rc::Rc;
+use crate::sim::NodeId;
 
 /// The portfolio manager.
 pub const MANAGER: NodeId = NodeId(0);
@@ -51,97 +44,6 @@ impl Node {
         match self {
             Node::Source(source) => Some(source),
             _ => None,
-        }
-    }
-}
-
-impl Protocol for Federation {
-    type Node = Node;
-    type Message = Message;
-    type Timer = Timer;
-    type Command = Command;
-    type Note = Note;
-    type History = History;
-
-    fn cast(&self) -> Vec<Role> {
-        let role = |code: &str, name: String, kind| Role { code: code.to_string(), name, kind };
-        let mut cast = vec![
-            role("M", text::MANAGER.to_string(), "manager"),
-            role("E", text::engine(self.centralised).to_string(), "engine"),
-        ];
-        for source in (0..self.sources).map(|source| source as u8) {
-            let (code, name) = (self.code(source), self.source_name(source));
-            let kind = if self.is_feed(source) { "feed" } else { "database" };
-            for replica in 0..self.replicas {
-                let name = text::replica(&name, replica, self.replicas);
-                cast.push(role(&format!("{code}{}", replica + 1), name, kind));
-            }
-        }
-        cast
-    }
-
-    fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
-        match before {
-            Some(Node::Manager(it)) => Node::Manager(it.after_crash()),
-            Some(Node::Engine(it)) => Node::Engine(it.after_crash()),
-            Some(Node::Source(it)) => Node::Source(it.after_crash()),
-            None => match me {
-                MANAGER => Node::Manager(Manager::default()),
-                ENGINE => Node::Engine(Engine::default()),
-                _ if self.feed_of(me).is_some() => {
-                    Node::Source(Source { ticks: Rc::new(vec![INITIAL_TICK]), ..Source::default() })
-                }
-                _ => Node::Source(Source::default()),
-            },
-        }
-    }
-
-    fn fingerprint(node: &Node) -> u64 {
-        fingerprint(node)
-    }
-
-    fn switched_off(&self) -> Lines {
-        switched_off(self)
-    }
-
-    fn step(&self, node: &mut Node, input: Input<Self>, io: &mut Context<'_, Self>) {
-        match node {
-            Node::Manager(manager) => self.manager_step(manager, input, io),
-            Node::Engine(engine) => self.engine_step(engine, input, io),
-            Node::Source(source) => self.source_step(source, input, io),
-        }
-    }
-
-    fn announces(history: &mut History) {
-        history.events.clear();
-    }
-
-    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
-        history.record(now, who, note);
-    }
-
-    fn befalls(history: &mut History, _: Time, fault: &Fault) {
-        history.skewed |= matches!(fault, Fault::Clock(..));
-    }
-
-    fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
-        guarantees::excuse(world, property)
-    }
-
-    fn properties(&self) -> Vec<Property<Self>> {
-        guarantees::all()
-    }
-
-    /// Selects a message's delay. Updates from a primary to its replicas take the replication lag
-    /// (leg 1), and all other messages take the network delay (leg 0).
-    fn leg(&self, message: &Message) -> usize {
-        usize::from(matches!(message, Message::Replicate { .. }))
-    }
-
-    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
-        match routine {
-            PendingActivity::Timer(timer) => matches!(timer, Timer::Tick | Timer::Copy),
-            PendingActivity::Message(message) => matches!(message, Message::Replicate { .. }),
         }
     }
 }
@@ -199,7 +101,7 @@ impl Federation {
 
     /// Returns a source's code: `P` (or `PA`, `PB`, … if there are several) for portfolios, `FA`
     /// and `FB` for feeds, and `R` for risk.
-    fn code(&self, source: u8) -> String {
+    pub(super) fn code(&self, source: u8) -> String {
         let index_in = |all: &[u8]| all.iter().position(|it| *it == source).map(|at| at as u16);
         let portfolios = self.portfolios();
         match (index_in(&portfolios), index_in(&self.feeds())) {
@@ -214,6 +116,16 @@ impl Federation {
     pub fn source_name(&self, source: u8) -> String {
         let known = self.data.catalog.sources.get(source as usize);
         known.map_or_else(|| text::NO_NAME.to_string(), |it| it.name.to_string())
+    }
+
+    /// Returns the name of a source for narrow spaces: "Portfolio 2" for "Portfolio DB 2".
+    pub(super) fn short_source_name(&self, source: u8) -> String {
+        let portfolios = self.portfolios();
+        match portfolios.iter().position(|it| *it == source) {
+            Some(_) if portfolios.len() == 1 => text::PORTFOLIO.to_string(),
+            Some(index) => format!("{} {}", text::PORTFOLIO, index + 1),
+            None => self.source_name(source),
+        }
     }
 
     /// Returns the names of these sources.

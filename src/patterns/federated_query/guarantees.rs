@@ -1,18 +1,15 @@
 //! Checks the guarantees of a federated query. Decides when a guarantee does not apply, for example
-//! after a node's clock has changed. Also defines the model checks and their bounds. The code that
-//! compares a result with the result of a single database is in `oracle.rs`. The wording is in
-//! `text/guarantees.rs`.
+//! after a node's clock has changed. The code that compares a result with the result of a single
+//! database is in `oracle.rs`. The wording is in `text/guarantees.rs`.
 
 use super::algorithm::Line;
 use super::answer::{Answer, Consistency, Read};
 use super::cast::ENGINE;
 use super::engine::{RunningQuery, Stage, SubQueryRun};
 use super::history::Event;
-use super::text::{broken, check, unless};
+use super::text::{broken, unless};
 use super::{Federation, Known};
-use crate::lesson::{Bounds, Check, Pace, Timers};
 use crate::patterns::kit::guarantees::guarantee;
-use crate::patterns::kit::tables::{breaks, holds};
 use crate::sim::When::{Always, Sometimes};
 use crate::sim::{LocalTime, Property, Span, World};
 
@@ -252,51 +249,3 @@ fn check_sold_once(it: &Federation, world: &Cluster) -> CheckResult {
         _ => Ok(()),
     })
 }
-
-// The model checks use discrete time with 100 ms ticks. A sub-query takes one tick, the timeout is
-// two ticks, and messages arrive instantly in any order. Prices do not change during a check, and
-// the tables are small.
-
-const CALM: Pace =
-    Pace { tick: Span::ms(100), ticks: 8, longest: 0, rates: &[], failing: &[], pauses: 0 };
-
-/// The nodes of a feed may crash.
-pub(super) const CRASHES: Bounds = Bounds {
-    crashes: 2,
-    timers: Timers::Counted(&Pace { failing: &["FA1", "FA2"], ..CALM }),
-    ..Bounds::CALM
-};
-
-/// A replica may pause.
-pub(super) const PAUSE: Bounds = Bounds {
-    timers: Timers::Counted(&Pace { failing: &["P2"], pauses: 1, ..CALM }),
-    ..Bounds::CALM
-};
-
-const SMALL: &str = "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind";
-const ASK: &[&str] = &["ask.M"];
-
-/// The model checks. Each entry ends in a number. With `holds`, an exhaustive search must visit
-/// that many states and find no violation. With `breaks`, a rule is switched off, and the shortest
-/// counterexample must have that many moves.
-pub(super) const CHECKS: &[Check] = &[
-    holds(check("equal-crashes"), SMALL, ASK, CRASHES, EQUAL, 40_498),
-    holds(check("said-crashes"), SMALL, ASK, CRASHES, MISSING_REPORTED, 40_498),
-    holds(check("once-paused"), SMALL, ASK, PAUSE, ONCE, 41_493),
-    breaks(
-        check("say-missing"),
-        "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind&mistake=silent",
-        ASK,
-        CRASHES,
-        MISSING_REPORTED,
-        13,
-    ),
-    breaks(
-        check("count-once"),
-        "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind&mistake=double",
-        ASK,
-        PAUSE,
-        ONCE,
-        17,
-    ),
-];

@@ -56,12 +56,13 @@
 //! |---|---|
 //! | Database | `relation`, `plan`, `sql`, `data`, `queries` |
 //! | Setting up a run | `settings`, `setup`, `planner_options`, `stale_catalog`, `relevance` |
-//! | Vocabulary | `cast` (with `impl Protocol`), `message`, `commands`, `split`, `answer` |
+//! | Vocabulary | `cast`, `message`, `commands`, `split`, `answer` |
+//! | Simulation | `protocol`, `algorithm` |
 //! | Query engine | `engine`, `failover`, `hedging`, `cache`, `central_copy` |
 //! | Other nodes | `manager`, `source`, `prices` |
-//! | Judging a run | `history`, `oracle`, `guarantees`, `measures`, `verdicts` |
-//! | Teaching | `about`, `chapters`, `story`, `experiments`, `algorithm`, `guide`, `text` |
-//! | Display | `scene`, `cards`, `tree` |
+//! | Judging a run | `history`, `oracle`, `guarantees`, `model_checks`, `measures`, `verdicts` |
+//! | Teaching | `about`, `chapters`, `script`, `story`, `experiments`, `guide`, `text` |
+//! | Display | `scene`, `cards`, `pseudocode`, `tree` |
 //!
 //! The planner does not reorder joins. The query language omits INTERSECT ALL, EXCEPT ALL,
 //! SUM(DISTINCT), AVG(DISTINCT), GROUPING SETS, window functions, LIKE and string functions. A
@@ -105,6 +106,11 @@ pub mod queries;
 pub mod relation;
 mod relevance;
 mod scene;
+#[doc(hidden)]
+pub mod protocol;
+mod pseudocode;
+mod model_checks;
+mod script;
 mod settings;
 mod setup;
 mod source;
@@ -198,7 +204,7 @@ impl Lesson for Federation {
     }
 
     fn checks() -> &'static [Check] {
-        guarantees::CHECKS
+        model_checks::CHECKS
     }
 
     fn begin_check(check: &Check) -> Box<dyn Checking> {
@@ -235,7 +241,7 @@ impl Lesson for Federation {
     }
 
     fn algorithm(&self) -> Algorithm {
-        algorithm::algorithm(self)
+        pseudocode::listing(self)
     }
 
     /// The page opens at the first story part, to skip the price updates that precede the first
@@ -245,7 +251,7 @@ impl Lesson for Federation {
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        story::script(self)
+        script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {

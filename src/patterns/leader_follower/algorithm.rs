@@ -1,13 +1,13 @@
-//! Holds the pseudocode that is shown beside a run. Defines the rules, which are the lines that the
-//! learner can switch off. Each rule has an explanation and an example run, in which a guarantee
-//! breaks because the rule is off. This file also decides which rules are switched off by the
-//! settings **Replication** and **Reads**.
+//! Defines the ids of the pseudocode lines, and the rules, which are the lines that the learner can
+//! switch off. Each rule has an explanation and an example run, in which a guarantee breaks because
+//! the rule is off. This file also decides which rules are switched off by the settings
+//! **Replication** and **Reads**.
 
 use super::LeaderFollower;
 use super::guarantees::{CONVERGED, DURABLE, MONOTONIC, OWN_WRITES};
 use super::settings::{Reads, Replication};
-use crate::lesson::algorithm::{Pseudocode, rule_options};
-use crate::lesson::{Algorithm, Bounds, Rule, lines};
+use crate::lesson::algorithm::rule_options;
+use crate::lesson::{Bounds, Rule, lines};
 use crate::patterns::kit::tables::{Commands, shortest};
 use crate::sim::Lines;
 
@@ -43,81 +43,6 @@ lines! {
         Promote = "promote",
     }
 }
-
-const LISTING: &str = "
-## App: on the phones of Ana and Ben
-on Save(address):
-  send Write(address) to the leader   # send-write
-
-on Saved(pos):                        # on-saved
-  session = max(session, pos)         # remember-write
-
-on Reload:
-  send Read(session) to a node        # send-read
-
-on Value(address, pos):               # on-value
-  session = max(session, pos)         # remember-read
-  show address                        # +on-value
-
-on NewLeader(node) of a newer epoch:
-  leader = node                       # follow-leader
-
-after {timeout} without a reply:
-  show “No answer”                    # give-up
-
-## Leader: Node A, until a failover
-on Write(address):
-  log.append(address)                 # append
-  pos = end = (epoch, log.length)     # +append
-  send Replicate(end, log) to all     # +append
-  wait until a follower has pos       # wait-for-acks
-  visible = max(visible, pos)         # +confirm
-  send Saved(pos)                     # confirm
-
-on Ack(pos) from f:
-  if pos.epoch == epoch:              # on-ack
-    acked[f] = max(acked[f], pos)     # +on-ack
-
-after half the timeout:
-  for f with acked[f] < end:          # +resend
-    send Replicate(end, log) to f     # resend
-
-## Node: the leader and every follower
-on Replicate(pos, newLog):
-  if pos.epoch < epoch:               # fence
-    send Fenced(epoch); return        # ~fence
-  see(pos.epoch)
-  if pos > end:                       # only-newer
-    log = newLog                      # apply
-    end = visible = pos               # +apply
-  send Ack(end)                       # send-ack
-
-on Read(session):
-  wait until visible >= session       # wait-for-position
-  send Value(log[visible], visible)   # send-value
-
-on NewEpoch(e):
-  see(e); send Report(e, end)         # on-epoch
-
-see(e), also on Fenced(e):
-  if e > epoch:
-    epoch = e; isLeader = false       # step-down
-
-on Promote(e), if e == epoch:
-  isLeader = true                     # on-promote
-  end = (epoch, log.length)           # +on-promote
-  send Replicate(end, log) to all     # +on-promote
-
-## Failover manager
-on Failover:
-  epoch += 1                          # new-epoch
-  send NewEpoch(epoch) to all nodes   # +new-epoch
-  wait for all Reports but one        # collect
-  best = node with the highest end    # promote-newest
-  best = first node to reply          # -promote-newest
-  send Promote(epoch) to best         # promote
-  send NewLeader(best) to the users   # +promote
-";
 
 const SAVE_AND_RELOAD: Commands = &["save.Ana.elm", "reload.Ana.C"];
 const SAVE_AND_FAIL_OVER: Commands = &["save.Ana.elm", "failover.M"];
@@ -253,15 +178,4 @@ pub(super) fn switched_off(config: &LeaderFollower) -> Lines {
         off = session_rules.into_iter().map(Lines::from).fold(off, Lines::with);
     }
     off
-}
-
-pub(super) fn listing(config: &LeaderFollower) -> Algorithm {
-    let mut code = Pseudocode::parse(LISTING, &RULES, switched_off(config));
-    if config.replication == Replication::Sync {
-        code.reword(Line::WaitForAcks, "wait until all followers have pos");
-    }
-    if config.reads == Reads::Leader {
-        code.reword(Line::SendRead, "send Read(session) to the leader");
-    }
-    code.finish(Line::SendAck.into())
 }

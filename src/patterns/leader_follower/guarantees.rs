@@ -1,16 +1,13 @@
-//! Defines the guarantees, such as read-your-writes, and has the text of the guarantees and their
-//! verdicts. Decides under which settings each guarantee is promised. Decides whether a failover
-//! excuses a violation. Also defines the model checks of **All orderings**, with their bounds.
+//! Defines the guarantees, such as read-your-writes, and has their text. Decides under which
+//! settings each guarantee is promised. Decides whether a failover excuses a violation.
 
 use super::LeaderFollower;
 use super::cast::name;
 use super::history::{PageLoad, Reply};
 use super::protocol::{Cluster, can_communicate, newest_leader, replicas};
 use super::settings::{Reads, Replication};
-use crate::lesson::statement::{Statement, statement};
-use crate::lesson::{Bounds, Check, Phrase, phrase};
+use crate::lesson::{Phrase, phrase};
 use crate::patterns::kit::guarantees::{Finding, guarantee, require};
-use crate::patterns::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
 use crate::sim::Property;
 use crate::sim::When::{Always, Finally};
 
@@ -54,24 +51,6 @@ pub(super) const PHRASES: &[Phrase] = &[
         CONVERGED,
         "Followers end up with the leader’s log",
         "At the end, every running node that is connected to the newest leader has its log.",
-    ),
-];
-
-/// The wording of each guarantee when it is broken and when it holds. The list is ordered by how
-/// serious a violation is, the most serious first.
-pub(super) const STATEMENTS: &[Statement] = &[
-    statement(DURABLE, "a saved change was lost", "no saved change has been lost"),
-    statement(
-        OWN_WRITES,
-        "a user’s own change was missing after a reload",
-        "no user has missed their own change",
-    ),
-    statement(MONOTONIC, "the address went back in time", "no address has gone back in time"),
-    statement(FRESH, "a user saw an outdated address", "no user has seen an outdated address"),
-    statement(
-        CONVERGED,
-        "a follower ended up without the leader’s log",
-        "connected followers ended up with the leader’s log",
     ),
 ];
 
@@ -176,64 +155,3 @@ fn converged(_: &LeaderFollower, world: &Cluster) -> Finding {
         )),
     }
 }
-
-/// The model checks. In `holds`, the last argument is the expected number of states. In `breaks`,
-/// it is the length of the shortest counterexample.
-pub(super) const CHECKS: &[Check] = &[
-    holds(
-        "With sessions, Ana sees her own change despite a lost and a duplicated message",
-        "",
-        &["save.Ana.elm", "reload.Ana.C"],
-        Bounds { duplicates: 1, ..LOSS },
-        OWN_WRITES,
-        23_075,
-    ),
-    holds(
-        "With sessions, Ben never goes back in time despite a crash",
-        "",
-        &["save.Ana.elm", "reload.Ben.B", "reload.Ben.C"],
-        CRASH,
-        MONOTONIC,
-        11_914,
-    ),
-    holds(
-        "With synchronous replication, a reload is up to date despite a failover",
-        "replication=sync&reads=any",
-        &["save.Ana.elm", "failover.M", "reload.Ben.C"],
-        Bounds::CALM,
-        FRESH,
-        89_692,
-    ),
-    holds(
-        "With semi-synchronous replication, a failover loses no saved change",
-        "replication=semi",
-        &["save.Ana.elm", "failover.M"],
-        Bounds::CALM,
-        DURABLE,
-        21_402,
-    ),
-    holds(
-        "A follower ends up with the leader’s log despite late and duplicated messages",
-        "nodes=2",
-        &["save.Ana.elm", "save.Ana.pine"],
-        TWICE,
-        CONVERGED,
-        5_495,
-    ),
-    breaks(
-        "Without sessions, Ana misses her own change",
-        "reads=any",
-        &["save.Ana.elm", "reload.Ana.C"],
-        Bounds::CALM,
-        OWN_WRITES,
-        6,
-    ),
-    breaks(
-        "With asynchronous replication, a failover loses a saved change",
-        "",
-        &["save.Ana.elm", "failover.M"],
-        Bounds::CALM,
-        DURABLE,
-        9,
-    ),
-];

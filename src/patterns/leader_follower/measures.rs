@@ -1,14 +1,11 @@
 //! Computes and labels the metrics of a run, such as the number of saved changes that were lost.
-//! Computes the values that theory predicts for the metrics. Also holds the sentences that
-//! exercises use to report a metric.
+//! Computes the values that theory predicts for the metrics.
 
 use super::history::Reply;
 use super::protocol::{Cluster, newest_leader};
+use super::script::{THINK_TIME, WRITE_INTERVAL, WRITE_PERIOD};
 use super::settings::{Reads, Replication, Workload};
-use super::story::{THINK_TIME, WRITE_INTERVAL, WRITE_PERIOD};
 use super::{HOP, LeaderFollower};
-use crate::lesson::statement::Unit::{Count, Millis};
-use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Latency, Metric, Theory};
 
 pub(super) fn metrics(world: &Cluster) -> Vec<Metric> {
@@ -30,16 +27,6 @@ pub(super) fn metrics(world: &Cluster) -> Vec<Metric> {
         Metric::new("timeouts", "requests without an answer", Some(history.timeouts.into())),
     ]
 }
-
-/// The sentences with which exercises report a metric.
-pub(super) const QUANTITIES: &[Quantity] = &[
-    quantity("saved", Count("change", "changes"), "the leader confirmed {}")
-        .if_zero("no change has been confirmed yet"),
-    quantity("lost_writes", Count("saved change", "saved changes"), "the store lost {}")
-        .if_zero("no saved change has been lost yet"),
-    quantity("save_latency_ms", Millis, "the first save took {}")
-        .if_unmeasured("no change has been confirmed yet"),
-];
 
 /// Returns the closed-form predictions that apply to these settings.
 pub(super) fn theory(config: &LeaderFollower) -> Vec<Theory> {

@@ -1,11 +1,10 @@
 //! Defines the messages, with their names and their sizes in bytes. Defines the timers, with their
-//! captions. Also defines the commands "Save", "Reload" and "Start a failover", with their labels
-//! and the street names that they suggest.
+//! captions. Also defines the commands, which `commands.rs` lists and parses.
 
 use super::address::Address;
 use super::cast::name;
 use super::position::Position;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec, MessageRole};
+use crate::lesson::MessageRole;
 use crate::sim::NodeId;
 use std::fmt;
 
@@ -112,34 +111,6 @@ pub enum Command {
     /// Reads at this replica. Scripts pass `None` for a random follower.
     Reload(Option<NodeId>),
     Failover,
-}
-
-impl Command {
-    /// The commands in forms and links: `save.Ana.elm`, `reload.Ben.C` and `failover.M`.
-    pub(super) const SPECS: &[CommandSpec] = &[
-        CommandSpec {
-            verb: "save",
-            label: "Save",
-            to: "user",
-            args: &[ArgSpec { label: "street", kind: ArgKind::Word(&["elm", "pine", "oak"]) }],
-        },
-        CommandSpec {
-            verb: "reload",
-            label: "Reload",
-            to: "user",
-            args: &[ArgSpec { label: "node", kind: ArgKind::Node("node") }],
-        },
-        CommandSpec { verb: "failover", label: "Start a failover", to: "manager", args: &[] },
-    ];
-
-    pub(super) fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
-        match (verb, args) {
-            ("save", [Arg::Word(street)]) => Ok(Command::Save(Address::parse(street))),
-            ("reload", [Arg::Node(node)]) => Ok(Command::Reload(Some(*node))),
-            ("failover", []) => Ok(Command::Failover),
-            _ => Err(format!("there is no command “{verb}” with these arguments")),
-        }
-    }
 }
 
 impl fmt::Display for Command {

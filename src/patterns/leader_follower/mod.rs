@@ -32,10 +32,11 @@
 //!
 //! | Part | Files |
 //! |---|---|
-//! | Vocabulary | `settings`, `cast`, `position`, `address`, `message`, `note` |
+//! | Vocabulary | `settings`, `cast`, `position`, `address`, `message`, `commands`, `note` |
 //! | Engine | `protocol`, a file for each role (`user`, `replica`, `manager`), `algorithm` |
-//! | Judging a run | `history`, `guarantees`, `measures` |
-//! | Teaching | `about`, `chapters`, `story`, `experiments`, `cards`, `scene`, `guide` |
+//! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
+//! | Teaching | `about`, `chapters`, `script`, `story`, `experiments` |
+//! | Display | `scene`, `cards`, `pseudocode`, `guide` |
 
 mod about;
 mod address;
@@ -56,6 +57,11 @@ mod position;
 mod protocol;
 mod replica;
 mod scene;
+mod pseudocode;
+mod model_checks;
+mod verdicts;
+mod commands;
+mod script;
 mod settings;
 mod story;
 #[cfg(test)]
@@ -123,7 +129,7 @@ impl Lesson for LeaderFollower {
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        story::script(self)
+        script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
@@ -139,7 +145,7 @@ impl Lesson for LeaderFollower {
     }
 
     fn algorithm(&self) -> Algorithm {
-        algorithm::listing(self)
+        pseudocode::listing(self)
     }
 
     fn exercises() -> &'static str {
@@ -162,7 +168,7 @@ impl Lesson for LeaderFollower {
     }
 
     fn statements() -> Statements {
-        Statements::new(guarantees::STATEMENTS, measures::QUANTITIES)
+        verdicts::STATEMENTS
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
@@ -206,7 +212,7 @@ impl Lesson for LeaderFollower {
     // Checks and measurements
 
     fn checks() -> &'static [Check] {
-        guarantees::CHECKS
+        model_checks::CHECKS
     }
 
     fn bytes(message: &Message) -> u64 {

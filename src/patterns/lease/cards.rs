@@ -6,16 +6,15 @@
 //! A badge is a short summary. The holder and the coordinators get a bar, which shows how long the
 //! lease lasts.
 
-use super::algorithm::Line;
 use super::client::{Client, Holding, Leaving};
 use super::coordinator::{Coordinator, LeaseRecord};
 use super::history::LateWrite;
 use super::message::Timer;
 use super::roles::{FIRST_PRICE, Node};
+use super::safety_margin::Window;
 use super::store::Store;
-use super::text::cards::{self as words, TokenHandling};
+use super::text::cards as words;
 use super::text::{node, price};
-use super::timing::Window;
 use super::trader::Trader;
 use super::{Coordination, Lease};
 use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone};
@@ -205,11 +204,14 @@ fn client_card(lease: &Lease, world: &Cluster, id: NodeId, client: &Client) -> C
     let shown_price = own.unwrap_or_else(|| store_price(lease, world));
     let is_stale = !is_current(world, shown_price);
     let late = harmful_write(lease, world).filter(|late| late.by == id);
-    let tone = match holds {
-        _ if late.is_some() => Tone::Bad,
-        _ if is_stale => stale_tone(lease, world, id),
-        true => Tone::Active,
-        false => Tone::Plain,
+    let tone = if late.is_some() {
+        Tone::Bad
+    } else if is_stale {
+        stale_tone(lease, world, id)
+    } else if holds {
+        Tone::Active
+    } else {
+        Tone::Plain
     };
     let line = match (late, own) {
         (Some(late), _) => words::overwrote(late.replaced),
@@ -285,12 +287,10 @@ fn store_card(lease: &Lease, store: &Store) -> Card {
     let mut rows = vec![Row::durable(words::PRICE, price(store.price)).tone(Tone::Good)];
     let mut line = words::NOT_ASKED.to_string();
     if lease.is_leased() {
-        let tokens = match lease.fencing {
-            true if lease.is_enabled(Line::RejectLower) => TokenHandling::Compared,
-            true => TokenHandling::Remembered,
-            false => TokenHandling::Ignored,
-        };
-        rows.push(Row::durable(words::HIGHEST, words::highest(store.highest, tokens)));
+        rows.push(Row::durable(
+            words::HIGHEST,
+            words::highest(store.highest, lease.token_policy()),
+        ));
         if let Some(token) = store.rejected {
             rows.push(Row::durable(words::REJECTED, token).tone(Tone::Bad));
         }

@@ -18,7 +18,7 @@
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Why};
 use super::roles::{Boot, FIRST_TOKEN};
-use super::timing::Window;
+use super::safety_margin::Window;
 use super::{Keeping, Lease};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, LocalTime, NodeId};

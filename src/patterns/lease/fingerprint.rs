@@ -8,8 +8,8 @@
 use super::client::{CachedPrice, Client, Holding, Leaving, PendingRequest, PendingWrite, Stage};
 use super::coordinator::{Coordinator, LeaseRecord, LeaseSeen, Reservation};
 use super::roles::{Boot, Node};
+use super::safety_margin::Window;
 use super::store::Store;
-use super::timing::Window;
 use super::trader::Trader;
 use crate::sim::fingerprint::fingerprints;
 

@@ -6,8 +6,8 @@
 use super::client::Holding;
 use super::coordinator::{Coordinator, LeaseRecord};
 use super::history::{StaleTrade, StaleWrite};
+use super::safety_margin::drift_safe;
 use super::text::{broken, unless};
-use super::timing::drift_safe;
 use super::{Coordination, Lease};
 use crate::patterns::kit::guarantees::guarantee;
 use crate::sim::When::{Always, Sometimes};

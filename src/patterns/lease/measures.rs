@@ -3,7 +3,7 @@
 //! `text/metrics.rs`.
 
 use super::roles::Node;
-use super::timing::margin_us;
+use super::safety_margin::margin_us;
 use super::{Keeping, Lease, Mistake, Workload, text};
 use crate::lesson::{Metric, Run, Theory};
 use crate::sim::time::TRUE_RATE_PPM;
@@ -14,7 +14,7 @@ pub(super) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
     let gaps = history.holders.gaps.iter().map(|gap| gap.as_ms());
     let (between, renewals) = history.holders.renewals;
     let rate = 60_000.0 * f64::from(renewals) / between.as_ms().max(0.001);
-    let sent = run.flights.iter().filter(|flight| flight.copy_of.is_none()).count();
+    let sent = run.flights.iter().filter(|envelope| envelope.copy_of.is_none()).count();
     let price = run.world.nodes().find_map(|(_, node)| match node {
         Node::Store(store) => Some(store.price),
         _ => None,

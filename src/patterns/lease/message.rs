@@ -1,5 +1,5 @@
 //! Defines the messages, the timers and the commands. Sets the size of each message in bytes, and
-//! the number of shares per trade. The wording is in `message_names.rs` and in the `text` folder.
+//! the number of shares per trade. The wording is in the `text` folder.
 //!
 //! Also re-exports the notes from `note.rs`.
 

@@ -46,11 +46,11 @@
 //!
 //! | Part | Files |
 //! |---|---|
-//! | Vocabulary | `settings`, `message`, `commands`, `note`, `timing` |
-//! | Engine | `roles`, `client`, `price`, `coordinator`, `store`, `trader`, `algorithm` |
+//! | Vocabulary | `settings`, `roles`, `message`, `commands`, `note`, `safety_margin` |
+//! | Engine | `protocol`, `client`, `price`, `coordinator`, `store`, `trader`, `algorithm` |
 //! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
 //! | Teaching | `about`, `chapters`, `script`, `story`, `story_questions`, `experiments` |
-//! | Display | `scene`, `cards`, `pseudocode`, `text`, `message_names`, `guide` |
+//! | Display | `scene`, `cards`, `pseudocode`, `text`, `guide` |
 
 mod about;
 #[doc(hidden)]
@@ -73,7 +73,6 @@ pub mod history;
 mod measures;
 #[doc(hidden)]
 pub mod message;
-mod message_names;
 mod model_checks;
 mod note;
 mod price;
@@ -82,6 +81,8 @@ mod pseudocode;
 pub mod roles;
 mod scene;
 mod script;
+#[doc(hidden)]
+pub mod protocol;
 mod settings;
 #[doc(hidden)]
 pub mod store;
@@ -91,8 +92,7 @@ mod story_questions;
 #[cfg(test)]
 mod tests;
 mod text;
-#[doc(hidden)]
-pub mod timing;
+mod safety_margin;
 #[doc(hidden)]
 pub mod trader;
 mod verdicts;
@@ -237,7 +237,7 @@ impl Lesson for Lease {
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
-        Some(message_names::title(message))
+        Some(text::message_title(message))
     }
 
     fn milestone(&self, note: &Note) -> Option<Milestone> {

@@ -33,7 +33,34 @@ pub fn admits(highest: u32, token: u32) -> bool {
     token >= highest
 }
 
+/// The store's treatment of the tokens on writes.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(crate) enum TokenPolicy {
+    /// Rejects outdated tokens.
+    RejectsLower,
+    /// Tracks tokens but accepts all of them (a broken rule).
+    AcceptsAll,
+    /// Ignores tokens.
+    Ignores,
+    /// Compares tokens, but that has no effect, because every holder gets the same one (a broken
+    /// rule).
+    SameToken,
+}
+
 impl Lease {
+    /// Returns how the store treats tokens, for the texts that describe it.
+    pub(super) fn token_policy(&self) -> TokenPolicy {
+        if !self.fencing {
+            TokenPolicy::Ignores
+        } else if !self.is_enabled(Line::RejectLower) {
+            TokenPolicy::AcceptsAll
+        } else if !self.is_enabled(Line::GrowingToken) {
+            TokenPolicy::SameToken
+        } else {
+            TokenPolicy::RejectsLower
+        }
+    }
+
     /// Handles one input at the store.
     pub(super) fn store_step(
         &self,

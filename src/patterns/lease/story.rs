@@ -13,7 +13,7 @@ use super::story_questions::{
     b_is_up, b_price_answer, has_one_holder, old_token_answer, second_request_answer,
     takeover_answer,
 };
-use super::text::{self, DeadlineRule, TokenPolicy};
+use super::text::{self, DeadlineRule};
 use super::{Lease, Line};
 use crate::lesson::{Beat, Moment};
 use crate::patterns::kit::faults::{crashed, fault};
@@ -75,16 +75,6 @@ fn deadline_rule(lease: &Lease) -> DeadlineRule {
     }
 }
 
-/// Returns how the store treats tokens.
-fn token_policy(lease: &Lease) -> TokenPolicy {
-    match lease.fencing {
-        false => TokenPolicy::Ignores,
-        true if !lease.is_enabled(Line::RejectLower) => TokenPolicy::AcceptsAll,
-        true if !lease.is_enabled(Line::GrowingToken) => TokenPolicy::SameToken,
-        true => TokenPolicy::RejectsLower,
-    }
-}
-
 fn asks(now: &Now) -> Option<String> {
     let mut sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
     let asks = |it: &&Envelope<Lease>| matches!(it.message, Message::Acquire { .. });
@@ -100,7 +90,7 @@ fn update(now: &Now) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Changed { price, .. } => Some(text::changes_copy(who, *price)),
         Note::Accepted { op, price, token } => {
-            Some(text::update(op.at, *price, *token, token_policy(now.protocol)))
+            Some(text::update(op.at, *price, *token, now.protocol.token_policy()))
         }
         _ => None,
     })
@@ -247,7 +237,7 @@ fn late_write(now: &Now) -> Option<String> {
             let later = after(*token)?;
             // Blame the missing fencing check only if a higher token had reached the store.
             // Otherwise fencing would not have stopped the write either.
-            let policy = has_received_above(now, *token).then(|| token_policy(now.protocol));
+            let policy = has_received_above(now, *token).then(|| now.protocol.token_policy());
             Some(text::late_write_accepted((op.at, *token, *price), later, policy))
         }
         _ => None,

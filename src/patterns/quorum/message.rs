@@ -1,12 +1,10 @@
-//! Defines the messages and timers of the quorum protocol, and the size of each message in bytes.
-//! Also lists and parses the commands that a user can give to a clinic. `text/events.rs` has the
-//! text that learners see for messages, timers and commands.
+//! Defines the messages, timers and commands of the quorum protocol, and the size of each message
+//! in bytes. `text/events.rs` has the text that learners see for messages, timers and commands.
 //!
 //! This module re-exports the notes from `note.rs`.
 
 use super::record::{Copy, Version};
-use super::text;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec, MessageRole};
+use crate::lesson::MessageRole;
 use crate::sim::{NodeId, OpId};
 
 #[doc(hidden)]
@@ -100,25 +98,6 @@ impl Message {
             Message::Hint { copy, .. } => copy.bytes() + 2,
             Message::Ack { .. } | Message::Replayed { .. } => 6,
             Message::Read { .. } => 0,
-        }
-    }
-}
-
-impl Command {
-    /// Returns the commands that a user can give.
-    pub(super) fn specs() -> Vec<CommandSpec> {
-        const VALUE: &[ArgSpec] =
-            &[ArgSpec { label: text::ALLERGY, kind: ArgKind::Word(text::ALLERGIES) }];
-        let spec = |verb, label, args| CommandSpec { verb, label, to: "clinic", args };
-        vec![spec("write", text::WRITE, VALUE), spec("read", text::READ, &[])]
-    }
-
-    /// Parses a command from its verb and arguments.
-    pub(super) fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
-        match (verb, args) {
-            ("write", [Arg::Word(value)]) => Ok(Command::Write(value.clone())),
-            ("read", []) => Ok(Command::Read),
-            _ => Err(text::no_command(verb)),
         }
     }
 }

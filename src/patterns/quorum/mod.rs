@@ -31,8 +31,8 @@
 //!
 //! | Part | Files |
 //! |---|---|
-//! | Vocabulary | `settings`, `latency`, `record`, `message`, `note` |
-//! | Engine | `roles`, `coordinator`, `replica`, `algorithm` |
+//! | Vocabulary | `settings`, `latency`, `record`, `message`, `commands`, `note` |
+//! | Engine | `protocol`, `coordinator`, `replica`, `algorithm` |
 //! | Catching up | `read_repair`, `hinted_handoff`, `anti_entropy` |
 //! | Judging a run | `history`, `guarantees`, `linearizability`, `measures`, `verdicts` |
 //! | Judging all runs | `model_checks`, `symmetry`, `predictions` |
@@ -63,9 +63,11 @@ mod pseudocode;
 mod read_repair;
 pub mod record;
 pub mod replica;
-mod roles;
 mod scene;
 mod script;
+#[doc(hidden)]
+pub mod protocol;
+mod commands;
 mod settings;
 #[doc(hidden)]
 pub mod story;
@@ -165,7 +167,7 @@ impl Lesson for Quorum {
     }
 
     fn algorithm(&self) -> Algorithm {
-        pseudocode::algorithm(self)
+        pseudocode::listing(self)
     }
 
     fn storyboard() -> Option<&'static Storyboard> {

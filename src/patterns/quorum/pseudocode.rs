@@ -75,7 +75,7 @@ periodically:                               # +compare
   if antiEntropy: sync with a clinic        # compare";
 
 /// Returns the pseudocode for these settings.
-pub(super) fn algorithm(quorum: &Quorum) -> Algorithm {
+pub(super) fn listing(quorum: &Quorum) -> Algorithm {
     let mut code = Pseudocode::parse(LISTING, &RULES, switched_off(quorum));
     code.add_after(Line::CountOnce, &hinted_handoff(quorum));
     if quorum.keeps_siblings() {

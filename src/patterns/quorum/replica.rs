@@ -1,7 +1,7 @@
 //! Implements a clinic's role as a replica. Defines the clinic's state, how the clinic stores an
 //! incoming copy, and how it replies to each message. Also sets the number of fallback nodes
-//! (stand-ins) in a sloppy quorum. `record.rs` merges two copies, and `roles.rs` decides whether a
-//! copy survives a crash.
+//! (stand-ins) in a sloppy quorum. `record.rs` merges two copies, and `protocol.rs` decides whether
+//! a copy survives a crash.
 //!
 //! A clinic is a node that stores a copy of the patient record.
 //!

@@ -115,10 +115,10 @@ fn miss_reason(now: &Now, version: Version, copy: &Copy, newest: &Copy) -> MissR
     let covers = |copy: &Copy| copy.covers(version, now.protocol.conflict);
     let lacking =
         now.world.history().last_replies().iter().filter(|(_, reply)| !covers(reply)).count();
-    let is_hinted = now.flights.iter().any(|flight| {
-        !now.protocol.is_replica(flight.name.from)
-            && matches!(flight.journey, DeliveryStatus::Arrived(_))
-            && matches!(flight.message, Message::Ack { version: of, .. } if of == version)
+    let is_hinted = now.flights.iter().any(|envelope| {
+        !now.protocol.is_replica(envelope.name.from)
+            && matches!(envelope.journey, DeliveryStatus::Arrived(_))
+            && matches!(envelope.message, Message::Ack { version: of, .. } if of == version)
     });
     if covers(copy) {
         MissReason::Outranked

@@ -12,23 +12,21 @@ pub mod params {
     };
 }
 
-/// Re-exports of items that have moved to `federated_query`.
-#[deprecated(note = "now in `federated_query` itself")]
-pub mod protocol {
-    pub use crate::patterns::federated_query::Federation;
-    pub use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
-
-    /// An input to a node of this pattern.
-    pub type Input = crate::sim::Input<Federation>;
-    /// A node's interface to the simulator.
-    pub type Out<'a> = crate::sim::Context<'a, Federation>;
-}
-
-/// The released names of renamed items, grouped by the module that re-exports them.
+/// The released names of renamed or moved items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod guarantees {
         pub use crate::patterns::federated_query::guarantees::{
             FRESH as YOUNG, MISSING_REPORTED as SAID,
         };
+    }
+
+    pub mod protocol {
+        pub use crate::patterns::federated_query::Federation;
+        pub use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
+
+        /// An input to a node of this pattern.
+        pub type Input = crate::sim::Input<Federation>;
+        /// A node's interface to the simulator.
+        pub type Out<'a> = crate::sim::Context<'a, Federation>;
     }
 }

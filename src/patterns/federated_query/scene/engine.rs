@@ -108,7 +108,7 @@ fn scan_title(ctx: &SceneContext<'_>, source: u8) -> Vec<String> {
     let long = match tables[..] {
         [] => None,
         _ if ctx.lesson.is_feed(source) => Some(format!("Scan {}", ctx.lesson.source_name(source))),
-        [table] => Some(format!("Scan {}", format::reworded(text::table(table)))),
+        [table] => Some(format!("Scan {}", text::table_in_scene(table))),
         _ => Some(format!("Scan {} tables", tables.len())),
     };
     long.into_iter().chain(["Scan".to_string()]).collect()

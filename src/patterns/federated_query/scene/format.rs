@@ -1,6 +1,5 @@
-//! Formats prices, ages and row counts compactly for the scene. Also replaces the word "positions"
-//! with "holdings" in the scene's labels. The formats that are used in sentences are in
-//! `text/format.rs`.
+//! Formats prices, ages and row counts compactly for the scene. The formats that are used in
+//! sentences are in `text/format.rs`.
 
 use crate::patterns::kit::words::{dollars, pluralize};
 use crate::sim::Span;
@@ -25,11 +24,6 @@ pub(super) fn seconds(span: Span) -> String {
 /// Returns alternative labels for the age of data, longest first.
 pub(super) fn age(span: Span) -> Vec<String> {
     vec![format!("{} old", seconds(span)), seconds(span)]
-}
-
-/// Replaces "positions" in a label with "holdings", the term that the scene uses.
-pub(super) fn reworded(label: &str) -> String {
-    label.replace("positions", "holdings")
 }
 
 /// Formats a number of rows.

@@ -9,7 +9,7 @@ use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, things};
 use crate::patterns::federated_query::Execution;
 use crate::patterns::federated_query::message::Why;
-use crate::patterns::federated_query::text::short_duration;
+use crate::patterns::federated_query::text::{PORTFOLIO, short_duration};
 use crate::sim::Span;
 
 /// The area of the bars, and the time span that its width represents.
@@ -106,7 +106,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
             lanes[*part] = Rect::new(area.x, y + height * f64::from(index), 0.0, height);
         }
         let name = lesson.source_name(source);
-        let name = name.split(" DB").next().unwrap_or_default();
+        let name = if lesson.portfolios().contains(&source) { PORTFOLIO } else { &name };
         let at = Point::new(area.x - 7.0, y + pitch * 0.25 + 3.0);
         let ink = if parts.is_empty() { Color::Soft } else { own };
         inset = inset.shape(plain(at, name, Anchor::End, ink).bold());

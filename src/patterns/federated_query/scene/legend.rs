@@ -11,7 +11,7 @@ use crate::patterns::federated_query::message::Message;
 /// them, and during a sale, because the sell order travels along the top edge.
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let (lesson, layout) = (ctx.lesson, &ctx.layout);
-    let messages = || ctx.flights.iter().map(|(_, sent)| sent.message);
+    let messages = || ctx.deliveries.iter().map(|(_, sent)| sent.message);
     let is_selling = messages().any(|it| matches!(it, Message::Sell { .. } | Message::Sold { .. }));
     if layout.is_narrow() || is_selling || lesson.replicas < 2 {
         return Vec::new();

@@ -22,7 +22,7 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     // other track is drawn only if it is cut, carries a message, or was used by the current query.
     let mut add = |from: NodeId, to: NodeId, usual: Option<NodeId>| {
         let key = format!("track-{}-{}", from.0, to.0);
-        let mut ends = ctx.flights.iter().map(|(_, sent)| [sent.from, sent.to]);
+        let mut ends = ctx.deliveries.iter().map(|(_, sent)| [sent.from, sent.to]);
         let is_busy = ends.any(|ends| ends == [from, to] || ends == [to, from]);
         let attempt = attempts.iter().rfind(|it| from == ENGINE && it.to == to);
         if ctx.shot.is_cut(from, to) {
@@ -81,7 +81,8 @@ fn outcome(ctx: &SceneContext<'_>, attempt: &Attempt) -> Option<Item> {
         _ => return None,
     };
     let to = attempt.to;
-    if ctx.flights.iter().any(|(it, sent)| sent.from == ENGINE && sent.to == to && !it.is_reply) {
+    if ctx.deliveries.iter().any(|(it, sent)| sent.from == ENGINE && sent.to == to && !it.is_reply)
+    {
         return None;
     }
     let center = ctx.layout.label_position(ctx.lesson.source_of(to), ctx.lesson.replica_of(to));
@@ -105,25 +106,25 @@ fn next_copy(ctx: &SceneContext<'_>) -> Option<Item> {
 }
 
 pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
-    for (flight, sent) in &ctx.flights {
+    for (delivery, sent) in &ctx.deliveries {
         let track = ctx.layout.track(ctx.lesson, sent.from, sent.to);
         let (label, short) = text::capsule(ctx.lesson, sent.message);
-        let content = CapsuleContent::new(format::reworded(&label), format::reworded(&short));
+        let content = CapsuleContent::new(label, short);
         match sent.message {
-            Message::Sold { .. } => scene.send(*flight, track, content),
+            Message::Sold { .. } => scene.send(*delivery, track, content),
             // Do not draw an update on a cut connection if it would cover the cross on the arrow.
             // The cross already shows that the update is lost.
             Message::Replicate { .. }
                 if ctx.shot.is_cut(sent.from, sent.to)
-                    && (flight.progress == Progress::Lost || !ctx.layout.is_stacked()) => {}
+                    && (delivery.progress == Progress::Lost || !ctx.layout.is_stacked()) => {}
             Message::Replicate { .. } => {
-                scene.deliver(*flight, track, content.colored(Color::Soft))
+                scene.deliver(*delivery, track, content.colored(Color::Soft))
             }
-            Message::TooOld { .. } => scene.deliver(*flight, track, content.colored(Color::Bad)),
+            Message::TooOld { .. } => scene.deliver(*delivery, track, content.colored(Color::Bad)),
             Message::Answer(answer) if !answer.missing.is_empty() => {
-                scene.deliver(*flight, track, content.colored(Color::Warn));
+                scene.deliver(*delivery, track, content.colored(Color::Warn));
             }
-            _ => scene.deliver(*flight, track, content),
+            _ => scene.deliver(*delivery, track, content),
         }
     }
 }

@@ -59,7 +59,7 @@ struct SceneContext<'s> {
     lesson: &'s Federation,
     shot: &'s Shot<'s, Federation>,
     layout: Layout,
-    flights: Vec<(Flight, SentMessage<'s, Federation>)>,
+    deliveries: Vec<(Flight, SentMessage<'s, Federation>)>,
     /// The timeline of the query that the scene shows. This is the running query, if there is one.
     /// A finished query stays here until the manager sends the next one.
     timeline: Option<Timeline<'s>>,
@@ -68,12 +68,12 @@ struct SceneContext<'s> {
 /// Draws a moment, or returns `None` if the canvas is too small for this many sources.
 pub(super) fn draw(lesson: &Federation, shot: &Shot<'_, Federation>, room: Room) -> Option<Scene> {
     let layout = Layout::new(lesson, room)?;
-    let flights = shot.flights();
-    let is_asking = flights
+    let deliveries = shot.flights();
+    let is_asking = deliveries
         .iter()
         .any(|(it, sent)| it.is_in_transit() && matches!(sent.message, Message::Ask { .. }));
     let timeline = Timeline::of(shot).filter(|it| it.answer.is_none() || !is_asking);
-    let ctx = SceneContext { lesson, shot, layout, flights, timeline };
+    let ctx = SceneContext { lesson, shot, layout, deliveries, timeline };
     let shown = ShownResult::of(&ctx);
     let mut scene = Scene::new(room);
     messages::add_tracks(&ctx, &mut scene);

@@ -10,6 +10,7 @@ use crate::draw::{Anchor, Color, Item, Progress, Rect, Scene, Shape, Sign};
 use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
 use crate::patterns::federated_query::queries::Question;
+use crate::patterns::kit::words::dollars;
 
 /// The width of the age column.
 const AGE_WIDTH: f64 = 74.0;
@@ -88,8 +89,8 @@ pub(super) fn add_stale_tags<'s>(
     shown: Option<&ShownResult<'s>>,
     scene: &mut Scene,
 ) {
-    let is_track_busy = ctx.flights.iter().any(|(flight, sent)| {
-        sent.from.max(sent.to) == ENGINE && flight.progress != Progress::Arrived
+    let is_track_busy = ctx.deliveries.iter().any(|(delivery, sent)| {
+        sent.from.max(sent.to) == ENGINE && delivery.progress != Progress::Arrived
     });
     let Some(shown) = shown.filter(|_| !ctx.layout.is_narrow() && !is_track_busy) else { return };
     let first = first_row(shown);
@@ -175,11 +176,15 @@ fn waiting(ctx: &SceneContext<'_>, frame: Rect) -> Item {
 
 fn total(shown: &ShownResult<'_>, frame: Rect, size: f64) -> Item {
     let answer = shown.answer;
-    let (label, value) = match answer.total {
-        Some(total) => (["Total", "Partial total", "Wrong total"], format::price(total)),
-        None => {
-            (["Result", "Partial result", "Wrong result"], format::rows(answer.rows.rows().len()))
-        }
+    let (label, wordings) = match answer.total {
+        Some(total) => (
+            ["Total", "Partial total", "Wrong total"],
+            vec![format::price(total), dollars(total / 100)],
+        ),
+        None => (
+            ["Result", "Partial result", "Wrong result"],
+            vec![format::rows(answer.rows.rows().len())],
+        ),
     };
     let start = frame.at(0.0, frame.height / 2.0);
     let (label, ink) = match label {
@@ -188,7 +193,6 @@ fn total(shown: &ShownResult<'_>, frame: Rect, size: f64) -> Item {
         [whole, ..] => (whole, Color::Ink),
     };
     let max_width = frame.width - text::width(label, MIN_SIZE) - 4.0;
-    let wordings = [value.as_str(), value.split('.').next().unwrap_or_default()];
     let value = text::first_fitting(&wordings, MIN_SIZE, max_width);
     let value = Shape::label(start.offset(frame.width, 0.0), value, size).anchor(Anchor::End);
     let label = match ink {

@@ -61,7 +61,7 @@ fn load_status(ctx: &SceneContext<'_>, node: NodeId) -> Option<Line> {
 fn primary(ctx: &SceneContext<'_>, source: u8) -> Item {
     let (node, frame) = (ctx.lesson.replica(source, 0), ctx.layout.primary(source));
     let (name, color) = (ctx.lesson.source_name(source), ctx.color(source));
-    let names = vec![name.clone(), name.replace(" DB", "")];
+    let names = vec![name.clone(), ctx.lesson.short_source_name(source)];
     let (style, mut lines) = match things::outage(ctx.shot.status(node)) {
         Some((word, ink, icon)) => {
             (CylinderStyle::dashed(ink), vec![Line::bold(names, ink), Line::state(word, ink, icon)])
@@ -139,12 +139,12 @@ impl<'s> SceneContext<'s> {
     pub(super) fn has_missed_update(&self, replica: NodeId) -> bool {
         let version = |node| self.source(node).map_or(0, |it| it.ticks.len());
         let next = version(replica) + 1;
-        let brings_next = |(flight, sent): &(Flight, SentMessage<'s, Federation>)| {
+        let brings_next = |(delivery, sent): &(Flight, SentMessage<'s, Federation>)| {
             let is_next =
                 matches!(sent.message, Message::Replicate { ticks, .. } if ticks.len() == next);
-            is_next && sent.to == replica && flight.is_in_transit()
+            is_next && sent.to == replica && delivery.is_in_transit()
         };
         let primary = self.lesson.replica(self.lesson.source_of(replica), 0);
-        version(primary) >= next && !self.flights.iter().any(brings_next)
+        version(primary) >= next && !self.deliveries.iter().any(brings_next)
     }
 }

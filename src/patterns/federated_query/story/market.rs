@@ -112,12 +112,15 @@ pub(super) fn catches_up(now: &Now) -> Option<String> {
     let (_, to, message) = now.arrived()?;
     let Message::Replicate { ticks, .. } = message else { return None };
     let feed = now.protocol.feed_of(to)?;
-    let lost = now.flights.iter().filter_map(|flight| match (&flight.message, &flight.journey) {
-        (Message::Replicate { ticks, .. }, DeliveryStatus::Lost(..)) if flight.name.to == to => {
-            Some(ticks.len())
-        }
-        _ => None,
-    });
+    let lost =
+        now.flights.iter().filter_map(|envelope| match (&envelope.message, &envelope.journey) {
+            (Message::Replicate { ticks, .. }, DeliveryStatus::Lost(..))
+                if envelope.name.to == to =>
+            {
+                Some(ticks.len())
+            }
+            _ => None,
+        });
     let has_all = lost.max().is_some_and(|most| most <= ticks.len());
     has_all.then(|| text::catches_up(&now.protocol.source_name(feed)))
 }

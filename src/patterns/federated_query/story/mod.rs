@@ -12,10 +12,8 @@ mod market;
 mod planning;
 mod questions;
 mod results;
-mod script;
 
 pub(super) use questions::ELSEWHERE;
-pub(super) use script::script;
 
 use super::algorithm::{Line, broken_rules};
 use super::answer::Answer;

@@ -24,10 +24,12 @@ pub const NO_RESULT: &str = "no result yet";
 
 /// Returns the badge of a manager who has a result.
 pub fn badge(result: &Answer) -> String {
-    match result.is_complete() {
-        true => result.total.map_or_else(|| "complete".to_string(), money),
-        false if result.missing.is_empty() => "stale".to_string(),
-        false => "partial".to_string(),
+    if result.is_complete() {
+        result.total.map_or_else(|| "complete".to_string(), money)
+    } else if result.missing.is_empty() {
+        "stale".to_string()
+    } else {
+        "partial".to_string()
     }
 }
 

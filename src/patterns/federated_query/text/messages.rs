@@ -12,7 +12,7 @@ use crate::patterns::federated_query::split::Request;
 use crate::patterns::kit::words::pluralize;
 
 /// Returns a one-word description of a table's content.
-pub fn table(name: &str) -> &str {
+fn table(name: &str) -> &str {
     match name {
         "quotes" => "prices",
         "ticks" => "history",
@@ -20,10 +20,14 @@ pub fn table(name: &str) -> &str {
     }
 }
 
+/// Returns the scene's word for a table's content. The scene calls positions "holdings".
+pub fn table_in_scene(name: &str) -> &str {
+    if name == "positions" { "holdings" } else { table(name) }
+}
+
 /// Returns the long and the short label for the rows that a sub-query requests.
-fn request_labels(lesson: &Federation, query: &Request) -> (String, String) {
+fn request_labels(lesson: &Federation, query: &Request, table: &str) -> (String, String) {
     let both = |label: String| (label.clone(), label);
-    let table = query.tables.last().map_or("rows", |name| table(name));
     let has = |is_match: fn(&Plan) -> bool| query.plan.operators().into_iter().any(is_match);
     match (query.keys, &lesson.question) {
         (Some(keys), _) => both(pluralize(keys, "key")),
@@ -53,14 +57,26 @@ fn selects_one_client(operator: &Plan) -> bool {
 /// Returns the long and the short label of a message in the scene. Both are empty for an update
 /// from a primary to a replica.
 pub fn capsule(lesson: &Federation, message: &Message) -> (String, String) {
+    labels(lesson, message, table_in_scene)
+}
+
+/// Returns the long and the short label of a message, in which `table_word` names the tables.
+fn labels(
+    lesson: &Federation,
+    message: &Message,
+    table_word: fn(&str) -> &str,
+) -> (String, String) {
     let pair = |long: String, short: &str| (long, short.to_string());
     match message {
         Message::Ask { .. } => pair("Query".into(), "Query"),
-        Message::Query { id, query, .. } if id.query == 0 => {
-            let table = query.tables.last().map_or("rows", |name| table(name));
-            pair(format!("Copy {table}"), "Copy")
+        Message::Query { id, query, .. } => {
+            let table = query.tables.last().map_or("rows", |name| table_word(name));
+            if id.query == 0 {
+                pair(format!("Copy {table}"), "Copy")
+            } else {
+                request_labels(lesson, query, table)
+            }
         }
-        Message::Query { query, .. } => request_labels(lesson, query),
         Message::Rows { rows, .. } => {
             let rows = pluralize(rows.rows().len() as u64, "row");
             (rows.clone(), rows)
@@ -76,7 +92,7 @@ pub fn capsule(lesson: &Federation, message: &Message) -> (String, String) {
 
 /// Returns the name of a message in the diagram and the captions.
 pub fn message_title(lesson: &Federation, message: &Message) -> String {
-    let (label, _) = capsule(lesson, message);
+    let (label, _) = labels(lesson, message, table);
     match message {
         Message::Ask { number } => format!("{label} {number}"),
         Message::Answer(answer) => format!("{label} {}", answer.number),

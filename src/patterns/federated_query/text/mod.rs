@@ -29,7 +29,7 @@ pub use events::*;
 pub use experiments::*;
 pub use format::*;
 pub use guarantees::*;
-pub use messages::{capsule, message_title, table};
+pub use messages::{capsule, message_title, table_in_scene};
 pub use metrics::*;
 pub use plan::alternative_label;
 pub use rules::*;
@@ -46,6 +46,8 @@ pub const PLAN: &str = "Plan";
 pub const MANAGER: &str = "Portfolio manager";
 /// The placeholder for a missing name.
 pub const NO_NAME: &str = "–";
+/// The short name of a portfolio database.
+pub const PORTFOLIO: &str = "Portfolio";
 
 /// Returns the display name of the engine: "Central database" if it keeps a central copy, and
 /// "Query engine" otherwise.

@@ -38,10 +38,10 @@ pub(super) fn add_tracks(view: &View<'_>, scene: &mut Scene) {
 
 pub(super) fn add_capsules(view: &View<'_>, scene: &mut Scene) {
     let held = held_reads(view);
-    let is_held = |flight: &Flight| held.iter().any(|(it, _)| it.id == flight.id);
+    let is_held = |delivery: &Flight| held.iter().any(|(it, _)| it.id == delivery.id);
     let moving: Vec<_> = view.shot.flights().into_iter().filter(|it| !is_held(&it.0)).collect();
     let has_held_read = !held.is_empty();
-    for (flight, sent) in moving.into_iter().chain(held) {
+    for (delivery, sent) in moving.into_iter().chain(held) {
         // While the story explains fencing, hide the new leader's `Replicate` messages. One of them
         // is lost on its way to the crashed node, and the learner could mistake that loss for
         // fencing.
@@ -50,27 +50,27 @@ pub(super) fn add_capsules(view: &View<'_>, scene: &mut Scene) {
         }
         // In the narrow layout, hide a `NewEpoch` message that was lost at an earlier event. If it
         // stayed, the failover's later messages would push it back and forth.
-        let is_current = view.shot.trace.record(view.shot.event).message == Some(flight.id);
-        let was_lost_earlier = flight.progress == Progress::Lost && !is_current;
+        let is_current = view.shot.trace.record(view.shot.event).message == Some(delivery.id);
+        let was_lost_earlier = delivery.progress == Progress::Lost && !is_current;
         let is_new_epoch = matches!(sent.message, Message::NewEpoch { .. });
         if view.layout.is_narrow() && is_new_epoch && was_lost_earlier {
             continue;
         }
         let track = match sent.message {
             Message::Read { .. } | Message::Value { .. }
-                if has_held_read && flight.is_in_transit() =>
+                if has_held_read && delivery.is_in_transit() =>
             {
                 view.layout.passing_track(sent.from, sent.to)
             }
             Message::Replicate { .. } => view.layout.replication_track(sent.from, sent.to),
             _ => view.layout.track(sent.from, sent.to),
         };
-        let content = capsule_content(view, flight, &sent);
+        let content = capsule_content(view, delivery, &sent);
         // A reply stays visible as it arrives, to show which node the user heard from.
         if matches!(sent.message, Message::Value { .. } | Message::Saved { .. }) {
-            scene.send(flight, track, content);
+            scene.send(delivery, track, content);
         } else {
-            scene.deliver(flight, track, content);
+            scene.deliver(delivery, track, content);
         }
     }
 }
@@ -108,7 +108,7 @@ fn has_loaded_stale_page(view: &View<'_>) -> bool {
 
 fn capsule_content(
     view: &View<'_>,
-    flight: Flight,
+    delivery: Flight,
     sent: &SentMessage<'_, LeaderFollower>,
 ) -> CapsuleContent {
     let street = |address| icons::label(address, 52.0);
@@ -129,7 +129,7 @@ fn capsule_content(
         ),
         // Replies are usually green, but that would make an outdated address look like a success.
         Message::Value { address, .. } => {
-            let is_stale = flight.progress == Progress::Arrived && has_loaded_stale_page(view);
+            let is_stale = delivery.progress == Progress::Arrived && has_loaded_stale_page(view);
             let color = if is_stale { Color::Bad } else { icons::color(address) };
             plain(&street(address)).colored(color)
         }

@@ -25,9 +25,10 @@ fn random_run(number: u64) -> String {
         ("dup", ["0", "0", "25"]),
     ];
     let settings = settings.map(|(name, values)| format!("{name}={}", pick(rng, &values)));
-    let acts: Vec<String> = (0..20).map(|index| random_intervention(rng, nodes, index)).collect();
+    let interventions: Vec<String> =
+        (0..20).map(|index| random_intervention(rng, nodes, index)).collect();
     let (settings, count) = (settings.join("&"), nodes.len());
-    format!("{settings}&nodes={count}&seed={number}&skip=all&do={}", acts.join("~"))
+    format!("{settings}&nodes={count}&seed={number}&skip=all&do={}", interventions.join("~"))
 }
 
 fn random_intervention(rng: &mut Pcg32, nodes: &[&str], index: u32) -> String {
@@ -36,7 +37,7 @@ fn random_intervention(rng: &mut Pcg32, nodes: &[&str], index: u32) -> String {
     let (one, other) = (pick(rng, &everyone), pick(rng, &everyone));
     let (start, length) = (below(rng, 1_500), 1 + below(rng, 400));
     let outage = |fault: String, repair: String| format!("{fault}~{}ms.{repair}", start + length);
-    let act = match below(rng, 16) {
+    let intervention = match below(rng, 16) {
         0..=3 => format!("save.{user}.street{index}"),
         4..=7 => format!("reload.{user}.{node}"),
         8 => "failover.M".to_string(),
@@ -48,7 +49,7 @@ fn random_intervention(rng: &mut Pcg32, nodes: &[&str], index: u32) -> String {
         14 => outage(format!("cut.{one}-{node}"), "heal".to_string()),
         _ => format!("delay.{one}-{other}.{}.{length}ms", 1 + below(rng, 4)),
     };
-    format!("{start}ms.{act}")
+    format!("{start}ms.{intervention}")
 }
 
 #[test]
@@ -88,14 +89,14 @@ fn the_history_knows_which_saves_a_log_contains() {
 
 #[test]
 fn a_session_survives_a_crash_of_the_phone() {
-    let acts = "100ms.save.Ana.elm~130ms.crash.Ana~140ms.restart.Ana~150ms.reload.Ana.C";
-    let query = format!("latency=constant&skip=all&do={acts}");
+    let interventions = "100ms.save.Ana.elm~130ms.crash.Ana~140ms.restart.Ana~150ms.reload.Ana.C";
+    let query = format!("latency=constant&skip=all&do={interventions}");
     assert_eq!(replies(&query), ["Ana saved Elm", "Ana saw Elm"]);
 }
 
 #[test]
 fn the_leader_does_not_show_a_change_that_no_follower_has() {
-    let acts = "50ms.split.B,C~100ms.save.Ana.elm~200ms.reload.Ben.A";
-    let query = format!("replication=semi&skip=all&do={acts}");
+    let interventions = "50ms.split.B,C~100ms.save.Ana.elm~200ms.reload.Ben.A";
+    let query = format!("replication=semi&skip=all&do={interventions}");
     assert_eq!(replies(&query), ["Ben saw Oak", "Ana gave up"]);
 }

@@ -11,7 +11,7 @@ use super::{Client, Holding, Leaving, PendingRequest, Stage};
 use crate::patterns::lease::algorithm::Line;
 use crate::patterns::lease::message::{Loss, Message, Note, Tenure, Timer, Why};
 use crate::patterns::lease::roles::{A, Boot};
-use crate::patterns::lease::timing::Window;
+use crate::patterns::lease::safety_margin::Window;
 use crate::patterns::lease::{Keeping, Lease, Workload};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, LocalTime, NodeId, Span};

@@ -27,7 +27,7 @@ mod step_down;
 use crate::patterns::lease::algorithm::Line;
 use crate::patterns::lease::message::{Loss, Message, Note, Timer};
 use crate::patterns::lease::roles::Boot;
-use crate::patterns::lease::timing::Window;
+use crate::patterns::lease::safety_margin::Window;
 use crate::patterns::lease::{Coordination, Lease};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, LocalTime, NodeId, Span};

@@ -21,7 +21,7 @@ mod roles {
 }
 
 mod timing {
-    use crate::patterns::lease::timing::Window;
+    use crate::patterns::lease::safety_margin::Window;
     use crate::sim::{LocalTime, Span};
 
     impl Window {

@@ -51,13 +51,6 @@ pub mod params {
     pub use crate::patterns::lease::{Coordination, Keeping, Mistake, Workload};
 }
 
-/// Re-exports of items that moved to `roles`.
-#[deprecated(note = "now called `roles`")]
-pub mod protocol {
-    pub use crate::patterns::lease::Lease;
-    pub use crate::patterns::lease::roles::{A, B, FIRST_PRICE, FIRST_TOKEN};
-}
-
 /// The experiments, which `Lesson` now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
@@ -71,8 +64,15 @@ pub mod presets {
 #[deprecated(note = "now in `timing`, `store` and `coordinator`")]
 pub mod rules {
     pub use crate::patterns::lease::coordinator::next_token;
+    pub use crate::patterns::lease::safety_margin::{
+        Window, drift_safe, effective_term, margin_us, settings, true_span,
+    };
     pub use crate::patterns::lease::store::admits;
-    pub use crate::patterns::lease::timing::{
+}
+
+/// The public path of the items in `safety_margin.rs`.
+pub mod timing {
+    pub use crate::patterns::lease::safety_margin::{
         Window, drift_safe, effective_term, margin_us, settings, true_span,
     };
 }
@@ -119,7 +119,7 @@ pub mod words {
 #[deprecated(note = "it never exported anything; remove the import")]
 pub mod inspect {}
 
-/// The released names of renamed items, grouped by the module that re-exports them.
+/// The released names of renamed or moved items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod client {
         pub use crate::patterns::lease::client::{
@@ -137,5 +137,10 @@ pub(super) mod renamed {
         pub use crate::patterns::lease::history::{
             InitialRate as AtFirst, StaleTrade as Stale, StaleWrite as Lower,
         };
+    }
+
+    pub mod protocol {
+        pub use crate::patterns::lease::Lease;
+        pub use crate::patterns::lease::roles::{A, B, FIRST_PRICE, FIRST_TOKEN};
     }
 }

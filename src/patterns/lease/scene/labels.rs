@@ -64,7 +64,10 @@ impl Remark {
     pub(super) fn of_clock(clock: &Clock) -> Option<Remark> {
         let (long, short) = if clock.rate_ppm() != TRUE_RATE_PPM {
             let tenths = clock.rate_ppm().saturating_add(500) / 1_000;
-            let speed = format!("{}.{}%", tenths / 10, tenths % 10).replace(".0%", "%");
+            let speed = match (tenths / 10, tenths % 10) {
+                (whole, 0) => format!("{whole}%"),
+                (whole, tenth) => format!("{whole}.{tenth}%"),
+            };
             (format!("Clock runs at {speed}"), speed)
         } else if clock.offset_us() != 0 {
             let (way, sign) =

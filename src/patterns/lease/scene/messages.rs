@@ -1,18 +1,17 @@
 //! Draws the messages, with their short labels, colors and fencing tokens. Decides which messages
 //! are hidden and which paths (tracks) are shown. Highlights the path that a trade's price took, or
-//! the path of a late write. The messages' full names are in `message_names.rs`.
+//! the path of a late write. The messages' full names are in `text/names.rs`.
 
 use super::{SceneContext, cue};
 use crate::draw::{CapsuleContent, Color, Progress, Room, Scene};
 use crate::patterns::lease::message::{Message, Note};
-use crate::patterns::lease::message_names;
-use crate::patterns::lease::text::price;
+use crate::patterns::lease::text::{message_name, message_title, message_token, price};
 use crate::sim::NodeId;
 
 pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
-    let flights = ctx.shot.flights();
+    let deliveries = ctx.shot.flights();
     let ends: Vec<_> =
-        flights.iter().map(|(_, it)| (it.from.min(it.to), it.from.max(it.to))).collect();
+        deliveries.iter().map(|(_, it)| (it.from.min(it.to), it.from.max(it.to))).collect();
     add_tracks(ctx, scene, &ends);
     add_sources(ctx, scene);
 
@@ -23,14 +22,14 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
         }
         _ => false,
     };
-    let has_late_write = flights.iter().any(|(_, sent)| is_late(sent.message));
+    let has_late_write = deliveries.iter().any(|(_, sent)| is_late(sent.message));
     let mut labels = Vec::new();
-    for (mut flight, sent) in flights {
+    for (mut delivery, sent) in deliveries {
         let track = ctx.layout.track(sent.from, sent.to);
         let mut content = capsule_content(sent.message, ctx.layout.room);
         let is_write = matches!(sent.message, Message::Write { .. });
-        if is_write && is_rejected && flight.progress == Progress::Arrived {
-            flight.progress = Progress::Lost;
+        if is_write && is_rejected && delivery.progress == Progress::Arrived {
+            delivery.progress = Progress::Lost;
         }
         // Hide the store's reply during the event that sends it. It would cover the write that has
         // just arrived, and the store already shows its decision.
@@ -43,7 +42,7 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
             continue;
         }
         let label = (sent.from.min(sent.to), content.label.clone());
-        if matches!(flight.progress, Progress::Moving(_)) {
+        if matches!(delivery.progress, Progress::Moving(_)) {
             if is_distraction || labels.contains(&label) {
                 content = CapsuleContent::default();
             }
@@ -51,7 +50,7 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
         }
         match sent.message {
             Message::Grant { .. } | Message::Refuse { .. } if ctx.lease.coordinators() == 1 => {
-                scene.deliver(flight, track, content);
+                scene.deliver(delivery, track, content);
             }
             Message::Acquire { .. }
             | Message::Renew { .. }
@@ -60,8 +59,8 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
             | Message::Fetch { .. }
             | Message::Fetched { .. }
             | Message::Price { .. }
-            | Message::Loaded { .. } => scene.deliver(flight, track, content),
-            _ => scene.send(flight, track, content),
+            | Message::Loaded { .. } => scene.deliver(delivery, track, content),
+            _ => scene.send(delivery, track, content),
         }
     }
 }
@@ -130,10 +129,10 @@ fn add_source(ctx: &SceneContext<'_>, scene: &mut Scene, trader: NodeId, trade: 
 }
 
 fn capsule_content(message: &Message, room: Room) -> CapsuleContent {
-    let name = message_names::name(message);
+    let name = message_name(message);
     let mut content = match message {
         Message::Reject { .. } => {
-            CapsuleContent::new(message_names::title(message), name).colored(Color::Bad)
+            CapsuleContent::new(message_title(message), name).colored(Color::Bad)
         }
         Message::Refuse { .. } => CapsuleContent::new(&name, &name).colored(Color::Warn),
         Message::Load { .. } => CapsuleContent::new(format!("{name} price"), name),
@@ -144,7 +143,7 @@ fn capsule_content(message: &Message, room: Room) -> CapsuleContent {
         | Message::Price { price: it, .. } => CapsuleContent::new(name, price(*it)),
         _ => CapsuleContent::new(&name, &name),
     };
-    if let Some(token) = message_names::token(message) {
+    if let Some(token) = message_token(message) {
         let text = if room == Room::Wide { format!("token {token}") } else { token.to_string() };
         content.cells.push((text, Color::Warn));
         if room == Room::Narrow {

@@ -78,12 +78,18 @@ fn node_content(ctx: &SceneContext<'_>, id: NodeId, client: &Client) -> NodeCont
     // gets only the warning color.
     let holders = &ctx.shot.world.history().holders;
     let is_superseded = client.holding.is_some_and(|held| holders.newer_than(held.token).is_some());
-    let copy = ctx.lease.servable_price(client, now).map(|own| match own == ctx.price() {
-        true => ("own copy", own, Color::Ink),
-        false if is_superseded => ("outdated", own, Color::Bad),
-        false if ctx.lease.is_leased() => ("outdated", own, Color::Warn),
-        false if ctx.has_misled(id) => ("own copy", own, Color::Bad),
-        false => ("own copy", own, Color::Ink),
+    let copy = ctx.lease.servable_price(client, now).map(|own| {
+        if own == ctx.price() {
+            ("own copy", own, Color::Ink)
+        } else if is_superseded {
+            ("outdated", own, Color::Bad)
+        } else if ctx.lease.is_leased() {
+            ("outdated", own, Color::Warn)
+        } else if ctx.has_misled(id) {
+            ("own copy", own, Color::Bad)
+        } else {
+            ("own copy", own, Color::Ink)
+        }
     });
     NodeContent { key, state, price: copy.or(writing.map(|it| ("writing", it.price, Color::Ink))) }
 }

@@ -8,8 +8,8 @@ use super::SceneContext;
 use super::labels::{amount, seconds};
 use crate::draw::Color;
 use crate::patterns::lease::algorithm::Line;
+use crate::patterns::lease::safety_margin::margin_us;
 use crate::patterns::lease::text::{node, price, role};
-use crate::patterns::lease::timing::margin_us;
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{NodeId, Span};
 

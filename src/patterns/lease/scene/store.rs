@@ -7,8 +7,7 @@ use super::{SceneContext, cue};
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::patterns::lease::algorithm::Line;
 use crate::patterns::lease::message::Note;
-use crate::patterns::lease::message_names::comparison;
-use crate::patterns::lease::text::role;
+use crate::patterns::lease::text::{comparison, role};
 
 /// The store's decision about a write that arrives with the current event.
 #[derive(Copy, Clone)]

@@ -246,8 +246,8 @@ impl Timeline<'_> {
     fn awaits_reply(&self, holder: NodeId) -> bool {
         let first = self.ctx.lease.nodes;
         let coordinators = first..first + self.ctx.lease.coordinators();
-        self.ctx.shot.flights().iter().any(|(flight, sent)| {
-            flight.is_in_transit() && sent.to == holder && coordinators.contains(&sent.from.0)
+        self.ctx.shot.flights().iter().any(|(delivery, sent)| {
+            delivery.is_in_transit() && sent.to == holder && coordinators.contains(&sent.from.0)
         })
     }
 

@@ -5,7 +5,7 @@ use super::observe;
 use crate::patterns::lease::coordinator::{LeaseRecord, Reservation};
 use crate::patterns::lease::message::{Note, Why};
 use crate::patterns::lease::roles::{A, B};
-use crate::patterns::lease::timing::Window;
+use crate::patterns::lease::safety_margin::Window;
 use crate::patterns::testing::assert_no_violations;
 use crate::sim::{LocalTime, NodeId, Span};
 

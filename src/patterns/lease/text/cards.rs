@@ -1,11 +1,11 @@
 //! Has the text of the rows on each node's card in the inspector. Also has the text of the nodes'
 //! badges ("#33") and of the lease bars in the diagram ("holds, token 33").
 
-use super::names::{node, price};
+use super::names::{comparison, node, price};
 use crate::patterns::kit::names::letter;
 use crate::patterns::lease::client::{PendingWrite, Stage};
 use crate::patterns::lease::message::SHARES;
-use crate::patterns::lease::message_names::comparison;
+use crate::patterns::lease::store::TokenPolicy;
 use crate::sim::{LocalTime, NodeId};
 
 pub const OWN_COPY: &str = "own copy";
@@ -145,24 +145,15 @@ pub fn being_written(to: NodeId) -> String {
 
 // The store.
 
-/// The store's treatment of tokens.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum TokenHandling {
-    /// Rejects a write whose token is lower than the highest one seen.
-    Compared,
-    /// Tracks the highest token, but the rule that rejects lower ones is switched off.
-    Remembered,
-    /// Ignores tokens.
-    Ignored,
-}
-
-pub fn highest(token: u32, tokens: TokenHandling) -> String {
-    match (token, tokens) {
-        (0, TokenHandling::Ignored) => "none: it does not look at tokens".to_string(),
+pub fn highest(token: u32, policy: TokenPolicy) -> String {
+    match (token, policy) {
+        (0, TokenPolicy::Ignores) => "none: it does not look at tokens".to_string(),
         (0, _) => "none yet".to_string(),
-        (_, TokenHandling::Compared) => format!("{token}, rejects lower ones"),
-        (_, TokenHandling::Remembered) => format!("{token}, takes lower ones, too"),
-        (_, TokenHandling::Ignored) => format!("{token}, does not look at them"),
+        (_, TokenPolicy::RejectsLower | TokenPolicy::SameToken) => {
+            format!("{token}, rejects lower ones")
+        }
+        (_, TokenPolicy::AcceptsAll) => format!("{token}, takes lower ones, too"),
+        (_, TokenPolicy::Ignores) => format!("{token}, does not look at them"),
     }
 }
 

@@ -1,12 +1,11 @@
 //! Has the captions of timers and notes, such as "It grants the lease to Node A". Also has the text
 //! of the flags beside events in the diagram. Formats commands as text, and formats messages with
 //! the uppercase names that exports use. The message names that the page shows are in
-//! `message_names.rs`.
+//! `text/names.rs`.
 
 use super::cards;
-use super::names::{node, price};
+use super::names::{comparison, node, price};
 use crate::patterns::lease::message::{Command, Loss, Message, Note, SHARES, Tenure, Timer, Why};
-use crate::patterns::lease::message_names::comparison;
 use crate::sim::LocalTime;
 use std::fmt;
 

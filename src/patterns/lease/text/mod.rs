@@ -11,7 +11,7 @@
 //! | `story` | The story parts and their questions |
 //! | `commands` | The commands that a user can give |
 //! | `events` | Messages, timers, notes and flags in the diagram and the event list |
-//! | `names` | Names of nodes, and prices |
+//! | `names` | Names of nodes and messages, and prices |
 //! | `guarantees` | Guarantees, their violations, and the titles of model checks |
 //! | `rules` | The reason for each rule of the algorithm |
 //! | `cards` | Cards in the inspector |

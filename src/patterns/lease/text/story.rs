@@ -9,6 +9,7 @@ use crate::patterns::kit::words::listed;
 use crate::patterns::lease::history::StaleTrade;
 use crate::patterns::lease::message::{Loss, SHARES};
 use crate::patterns::lease::roles::{FIRST_PRICE, FIRST_TOKEN};
+use crate::patterns::lease::store::TokenPolicy;
 use crate::patterns::lease::{Coordination, Keeping, Lease, Line};
 use crate::sim::{NodeId, Span};
 
@@ -166,20 +167,6 @@ pub(crate) fn holds(lease: &Lease, who: NodeId, token: u32, deadline_rule: Deadl
 
 pub(crate) fn changes_copy(who: NodeId, to: i64) -> String {
     format!("{} sets its own copy to {} and does not tell the other nodes.", node(who), price(to))
-}
-
-/// The store's treatment of the tokens on writes.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(crate) enum TokenPolicy {
-    /// Rejects outdated tokens.
-    RejectsLower,
-    /// Tracks tokens but accepts all of them (a broken rule).
-    AcceptsAll,
-    /// Ignores tokens.
-    Ignores,
-    /// Compares tokens, but that has no effect, because every holder gets the same one (a broken
-    /// rule).
-    SameToken,
 }
 
 /// Narrates a price update that the store has just accepted. `token` is 0 if the write had none.

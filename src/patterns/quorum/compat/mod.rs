@@ -17,14 +17,6 @@ pub mod params {
     pub use crate::patterns::quorum::{Conflict, Contact, Handoff, Latency, Mistake, Workload};
 }
 
-/// The former name of `replica`.
-#[deprecated(note = "now called `replica`")]
-pub mod protocol {
-    pub use crate::patterns::quorum::Quorum;
-    pub use crate::patterns::quorum::coordinator::{Op, Phase};
-    pub use crate::patterns::quorum::replica::{Clinic, FALLBACK_NODES as STAND_INS};
-}
-
 /// The former location of the experiments, which `Lesson` now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
@@ -47,7 +39,7 @@ pub mod theory {
 #[deprecated(note = "it never exported anything; remove the import")]
 pub mod inspect {}
 
-/// The released names of renamed items, grouped by the module that re-exports them.
+/// The released names of renamed or moved items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod history {
         pub use crate::patterns::quorum::history::Outcome as Ended;
@@ -59,6 +51,12 @@ pub(super) mod renamed {
 
     pub mod message {
         pub use crate::patterns::quorum::message::OpKind as Ask;
+    }
+
+    pub mod protocol {
+        pub use crate::patterns::quorum::Quorum;
+        pub use crate::patterns::quorum::coordinator::{Op, Phase};
+        pub use crate::patterns::quorum::replica::{Clinic, FALLBACK_NODES as STAND_INS};
     }
 
     pub mod record {

@@ -108,12 +108,9 @@ pub(super) fn speech(ctx: &SceneContext<'_>, side: OpKind) -> Option<Speech> {
             say(&["I cannot open the chart."], Mood::Sad, Color::Warn)
         }
         (_, OpKind::Write) => {
-            let long = format!("Saving a {} allergy", request.value);
-            let long = if request.value.starts_with(['a', 'e', 'i', 'o', 'u']) {
-                long.replacen(" a ", " an ", 1)
-            } else {
-                long
-            };
+            let starts_with_vowel = request.value.starts_with(['a', 'e', 'i', 'o', 'u']);
+            let article = if starts_with_vowel { "an" } else { "a" };
+            let long = format!("Saving {article} {} allergy", request.value);
             say(&[&long, "Saving an allergy"], Mood::Plain, Color::Ink)
         }
         (_, OpKind::Read) => say(&["Any allergies?"], Mood::Plain, Color::Ink),

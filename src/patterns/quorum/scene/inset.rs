@@ -203,13 +203,15 @@ fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
 /// after the write has been confirmed or has failed.
 fn write_status(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     ctx.requests.write.as_ref().filter(|write| !write.is_open())?;
-    let is_on_its_way = ctx.shot.flights().iter().any(|(flight, sent)| {
-        flight.is_in_transit() && sent.to == id && matches!(sent.message, Message::Write { .. })
+    let is_on_its_way = ctx.shot.flights().iter().any(|(delivery, sent)| {
+        delivery.is_in_transit() && sent.to == id && matches!(sent.message, Message::Write { .. })
     });
-    let (long, short, color, sign) = match is_current(ctx, &ctx.shot.world.node(id).copy) {
-        true => ("has the write", "has it", WRITE, Sign::Check),
-        false if is_on_its_way => ("write is slow", "slow", Color::Warn, Sign::Wait),
-        false => ("missed it", "missed", Color::Warn, Sign::Cross),
+    let (long, short, color, sign) = if is_current(ctx, &ctx.shot.world.node(id).copy) {
+        ("has the write", "has it", WRITE, Sign::Check)
+    } else if is_on_its_way {
+        ("write is slow", "slow", Color::Warn, Sign::Wait)
+    } else {
+        ("missed it", "missed", Color::Warn, Sign::Cross)
     };
     let (key, center) = (format!("{short}-{}", id.0), ctx.layout.cell(id, 0).center());
     Some(match ctx.layout.room {

@@ -29,7 +29,7 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
 }
 
 pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
-    for (flight, sent) in ctx.shot.flights() {
+    for (delivery, sent) in ctx.shot.flights() {
         if ctx.shot.has_cue(NO_REPAIR) && matches!(sent.message, Message::Repair { .. }) {
             continue;
         }
@@ -38,13 +38,13 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
             // A full label would cover the neighboring tracks.
             content.label.clone_from(&content.short);
         }
-        if flight.progress == Progress::Arrived && content.color == Some(Color::Bad) {
-            scene.send(flight, track, content);
-        } else if is_obsolete(ctx, flight, sent.message) {
+        if delivery.progress == Progress::Arrived && content.color == Some(Color::Bad) {
+            scene.send(delivery, track, content);
+        } else if is_obsolete(ctx, delivery, sent.message) {
             let label = obsolete_label(ctx, &sent);
-            scene.deliver(flight, track, CapsuleContent { color: content.color, ..label });
+            scene.deliver(delivery, track, CapsuleContent { color: content.color, ..label });
         } else {
-            scene.deliver(flight, track, content);
+            scene.deliver(delivery, track, content);
         }
     }
 }
@@ -78,7 +78,7 @@ fn obsolete_label(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Cap
 /// Returns whether a message in flight no longer matters to its request. A reply is obsolete if it
 /// comes too late to count. A message from the coordinator is obsolete once its request has
 /// finished and a newer one has begun.
-fn is_obsolete(ctx: &SceneContext<'_>, flight: Flight, message: &Message) -> bool {
+fn is_obsolete(ctx: &SceneContext<'_>, delivery: Flight, message: &Message) -> bool {
     let active = ctx.requests.latest(ctx.requests.active());
     let is_open = |op: &OpId| {
         let mut entries = ctx.shot.world.history().entries();
@@ -91,7 +91,7 @@ fn is_obsolete(ctx: &SceneContext<'_>, flight: Flight, message: &Message) -> boo
         }
         _ => false,
     };
-    is_irrelevant && matches!(flight.progress, Progress::Moving(_))
+    is_irrelevant && matches!(delivery.progress, Progress::Moving(_))
 }
 
 /// Returns a message's track. If the coordinator of the message's request is drawn, the track runs

@@ -32,7 +32,7 @@ fn random_link(quorum: &dyn AnyLesson, number: u64) -> Link {
     let base = link(quorum, &query);
     let busy = quorum.run(&link(quorum, &format!("n={n}&workload=busy")));
     let mut all = with_random_acts(quorum, &base, &busy, 12, &mut rng);
-    all.acts.retain(|act| !act.contains(".clock.") && !act.contains(".write."));
+    all.acts.retain(|it| !it.contains(".clock.") && !it.contains(".write."));
     let code = |at: u64| char::from(b'A' + at as u8);
     for at in 0..4 + below(&mut rng, 20) {
         let (time, clinic) = (below(&mut rng, 120_000), code(below(&mut rng, n)));
@@ -122,10 +122,10 @@ fn a_read_returns_the_last_confirmed_write_or_a_later_one() {
 /// Shows that the oracle is not vacuous: it detects a write lost to clock skew.
 #[test]
 fn a_wrong_clock_loses_the_last_write() {
-    let acts = "do=1ms.clock.A.-1s,100%~0.delay.C-A.1.40ms~5ms.write.C.latex~20ms.write.A.iodine~\
+    let script = "do=1ms.clock.A.-1s,100%~0.delay.C-A.1.40ms~5ms.write.C.latex~20ms.write.A.iodine~\
                 60ms.read.A";
     let missed = |extra_params: &str| {
-        oracle(&Link::parse(&format!("quorum?skip=all&latency=constant{extra_params}&{acts}")))
+        oracle(&Link::parse(&format!("quorum?skip=all&latency=constant{extra_params}&{script}")))
             .missed
     };
     assert_eq!(missed("").as_deref(), Some("latex, not iodine"));

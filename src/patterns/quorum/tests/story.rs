@@ -410,7 +410,7 @@ fn the_contact_setting_selects_the_recipients() {
         let query = "r=2&w=4&read_repair=off&skip=all&do=5ms.write.A.latex~60ms.read.B&contact=";
         let mut sent = (0, 0);
         watch::<Quorum>(&link(&quorum, &format!("{query}{contact}")), |now| {
-            let all = || now.flights.iter().map(|flight| &flight.message);
+            let all = || now.flights.iter().map(|envelope| &envelope.message);
             let reads = all().filter(|it| matches!(it, Message::Read { .. })).count();
             let writes = all().filter(|it| matches!(it, Message::Write { .. })).count();
             sent = (reads, writes);

@@ -2,10 +2,10 @@
 //! at which the portfolio manager sends queries and sells shares. Also sets the times at which a
 //! replica is cut off and reconnected, and the size of the fall in prices.
 
+use super::cast::MANAGER;
+use super::message::Command;
+use super::{Federation, Workload};
 use crate::lesson::Cue;
-use crate::patterns::federated_query::cast::MANAGER;
-use crate::patterns::federated_query::message::Command;
-use crate::patterns::federated_query::{Federation, Workload};
 use crate::sim::{Fault, Intervention, NodeId, Time};
 
 /// The price change in percent that happens while the replica is cut off.
@@ -16,11 +16,11 @@ const FALL: i32 = -8;
 /// The manager sends a query. Then the last feed's primary is cut off from its replicas, and its
 /// prices fall. She queries again and sells based on the result. Finally the connection heals, and
 /// she queries once more.
-pub fn script(it: &Federation) -> Vec<Cue<Federation>> {
+pub(super) fn script(it: &Federation) -> Vec<Cue<Federation>> {
     if it.workload != Workload::Story {
         return Vec::new();
     }
-    let at = |tenths: u64, act| Cue::at(Time(it.tick.0 * tenths / 10), act);
+    let at = |tenths: u64, intervention| Cue::at(Time(it.tick.0 * tenths / 10), intervention);
     let ask = || Intervention::Command(MANAGER, Command::Ask);
     let feed = it.last_feed();
     let primary = it.replica(feed, 0);

@@ -1,21 +1,24 @@
-//! Creates the clinics and the fallback nodes (stand-ins). Decides what a clinic keeps after a
-//! crash, and which delay distribution applies to each message. Also decides which messages and
-//! timers are background traffic. A run can end while background traffic is still pending.
+//! Implements `Protocol`, which connects the pattern to the simulator. Creates the clinics and the
+//! fallback nodes (stand-ins). Decides what a clinic keeps after a crash, and which delay
+//! distribution applies to each message. Also decides which messages and timers are background
+//! traffic. A run can end while background traffic is still pending.
 //!
-//! This file implements `Protocol`, which connects the pattern to the simulator. A clinic (node)
-//! acts both as a replica and as a coordinator, so each input is dispatched to the handler for one
-//! of these roles.
+//! A clinic (node) acts both as a replica and as a coordinator, so each input is dispatched to the
+//! handler for one of these roles.
 
 use super::algorithm::{Line, switched_off};
 use super::history::History;
 use super::message::{Command, Message, Note, Timer};
 use super::record::{Copy, clinic, letter};
-use super::replica::{Clinic, FALLBACK_NODES};
-use super::{Handoff, Quorum, guarantees, symmetry};
+use super::replica::FALLBACK_NODES;
+use super::{Handoff, guarantees, symmetry};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
     Context, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Symmetry, Time, World,
 };
+
+#[doc(hidden)]
+pub use super::compat::renamed::protocol::*;
 
 impl Protocol for Quorum {
     type Node = Clinic;

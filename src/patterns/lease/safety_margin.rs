@@ -1,6 +1,6 @@
-//! Computes when the lease ends for the holder, and when it ends for the coordinator. Also computes
-//! the safety margin between those two moments, and the amount of clock drift that is safe. The
-//! ranges and defaults of the durations are in `settings.rs`.
+//! Computes the safety margin between the lease's end at the holder and its end at the coordinator,
+//! and the amount of clock drift that is safe. The ranges and defaults of the durations are in
+//! `settings.rs`. The coordinator's wait after a crash is in `coordinator.rs`.
 //!
 //! A coordinator grants a lease to a node, which is then called the holder. Each side measures the
 //! lease on its own clock, so each side has its own window (time interval). The holder uses the

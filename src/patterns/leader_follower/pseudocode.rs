@@ -1,0 +1,93 @@
+//! Holds the pseudocode that is shown beside a run. It changes with the settings.
+
+use super::LeaderFollower;
+use super::algorithm::{Line, RULES, switched_off};
+use super::settings::{Reads, Replication};
+use crate::lesson::Algorithm;
+use crate::lesson::algorithm::Pseudocode;
+
+const LISTING: &str = "
+## App: on the phones of Ana and Ben
+on Save(address):
+  send Write(address) to the leader   # send-write
+
+on Saved(pos):                        # on-saved
+  session = max(session, pos)         # remember-write
+
+on Reload:
+  send Read(session) to a node        # send-read
+
+on Value(address, pos):               # on-value
+  session = max(session, pos)         # remember-read
+  show address                        # +on-value
+
+on NewLeader(node) of a newer epoch:
+  leader = node                       # follow-leader
+
+after {timeout} without a reply:
+  show “No answer”                    # give-up
+
+## Leader: Node A, until a failover
+on Write(address):
+  log.append(address)                 # append
+  pos = end = (epoch, log.length)     # +append
+  send Replicate(end, log) to all     # +append
+  wait until a follower has pos       # wait-for-acks
+  visible = max(visible, pos)         # +confirm
+  send Saved(pos)                     # confirm
+
+on Ack(pos) from f:
+  if pos.epoch == epoch:              # on-ack
+    acked[f] = max(acked[f], pos)     # +on-ack
+
+after half the timeout:
+  for f with acked[f] < end:          # +resend
+    send Replicate(end, log) to f     # resend
+
+## Node: the leader and every follower
+on Replicate(pos, newLog):
+  if pos.epoch < epoch:               # fence
+    send Fenced(epoch); return        # ~fence
+  see(pos.epoch)
+  if pos > end:                       # only-newer
+    log = newLog                      # apply
+    end = visible = pos               # +apply
+  send Ack(end)                       # send-ack
+
+on Read(session):
+  wait until visible >= session       # wait-for-position
+  send Value(log[visible], visible)   # send-value
+
+on NewEpoch(e):
+  see(e); send Report(e, end)         # on-epoch
+
+see(e), also on Fenced(e):
+  if e > epoch:
+    epoch = e; isLeader = false       # step-down
+
+on Promote(e), if e == epoch:
+  isLeader = true                     # on-promote
+  end = (epoch, log.length)           # +on-promote
+  send Replicate(end, log) to all     # +on-promote
+
+## Failover manager
+on Failover:
+  epoch += 1                          # new-epoch
+  send NewEpoch(epoch) to all nodes   # +new-epoch
+  wait for all Reports but one        # collect
+  best = node with the highest end    # promote-newest
+  best = first node to reply          # -promote-newest
+  send Promote(epoch) to best         # promote
+  send NewLeader(best) to the users   # +promote
+";
+
+pub(super) fn listing(config: &LeaderFollower) -> Algorithm {
+    let mut code = Pseudocode::parse(LISTING, &RULES, switched_off(config));
+    if config.replication == Replication::Sync {
+        code.reword(Line::WaitForAcks, "wait until all followers have pos");
+    }
+    if config.reads == Reads::Leader {
+        code.reword(Line::SendRead, "send Read(session) to the leader");
+    }
+    code.finish(Line::SendAck.into())
+}

@@ -110,14 +110,14 @@ pub(super) fn disabled_rule_names(raft: &Raft) -> impl Iterator<Item = &'static 
 /// The values that `off` accepts in links.
 pub(super) const OFF_VALUES: &[(&str, &str)] = &rule_options(&ALL_RULES);
 
-/// Builds a link query with the interventions `$acts`, for three nodes. Node C leads from 126 ms
+/// Builds a link query with `$interventions`, for three nodes. Node C leads from 126 ms
 /// on, because its clock starts out fast.
 macro_rules! led_by_c {
-    ($acts:literal) => {
+    ($interventions:literal) => {
         concat!(
             "nodes=3&prevote=off&check_quorum=off&election=200ms&election_most=200ms&",
             "latency=constant&skip=all&do=0.clock.C.0,200%~150ms.clock.C.0,100%~",
-            $acts
+            $interventions
         )
     };
 }

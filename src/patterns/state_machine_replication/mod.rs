@@ -44,7 +44,7 @@
 //! | Serving clients | `client`, `service`, `read_index`, `lease`, `stream` |
 //! | Recording a run | `history`, `calls`, `deliveries`, `timings` |
 //! | Judging a run | `guarantees`, `model_checks`, `measures`, `verdicts` |
-//! | Prepared runs | `experiments`, `paper`, `lease_runs` |
+//! | Prepared runs | `script`, `experiments`, `paper`, `lease_runs` |
 //! | Teaching | `about`, `chapters`, `story`, `cards`, `scene`, `text`, `guide` |
 //! | Old links | `fingerprint`, `corrections` |
 
@@ -56,7 +56,6 @@ pub mod calls;
 mod cards;
 mod cast;
 mod chapters;
-mod model_checks;
 mod client;
 mod commands;
 mod compat;
@@ -86,6 +85,7 @@ pub mod measures;
 mod membership;
 #[doc(hidden)]
 pub mod message;
+mod model_checks;
 #[doc(hidden)]
 pub mod paper;
 #[doc(hidden)]
@@ -97,6 +97,7 @@ mod recovery;
 pub mod rules;
 mod run_end;
 mod scene;
+mod script;
 mod server;
 mod service;
 mod settings;
@@ -236,7 +237,7 @@ impl Lesson for Raft {
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        story::script(self)
+        script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {

@@ -3,7 +3,7 @@
 //! answer in the default run. The conditions that trigger the parts are in `story/`, and the
 //! wording is in `text/story/`.
 //!
-//! The story narrates a run of the Raft pattern, and takes place in a factory. A script supplies
+//! The story narrates a run of the Raft pattern, and takes place in a factory. `script.rs` supplies
 //! the run's requests and faults. Each story part is a short text that appears when a certain event
 //! occurs. Some parts also ask the learner to predict what happens next.
 //!
@@ -18,7 +18,6 @@ mod figures;
 mod logs;
 mod membership;
 mod requests;
-mod script;
 
 use super::algorithm::Line;
 use super::machine::Status;
@@ -35,7 +34,6 @@ use requests::{
 };
 
 pub(super) use captions::caption;
-pub(super) use script::script;
 
 pub(super) type Now<'m> = Moment<'m, Raft>;
 

@@ -6,11 +6,11 @@
 
 use super::guarantees::{AGREEMENT, ATOMIC, MONEY, OVERDRAFT, TERMINATION};
 use super::text;
-use super::{Mistake, TwoPhaseCommit};
+use super::{Mistake, TwoPhaseCommit, Variant};
 use crate::lesson::algorithm::{Named, rule_options};
 use crate::lesson::{Bounds, Rule, Timers, lines};
 use crate::patterns::kit::tables::{CRASH, Rules, TWICE, shortest};
-use crate::sim::Lines;
+use crate::sim::{Context, Lines};
 
 lines! {
     /// The named lines of the listing, in the order that exports and links use.
@@ -90,6 +90,38 @@ pub(super) fn switched_off(lesson: &TwoPhaseCommit) -> Lines {
         Mistake::NoLocks => Line::Lock.into(),
     };
     lesson.off.with(mistake)
+}
+
+impl TwoPhaseCommit {
+    /// Whether this line of the algorithm is enabled.
+    pub(super) fn is_enabled(&self, line: Line) -> bool {
+        !switched_off(self).meets(line.into())
+    }
+
+    /// Highlights `line` in the pseudocode, unless the line is disabled. Does not affect control
+    /// flow. The typical use is a rule that makes a node wait, as for an fsync: the rule's line is
+    /// highlighted when the wait ends.
+    pub(super) fn highlight(&self, line: Line, io: &mut Context<'_, Self>) {
+        if self.is_enabled(line) {
+            io.line(line);
+        }
+    }
+
+    /// Whether the rule `line`, which would make the node wait here, is disabled. If so, highlights
+    /// the line, to show where the rule was skipped.
+    pub(super) fn skips_rule(&self, line: Line, io: &mut Context<'_, Self>) -> bool {
+        let is_off = !self.is_enabled(line);
+        if is_off {
+            io.line(line);
+        }
+        is_off
+    }
+
+    /// Whether the coordinator reads its log after a restart. A saga's coordinator always does; for
+    /// the others, the `read-log` rule can be disabled.
+    pub(super) fn reads_log(&self) -> bool {
+        self.variant == Variant::Saga || self.is_enabled(Line::ReadLog)
+    }
 }
 
 /// Returns the first disabled line among the lines that a step has `reached`. The step would have

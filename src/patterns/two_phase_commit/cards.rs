@@ -307,8 +307,7 @@ fn stage_cells(log: &Log) -> Vec<Cell> {
     let mut all = cells(log, STAGE_RECORDS);
     let lines = log.lines().skip(log.lines().len().saturating_sub(STAGE_RECORDS));
     for (cell, (_, line, _)) in all.iter_mut().zip(lines) {
-        let word = line.record.to_string();
-        let word: String = word.chars().take_while(|c| *c != ' ').take(4).collect();
+        let word: String = line.record.kind().chars().take(4).collect();
         cell.value = format!("{word} {}", line.record.tx().0);
     }
     all

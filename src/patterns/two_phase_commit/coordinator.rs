@@ -287,10 +287,11 @@ impl TwoPhaseCommit {
             return;
         }
         transaction.yes.insert(from, balance);
-        let is_enough = match io.line(Line::AllVotes) {
-            true => transaction.all_yes(),
+        let is_enough = if io.line(Line::AllVotes) {
+            transaction.all_yes()
+        } else {
             // With the rule disabled, half of the votes suffice.
-            false => transaction.yes.len() * 2 >= transaction.changes.len(),
+            transaction.yes.len() * 2 >= transaction.changes.len()
         };
         if !is_enough {
             return;

@@ -29,9 +29,9 @@ fn sends_early_in_three_phases(now: &Now) -> bool {
 /// being written.
 fn promises_after_higher_ballot(now: &Now) -> bool {
     let mut sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
-    sent.any(|flight| {
-        let Message::Promise { tx, ballot, had: Some(_) } = flight.message else { return false };
-        let last = now.world.node(flight.name.from).wal().accepted(tx);
+    sent.any(|envelope| {
+        let Message::Promise { tx, ballot, had: Some(_) } = envelope.message else { return false };
+        let last = now.world.node(envelope.name.from).wal().accepted(tx);
         last.is_some_and(|(accepted, _)| accepted > ballot)
     })
 }

@@ -41,12 +41,12 @@
 //! | Part | Files |
 //! |---|---|
 //! | Vocabulary | `settings`, `commands`, `message`, `record` |
-//! | Engine | `nodes`, `coordinator`, `participant`, `recovery`, `termination` |
+//! | Engine | `protocol`, `nodes`, `coordinator`, `participant`, `recovery`, `termination` |
 //! | Pseudocode | `algorithm`, `pseudocode` |
 //! | Other protocols | `no_protocol`, `saga`, `replicas` |
 //! | Recording a run | `history`, `balances`, `transit` |
 //! | Judging | `guarantees`, `abort_reasons`, `model_checks`, `symmetry`, `measures`, `verdicts` |
-//! | Story | `chapters`, `story`, `refusal` |
+//! | Story | `script`, `chapters`, `story` |
 //! | Teaching | `about`, `experiments`, `cards`, `scene`, `text`, `guide` |
 //! | Old links | `fingerprint`, `corrections` |
 
@@ -58,7 +58,6 @@ pub mod algorithm;
 mod balances;
 mod cards;
 mod chapters;
-mod model_checks;
 mod commands;
 mod compat;
 #[doc(hidden)]
@@ -74,20 +73,23 @@ pub mod history;
 mod measures;
 #[doc(hidden)]
 pub mod message;
+mod model_checks;
 mod no_protocol;
 #[doc(hidden)]
 pub mod nodes;
 #[doc(hidden)]
 pub mod participant;
+#[doc(hidden)]
+pub mod protocol;
 mod pseudocode;
 #[doc(hidden)]
 pub mod record;
 mod recovery;
-mod refusal;
 #[doc(hidden)]
 pub mod replicas;
 mod saga;
 mod scene;
+mod script;
 mod settings;
 #[doc(hidden)]
 pub mod story;
@@ -207,7 +209,7 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        story::script(self)
+        script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {

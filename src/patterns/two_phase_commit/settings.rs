@@ -45,9 +45,10 @@ settings! {
         /// Number of nodes that store the coordinator's decisions, including the coordinator.
         coordinators: u16 = <u16 as Setting>::param(phrase_by_id("coordinators", SETTINGS))
             .range(|_| (1, 5)).default(|_| Value::Number(1)).when(can_be_replicated),
-            |it: &Values| match can_be_replicated(it) {
-                true => <u16 as Setting>::read(it, "coordinators"),
-                false => 1,
+            |it: &Values| if can_be_replicated(it) {
+                <u16 as Setting>::read(it, "coordinators")
+            } else {
+                1
             };
         /// A deliberately disabled rule. `off` can disable the same rules, but this setting is
         /// older, and its values keep the names that they had in the first release.

@@ -1,7 +1,6 @@
-//! Defines the transfers that start every run, and the time at which they are requested. Lists the
-//! story parts that each protocol can show outside the chapters. Lists runs in which the right
-//! answer to a question differs from the answer in the default run. Also chooses which events get a
-//! custom caption.
+//! Lists the story parts that each protocol can show outside the chapters. Lists runs in which the
+//! right answer to a question differs from the answer in the default run. Also chooses which events
+//! get a custom caption.
 //!
 //! The story narrates a run as a series of short parts. The submodules decide when each part is
 //! shown. If a part asks the learner a question, the submodules also determine the right answer.
@@ -12,22 +11,22 @@
 //! module.
 
 mod failures;
+pub(super) mod no_vote;
 mod transfer;
 
 use super::algorithm::{Line, switched_off};
 use super::balances::bank_state;
 use super::history::TxHistory;
-use super::message::{Command, Note};
-use super::nodes::COORDINATOR;
+use super::message::Note;
 use super::participant::PreparedTx;
 use super::record::{Record, Tx};
 use super::replicas::story as replicas;
 use super::saga::story as saga;
 use super::{TwoPhaseCommit, Variant, text};
-use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
+use crate::lesson::{AlternateAnswer, Beat, Moment};
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
-use crate::sim::{Event, Intervention, NodeId, Outcome, Time};
+use crate::sim::{Event, NodeId, Outcome};
 use failures::{
     all_in_doubt, back_in_doubt, broken_rule, can_be_answered, crash, doubt, in_doubt_answer,
     leaves_doubt, lock_free, peer_knows, responder_answer, restart, takes_over, waits,
@@ -41,22 +40,6 @@ use transfer::{
 pub(super) use transfer::committed_at;
 
 pub(super) type Now<'m> = Moment<'m, TwoPhaseCommit>;
-
-/// The time at which the scripted transfers are requested.
-const REQUEST_TIME: Time = Time(5_000);
-
-/// Returns the default script: `concurrent` identical transfers at the same time. With two accounts
-/// they go from A to B. With more, A pays all others in equal parts, so that every node
-/// participates.
-pub(super) fn script(lesson: &TwoPhaseCommit) -> Vec<Cue<TwoPhaseCommit>> {
-    let (from, amount) = (NodeId(1), lesson.amount);
-    let command = match lesson.participants {
-        2 => Command::Transfer { from, to: NodeId(2), amount },
-        _ => Command::Share { from, amount },
-    };
-    let cue = |_| Cue::at(REQUEST_TIME, Intervention::Command(COORDINATOR, command.clone()));
-    (0..lesson.concurrent).map(cue).collect()
-}
 
 /// Returns the story parts that can occur under these settings.
 pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
@@ -186,6 +169,11 @@ fn forced(now: &Now) -> Option<(NodeId, Vec<Record>)> {
 /// Returns the name of `tx` inside a sentence.
 pub(super) fn name(now: &Now, tx: Tx) -> String {
     text::tx_name(now.protocol, now.world, tx)
+}
+
+/// Returns the name of `tx` for a text whose wording depends on the form of the name.
+pub(super) fn typed_name(now: &Now, tx: Tx) -> text::TxName {
+    text::Names::Words(now.protocol, now.world.history()).name(tx)
 }
 
 fn tx_history<'m>(now: &Now<'m>, tx: Tx) -> Option<&'m TxHistory> {

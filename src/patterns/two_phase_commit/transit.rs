@@ -85,8 +85,8 @@ pub(super) fn carried(
 
 /// Returns the receiver and the content of every message in flight.
 fn in_flight(envelopes: Envelopes<'_>) -> Vec<(NodeId, &Message)> {
-    let flying = envelopes.iter().filter(|flight| flight.journey.is_in_flight());
-    flying.map(|flight| (flight.name.to, &flight.message)).collect()
+    let undelivered = envelopes.iter().filter(|envelope| envelope.journey.is_in_flight());
+    undelivered.map(|envelope| (envelope.name.to, &envelope.message)).collect()
 }
 
 fn carried_by(

@@ -1,18 +1,13 @@
 //! Checks the pattern's guarantees, such as "no like is lost". Decides under which settings each
-//! guarantee is promised. Also defines the model checks of **All orderings**, with the commands and
-//! the limits on faults for each check. The text of the guarantees is in `text/guarantees.rs`.
-//!
-//! A model check tests a guarantee in every order of events.
+//! guarantee is promised. The text of the guarantees is in `text/guarantees.rs`.
 
 use super::crdt::Dot;
 use super::feed::{Feed, Post};
 use super::history::expected_likes;
 use super::slot::Slot;
-use super::text::{broken, check, unless};
+use super::text::{broken, unless};
 use super::{Delivery, Disk, Merge, VectorClocks, laws};
-use crate::lesson::{Bounds, Check};
 use crate::patterns::kit::guarantees::guarantee;
-use crate::patterns::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
 use crate::sim::When::{Always, Finally, Sometimes};
 use crate::sim::{NodeId, Property, World};
 
@@ -219,81 +214,3 @@ fn all_connected(lesson: &VectorClocks, world: &World<VectorClocks>) -> Result<(
         _ => Err(unless::CUT_OFF.to_string()),
     }
 }
-
-const LOSS_AND_DUPLICATE: Bounds = Bounds { drops: 1, duplicates: 1, ..Bounds::CALM };
-
-const LIKES: &[&str] = &["like.S1.B", "like.S2.C", "sync.S1", "sync.S2", "sync.S1"];
-const THREE_SERVERS: &[&str] =
-    &["like.S1.B", "like.S2.C", "sync.S1", "sync.S2", "sync.S3", "sync.S1"];
-const SYNC_BETWEEN_LIKES: &[&str] =
-    &["like.S1.B", "sync.S1", "like.S2.C", "like.S1.D", "sync.S2", "sync.S1"];
-const UNLIKE: &[&str] = &["like.S1.B", "sync.S1", "unlike.S2.B", "sync.S2", "like.S1.B", "sync.S1"];
-const REPLY: &[&str] = &["comment.S1.B.Where to", "comment.S2.C.To the lake", "sync.S2"];
-
-/// The model checks. `holds` proves a guarantee by exhaustive search, and `breaks` finds a shortest
-/// counterexample. The last argument is the expected number of states (`holds`) or steps
-/// (`breaks`).
-///
-/// Gossip is off so that runs terminate. Commands keep their order, but each may happen at any
-/// moment. The messages of a sync may arrive in any order, before or after later commands.
-pub(super) const CHECKS: &[Check] = &[
-    holds(check("complete"), "gossip=off", LIKES, LOSS_AND_DUPLICATE, COMPLETE, 245),
-    holds(
-        check("complete-between"),
-        "gossip=off&users=4",
-        SYNC_BETWEEN_LIKES,
-        LOSS_AND_DUPLICATE,
-        COMPLETE,
-        376,
-    ),
-    holds(check("unlikes"), "gossip=off", UNLIKE, LOSS_AND_DUPLICATE, COMPLETE, 454),
-    holds(
-        check("unlikes-set"),
-        "gossip=off&merge=set-of-users",
-        UNLIKE,
-        LOSS_AND_DUPLICATE,
-        COMPLETE,
-        454,
-    ),
-    holds(check("converged"), "gossip=off", LIKES, Bounds::CALM, CONVERGED, 29),
-    holds(check("same-loss"), "servers=3&gossip=off", THREE_SERVERS, LOSS, SAME, 9_508),
-    holds(check("no-more-twice"), "servers=3&gossip=off", THREE_SERVERS, TWICE, NO_MORE, 29_411),
-    holds(
-        check("set-loss"),
-        "servers=3&gossip=off&merge=set-of-users",
-        THREE_SERVERS,
-        LOSS,
-        COMPLETE,
-        9_508,
-    ),
-    holds(check("causal"), "servers=3&gossip=off", REPLY, LOSS_AND_DUPLICATE, CAUSAL, 5_561),
-    holds(check("new-entry"), "disk=lost&gossip=off", LIKES, CRASH, OWNER, 396),
-    breaks(check("add"), "gossip=off&merge=add", LIKES, Bounds::CALM, NO_MORE, 6),
-    breaks(
-        check("last-writer-wins"),
-        "gossip=off&merge=last-writer-wins",
-        LIKES,
-        Bounds::CALM,
-        COMPLETE,
-        4,
-    ),
-    breaks(check("not-causal"), "servers=3&gossip=off&causal=off", REPLY, Bounds::CALM, CAUSAL, 4),
-    breaks(
-        check("by-entry"),
-        "gossip=off&mistake=compare-by-sum",
-        LIKES,
-        Bounds::CALM,
-        CONVERGED,
-        8,
-    ),
-    breaks(check("keep-larger"), "gossip=off&mistake=overwrite", LIKES, Bounds::CALM, GROWS, 4),
-    breaks(
-        check("old-entry"),
-        "disk=lost&gossip=off&mistake=reuse-slot",
-        &["like.S1.B", "sync.S1"],
-        CRASH,
-        OWNER,
-        5,
-    ),
-    breaks(check("own-entry"), "gossip=off&mistake=shared-slot", LIKES, Bounds::CALM, COMPLETE, 2),
-];

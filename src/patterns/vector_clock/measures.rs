@@ -25,8 +25,8 @@ pub(super) fn metrics(lesson: &VectorClocks, run: &Run<'_, VectorClocks>) -> Vec
     let sent: Vec<u64> = run
         .flights
         .iter()
-        .filter(|flight| flight.copy_of.is_none())
-        .map(|flight| flight.message.clock_bytes())
+        .filter(|envelope| envelope.copy_of.is_none())
+        .map(|envelope| envelope.message.clock_bytes())
         .collect();
     let clock_bytes =
         (!sent.is_empty()).then(|| sent.iter().sum::<u64>() as f64 / sent.len() as f64);

@@ -27,10 +27,11 @@ mod about;
 #[doc(hidden)]
 pub mod algorithm;
 mod cards;
+mod causal_broadcast;
 mod chapters;
 mod commands;
-pub mod crdt;
 mod compat;
+pub mod crdt;
 mod experiments;
 #[doc(hidden)]
 pub mod feed;
@@ -47,7 +48,12 @@ pub mod likes;
 mod measures;
 #[doc(hidden)]
 pub mod message;
+mod model_checks;
+#[doc(hidden)]
+pub mod protocol;
+mod pseudocode;
 mod scene;
+mod script;
 #[doc(hidden)]
 pub mod server;
 mod settings;
@@ -58,7 +64,6 @@ pub mod story;
 #[cfg(test)]
 mod tests;
 mod text;
-mod causal_broadcast;
 mod verdicts;
 
 #[doc(hidden)]
@@ -121,7 +126,7 @@ impl Lesson for VectorClocks {
     }
 
     fn checks() -> &'static [Check] {
-        guarantees::CHECKS
+        model_checks::CHECKS
     }
 
     fn checker_covers(&self, guarantee: &str) -> bool {
@@ -147,7 +152,7 @@ impl Lesson for VectorClocks {
     }
 
     fn algorithm(&self) -> Algorithm {
-        algorithm::algorithm(self)
+        pseudocode::listing(self)
     }
 
     fn storyboard() -> Option<&'static Storyboard> {
@@ -163,7 +168,7 @@ impl Lesson for VectorClocks {
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        story::script(self)
+        script::script(self)
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {

@@ -1,7 +1,5 @@
-//! Implements the server, which handles each input. The server counts a like, an unlike or a double
-//! click in its own entry of the version vector. It advances its vector clock on every event. After
-//! losing its disk, the server switches to a new entry. This file also decides which state survives
-//! a crash.
+//! Defines a server's state, and its handlers for likes, unlikes and restarts. The server advances
+//! its vector clock on every event. `protocol.rs` passes the inputs to the handlers.
 //!
 //! A server counts a like immediately and without coordination, in its own entry of the post's
 //! version vector.
@@ -16,19 +14,14 @@
 //! Besides the post's version vector, each server keeps a vector clock that counts all of its
 //! events. The code calls it the event clock.
 
-use super::algorithm::{Line, switched_off};
+use super::algorithm::Line;
 use super::causal_broadcast::HoldBackQueue;
 use super::feed::Feed;
-use super::history::History;
-use super::message::{Body, Command, CountedClick, Message, Note, Revision, Timer};
-use super::slot::{Slot, code, server};
-use super::{Disk, Merge, VectorClocks, guarantees};
-use crate::sim::fingerprint::fingerprint;
+use super::message::{Body, CountedClick, Message, Note, Revision};
+use super::slot::Slot;
+use super::{Disk, Merge, VectorClocks};
 use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{
-    Context, Input, Lines, NodeId, OpId, OrderedClock, PendingActivity, Property, Protocol, Role,
-    Time, VectorClock,
-};
+use crate::sim::{Context, Input, NodeId, OpId, OrderedClock, VectorClock};
 
 /// The state of a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -64,112 +57,14 @@ pub enum Round {
     Armed,
 }
 
-impl Protocol for VectorClocks {
-    type Node = Server;
-    type Message = Message;
-    type Timer = Timer;
-    type Command = Command;
-    type Note = Note;
-    type History = History;
-
-    fn cast(&self) -> Vec<Role> {
-        let ids = (0..self.servers).map(NodeId);
-        ids.map(|id| Role { code: code(id), name: server(id), kind: "server" }).collect()
-    }
-
-    fn boot(&self, me: NodeId, before: Option<&Server>) -> Server {
-        let empty = || Feed::new(self.servers, self.merge);
-        let Some(before) = before else {
-            // Initially, every neighbor is known to have the post.
-            let known = self.neighbours(me).into_iter().map(|id| (id, Revision::default()));
-            return Server {
-                events: VectorClock::new(),
-                boots: 0,
-                slot: Slot::first(me),
-                feed: empty(),
-                liked_here: SortedSet::new(),
-                changes: 0,
-                known: known.collect(),
-                held: HoldBackQueue::default(),
-                round: Round::Idle,
-            };
-        };
-        let mut server = before.clone();
-        server.boots = before.boots.saturating_add(1);
-        server.changes = 0;
-        server.known = SortedMap::new();
-        server.held = HoldBackQueue::default();
-        server.round = Round::Idle;
-        if self.disk == Disk::Lost {
-            server.feed = empty();
-            server.liked_here = SortedSet::new();
-            if self.is_enabled(Line::NewEntry) {
-                server.slot.life = server.slot.life.saturating_add(1);
-            }
-        }
-        server
-    }
-
-    fn fingerprint(node: &Server) -> u64 {
-        fingerprint(node)
-    }
-
-    fn switched_off(&self) -> Lines {
-        switched_off(self)
-    }
-
-    fn step(&self, server: &mut Server, input: Input<Self>, io: &mut Context<'_, Self>) {
-        self.tick(server, &input, io);
-        match input {
-            Input::Boot if server.boots == 0 => {}
-            Input::Boot => self.handle_restart(server, io),
-            Input::Command(Command::Like(user)) => self.like(server, user, io),
-            Input::Command(Command::DoubleLike(user)) => {
-                self.like(server, user.clone(), io);
-                self.like(server, user, io);
-            }
-            Input::Command(Command::Unlike(user)) => self.unlike(server, user, io),
-            Input::Command(Command::Comment { user, text }) => {
-                self.comment(server, user, text, io);
-            }
-            Input::Command(Command::Sync) => {
-                io.line(Line::OnSync);
-                self.push(server, self.neighbours(io.me()), io);
-            }
-            Input::Message { from, message: Message { stamp, body } } => match body {
-                Body::State { feed, revision } => {
-                    self.receive(server, (from, stamp.0), &feed, revision, io);
-                }
-                Body::Have { revision } => self.handle_ack(server, from, revision, io),
-                Body::Comment(comment) => self.receive_comment(server, from, comment, io),
-            },
-            Input::Timer(Timer::Gossip) => {
-                server.round = Round::Idle;
-                io.line(Line::SendAgain);
-                let behind = self.stale_neighbors(server, io.me());
-                self.push(server, behind, io);
-            }
-            Input::Forced(_) => {}
-        }
-        self.update_gossip_timer(server, io);
-    }
-
-    fn remember(history: &mut History, now: Time, node: NodeId, note: &Note) {
-        history.record(now, node, note);
-    }
-
-    fn properties(&self) -> Vec<Property<Self>> {
-        guarantees::all()
-    }
-
-    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
-        matches!(activity, PendingActivity::Timer(Timer::Gossip))
-    }
-}
-
 impl VectorClocks {
     /// Advances the event clock: merges the clock of a received message, then counts the event.
-    fn tick(&self, server: &mut Server, input: &Input<Self>, io: &mut Context<'_, Self>) {
+    pub(super) fn tick(
+        &self,
+        server: &mut Server,
+        input: &Input<Self>,
+        io: &mut Context<'_, Self>,
+    ) {
         if let Input::Message { message, .. } = input
             && io.line(Line::MergeClock)
         {
@@ -193,7 +88,7 @@ impl VectorClocks {
         if io.line(Line::OwnEntry) { server.slot } else { Slot::first(NodeId(0)) }
     }
 
-    fn like(&self, server: &mut Server, user: String, io: &mut Context<'_, Self>) {
+    pub(super) fn like(&self, server: &mut Server, user: String, io: &mut Context<'_, Self>) {
         io.line(Line::OnLike);
         let slot = self.slot(server, io);
         io.line(Line::AddOne);
@@ -209,7 +104,7 @@ impl VectorClocks {
         io.note(Note::Liked(CountedClick { op, user, slot, clock, count, change, events }));
     }
 
-    fn unlike(&self, server: &mut Server, user: String, io: &mut Context<'_, Self>) {
+    pub(super) fn unlike(&self, server: &mut Server, user: String, io: &mut Context<'_, Self>) {
         io.line(Line::OnLike);
         let slot = self.slot(server, io);
         let post = &mut server.feed.post;
@@ -235,7 +130,7 @@ impl VectorClocks {
         io.note(Note::Unliked(CountedClick { op, user, slot, clock, count, change, events }));
     }
 
-    fn handle_restart(&self, server: &Server, io: &mut Context<'_, Self>) {
+    pub(super) fn handle_restart(&self, server: &Server, io: &mut Context<'_, Self>) {
         if self.disk == Disk::Lost {
             io.line(Line::NewEntry);
         }

@@ -1,6 +1,5 @@
-//! Schedules the likes and syncs of the default run. Also decides when each part of the story
-//! appears in a run that does not belong to a chapter. Determines the right answer to each
-//! question. The story's text is in `text/story.rs`.
+//! Decides when each part of the story appears in a run that does not belong to a chapter.
+//! Determines the right answer to each question. The story's text is in `text/story.rs`.
 //!
 //! In the default run, users like a post at different servers. Some parts of the story ask the
 //! learner to predict what happens next.
@@ -12,43 +11,21 @@ use super::algorithm::Line;
 use super::cards::has_lost_disk;
 use super::feed::{Comment, VersionOrder};
 use super::history::expected_likes;
-use super::message::{Body, Command, Comparison, CountedClick, Early, Note};
+use super::message::{Body, Comparison, CountedClick, Early, Note};
 use super::settings::USERS;
 use super::slot::PostClock;
 use super::text::story::{self as text, NewerReason};
 use super::{Disk, Merge, VectorClocks};
-use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
+use crate::lesson::{AlternateAnswer, Beat, Moment};
 use crate::patterns::kit::faults::fault;
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
 use crate::sim::simulation::DeliveryStatus;
-use crate::sim::{Fault, Intervention, NodeId, Span, Time, VectorClock};
+use crate::sim::{Fault, NodeId, VectorClock};
 
-type Now<'m> = Moment<'m, VectorClocks>;
+pub(super) type Now<'m> = Moment<'m, VectorClocks>;
 
-const S1: NodeId = NodeId(0);
-const S2: NodeId = NodeId(1);
-
-/// Returns the script. Every user except the author likes the post, on the servers in round-robin
-/// order and before any sync. Then Server 1 syncs, Server 2 syncs back, and Server 1 syncs again.
-pub(super) fn script(lesson: &VectorClocks) -> Vec<Cue<VectorClocks>> {
-    let sync = |at| Intervention::Command(at, Command::Sync);
-    let mut cues = Vec::new();
-    for (number, user) in (0..).zip(&USERS[1..usize::from(lesson.users)]) {
-        let at = NodeId(number % lesson.servers);
-        let like = Intervention::Command(at, Command::Like(user.to_string()));
-        cues.push(Cue::at(Time(10_000 + 2_000 * u64::from(number)), like));
-    }
-    cues.push(Cue::at(Time(40_000), sync(S1)));
-    cues.push(Cue::once(|now| has_just_received(now, S1, S2), Span::ms(10), sync(S2)));
-    cues.push(Cue::once(|now| has_just_received(now, S2, S1), Span::ms(20), sync(S1)));
-    cues
-}
-
-/// Whether `to` has just received a copy from `from`.
-fn has_just_received(now: &Now, from: NodeId, to: NodeId) -> bool {
-    compared(now).is_some_and(|(node, comparison)| node == to && comparison.from == from)
-}
+pub(super) const S1: NodeId = NodeId(0);
 
 /// Returns the story parts that can occur under the given settings.
 pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
@@ -98,7 +75,7 @@ pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
 
 // Accessors for the current step.
 
-fn compared<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
+pub(super) fn compared<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
     now.notes().find_map(|(node, note)| match note {
         Note::Compared(comparison) => Some((node, comparison)),
         _ => None,
@@ -183,8 +160,8 @@ fn both_have_counted(now: &Now) -> bool {
 
 /// Returns the sender and version of the first copy that was sent.
 fn first_sent<'m>(now: &Now<'m>) -> Option<(NodeId, &'m PostClock)> {
-    now.flights.iter().find_map(|flight| match &flight.message.body {
-        Body::State { feed, .. } => Some((flight.name.from, &feed.post.clock)),
+    now.flights.iter().find_map(|envelope| match &envelope.message.body {
+        Body::State { feed, .. } => Some((envelope.name.from, &feed.post.clock)),
         _ => None,
     })
 }
@@ -312,7 +289,7 @@ fn restart(now: &Now) -> Option<String> {
 
 /// Returns the versions of the copies that are in flight.
 fn in_flight<'m>(now: &Now<'m>) -> impl Iterator<Item = &'m PostClock> {
-    now.flights.iter().filter_map(|flight| match (&flight.journey, &flight.message.body) {
+    now.flights.iter().filter_map(|envelope| match (&envelope.journey, &envelope.message.body) {
         (DeliveryStatus::Arrived(_) | DeliveryStatus::Lost(..), _) => None,
         (_, Body::State { feed, .. }) => Some(&feed.post.clock),
         _ => None,
@@ -388,7 +365,7 @@ fn all_servers_show(now: &Now, comment: &Comment) -> bool {
 /// asks about. The question asks about the earliest reply that some server had not yet shown before
 /// this event.
 fn is_asked_about(now: &Now, reply: &Comment) -> bool {
-    let replies = now.flights.iter().filter_map(|flight| match &flight.message.body {
+    let replies = now.flights.iter().filter_map(|envelope| match &envelope.message.body {
         Body::Comment(comment) if comment.answers.is_some() => Some(comment),
         _ => None,
     });

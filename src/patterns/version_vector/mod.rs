@@ -39,12 +39,9 @@ mod chapters;
 pub mod clerk;
 mod commands;
 mod compat;
-mod experiments;
-mod script;
-mod settings;
-mod stock_counts;
 #[doc(hidden)]
 pub mod dvvset;
+mod experiments;
 mod fingerprint;
 #[doc(hidden)]
 pub mod guarantees;
@@ -52,15 +49,21 @@ pub(super) mod guide;
 #[doc(hidden)]
 pub mod history;
 mod laws;
-mod pseudocode;
 mod measures;
 #[doc(hidden)]
 pub mod message;
+mod model_checks;
+#[doc(hidden)]
+pub mod protocol;
+mod pseudocode;
 #[doc(hidden)]
 pub mod record;
 #[doc(hidden)]
 pub mod resolve;
 mod scene;
+mod script;
+mod settings;
+mod stock_counts;
 #[doc(hidden)]
 pub mod story;
 mod sync;
@@ -136,7 +139,7 @@ impl Lesson for VersionVectors {
     }
 
     fn checks() -> &'static [Check] {
-        guarantees::CHECKS
+        model_checks::CHECKS
     }
 
     fn checker_covers(&self, _guarantee: &str) -> bool {

@@ -171,11 +171,12 @@ impl VersionVectors {
         };
         let before = warehouse.record.dots();
         let version = Version { dot, by, value };
-        let context = match io.line(Line::ReplaceWhatWasRead) {
-            true => context,
+        let context = if io.line(Line::ReplaceWhatWasRead) {
+            context
+        } else {
             // The rule is off, so treat every existing version as read. The write replaces them
             // all.
-            false => Some(warehouse.record.context().counts.0),
+            Some(warehouse.record.context().counts.0)
         };
         warehouse.record.write(Write { version, context, at: io.now() });
         warehouse.changes += 1;

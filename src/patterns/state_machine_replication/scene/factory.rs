@@ -3,7 +3,7 @@
 //! hourglass marks a sensor that is waiting for a reply.
 
 use super::SceneContext;
-use super::plant::{Condition, Plant};
+use super::factory_state::{Condition, FactoryState};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign, things};
 use crate::patterns::state_machine_replication::machine::{Action, Quantity};
@@ -23,8 +23,8 @@ const HEAT: &str = "M-7-81c-6-6 6-12 0-18M5-81c-6-6 6-12 0-18M17-81c-6-6 6-12 0-
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let layout = &ctx.layout;
-    let drawing = body(layout.machine, layout.machine_scale, &ctx.plant);
-    let label = condition_label("state", layout.machine_label, ctx.plant.condition());
+    let drawing = body(layout.machine, layout.machine_scale, &ctx.factory);
+    let label = condition_label("state", layout.machine_label, ctx.factory.condition());
     let machine = Item::new("machine", drawing.bounds.union(label.bounds));
     let x = layout.machine.x - 36.0 * layout.machine_scale;
     let ends = layout.sensors.iter().map(|frame| frame.center().y);
@@ -40,8 +40,8 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
 }
 
 /// Returns the drawing of the machine, 142 × 144 units at scale 1.
-pub(super) fn body(at: Point, scale: f64, plant: &Plant) -> Item {
-    let condition = plant.condition();
+pub(super) fn body(at: Point, scale: f64, factory: &FactoryState) -> Item {
+    let condition = factory.condition();
     let part = |d: &'static str| Shape::path(at, d).scaled(scale);
     let spot = |x: f64, y: f64| at.offset(x * scale, y * scale);
     let (casing, gears) = match condition {
@@ -75,8 +75,8 @@ pub(super) fn body(at: Point, scale: f64, plant: &Plant) -> Item {
             part("M40 30v14M68 30v14M57-2v7"),
             part(RIVETS).stroke(Color::Soft, 3.6 * scale),
         ])
-        .shapes(gear(spot(-25.0, -13.0), 1.8, plant.angle))
-        .shapes(gear(spot(-2.0, 7.0), 1.3, -plant.angle))
+        .shapes(gear(spot(-25.0, -13.0), 1.8, factory.angle))
+        .shapes(gear(spot(-2.0, 7.0), 1.3, -factory.angle))
         .children(effect.map(|shapes| Item::new(condition.word(), bounds).shapes(shapes)))
 }
 
@@ -109,7 +109,7 @@ pub(super) fn condition_label(key: &str, frame: Rect, condition: Condition) -> I
 fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     let id = ctx.raft.sensor(number);
     let (request, outage) =
-        (ctx.plant.last_request[id.index()], things::outage(ctx.shot.status(id)));
+        (ctx.factory.last_request[id.index()], things::outage(ctx.shot.status(id)));
     let (value, color) = match (outage, request) {
         (Some((word, color, _)), _) => (word.to_string(), color),
         (None, Some(Action::Alert)) => (names::request(Action::Alert), Color::Bad),
@@ -120,7 +120,7 @@ fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     let (start, spread) = (frame.at(indent, frame.height / 2.0), frame.height / 5.0 + 0.8);
     let name = Shape::text(start.offset(0.0, 4.6 - spread), format!("Sensor {number}"), MIN_SIZE);
     let max_width = frame.width - indent - 3.0;
-    let tries = ctx.plant.tries[id.index()];
+    let tries = ctx.factory.tries[id.index()];
     let retried = format!("{value} try {tries}");
     let wordings = [retried.as_str(), &value, "reading"];
     let skipped = usize::from(tries < 2 || outage.is_some());

@@ -3,13 +3,13 @@
 //! picture for the pattern's card on the home page.
 
 mod factory;
+mod factory_state;
 mod footer_lines;
 mod layout;
 mod messages;
 mod network;
 mod node;
 mod observers;
-mod plant;
 mod remarks;
 mod row;
 mod status_line;
@@ -25,8 +25,8 @@ use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape};
 use crate::lesson::Shot;
 use crate::sim::{NodeId, Status};
+use factory_state::{Condition, FactoryState};
 use layout::Layout;
-use plant::{Condition, Plant};
 pub(super) use remarks::cue;
 
 /// Cue that simplifies the scene for chapters. Messages that a chapter does not explain become
@@ -48,7 +48,7 @@ struct SceneContext<'s> {
     raft: &'s Raft,
     shot: &'s Shot<'s, Raft>,
     layout: Layout,
-    plant: Plant,
+    factory: FactoryState,
     /// The voters according to the log that is most up to date.
     voters: Voters,
 }
@@ -57,8 +57,8 @@ struct SceneContext<'s> {
 /// scene of size `room`.
 pub(super) fn draw(raft: &Raft, shot: &Shot<'_, Raft>, room: Room) -> Option<Scene> {
     let layout = Layout::new(raft, room)?;
-    let (plant, voters) = (Plant::of(raft, shot), raft.latest_voters(shot.world));
-    let ctx = SceneContext { raft, shot, layout, plant, voters };
+    let (factory, voters) = (FactoryState::of(raft, shot), raft.latest_voters(shot.world));
+    let ctx = SceneContext { raft, shot, layout, factory, voters };
     let counts = footer_lines::replica_counts(&ctx);
     let mut scene = Scene::new(room);
     scene.items.extend(factory::items(&ctx));
@@ -78,7 +78,8 @@ pub(super) fn draw(raft: &Raft, shot: &Shot<'_, Raft>, room: Room) -> Option<Sce
 /// Draws the picture for the home page: the machine, and the state that each of the first two nodes
 /// reports for it.
 pub(super) fn poster(raft: &Raft, shot: &Shot<'_, Raft>) -> Vec<Item> {
-    let mut items = vec![factory::body(Point::new(78.0, 90.0), 0.86, &Plant::of(raft, shot))];
+    let mut items =
+        vec![factory::body(Point::new(78.0, 90.0), 0.86, &FactoryState::of(raft, shot))];
     for (id, y) in raft.servers().zip([30.0, 86.0]) {
         let Some(server) = shot.world.node(id).server() else { continue };
         let says = Shape::text(Point::new(170.0, y), format!("{} says", text::node(id)), MIN_SIZE);
@@ -128,7 +129,7 @@ impl<'s> SceneContext<'s> {
     }
 
     fn summary(&self) -> String {
-        let mut summary = format!("The machine is {}.", self.plant.condition().word());
+        let mut summary = format!("The machine is {}.", self.factory.condition().word());
         for (id, server) in self.servers() {
             let (role, _) = node::role(self, id, server);
             let log = self.log_of(id, server);

@@ -199,7 +199,7 @@ fn pairs(ctx: &SceneContext<'_>, partition: Option<&PartitionLine>) -> Vec<(Node
     let clients = (1..=raft.sensors).map(|number| raft.sensor(number)).chain([raft.operators()]);
     for id in clients.filter(|id| *id != raft.operators() || observers::is_shown(ctx, *id)) {
         let Some(client) = ctx.shot.world.node(id).client() else { continue };
-        let has_asked = ctx.plant.last_request[id.index()].is_some();
+        let has_asked = ctx.factory.last_request[id.index()].is_some();
         if !ctx.is_replicated() {
             let is_wired = id != raft.operators() || has_asked;
             pairs.extend(raft.listeners(id).filter(|_| is_wired).map(|node| (node, id)));

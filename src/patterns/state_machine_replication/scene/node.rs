@@ -3,8 +3,8 @@
 //! or lease. This file also draws the node's clock rate, and the dots that count the votes for the
 //! node.
 
+use super::factory_state::Condition;
 use super::layout::SMALL;
-use super::plant::Condition;
 use super::{BACKGROUND, SceneContext, TIMER, footer_lines, remarks, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};

@@ -5,7 +5,7 @@
 //! The stream, the database and the operator observe the cluster. The stream carries the changes of
 //! the factory machine's status. The database and the operator subscribe to the stream.
 
-use super::plant::{Condition, OperatorUpdate};
+use super::factory_state::{Condition, OperatorUpdate};
 use super::{GUIDED, SceneContext, factory};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, Mood, Outfit, Tail};
@@ -23,7 +23,7 @@ const CYLINDER: &str = "M-18-12c0-10 36-10 36 0v24c0 10-36 10-36 0zM-18-12c0 10 
 /// it has sent a request.
 pub(super) fn is_shown(ctx: &SceneContext<'_>, id: NodeId) -> bool {
     !ctx.shot.has_cue(GUIDED)
-        || (!ctx.is_replicated() && ctx.plant.last_request[id.index()].is_some())
+        || (!ctx.is_replicated() && ctx.factory.last_request[id.index()].is_some())
 }
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
@@ -116,7 +116,7 @@ fn operator_card(ctx: &SceneContext<'_>) -> Option<(&'static str, String, Color)
         return Some(("waits for", names::request(open.ask), Color::Warn));
     }
     let is_subscribed = node.subscriber()?.wants == Subscription::Events;
-    Some(match ctx.plant.update? {
+    Some(match ctx.factory.update? {
         OperatorUpdate::Event(_) if !is_subscribed => {
             ("gets", "no events".to_string(), Color::Soft)
         }
@@ -164,7 +164,7 @@ fn operator(ctx: &SceneContext<'_>) -> Item {
 
 /// Returns the operator's question after two different answers, if there is room below the table.
 fn speech(ctx: &SceneContext<'_>) -> Option<Item> {
-    let OperatorUpdate::Contradiction(first, second) = ctx.plant.update? else { return None };
+    let OperatorUpdate::Contradiction(first, second) = ctx.factory.update? else { return None };
     let (table, head) = (ctx.layout.grid.frame, ctx.layout.observers[2].offset(0.0, -50.0));
     let slot = Rect::new(table.x, head.y - 52.0, 216.0, 52.0);
     if ctx.layout.is_narrow() || slot.y < table.bottom() + 4.0 {

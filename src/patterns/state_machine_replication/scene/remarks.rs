@@ -52,7 +52,7 @@ fn remark(lines: &[&str], short: &str) -> Option<(Vec<String>, String)> {
 
 fn wording(ctx: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
     let has = |cue: &str| ctx.shot.has_cue(cue);
-    let tries = ctx.plant.tries[ctx.raft.sensor(1).index()];
+    let tries = ctx.factory.tries[ctx.raft.sensor(1).index()];
     if has(cue::SAME_LOG) || has(cue::RESTARTED) {
         let lines = ["Same log, same state", "A log lists the inputs in order"];
         remark(&lines[..1 + usize::from(has(cue::SAME_LOG))], "same log,\nsame state")
@@ -91,7 +91,7 @@ fn wording(ctx: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
         let lines = ["The old ALERT was never committed", "The sensor resent it: see entry 5"];
         remark(&lines, "entry 5: sent again")
     } else if has(cue::TRIES) {
-        let ms = ctx.plant.overheated?.0 / 1_000;
+        let ms = ctx.factory.overheated?.0 / 1_000;
         let main = format!("The ALERT got through on try {tries}");
         let cost = format!("The machine overheated for {ms} ms");
         remark(&[&main, &cost], &format!("{tries} tries,\ntoo hot for\n{ms} ms"))

@@ -4,16 +4,16 @@
 //! to show only their term. The names of the entries are in `../text/names.rs`.
 
 use super::cue::OVERWRITTEN;
+use super::factory_state::Condition;
 use super::footer_lines::ReplicaCount;
 use super::node::CROWN;
-use super::plant::Condition;
 use super::{SceneContext, factory, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 use crate::patterns::state_machine_replication::log::{Entry, Log, Payload};
 use crate::patterns::state_machine_replication::machine::Action;
 use crate::patterns::state_machine_replication::state::{Role, Server};
-use crate::patterns::state_machine_replication::text::{letter, letters, names};
+use crate::patterns::state_machine_replication::text::{letter, names};
 use crate::sim::NodeId;
 use std::ops::Range;
 
@@ -195,15 +195,15 @@ fn tile(key: String, cell: Rect, entry: &Entry, entry_state: EntryState) -> Item
         EntryState::Removed => outline.fill(color.tint()).dash(Dash::Dashed),
     };
     let is_dense = cell.width < 2.0 * DENSE_COLUMN_WIDTH;
-    let name = if is_dense { entry.term.to_string() } else { names::entry(entry) };
-    // A reading that is too long drops its space, and then its unit.
-    let tight = name.replace(' ', "");
-    let wordings = [name.as_str(), &tight, name.split(' ').next().unwrap_or_default(), ""];
+    let mut wordings =
+        if is_dense { vec![entry.term.to_string()] } else { names::entry_wordings(entry) };
+    // The tile stays blank if no name fits.
+    wordings.push(String::new());
     let max_width = if is_dense { cell.width - 1.0 } else { (cell.width - 7.0).max(47.0) };
     let first = text::first_fitting(&wordings, MIN_SIZE, max_width);
     let second = match entry.what {
         _ if is_dense || cell.height < 32.0 || entry.term == 0 => String::new(),
-        Payload::Voters(voters) => letters(voters).replace(' ', ""),
+        Payload::Voters(voters) => voters.iter().map(letter).collect(),
         Payload::Noop | Payload::Apply(_) => format!("term {}", entry.term),
     };
     let has_second = !second.is_empty() && text::width(&second, MIN_SIZE) <= cell.width - 1.0;

@@ -3,8 +3,8 @@
 //! the table. `footer_lines.rs` has the text of those status lines, and `row.rs` draws the entries.
 
 use super::cue::OVERWRITTEN;
+use super::factory_state::OperatorUpdate;
 use super::footer_lines::{self, ReplicaCount, StatusLine};
-use super::plant::OperatorUpdate;
 use super::row::{self, Window};
 use super::{BACKGROUND, SceneContext};
 use crate::draw::text::{self, MIN_SIZE};
@@ -18,7 +18,7 @@ pub(super) fn table(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Item {
         (true, false) => "Logs",
         (true, true) => "Log terms",
     };
-    let is_contradicted = matches!(ctx.plant.update, Some(OperatorUpdate::Contradiction(..)));
+    let is_contradicted = matches!(ctx.factory.update, Some(OperatorUpdate::Contradiction(..)));
     let border = if is_contradicted { Color::Bad } else { Color::Edge };
     let mut table = things::inset("logs", frame, title, border);
     table.shapes.retain(|shape| shape.as_text().is_none_or(|text| !text.content.is_empty()));

@@ -111,29 +111,36 @@ fn survivors(now: &Now<'_>) -> Survivors {
     }
 }
 
-/// Narrates a server's crash. Each crash belongs to one of two story parts, and `leader` selects
-/// the part:
-///
-/// - `true` (`leader-crash`): a leader crashed, and a majority of the voters is still working.
-/// - `false` (`crash`): any other crash, including a leader's crash that leaves no majority.
-fn crash_of(now: &Now<'_>, leader: bool) -> Option<String> {
+/// The kind of a server's crash. Each kind has its own story part.
+#[derive(Copy, Clone, PartialEq, Eq)]
+enum CrashKind {
+    /// A leader crashed, and a majority of the voters is still working.
+    Failover,
+    /// Any other crash, including a leader's crash that leaves no majority.
+    Other,
+}
+
+/// Narrates a server's crash if it is of the `wanted` kind.
+fn crash_of(now: &Now<'_>, wanted: CrashKind) -> Option<String> {
     let who = node_crashed(now)?;
     let server = now.world.node(who).server()?;
     let (others, led) = (survivors(now), server.lead().map(|_| server.term));
     let is_replicated = now.protocol.replication == Replication::Raft;
     let cluster = cluster(now, now.protocol.latest_voters(now.world));
-    let is_failover =
-        led.is_some() && matches!(others, Survivors::Majority(_) | Survivors::Separated(_));
-    (is_failover == leader)
+    let kind = match others {
+        Survivors::Majority(_) | Survivors::Separated(_) if led.is_some() => CrashKind::Failover,
+        _ => CrashKind::Other,
+    };
+    (kind == wanted)
         .then(|| text::crash((who, led), on_disk(server), is_replicated, (others, cluster)))
 }
 
 fn crash(now: &Now<'_>) -> Option<String> {
-    crash_of(now, false)
+    crash_of(now, CrashKind::Other)
 }
 
 fn leader_crash(now: &Now<'_>) -> Option<String> {
-    crash_of(now, true)
+    crash_of(now, CrashKind::Failover)
 }
 
 /// Returns the node that has just been elected, and its term.
@@ -214,11 +221,11 @@ fn unresponsive_node(now: &Now<'_>, request: &Request) -> Option<NodeId> {
         }
         _ => false,
     };
-    let mut sent = now.flights.iter().filter(|flight| flight.name.from == request.client);
-    let first = sent.find(|flight| is_request(&flight.message))?.name.to;
-    let mut back = now.flights.iter().filter(|flight| flight.name.from == first);
+    let mut sent = now.flights.iter().filter(|envelope| envelope.name.from == request.client);
+    let first = sent.find(|envelope| is_request(&envelope.message))?.name.to;
+    let mut back = now.flights.iter().filter(|envelope| envelope.name.from == first);
     let is_answered =
-        back.any(|flight| flight.name.to == request.client && is_answer(&flight.message));
+        back.any(|envelope| envelope.name.to == request.client && is_answer(&envelope.message));
     (!is_answered).then_some(first)
 }
 
@@ -279,7 +286,7 @@ fn caught_up_index(now: &Now<'_>, who: NodeId) -> Option<u32> {
     let applied = |id: NodeId| now.world.node(id).server().map(|it| it.applied);
     let index = applied(who).filter(|index| Some(*index) == applied(*leader))?;
     let is_missed =
-        |flight: &Envelope<Raft>| matches!(flight.journey, DeliveryStatus::Lost(_, Loss::Down));
+        |envelope: &Envelope<Raft>| matches!(envelope.journey, DeliveryStatus::Lost(_, Loss::Down));
     recent_messages_to(now, who).any(is_missed).then_some(index)
 }
 
@@ -288,7 +295,7 @@ fn recent_messages_to<'n>(
     now: &Now<'n>,
     who: NodeId,
 ) -> impl Iterator<Item = &'n Envelope<Raft>> + use<'n> {
-    now.flights.iter().rev().take(RECENT_MESSAGES).filter(move |flight| flight.name.to == who)
+    now.flights.iter().rev().take(RECENT_MESSAGES).filter(move |envelope| envelope.name.to == who)
 }
 
 fn caught_up(now: &Now<'_>) -> Option<String> {

@@ -65,7 +65,7 @@ fn campaigns(now: &Now<'_>) -> Option<String> {
 /// Returns the sender of the run's first vote request.
 fn first_candidate(now: &Now<'_>) -> Option<NodeId> {
     let asks = |message: &Message| matches!(message, Message::Vote { .. });
-    now.flights.iter().find(|flight| asks(&flight.message)).map(|flight| flight.name.from)
+    now.flights.iter().find(|envelope| asks(&envelope.message)).map(|envelope| envelope.name.from)
 }
 
 fn election_outcome(now: &Now<'_>) -> Option<usize> {

@@ -75,7 +75,7 @@ fn appends(now: &Now<'_>) -> Option<String> {
     };
     let receives_entry = |to: &NodeId| {
         let mut sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
-        sent.any(|flight| flight.name.to == *to && carries(&flight.message))
+        sent.any(|envelope| envelope.name.to == *to && carries(&envelope.message))
     };
     let receivers: Vec<NodeId> = now.protocol.others(who).filter(receives_entry).collect();
     let server = now.world.node(who).server()?;
@@ -219,10 +219,10 @@ fn is_in_flight(now: &Now<'_>, to: NodeId, at: Position) -> bool {
         }
         _ => false,
     };
-    now.flights.iter().any(|flight| {
+    now.flights.iter().any(|envelope| {
         let has_ended =
-            matches!(flight.journey, DeliveryStatus::Arrived(_) | DeliveryStatus::Lost(..));
-        flight.name.to == to && !has_ended && brings(&flight.message)
+            matches!(envelope.journey, DeliveryStatus::Arrived(_) | DeliveryStatus::Lost(..));
+        envelope.name.to == to && !has_ended && brings(&envelope.message)
     })
 }
 

@@ -45,11 +45,11 @@ pub(super) const PREMISES: &[(&str, Premise)] = &[
     (text::COUNTED, |now| {
         let (who, term) = elected(now);
         let vote = Message::Voted { term, answer: Answer::Yes, round: Round::Real };
-        let came = now.flights.iter().filter(|flight| {
-            let has_arrived = matches!(flight.journey, DeliveryStatus::Arrived(_));
-            has_arrived && flight.name.to == who && flight.message == vote
+        let came = now.flights.iter().filter(|envelope| {
+            let has_arrived = matches!(envelope.journey, DeliveryStatus::Arrived(_));
+            has_arrived && envelope.name.to == who && envelope.message == vote
         });
-        let others: BTreeSet<NodeId> = came.map(|flight| flight.name.from).collect();
+        let others: BTreeSet<NodeId> = came.map(|envelope| envelope.name.from).collect();
         1 + others.len() >= majority_size(now, who)
     }),
     (text::VOTES_ON_DISK, |now| {

@@ -205,9 +205,9 @@ impl<'r> Nemesis<'r> {
     }
 
     fn hold(&mut self, now: &Now<'_>) {
-        for flight in now.step.sent.iter().map(|id| &now.flights[*id as usize]) {
-            let name = flight.name;
-            let is_rival = matches!(flight.message, Message::Vote { .. })
+        for envelope in now.step.sent.iter().map(|id| &now.flights[*id as usize]) {
+            let name = envelope.name;
+            let is_rival = matches!(envelope.message, Message::Vote { .. })
                 && self.favorite.is_some_and(|id| id != name.from);
             let is_internal = name.from.max(name.to).0 < self.raft.nodes;
             if is_rival || is_internal && self.one_in(self.hold_one_in) {

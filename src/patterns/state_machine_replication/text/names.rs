@@ -17,12 +17,18 @@ use crate::sim::NodeId;
 pub fn request(action: Action) -> String {
     match action {
         Action::Reading(quantity, value) => {
-            format!("{value} {}", quantity.unit()).replace('-', "−")
+            format!("{} {}", reading_value(value), quantity.unit())
         }
         Action::Alert => "ALERT".to_string(),
         Action::Reset => "reset".to_string(),
         Action::Read => "read".to_string(),
     }
+}
+
+/// Formats the value of a reading, with a typographic minus sign if it is negative.
+fn reading_value(value: i32) -> String {
+    let sign = if value < 0 { "−" } else { "" };
+    format!("{sign}{}", value.unsigned_abs())
 }
 
 /// Returns the short name of a log entry.
@@ -32,6 +38,18 @@ pub fn entry(entry: &Entry) -> String {
         Payload::Apply(it) => request(it.ask),
         Payload::Voters(_) => "voters".to_string(),
     }
+}
+
+/// Returns the alternative names of a log entry, longest first: "71 °C", "71°C" and "71".
+pub fn entry_wordings(log_entry: &Entry) -> Vec<String> {
+    let mut wordings = vec![entry(log_entry)];
+    if let Payload::Apply(request) = log_entry.what
+        && let Action::Reading(quantity, value) = request.ask
+    {
+        let value = reading_value(value);
+        wordings.extend([format!("{value}{}", quantity.unit()), value]);
+    }
+    wordings
 }
 
 /// Returns the name of a state of the machine. `chapters.rs` repeats two of them to color them.

@@ -29,26 +29,11 @@ pub mod properties {
     };
 }
 
-/// The former location of the items now in `nodes`, `coordinator`, `participant` and `termination`.
-#[deprecated(note = "now in `nodes`, `coordinator`, `participant` and `termination`")]
-pub mod protocol {
-    pub use crate::patterns::two_phase_commit::TwoPhaseCommit;
-    pub use crate::patterns::two_phase_commit::coordinator::{
-        Coordinator as Desk, Phase, Transaction as Deal,
-    };
-    pub use crate::patterns::two_phase_commit::message::Why;
-    pub use crate::patterns::two_phase_commit::nodes::{Boot, COORDINATOR, Node};
-    pub use crate::patterns::two_phase_commit::participant::{
-        Bank, PrepareRequest as Waiting, PreparedTx as Hold, Since, Stage,
-    };
-    pub use crate::patterns::two_phase_commit::termination::Tally;
-}
-
 /// An empty module, kept so that imports of it compile.
 #[deprecated(note = "it never exported anything; remove the import")]
 pub mod inspect {}
 
-/// The released names of renamed items, grouped by the module that re-exports them.
+/// The released names of moved or renamed items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod abort_reasons {
         pub use crate::patterns::two_phase_commit::abort_reasons::{
@@ -76,6 +61,19 @@ pub(super) mod renamed {
         pub use crate::patterns::two_phase_commit::participant::{
             PrepareRequest as Waiting, PreparedTx as Hold,
         };
+    }
+
+    pub mod protocol {
+        pub use crate::patterns::two_phase_commit::TwoPhaseCommit;
+        pub use crate::patterns::two_phase_commit::coordinator::{
+            Coordinator as Desk, Phase, Transaction as Deal,
+        };
+        pub use crate::patterns::two_phase_commit::message::Why;
+        pub use crate::patterns::two_phase_commit::nodes::{Boot, COORDINATOR, Node};
+        pub use crate::patterns::two_phase_commit::participant::{
+            Bank, PrepareRequest as Waiting, PreparedTx as Hold, Since, Stage,
+        };
+        pub use crate::patterns::two_phase_commit::termination::Tally;
     }
 
     pub mod record {

@@ -15,11 +15,9 @@ use crate::sim::{Context, NodeId};
 impl Transaction {
     /// Returns the steps of a saga with their changes, debits first.
     pub(crate) fn steps(&self) -> Vec<(NodeId, i64)> {
-        let steps = |is_debit: bool| {
-            let all = self.changes.iter().map(|(who, change)| (*who, *change));
-            all.filter(move |(_, change)| (*change <= 0) == is_debit)
-        };
-        steps(true).chain(steps(false)).collect()
+        let all = self.changes.iter().map(|(who, change)| (*who, *change));
+        let (debits, credits): (Vec<_>, Vec<_>) = all.partition(|(_, change)| *change <= 0);
+        [debits, credits].concat()
     }
 
     /// The first step that is not known to be done.

@@ -6,9 +6,9 @@ use crate::patterns::two_phase_commit::balances::{bank_state, initial_total, mon
 use crate::patterns::two_phase_commit::message::{Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Decision, Tx};
-use crate::patterns::two_phase_commit::story::{Now, find_note, name};
+use crate::patterns::two_phase_commit::story::{Now, find_note, name, no_vote};
 use crate::patterns::two_phase_commit::text::saga::{self as text, SagaEnding};
-use crate::patterns::two_phase_commit::{refusal, transit};
+use crate::patterns::two_phase_commit::transit;
 use crate::sim::{NodeId, Status};
 
 /// Narrates the first debit: money has left an account, and nothing is locked.
@@ -88,7 +88,7 @@ fn steps_done(now: &Now, tx: Tx) -> usize {
 
 /// Narrates a node's rejection of its step.
 pub(crate) fn rejected(now: &Now, tx: Tx, by: NodeId) -> String {
-    text::rejected(&name(now, tx), by, refusal::reason(now, by, tx), steps_done(now, tx))
+    text::rejected(&name(now, tx), by, no_vote::reason(now, by, tx), steps_done(now, tx))
 }
 
 /// Narrates a failed step that requires compensation. If the first step is rejected, there is

@@ -19,16 +19,19 @@ pub(super) fn color(id: NodeId) -> Color {
     Color::Id(id.0 - 1)
 }
 
-/// Returns `full`, the formatted `amount`, if it fits into `max_width`. Otherwise rounds it to
-/// thousands or millions, such as "$12k", and keeps its sign and a trailing "?".
-pub(super) fn fit_amount(full: String, amount: i64, max_width: f64) -> String {
-    let sign: String = full.chars().take_while(|c| *c != '$').collect();
-    let rounded = match amount.abs() {
-        _ if text::width(&full, MIN_SIZE) <= max_width => return full,
+/// Formats `amount` in full if it fits into `max_width`, and rounded otherwise.
+pub(super) fn fit_amount(amount: i64, max_width: f64) -> String {
+    text::first_fitting(&[money(amount), rounded(amount)], MIN_SIZE, max_width).to_string()
+}
+
+/// Formats `amount` in thousands or millions, such as "$12k" or "−$1.5M".
+fn rounded(amount: i64) -> String {
+    let sign = if amount < 0 { "−" } else { "" };
+    let magnitude = match amount.abs() {
         small @ ..999_500 => format!("{}k", (small + 500) / 1_000),
         large => format!("{}.{}M", (large + 50_000) / 1_000_000, (large + 50_000) / 100_000 % 10),
     };
-    format!("{sign}${rounded}{}", if full.ends_with('?') { "?" } else { "" })
+    format!("{sign}${magnitude}")
 }
 
 /// Returns a participant's state as alternative labels, longest first, with a color and an icon.
@@ -63,7 +66,9 @@ fn open_change(ctx: &SceneContext<'_>, bank: &Bank, max_width: f64) -> Option<St
     let prepared: i64 = bank.held.values().map(|prepared_tx| prepared_tx.change).sum();
     let pending: i64 = ctx.lesson.pending_credits(bank).values().sum();
     if prepared != 0 {
-        return Some(fit_amount(format!("{}?", signed(prepared)), prepared, max_width));
+        let plus = if prepared > 0 { "+" } else { "" };
+        let wordings = [format!("{}?", signed(prepared)), format!("{plus}{}?", rounded(prepared))];
+        return Some(text::first_fitting(&wordings, MIN_SIZE, max_width).to_string());
     }
     let wordings = [format!("{} pending", money(pending)), "pending".to_string()];
     (pending != 0).then(|| text::first_fitting(&wordings, MIN_SIZE, max_width).to_string())
@@ -175,7 +180,7 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let titles = [format!("Account {}", account(id)), account(id).to_string()];
     let title = text::first_fitting(&titles, MIN_SIZE, max_width - 40.0);
     let title = Shape::text(line(0.27), title, MIN_SIZE).anchor(Anchor::Middle).fill(Color::Soft);
-    let balance = fit_amount(money(bank.balance), bank.balance, max_width);
+    let balance = fit_amount(bank.balance, max_width);
     let balance = Shape::label(line(0.51), balance, size).fit(max_width).counting();
     let change = open_change(ctx, bank, max_width).map(|label| {
         Item::of_text("change", Shape::label(line(0.84), label, MIN_SIZE).fill(Color::Warn))

@@ -18,7 +18,7 @@ fn label_and_color(record: &Record) -> (String, Color) {
         Record::Abort { .. } | Record::Refused { .. } | Record::Compensated { .. } => Color::Warn,
         _ => Color::Ink,
     };
-    (record.to_string().split(' ').next().unwrap_or_default().to_string(), color)
+    (record.kind().to_string(), color)
 }
 
 /// Returns a disk icon and as many of the newest records as fit into one row of `slot`.

@@ -51,7 +51,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let (frame, sum) = (ctx.layout.inset(), initial_total(ctx.lesson) - ctx.missing_money());
     let (title, label, size) = match ctx.layout.room {
         Room::Wide | Room::Presenting => ("All money in the bank", total_text(ctx), 17.0),
-        Room::Narrow => ("All money", fit_amount(money(sum), sum, 76.0), 16.0),
+        Room::Narrow => ("All money", fit_amount(sum, 76.0), 16.0),
     };
     let baseline = frame.height - size * 0.6 - if size > 16.0 { 7.0 } else { 0.0 };
     let label = Shape::text(frame.at(36.0, baseline), label, size).bold().fit(frame.width - 42.0);

@@ -33,9 +33,9 @@ pub(super) fn crash(now: &Now) -> Option<String> {
 
 /// Whether the coordinator's crash leaves nodes in doubt, with no decision in flight to them.
 pub(super) fn leaves_doubt(now: &Now) -> bool {
-    let decision_in_flight = now.flights.iter().any(|flight| {
-        flight.journey.is_in_flight()
-            && matches!(flight.message, Message::Commit { .. } | Message::Abort { .. })
+    let decision_in_flight = now.flights.iter().any(|envelope| {
+        envelope.journey.is_in_flight()
+            && matches!(envelope.message, Message::Commit { .. } | Message::Abort { .. })
     });
     crashed(now) == Some(COORDINATOR) && !decision_in_flight && !in_doubt(now).is_empty()
 }
@@ -71,8 +71,8 @@ pub(super) fn doubt(now: &Now) -> Option<String> {
 
 /// Returns the first node that asked for a decision, and the transaction.
 fn first_ask(now: &Now) -> Option<(NodeId, Tx)> {
-    now.flights.iter().find_map(|flight| match flight.message {
-        Message::Ask { tx } => Some((flight.name.from, tx)),
+    now.flights.iter().find_map(|envelope| match envelope.message {
+        Message::Ask { tx } => Some((envelope.name.from, tx)),
         _ => None,
     })
 }

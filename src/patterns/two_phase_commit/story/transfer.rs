@@ -2,7 +2,7 @@
 //! the votes, and the commit or abort. This file also decides when the story asks a question about
 //! these events, and which answer is right. The wording is in `text/story/transfer.rs`.
 
-use super::{Now, find_note, forced, is_decision_final, name, tx_history};
+use super::{Now, find_note, forced, is_decision_final, name, no_vote, tx_history, typed_name};
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::two_phase_commit::algorithm::Line;
 use crate::patterns::two_phase_commit::balances::{bank_state, initial_total};
@@ -16,7 +16,7 @@ use crate::patterns::two_phase_commit::saga::story as saga;
 use crate::patterns::two_phase_commit::text::{
     AccountRole, AfterVote, CommittedAt, Ending, Finality, FirstAction,
 };
-use crate::patterns::two_phase_commit::{Variant, refusal, text, transit};
+use crate::patterns::two_phase_commit::{Variant, text, transit};
 use crate::sim::{NodeId, Status, Time};
 
 pub(super) fn accounts(now: &Now) -> Option<String> {
@@ -85,7 +85,7 @@ pub(super) fn prepare(now: &Now) -> Option<String> {
         };
         Some(text::prepare(
             who,
-            &name(now, *tx),
+            typed_name(now, *tx),
             role,
             *locks,
             now.protocol.is_enabled(Line::LogThenVote),
@@ -110,8 +110,8 @@ pub(super) fn yes(now: &Now) -> Option<String> {
 
 /// Returns the sender and transaction of the first yes vote.
 fn first_yes(now: &Now) -> Option<(NodeId, Tx)> {
-    now.flights.iter().find_map(|flight| match flight.message {
-        Message::Yes { tx, .. } => Some((flight.name.from, tx)),
+    now.flights.iter().find_map(|envelope| match envelope.message {
+        Message::Yes { tx, .. } => Some((envelope.name.from, tx)),
         _ => None,
     })
 }
@@ -224,14 +224,14 @@ pub(in crate::patterns::two_phase_commit) fn committed_at(now: &Now, tx: Tx) -> 
 pub(super) fn abort(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
         Note::Verdict { tx, decision: Decision::Abort, why } => {
-            Some(text::aborted(&name(now, *tx), *why, committed_at(now, *tx)))
+            Some(text::aborted(typed_name(now, *tx), *why, committed_at(now, *tx)))
         }
         // A restarted coordinator emits no `Verdict` note for a presumed abort, so narrate the
         // abort when a participant applies it.
         Note::Applied { tx, decision: Decision::Abort, why, .. } if *why != Why::OwnWill => {
             let silent = now.world.node(COORDINATOR).coordinator()?.decision(*tx).is_none();
             let presumed = *why == Why::Told(COORDINATOR) && silent;
-            Some(text::aborts(who, &name(now, *tx), *why, presumed, committed_at(now, *tx)))
+            Some(text::aborts(who, typed_name(now, *tx), *why, presumed, committed_at(now, *tx)))
         }
         _ => None,
     })
@@ -241,7 +241,7 @@ pub(super) fn no(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
         Note::Voted { tx, vote: Vote::No } => {
             let has_promised = tx_history(now, *tx)?.votes.get(&who) == Some(&Vote::Yes);
-            Some(text::no(who, &name(now, *tx), refusal::reason(now, who, *tx), has_promised))
+            Some(text::no(who, &name(now, *tx), no_vote::reason(now, who, *tx), has_promised))
         }
         Note::Denied { tx } => Some(text::debit_rejected(&name(now, *tx))),
         Note::Verdict { tx, why: Why::Rejected(by), .. } => Some(saga::rejected(now, *tx, *by)),

@@ -6,7 +6,7 @@
 use super::{N1, N2, SECOND, TRANSFER, part_text, run};
 use crate::patterns::testing::{metric, property_status};
 use crate::patterns::two_phase_commit::guarantees::PROGRESS;
-use crate::patterns::two_phase_commit::refusal::Refusal;
+use crate::patterns::two_phase_commit::story::no_vote::Refusal;
 use crate::patterns::two_phase_commit::text;
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;

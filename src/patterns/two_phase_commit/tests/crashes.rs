@@ -86,8 +86,8 @@ fn a_commit_that_was_never_forced_is_gone_at_the_crash() {
 fn every_crash_around_a_forced_write_leaves_what_was_forced() {
     let mut finished = 0;
     for (number, protocol) in (0..).zip(PROTOCOLS) {
-        let acts = "120ms.transfer.C.N2.N1.700~260ms.transfer.C.N1.N2.9000";
-        let link = format!("protocol={protocol}&latency=constant&seed={number}&do={acts}");
+        let interventions = "120ms.transfer.C.N2.N1.700~260ms.transfer.C.N1.N2.9000";
+        let link = format!("protocol={protocol}&latency=constant&seed={number}&do={interventions}");
         let baseline = run(&link);
         let writes = baseline.records.iter().filter(|record| record.kind == RecordKind::Forced);
         let mut times: Vec<u64> = writes

@@ -13,15 +13,15 @@ const DEFAULT_FORCE_US: u64 = 10_000;
 
 /// Parses the `disk` interventions in `acts`, in order. Returns the time, the node, and the new
 /// duration of a forced write for each, with times in microseconds.
-fn disk_overrides(acts: &str) -> Vec<(u64, NodeId, u64)> {
-    let one = |act: &str| {
-        let parts: Vec<&str> = act.split('.').collect();
+fn disk_overrides(interventions: &str) -> Vec<(u64, NodeId, u64)> {
+    let one = |intervention: &str| {
+        let parts: Vec<&str> = intervention.split('.').collect();
         let [time, "disk", code, duration] = parts[..] else { return None };
         let node = if code == "C" { 0 } else { code[1..].parse().expect("N and a number") };
         let duration = if duration == "normal" { DEFAULT_FORCE_US } else { parse_us(duration)? };
         Some((parse_us(time)?, NodeId(node), duration))
     };
-    acts.split('~').filter_map(one).collect()
+    interventions.split('~').filter_map(one).collect()
 }
 
 /// Returns the time at which a forced write becomes durable, in microseconds. `node` requested the
@@ -40,9 +40,9 @@ fn durable_at(requested_at: u64, node: NodeId, settings: &[(u64, NodeId, u64)]) 
 }
 
 #[track_caller]
-fn check(acts: &str, min_writes: usize) -> Trace {
-    let trace = run(&format!("latency=constant&force=10ms&do={acts}"));
-    let settings = disk_overrides(acts);
+fn check(interventions: &str, min_writes: usize) -> Trace {
+    let trace = run(&format!("latency=constant&force=10ms&do={interventions}"));
+    let settings = disk_overrides(interventions);
     let mut writes = 0;
     for record in trace.records.iter().filter(|record| record.kind == RecordKind::Forced) {
         let requested_at = trace.record(record.cause.expect("a forced write has a cause")).time.0;
@@ -50,11 +50,11 @@ fn check(acts: &str, min_writes: usize) -> Trace {
         assert_eq!(
             record.time,
             Time(durable_at(requested_at, node, &settings)),
-            "{acts}: asked at {requested_at}"
+            "{interventions}: asked at {requested_at}"
         );
         writes += 1;
     }
-    assert!(writes >= min_writes, "{acts}: only {writes} writes");
+    assert!(writes >= min_writes, "{interventions}: only {writes} writes");
     trace
 }
 

@@ -41,8 +41,8 @@ fn records_are_removed_once_end_is_durable() {
         ("cooperative", "COMMIT T2"),
         ("three-phase", "PRECOMMIT T2"),
     ] {
-        let acts = "200ms.transfer.C.N2.N1.5";
-        let query = format!("protocol={protocol}&latency=constant&do={acts}");
+        let interventions = "200ms.transfer.C.N2.N1.5";
+        let query = format!("protocol={protocol}&latency=constant&do={interventions}");
         let trace = run(&query);
         let at = flush_event(&query, &["END T1", "BEGIN T2", then]);
         let at = at.unwrap_or_else(|| panic!("{protocol}: END is on no disk"));
@@ -56,8 +56,8 @@ fn records_are_removed_once_end_is_durable() {
         assert!(before.ends_with(&after), "records keep their numbers: {after:?}");
     }
     // With presumed abort, an aborted transaction is forgotten without an END record.
-    let acts = "200ms.transfer.C.N2.N1.5";
-    let query = format!("protocol=presumed-abort&latency=constant&amount=3000&do={acts}");
+    let interventions = "200ms.transfer.C.N2.N1.5";
+    let query = format!("protocol=presumed-abort&latency=constant&amount=3000&do={interventions}");
     let trace = run(&query);
     assert!(log(&trace, trace.last()).iter().all(|cell| cell.ends_with("T2")), "{query}");
 }
@@ -74,8 +74,9 @@ fn forgetting_transactions_preserves_agreement() {
                 (1..6).map(|at| format!("{}ms.transfer.C.N1.N2.10", at * 130)).collect();
             let at = 11 * step + 20;
             let crash = format!("{at}ms.crash.{who}~{}ms.restart.{who}", at + 90);
-            let acts = format!("{}~{crash}", transfers.join("~"));
-            let query = format!("protocol={protocol}&latency=constant&seed={step}&do={acts}");
+            let interventions = format!("{}~{crash}", transfers.join("~"));
+            let query =
+                format!("protocol={protocol}&latency=constant&seed={step}&do={interventions}");
             let trace = run(&query);
             for property in [AGREEMENT, STABILITY, MONEY] {
                 assert_holds(&trace, property);
@@ -89,8 +90,8 @@ fn forgetting_transactions_preserves_agreement() {
 /// committed by then and ignores the answer.
 #[test]
 fn a_presumed_abort_for_a_stale_request_is_ignored() {
-    let acts = "0.drop.C-N2.2~0.delay.N2-C.2.600ms~400ms.transfer.C.N1.N2.10";
-    let query = format!("latency=constant&do={acts}");
+    let interventions = "0.drop.C-N2.2~0.delay.N2-C.2.600ms~400ms.transfer.C.N1.N2.10";
+    let query = format!("latency=constant&do={interventions}");
     let trace = run(&query);
     let answers = sent(&query, |it| *it == Message::Abort { tx: T1 });
     assert_eq!(answers.last().map(|answer| answer.to), Some(NodeId(2)));

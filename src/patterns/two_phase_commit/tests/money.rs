@@ -16,12 +16,12 @@ pub(super) fn chaos_query(protocol: &str, number: u64) -> String {
     let mut rng = Random::stream(0xba4c, Tag::Test, [number, 0, 0]);
     let mut draw = |sides: u64| below(&mut rng, sides);
     let nodes = 2 + draw(3);
-    let mut acts = Vec::new();
+    let mut interventions = Vec::new();
     for _ in 0..2 + draw(5) {
         let (from, amount) = (1 + draw(nodes), 1 + draw(2_000));
         let to = 1 + (from + draw(nodes - 1)) % nodes;
         let at = 1 + draw(600);
-        acts.push(match draw(4) {
+        interventions.push(match draw(4) {
             0 => format!("{at}ms.share.C.N{from}.{amount}"),
             _ => format!("{at}ms.transfer.C.N{from}.N{to}.{amount}"),
         });
@@ -32,30 +32,30 @@ pub(super) fn chaos_query(protocol: &str, number: u64) -> String {
             0 => "C".to_string(),
             node => format!("N{node}"),
         };
-        acts.push(match draw(3) {
+        interventions.push(match draw(3) {
             0 => format!("{at}ms.crash.{who}"),
             _ => format!("{at}ms.crash.{who}.{}", draw(4)),
         });
-        acts.push(format!("{}ms.restart.{who}", at + 1 + draw(900)));
+        interventions.push(format!("{}ms.restart.{who}", at + 1 + draw(900)));
     }
     if draw(2) == 0 {
         let at = draw(700) + 1;
-        acts.push(format!("{at}ms.split.C,N1.N2"));
-        acts.push(format!("{}ms.heal", at + draw(800)));
+        interventions.push(format!("{at}ms.split.C,N1.N2"));
+        interventions.push(format!("{}ms.heal", at + draw(800)));
     }
     // A mid-step crash waits until the node sends messages, so it can happen after the restart that
     // was meant to follow it. Crash and restart every node at the end, so that all of them are up
     // for the final audit.
     let all = (1..=nodes).map(|node| format!("N{node}")).chain(["C".to_string()]);
-    acts.extend(all.map(|who| format!("2.5s.crash.{who}~2.6s.restart.{who}")));
-    acts.push("4s.audit.C".to_string());
+    interventions.extend(all.map(|who| format!("2.5s.crash.{who}~2.6s.restart.{who}")));
+    interventions.push("4s.audit.C".to_string());
     let (latency, loss) = (["constant", "uniform", "exponential"][draw(3) as usize], draw(20));
     format!(
         "protocol={protocol}&participants={nodes}&concurrent={}&latency={latency}&loss={loss}%&\
          dup={}%&seed={number}&do={}",
         1 + draw(4),
         draw(20),
-        acts.join("~")
+        interventions.join("~")
     )
 }
 
@@ -110,9 +110,9 @@ fn without_a_protocol_money_is_lost_and_the_audit_says_so() {
 /// reply carries the balance that was read, even when it is resent.
 #[test]
 fn without_a_protocol_an_audit_adds_up_what_it_has_read() {
-    for acts in ["30ms.audit.C", "0.drop.N2-C.1~30ms.audit.C"] {
-        let trace = run(&format!("protocol=none&latency=constant&do={acts}"));
-        assert_eq!(metric(&trace, "audit"), Some(4_000.0), "{acts}");
-        assert_eq!(metric(&trace, "money"), Some(5_000.0), "{acts}");
+    for interventions in ["30ms.audit.C", "0.drop.N2-C.1~30ms.audit.C"] {
+        let trace = run(&format!("protocol=none&latency=constant&do={interventions}"));
+        assert_eq!(metric(&trace, "audit"), Some(4_000.0), "{interventions}");
+        assert_eq!(metric(&trace, "money"), Some(5_000.0), "{interventions}");
     }
 }

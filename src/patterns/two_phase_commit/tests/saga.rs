@@ -239,7 +239,9 @@ fn the_outcome_of_a_saga_survives_a_crash() {
         for base in ["participants=3&", "do=50ms.crash.N2~1s.restart.N2&"] {
             let crash = format!("{at}ms.crash.C~{}ms.restart.C", at + 150);
             let query = match base.split_once("do=") {
-                Some((_, acts)) => format!("do={}~{crash}", acts.trim_end_matches('&')),
+                Some((_, interventions)) => {
+                    format!("do={}~{crash}", interventions.trim_end_matches('&'))
+                }
                 None => format!("{base}do={crash}"),
             };
             let query = format!("protocol=saga&latency=constant&{query}");

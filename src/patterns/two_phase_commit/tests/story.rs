@@ -72,7 +72,8 @@ fn an_abort_caption_names_a_conflicting_commit() {
         ("one-no", CommittedAt::None),
     ] {
         let caption = part_text(&run(link(id)), "abort").expect("it aborts");
-        assert!(caption.ends_with(&text::commit_conflict(TRANSFER, commits)), "{id}: {caption}");
+        let conflict = text::commit_conflict(text::TxName::OnlyTransfer, commits);
+        assert!(caption.ends_with(&conflict), "{id}: {caption}");
     }
 }
 
@@ -288,8 +289,8 @@ fn predictions_of_the_story_hold() {
                 }
             }
             let sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
-            let sent = sent.filter(|flight| flight.copy_of.is_none());
-            seen.asked.extend(sent.filter_map(|flight| match flight.message {
+            let sent = sent.filter(|envelope| envelope.copy_of.is_none());
+            seen.asked.extend(sent.filter_map(|envelope| match envelope.message {
                 Message::Ask { tx } => Some((at, tx)),
                 _ => None,
             }));

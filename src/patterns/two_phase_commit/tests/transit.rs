@@ -23,8 +23,8 @@ const ONLY_RECORD: [(&str, &str); 4] = [
     ("protocol=none&do=40ms.crash.C", "C-N2.1"),
 ];
 
-fn with(query: &str, act: &str) -> Trace {
-    run(&format!("latency=constant&{query}{act}"))
+fn with(query: &str, intervention: &str) -> Trace {
+    run(&format!("latency=constant&{query}{intervention}"))
 }
 
 #[test]
@@ -44,14 +44,15 @@ fn money_is_not_missing_if_its_message_arrives() {
 #[test]
 fn money_is_missing_from_the_event_at_which_its_message_is_lost() {
     for (query, message) in ONLY_RECORD {
-        let act = format!("~0.drop.{message}");
-        let trace = with(query, &act);
+        let intervention = format!("~0.drop.{message}");
+        let trace = with(query, &intervention);
         assert_eq!(assert_violated(&trace, MONEY), broken::wrong_total(4_000, 5_000), "{query}");
         let PropertyStatus::Broken(event, _) = *property_status(&trace, MONEY) else {
             unreachable!()
         };
         assert_eq!(trace.record(event).kind, RecordKind::Lost, "{query}");
-        let measured = measure::<TwoPhaseCommit>(&format!("latency=constant&{query}{act}"));
+        let measured =
+            measure::<TwoPhaseCommit>(&format!("latency=constant&{query}{intervention}"));
         let verdict = measured.verdicts.iter().find(|verdict| verdict.name == MONEY);
         assert_eq!(verdict.map(|it| &it.standing), Some(property_status(&trace, MONEY)), "{query}");
     }

@@ -30,7 +30,7 @@ pub(super) use events::{flag, note, on_disk, timer_fires};
 pub(super) use experiments::{EXPERIMENTS, SWEEPS, TOPICS};
 pub(super) use guarantees::{broken, open, unless};
 pub(super) use metrics::{COUNT_FORMULA, METRICS, PARALLEL_FORMULA, SEQUENTIAL_FORMULA};
-pub(super) use names::{COORDINATOR, Names, tx_name};
+pub(super) use names::{COORDINATOR, Names, TxName, tx_name};
 pub use names::{account, node, signed};
 pub(super) use rules::RULES;
 pub(super) use settings::{MISTAKE, PROTOCOL, SETTINGS};

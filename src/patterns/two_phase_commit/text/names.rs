@@ -3,7 +3,6 @@
 //! refer to a log record within a sentence. The names of the log records themselves are in
 //! `record.rs`.
 
-use crate::lesson::text::capitalize;
 use crate::patterns::kit::names::letter;
 use crate::patterns::kit::words::listed;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
@@ -11,6 +10,34 @@ use crate::patterns::two_phase_commit::history::History;
 use crate::patterns::two_phase_commit::message::Message;
 use crate::patterns::two_phase_commit::record::{Record, Task, Tx, money};
 use crate::sim::{NodeId, World};
+use std::fmt;
+
+/// The name of a transaction inside a sentence.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub enum TxName {
+    /// A code, such as "T1".
+    Code(Tx),
+    /// The run's only transfer.
+    OnlyTransfer,
+    /// One of several transfers.
+    Transfer(Tx),
+    /// The run's only audit.
+    OnlyAudit,
+    /// One of several audits.
+    Audit(Tx),
+}
+
+impl fmt::Display for TxName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            TxName::Code(tx) => write!(f, "{tx}"),
+            TxName::OnlyTransfer => f.write_str("the transfer"),
+            TxName::Transfer(tx) => write!(f, "Transfer {}", tx.0),
+            TxName::OnlyAudit => f.write_str("the audit"),
+            TxName::Audit(tx) => write!(f, "Audit {}", tx.0),
+        }
+    }
+}
 
 /// A way to name transactions.
 #[derive(Copy, Clone)]
@@ -34,7 +61,12 @@ impl Names<'_> {
 
     /// Returns the name of `tx` inside a sentence.
     pub fn of(self, tx: Tx) -> String {
-        let Names::Words(lesson, history) = self else { return tx.to_string() };
+        self.name(tx).to_string()
+    }
+
+    /// Chooses the form of the name of `tx`.
+    pub fn name(self, tx: Tx) -> TxName {
+        let Names::Words(lesson, history) = self else { return TxName::Code(tx) };
         let task = self.task(tx);
         let has_several = history
             .transactions()
@@ -42,16 +74,11 @@ impl Names<'_> {
             .nth(1)
             .is_some();
         match task {
-            Task::Transfer if has_several || lesson.concurrent > 1 => format!("Transfer {}", tx.0),
-            Task::Transfer => ONLY_TRANSFER.to_string(),
-            Task::Audit if has_several => format!("Audit {}", tx.0),
-            Task::Audit => "the audit".to_string(),
+            Task::Transfer if has_several || lesson.concurrent > 1 => TxName::Transfer(tx),
+            Task::Transfer => TxName::OnlyTransfer,
+            Task::Audit if has_several => TxName::Audit(tx),
+            Task::Audit => TxName::OnlyAudit,
         }
-    }
-
-    /// Returns the name of `tx`, unless it is the only transfer.
-    fn qualifier(self, tx: Tx) -> Option<String> {
-        Some(self.of(tx)).filter(|name| name != ONLY_TRANSFER)
     }
 
     /// Returns "Transfer 2" or "Audit 2", even if the run has only one.
@@ -74,7 +101,7 @@ impl Names<'_> {
 
     /// Returns "PREPARED", or "PREPARED for Transfer 2".
     pub fn entry(self, kind: &str, tx: Tx) -> String {
-        entry(kind, &self.of(tx))
+        entry(kind, self.name(tx))
     }
 
     /// Returns the name of a log record, as [`Names::entry`] does.
@@ -89,10 +116,15 @@ impl Names<'_> {
 
     /// Returns "PREPARE −$1,000", or "Transfer 2: PREPARE −$1,000".
     pub fn message(self, message: &Message) -> String {
-        let (tx, label) = self.message_label(message);
-        match self.qualifier(tx) {
-            Some(name) => format!("{}: {label}", capitalize(name.trim_start_matches("the "))),
-            None => label,
+        let (tx, title, detail) = self.message_label(message);
+        let label = match detail {
+            Some(detail) => format!("{title} {detail}"),
+            None => title,
+        };
+        match self.name(tx) {
+            TxName::OnlyTransfer => label,
+            TxName::OnlyAudit => format!("Audit: {label}"),
+            name => format!("{name}: {label}"),
         }
     }
 
@@ -102,39 +134,48 @@ impl Names<'_> {
         match message {
             Message::Ask { .. } => "Decision?".to_string(),
             Message::Uncertain { .. } => "In doubt".to_string(),
-            _ => self.message_label(message).1.split(' ').next().unwrap_or_default().to_string(),
+            _ => self.message_label(message).1,
         }
     }
 
-    fn message_label(self, message: &Message) -> (Tx, String) {
+    /// Returns the transaction, the title and the detail of a message, such as its amount.
+    fn message_label(self, message: &Message) -> (Tx, String, Option<String>) {
         match *message {
-            Message::Prepare { tx, change: 0, .. } => (tx, "PREPARE".into()),
-            Message::Prepare { tx, change, .. } => (tx, format!("PREPARE {}", signed(change))),
-            Message::Yes { tx, .. } => (tx, "YES".into()),
-            Message::No { tx } => (tx, "NO".into()),
-            Message::Commit { tx } => (tx, "COMMIT".into()),
-            Message::Abort { tx } => (tx, "ABORT".into()),
-            Message::Ack { tx, .. } => (tx, "ACK".into()),
-            Message::Ask { tx } => (tx, "Commit or abort?".into()),
-            Message::Uncertain { tx } => (tx, "In doubt, too".into()),
-            Message::Precommit { tx } => (tx, "PRECOMMIT".into()),
-            Message::Ready { tx } => (tx, "READY".into()),
-            Message::Move { tx, change: 0 } => (tx, "READ".into()),
-            Message::Move { tx, change: change @ ..0 } => (tx, format!("DEBIT {}", money(-change))),
-            Message::Move { tx, change } => (tx, format!("CREDIT {}", money(change))),
-            Message::Moved { tx, balance } if self.task(tx) == Task::Audit => (tx, money(balance)),
-            Message::Moved { tx, .. } | Message::Released { tx } => (tx, "DONE".into()),
-            Message::Refused { tx } => (tx, "REFUSED".into()),
-            Message::Compensate { tx, change } => (tx, format!("UNDO {}", signed(change))),
-            Message::Compensated { tx } => (tx, "UNDONE".into()),
-            Message::Release { tx } => (tx, "RELEASE".into()),
-            Message::Ballot { tx, ballot } => (tx, format!("BALLOT {ballot}")),
-            Message::Promise { tx, ballot, had: None } => (tx, format!("PROMISE {ballot}")),
-            Message::Promise { tx, ballot, had: Some((_, had)) } => {
-                (tx, format!("PROMISE {ballot}, had {had}"))
+            Message::Prepare { tx, change: 0, .. } => (tx, "PREPARE".into(), None),
+            Message::Prepare { tx, change, .. } => (tx, "PREPARE".into(), Some(signed(change))),
+            Message::Yes { tx, .. } => (tx, "YES".into(), None),
+            Message::No { tx } => (tx, "NO".into(), None),
+            Message::Commit { tx } => (tx, "COMMIT".into(), None),
+            Message::Abort { tx } => (tx, "ABORT".into(), None),
+            Message::Ack { tx, .. } => (tx, "ACK".into(), None),
+            Message::Ask { tx } => (tx, "Commit or abort?".into(), None),
+            Message::Uncertain { tx } => (tx, "In doubt, too".into(), None),
+            Message::Precommit { tx } => (tx, "PRECOMMIT".into(), None),
+            Message::Ready { tx } => (tx, "READY".into(), None),
+            Message::Move { tx, change: 0 } => (tx, "READ".into(), None),
+            Message::Move { tx, change: change @ ..0 } => {
+                (tx, "DEBIT".into(), Some(money(-change)))
             }
-            Message::Accept { tx, decision, .. } => (tx, format!("ACCEPT {decision}")),
-            Message::Accepted { tx, .. } => (tx, "ACCEPTED".into()),
+            Message::Move { tx, change } => (tx, "CREDIT".into(), Some(money(change))),
+            Message::Moved { tx, balance } if self.task(tx) == Task::Audit => {
+                (tx, money(balance), None)
+            }
+            Message::Moved { tx, .. } | Message::Released { tx } => (tx, "DONE".into(), None),
+            Message::Refused { tx } => (tx, "REFUSED".into(), None),
+            Message::Compensate { tx, change } => (tx, "UNDO".into(), Some(signed(change))),
+            Message::Compensated { tx } => (tx, "UNDONE".into(), None),
+            Message::Release { tx } => (tx, "RELEASE".into(), None),
+            Message::Ballot { tx, ballot } => (tx, "BALLOT".into(), Some(ballot.to_string())),
+            Message::Promise { tx, ballot, had: None } => {
+                (tx, "PROMISE".into(), Some(ballot.to_string()))
+            }
+            Message::Promise { tx, ballot, had: Some((_, had)) } => {
+                (tx, "PROMISE".into(), Some(format!("{ballot}, had {had}")))
+            }
+            Message::Accept { tx, decision, .. } => {
+                (tx, "ACCEPT".into(), Some(decision.to_string()))
+            }
+            Message::Accepted { tx, .. } => (tx, "ACCEPTED".into(), None),
         }
     }
 }
@@ -145,11 +186,9 @@ pub fn tx_name(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, tx: Tx) -
 }
 
 /// Returns the name of a log record of the transaction that is called `name`.
-pub(super) fn entry(kind: &str, name: &str) -> String {
-    if name == ONLY_TRANSFER { kind.to_string() } else { format!("{kind} for {name}") }
+pub(super) fn entry(kind: &str, name: TxName) -> String {
+    if name == TxName::OnlyTransfer { kind.to_string() } else { format!("{kind} for {name}") }
 }
-
-const ONLY_TRANSFER: &str = "the transfer";
 
 /// The coordinator's name as a label or at the start of a sentence. `node` returns the form for use
 /// inside a sentence.

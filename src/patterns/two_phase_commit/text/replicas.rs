@@ -1,5 +1,6 @@
 //! Has the story's sentences about a run with a replicated coordinator.
 
+use super::TxName;
 use super::names::node;
 use super::story::{CommittedAt, commit_conflict};
 use crate::patterns::two_phase_commit::record::Decision;
@@ -31,7 +32,7 @@ pub fn takes_over(who: NodeId, tx: &str) -> String {
     )
 }
 
-pub fn backup_decides(who: NodeId, tx: &str, decision: Decision, commits: CommittedAt) -> String {
+pub fn backup_decides(who: NodeId, tx: TxName, decision: Decision, commits: CommittedAt) -> String {
     let node = node(who);
     match decision {
         Decision::Commit => format!(

@@ -5,7 +5,7 @@ use super::story::{refusal_clause, total_sentence};
 use crate::lesson::text::capitalize;
 use crate::patterns::two_phase_commit::message::Why;
 use crate::patterns::two_phase_commit::record::money;
-use crate::patterns::two_phase_commit::refusal::Refusal;
+use crate::patterns::two_phase_commit::story::no_vote::Refusal;
 use crate::sim::NodeId;
 
 /// Narrates the first debit.

@@ -20,13 +20,6 @@ pub mod params {
     pub const USERS: &[&str] = crate::patterns::vector_clock::USERS;
 }
 
-/// The former name of `server`.
-#[deprecated(note = "now called `server`")]
-pub mod protocol {
-    pub use crate::patterns::vector_clock::VectorClocks;
-    pub use crate::patterns::vector_clock::server::{Round, Server};
-}
-
 /// The former location of the experiments, which `Lesson` now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
@@ -40,7 +33,7 @@ pub mod presets {
 #[deprecated(note = "it never exported anything; remove the import")]
 pub mod inspect {}
 
-/// The released names of renamed items, grouped by the module that re-exports them.
+/// The released names of moved or renamed items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod feed {
         pub use crate::patterns::vector_clock::feed::VersionOrder as Found;
@@ -50,5 +43,10 @@ pub(super) mod renamed {
         pub use crate::patterns::vector_clock::message::{
             CountedClick as Counted, MergeAction as Merges,
         };
+    }
+
+    pub mod protocol {
+        pub use crate::patterns::vector_clock::VectorClocks;
+        pub use crate::patterns::vector_clock::server::{Round, Server};
     }
 }

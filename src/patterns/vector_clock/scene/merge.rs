@@ -261,12 +261,12 @@ impl<'s> ComparisonPanel<'_, 's> {
         }
         let mut x = area.right() - 2.0 * sign - hearts * pitch;
         let mut marks = Vec::new();
-        for (operator, clicks, others) in [("+", &received, &own), ("=", &own, &received)] {
+        let operands = [("+", &received, &own), ("=", &own, &received)];
+        for (index, (operator, clicks, others)) in operands.into_iter().enumerate() {
             for click in clicks {
                 let center = Point::new(x + pitch / 2.0, y);
                 let is_shared = is_among(click, others);
-                let key =
-                    if is_shared && operator == "=" { second_key(click) } else { click.key() };
+                let key = if is_shared && index > 0 { second_key(click) } else { click.key() };
                 if is_shared {
                     let frame = Rect::around(center, pitch - 1.0, pitch - 1.0);
                     let mark = Shape::rect(frame, pitch / 5.0).tinted(Color::Bad);

@@ -8,15 +8,16 @@ use crate::patterns::testing::wording::assert_only_in;
 #[test]
 fn concurrent_versions_are_not_called_older_or_newer_by_their_sums() {
     let likes = "10ms.like.S1.B~11ms.like.S1.C~12ms.like.S2.D";
-    let all_text =
-        |acts: &str| texts(&run(&format!("off=by-entry&gossip=off&skip=all&do={acts}"))).join("\n");
+    let all_text = |interventions: &str| {
+        texts(&run(&format!("off=by-entry&gossip=off&skip=all&do={interventions}"))).join("\n")
+    };
     // In each `ordered` run, the same version really is newer or older than the receiver's.
     for (sender, claim, ordered) in [
         ("S1", "[2, 0] is newer", "10ms.like.S1.B~11ms.like.S1.C"),
         ("S2", "[0, 1] is older", "1ms.like.S2.D~2ms.sync.S2~15ms.like.S1.B"),
     ] {
-        let [concurrent, ordered] =
-            [likes, ordered].map(|acts| all_text(&format!("{acts}~20ms.sync.{sender}")));
+        let [concurrent, ordered] = [likes, ordered]
+            .map(|interventions| all_text(&format!("{interventions}~20ms.sync.{sender}")));
         assert!(concurrent.contains(" sum than"), "{concurrent}");
         assert_only_in(claim, &ordered, &concurrent);
     }

@@ -134,8 +134,8 @@ fn an_inflated_count_for_a_retired_slot_is_a_violation() {
 /// The story reports the lost like at the crash, and does not wait for the restart.
 #[test]
 fn a_like_on_a_lost_disk_is_lost_at_the_crash() {
-    let at = |acts: &str| {
-        let query = format!("disk=lost&gossip=off&skip=all&do=10ms.like.S1.B~{acts}");
+    let at = |interventions: &str| {
+        let query = format!("disk=lost&gossip=off&skip=all&do=10ms.like.S1.B~{interventions}");
         let trace = run(&query);
         let narrated = trace.beats.iter().find(|part| part.name == "lost").and_then(|part| part.at);
         narrated.map(|event| trace.record(event).kind)

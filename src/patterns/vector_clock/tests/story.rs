@@ -141,10 +141,10 @@ fn the_narration_distinguishes_version_vectors_from_event_clocks() {
 /// user.
 #[test]
 fn a_like_by_an_unscripted_user_counts() {
-    let acts = "10ms.like.S1.B~12ms.like.S1.H~14ms.like.S2.Zoe~30ms.sync.S1~60ms.sync.S2";
+    let interventions = "10ms.like.S1.B~12ms.like.S1.H~14ms.like.S2.Zoe~30ms.sync.S1~60ms.sync.S2";
     for merge in ["per-slot-max", "set-of-users"] {
         for users in [2, 8] {
-            let trace = run(&format!("merge={merge}&users={users}&skip=all&do={acts}"));
+            let trace = run(&format!("merge={merge}&users={users}&skip=all&do={interventions}"));
             assert_eq!(shown(&trace), ["3 likes", "3 likes"], "{merge}, {users} users");
             assert_no_violations(&trace);
         }
@@ -239,9 +239,10 @@ fn the_reply_question_is_settled_where_the_reply_overtakes_its_parent() {
         prediction.answer.map(|(option, _)| option)
     };
     let story = "servers=3&gossip=off&skip=all";
-    let acts = "0.delay.S1-S3.1.80ms~10ms.comment.S1.B.Where to?~30ms.comment.S2.C.To the lake!";
+    let interventions =
+        "0.delay.S1-S3.1.80ms~10ms.comment.S1.B.Where to?~30ms.comment.S2.C.To the lake!";
     for seed in 0..12 {
-        let on = format!("{story}&seed={seed}&do={acts}");
+        let on = format!("{story}&seed={seed}&do={interventions}");
         assert_eq!(answer(&on), Some(1), "{on}");
         assert_eq!(answer(&format!("causal=off&{on}")), Some(0), "{on}");
         // The parent reaches Server 3 after the reply is written, but before the reply arrives.

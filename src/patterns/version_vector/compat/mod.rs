@@ -29,13 +29,6 @@ pub mod note {
     };
 }
 
-/// The former name of `warehouse`.
-#[deprecated(note = "now called `warehouse`")]
-pub mod protocol {
-    pub use crate::patterns::version_vector::VersionVectors;
-    pub use crate::patterns::version_vector::warehouse::{Node, Round, Warehouse};
-}
-
 /// The former location of the experiments, which `Lesson` now provides.
 #[deprecated(note = "ask `Lesson::presets`")]
 pub mod presets {
@@ -49,13 +42,18 @@ pub mod presets {
 #[deprecated(note = "it never exported anything; remove the import")]
 pub mod inspect {}
 
-/// The released names of renamed items, grouped by the module that re-exports them.
+/// The released names of moved or renamed items, grouped by the module that re-exports them.
 pub(super) mod renamed {
     pub mod message {
         pub use crate::patterns::version_vector::message::{
             CompareBy as By, RecordSummary as Held, ShownStock as Shows, StoredWrite as Booking,
             WriteKind as What,
         };
+    }
+
+    pub mod protocol {
+        pub use crate::patterns::version_vector::VersionVectors;
+        pub use crate::patterns::version_vector::warehouse::{Node, Round, Warehouse};
     }
 
     pub mod vectors {

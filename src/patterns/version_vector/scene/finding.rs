@@ -52,9 +52,27 @@ pub(super) struct Conflict {
 pub(super) struct VectorComparison {
     /// The new vector and the old one, each with its label.
     pub rows: [(String, Vector); 2],
-    pub verdict: (&'static str, Color),
+    pub verdict: (Relation, Color),
     /// The rest of a sentence that starts with the name of the warehouse, such as "keeps its own".
     pub reason: &'static str,
+}
+
+/// The relation of the new vector to the old one.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub(super) enum Relation {
+    Newer,
+    Older,
+    Equal,
+}
+
+impl Relation {
+    pub fn word(self) -> &'static str {
+        match self {
+            Relation::Newer => "newer",
+            Relation::Older => "older",
+            Relation::Equal => "equal",
+        }
+    }
 }
 
 /// Returns a warehouse and the finding about it. Normally this is the warehouse that last wrote,
@@ -77,7 +95,8 @@ pub(super) fn latest(ctx: &SceneContext<'_>) -> (NodeId, Finding) {
 }
 
 fn compared(ctx: &SceneContext<'_>, note: &Note) -> Option<VectorComparison> {
-    const NEWER: ((&str, Color), &str) = (("newer", Color::Answer), "keeps the newer one");
+    const NEWER: ((Relation, Color), &str) =
+        ((Relation::Newer, Color::Answer), "keeps the newer one");
     let (rows, (verdict, reason)) = match note {
         Note::Booked(write) => {
             let ([old], Some(Tag::Vector(new))) = (write.gone.as_slice(), &write.tag) else {
@@ -98,15 +117,15 @@ fn compared(ctx: &SceneContext<'_>, note: &Note) -> Option<VectorComparison> {
             };
             let outcome = match (it.by, it.found) {
                 (CompareBy::Sum, CausalOrder::After) => {
-                    (("newer", Color::Warn), "sees a larger sum")
+                    ((Relation::Newer, Color::Warn), "sees a larger sum")
                 }
                 (CompareBy::Sum, CausalOrder::Before) => {
-                    (("older", Color::Warn), "sees a smaller sum")
+                    ((Relation::Older, Color::Warn), "sees a smaller sum")
                 }
-                (CompareBy::Sum, _) => (("equal", Color::Warn), "sees equal sums"),
+                (CompareBy::Sum, _) => ((Relation::Equal, Color::Warn), "sees equal sums"),
                 (_, CausalOrder::After) => NEWER,
-                (_, CausalOrder::Before) => (("older", Color::Soft), "keeps its own"),
-                (_, CausalOrder::Same) => (("equal", Color::Soft), "sees no difference"),
+                (_, CausalOrder::Before) => ((Relation::Older, Color::Soft), "keeps its own"),
+                (_, CausalOrder::Same) => ((Relation::Equal, Color::Soft), "sees no difference"),
                 (_, CausalOrder::Concurrent) => return None,
             };
             ([("sent", received), ("own", local)], outcome)

@@ -154,7 +154,7 @@ impl Panel<'_> {
         let branches = self.graph.tips().count();
         if branches > 1 && labels.is_empty() {
             let center = self.middle(68.0 * f64::from(self.graph.rows) + 26.0);
-            let all_shipped = self.graph.tips().all(|it| it.card.change.starts_with('−'));
+            let all_shipped = self.graph.tips().all(|it| it.card.is_shipment);
             let (text, ink) = if branches == 2 && all_shipped && self.ctx.true_stock < 0 {
                 ("sold on both branches".to_string(), Color::Warn)
             } else {
@@ -241,7 +241,7 @@ impl Panel<'_> {
         let mut items = self.outcome_labels();
         items.extend([
             grid,
-            chip("verdict", beside, verdict, *ink, sign),
+            chip("verdict", beside, verdict.word(), *ink, sign),
             Item::of_text("reason", caption(self.middle(394.0), &reason)),
         ]);
         Some(items)

@@ -2,7 +2,7 @@
 //! strip has two lines of text that describe the latest write or sync. The stock record's version
 //! history runs from left to right between the two lines.
 
-use super::finding::{self, Finding, VectorComparison};
+use super::finding::{self, Finding, Relation, VectorComparison};
 use super::history_graph::{Graph, PlacedCard, with_stock};
 use super::labels::{self, TextSpans, amount, arrowhead};
 use super::{Accuracy, INSET, SceneContext, cue, inset_notes, versions};
@@ -74,10 +74,11 @@ fn lines(ctx: &SceneContext<'_>, id: NodeId, finding: &Finding, max_width: f64) 
         }
         Finding::Compared(VectorComparison {
             rows: [(_, new), (_, old)],
-            verdict: (word, ink),
+            verdict: (relation, ink),
             reason,
         }) => {
-            let joint = if *word == "equal" { "to" } else { "than" };
+            let word = relation.word();
+            let joint = if *relation == Relation::Equal { "to" } else { "than" };
             let mut spans = vec![(format!("{new} is {word} {joint} {old}"), *ink)];
             if labels::width(&spans, MIN_SIZE) > max_width {
                 spans = vec![(format!("The vector is {word}"), *ink)];

@@ -28,6 +28,8 @@ pub(super) struct VersionCard {
     pub tag: Option<Tag>,
     /// The label of the edge that leads to it, such as "+20" or "merge".
     pub change: String,
+    /// Whether its write is a shipment.
+    pub is_shipment: bool,
     /// The dots of the versions that its author had read. `None` refers to the nearest earlier card
     /// without a dot, which is the opening stock or a merged stock.
     pub parents: Vec<Option<Dot>>,
@@ -98,6 +100,7 @@ fn opening(ctx: &SceneContext<'_>, record: &Record) -> VersionCard {
         stock: Some(ctx.lesson.opening),
         tag: (vector.warehouses > 0).then_some(Tag::Vector(vector)),
         change: String::new(),
+        is_shipment: false,
         parents: Vec::new(),
         is_held: false,
         is_overwritten: false,
@@ -137,7 +140,17 @@ fn card(
     let parents =
         if parents.is_empty() { vec![None] } else { parents.into_iter().map(Some).collect() };
     let (dot, tag) = (Some(*dot), tag.clone());
-    VersionCard { event, dot, stock, tag, change, parents, is_held: false, is_overwritten: false }
+    VersionCard {
+        event,
+        dot,
+        stock,
+        tag,
+        change,
+        is_shipment: matches!(what, WriteKind::Movement(..0)),
+        parents,
+        is_held: false,
+        is_overwritten: false,
+    }
 }
 
 /// Returns the versions and the stock that a clerk had read when it sent this write.

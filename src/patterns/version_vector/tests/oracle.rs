@@ -75,7 +75,7 @@ impl Oracle {
             Some(Event::Command { node, command }) => self.command(lesson, world, *node, command),
             Some(Event::Deliver { from, to, message }) => match message {
                 Message::Sync { .. } | Message::Back { .. } => {
-                    let received = self.sent[&step.flight.expect("a flight")].clone();
+                    let received = self.sent[&step.flight.expect("a message")].clone();
                     self.seen.entry(*to).or_default().extend(received);
                 }
                 Message::Stock { op, versions, value, .. } => {
@@ -158,7 +158,7 @@ fn random_interventions(
         let clerk = NodeId(lesson.warehouses + draw(u64::from(lesson.clerks.max(1))) as u16);
         let has_clerks = lesson.clerks > 0;
         let items = 1 + draw(30) as i64;
-        let act = match draw(16) {
+        let intervention = match draw(16) {
             0..3 => Intervention::Command(at, Command::Receive(items)),
             3..5 => Intervention::Command(at, Command::Ship(items)),
             5 | 6 => Intervention::Command(at, Command::Sync),
@@ -183,7 +183,7 @@ fn random_interventions(
                 _ => Intervention::Fault(Fault::Heal),
             },
         };
-        all.push((Time(1_000 + draw(400_000)), act));
+        all.push((Time(1_000 + draw(400_000)), intervention));
     }
     all.push((Time(500_000), Intervention::Fault(Fault::Heal)));
     all
@@ -221,16 +221,16 @@ fn run_against_oracle(query: &str, number: u64, tally: &mut Tally) {
     network.loss_ppm = draw(3) as u32 * 100_000;
     network.duplication_ppm = draw(3) as u32 * 100_000;
     let mut simulation = Simulation::new(&lesson, network, number, limits(lesson.settle()));
-    for (at, (time, act)) in (0..).zip(random_interventions(&lesson, &mut draw)) {
-        simulation.post((time, Priority::Person), act, at, None);
+    for (at, (time, intervention)) in (0..).zip(random_interventions(&lesson, &mut draw)) {
+        simulation.post((time, Priority::Person), intervention, at, None);
     }
     let mut oracle = Oracle::default();
     oracle.snapshot(&lesson, simulation.world());
     while let Ok(step) = simulation.step() {
         let (world, flights) = (simulation.world(), simulation.flights());
         oracle.step(&lesson, &step, world, |id| {
-            let flight = &flights[id as usize];
-            (flight.name.from, flight.message.clone())
+            let envelope = &flights[id as usize];
+            (envelope.name.from, envelope.message.clone())
         });
         for id in lesson.ids() {
             let Node::Warehouse(it) = world.node(id) else { panic!("a warehouse") };

@@ -13,8 +13,8 @@ use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
 use crate::sim::random::below;
 
-fn run_interventions(acts: &str) -> Trace {
-    run(&format!("skip=all&do={acts}"))
+fn run_interventions(interventions: &str) -> Trace {
+    run(&format!("skip=all&do={interventions}"))
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn the_final_verdict_agrees_with_a_real_shelf() {
         let scheme = pick(rng, &["version-vector", "dotted", "dotted", "last-writer-wins"]);
         let resolve = pick(rng, &["merge-movements", "priority", "keep-highest", "keep-siblings"]);
         let resolve = if *scheme == "last-writer-wins" { "merge-movements" } else { *resolve };
-        let (mut shelf, mut time, mut acts) = (100_u64, 10_u64, Vec::new());
+        let (mut shelf, mut time, mut interventions) = (100_u64, 10_u64, Vec::new());
         for _ in 0..2 + below(rng, 4) {
             time += *pick(rng, &[0, 3, 400, 3_000]);
             let (at, items) = (pick(rng, &["A", "B", "C"]), 1 + below(rng, 4));
@@ -102,10 +102,10 @@ fn the_final_verdict_agrees_with_a_real_shelf() {
                 _ => ("count", shelf - items, shelf - items),
             };
             shelf = after;
-            acts.push(format!("{time}ms.{verb}.{at}.{amount}"));
+            interventions.push(format!("{time}ms.{verb}.{at}.{amount}"));
         }
-        let acts = acts.join("~");
-        let query = format!("scheme={scheme}&resolve={resolve}&skip=all&do={acts}");
+        let interventions = interventions.join("~");
+        let query = format!("scheme={scheme}&resolve={resolve}&skip=all&do={interventions}");
         let trace = run(&query);
         assert_eq!(events(&trace, "rejects"), [0; 0], "{query}");
         assert_eq!(metric(&trace, "stock_due"), Some(shelf as f64), "{query}");

@@ -227,8 +227,8 @@ fn a_crashed_node_shows_only_durable_state() {
     assert!(after.rows.iter().all(|row| row.keep == Durability::Durable));
     // The story part "two-clerks" needs two clerks that have read the same record. It does not
     // occur if the first clerk has lost its read in a crash.
-    let share = |acts: &str| {
-        let trace = run(&format!("{read}{acts}~60ms.look.K2.A"));
+    let share = |interventions: &str| {
+        let trace = run(&format!("{read}{interventions}~60ms.look.K2.A"));
         trace.beats.iter().any(|it| it.name == "two-clerks" && it.at.is_some())
     };
     assert_eq!((share(""), share("~40ms.crash.K1")), (true, false));

@@ -5,9 +5,9 @@
 use crate::patterns::kit::words::capitalize;
 use crate::patterns::two_phase_commit::message::{Command, Why};
 use crate::patterns::two_phase_commit::record::{Decision, money};
-use crate::patterns::two_phase_commit::refusal::Refusal;
+use crate::patterns::two_phase_commit::story::no_vote::Refusal;
 use crate::patterns::two_phase_commit::text::events::decision_clause;
-use crate::patterns::two_phase_commit::text::names::{account, entry, node};
+use crate::patterns::two_phase_commit::text::names::{TxName, account, entry, node};
 use crate::sim::NodeId;
 
 pub fn accounts(nodes: u16, balance: i64) -> String {
@@ -88,7 +88,13 @@ pub enum AccountRole {
 }
 
 /// Narrates a prepare. `saves_first` is whether the node waits for its disk before it votes.
-pub fn prepare(who: NodeId, tx: &str, role: AccountRole, locks: bool, saves_first: bool) -> String {
+pub fn prepare(
+    who: NodeId,
+    tx: TxName,
+    role: AccountRole,
+    locks: bool,
+    saves_first: bool,
+) -> String {
     let (node, account) = (node(who), account(who));
     let role = match role {
         AccountRole::Pay => format!("{node} has enough money in {account}"),
@@ -259,7 +265,7 @@ pub enum CommittedAt {
     Majority,
 }
 
-pub fn commit_conflict(tx: &str, committed_at: CommittedAt) -> String {
+pub fn commit_conflict(tx: TxName, committed_at: CommittedAt) -> String {
     match committed_at {
         CommittedAt::None => {
             format!("No node has committed {tx}, so it has not changed any balance.")
@@ -272,15 +278,16 @@ pub fn commit_conflict(tx: &str, committed_at: CommittedAt) -> String {
     }
 }
 
-pub fn aborted(tx: &str, why: Why, committed_at: CommittedAt) -> String {
-    format!("{} is aborted, because {why}. {}", capitalize(tx), commit_conflict(tx, committed_at))
+pub fn aborted(tx: TxName, why: Why, committed_at: CommittedAt) -> String {
+    let subject = capitalize(&tx.to_string());
+    format!("{subject} is aborted, because {why}. {}", commit_conflict(tx, committed_at))
 }
 
 /// Narrates a participant's abort. `is_presumed` is whether the coordinator answered ABORT only
 /// because its log has no decision.
 pub fn aborts(
     who: NodeId,
-    tx: &str,
+    tx: TxName,
     why: Why,
     is_presumed: bool,
     committed_at: CommittedAt,

@@ -1,6 +1,7 @@
-//! Decides when the scene shows the factory machine as overheating, and how fast the machine's
-//! gears turn. Chooses the color for each state of the machine. Counts how many times a sensor has
-//! sent its request. Also decides when the answer to the operator's read is shown as stale.
+//! Derives the state of the factory from a run, for `factory.rs` and `observers.rs` to draw.
+//! Decides when the machine is overheating, and how fast its gears turn. Chooses the color for each
+//! state of the machine. Counts how many times a sensor has sent its request. Also decides when the
+//! answer to the operator's read is shown as stale.
 //!
 //! The engine does not model the physical machine. It models only each node's copy of the machine's
 //! state. This module therefore derives the state of the physical machine. The module also finds
@@ -71,7 +72,7 @@ pub(super) enum OperatorUpdate {
     Reply(Status),
 }
 
-pub(super) struct Plant {
+pub(super) struct FactoryState {
     view: View,
     /// The send time of the earliest alert that has not been applied yet.
     overheating_since: Option<Time>,
@@ -87,11 +88,11 @@ pub(super) struct Plant {
     pub update: Option<OperatorUpdate>,
 }
 
-impl Plant {
-    pub fn of(raft: &Raft, shot: &Shot<'_, Raft>) -> Plant {
+impl FactoryState {
+    pub fn of(raft: &Raft, shot: &Shot<'_, Raft>) -> FactoryState {
         let (cast, operator) = (shot.world.slots().len(), raft.operators());
         let (view, last_request, tries) = (View::default(), vec![None; cast], vec![0; cast]);
-        let mut plant = Plant {
+        let mut factory = FactoryState {
             view,
             overheating_since: None,
             overheated: None,
@@ -106,33 +107,33 @@ impl Plant {
         for (event, who, note) in shot.notes() {
             match note {
                 Note::Asked { ask, .. } => {
-                    plant.last_request[who.index()] = Some(*ask);
-                    plant.tries[who.index()] = 1;
+                    factory.last_request[who.index()] = Some(*ask);
+                    factory.tries[who.index()] = 1;
                     if *ask == Action::Alert {
-                        plant.overheating_since.get_or_insert(shot.trace.record(*event).time);
+                        factory.overheating_since.get_or_insert(shot.trace.record(*event).time);
                     }
                     if *who == operator {
-                        (had_status, plant.update) = ([false; 3], None);
-                        had_status[plant.view.status as usize] = true;
+                        (had_status, factory.update) = ([false; 3], None);
+                        had_status[factory.view.status as usize] = true;
                     }
                 }
-                Note::AsksAgain { .. } => plant.tries[who.index()] += 1,
+                Note::AsksAgain { .. } => factory.tries[who.index()] += 1,
                 Note::Applied { request, turn: Occurrence::First, .. }
                     if request.sequence > applied[request.client.index()] =>
                 {
                     applied[request.client.index()] = request.sequence;
                     let time = shot.trace.record(*event).time;
-                    plant.turn_gears(time.since(std::mem::replace(&mut since, time)).as_ms());
-                    plant.view = plant.view.after(request.ask);
+                    factory.turn_gears(time.since(std::mem::replace(&mut since, time)).as_ms());
+                    factory.view = factory.view.after(request.ask);
                     if request.ask == Action::Alert {
-                        plant.overheated =
-                            plant.overheating_since.take().map(|start| time.since(start));
+                        factory.overheated =
+                            factory.overheating_since.take().map(|start| time.since(start));
                     }
-                    had_status[plant.view.status as usize] = true;
+                    had_status[factory.view.status as usize] = true;
                 }
                 Note::Answered { ask, view: View { status, .. }, .. } if *who == operator => {
                     let is_stale = *ask == Action::Read && !had_status[*status as usize];
-                    plant.update =
+                    factory.update =
                         Some(if is_stale { OperatorUpdate::Stale } else { OperatorUpdate::Reply }(
                             *status,
                         ));
@@ -140,16 +141,16 @@ impl Plant {
                 Note::Contradicted { first, view, .. }
                     if *who == operator && first.status != view.status =>
                 {
-                    plant.update = Some(OperatorUpdate::Contradiction(first.status, view.status));
+                    factory.update = Some(OperatorUpdate::Contradiction(first.status, view.status));
                 }
                 Note::Took { item, .. } if *who == operator => {
-                    plant.update = Some(OperatorUpdate::Event(*item))
+                    factory.update = Some(OperatorUpdate::Event(*item))
                 }
                 _ => {}
             }
         }
-        plant.turn_gears(shot.now().since(since).as_ms());
-        plant
+        factory.turn_gears(shot.now().since(since).as_ms());
+        factory
     }
 
     pub fn condition(&self) -> Condition {

@@ -2,16 +2,16 @@
 //! The participant's balance may have changed since the refusal, so the current balance does not
 //! show the reason. The reason is instead reconstructed from the participant's log.
 
-use super::TwoPhaseCommit;
-use super::message::Message;
-use super::record::{Log, Record, Tx};
-use super::story::Now;
+use super::Now;
+use crate::patterns::two_phase_commit::TwoPhaseCommit;
+use crate::patterns::two_phase_commit::message::Message;
+use crate::patterns::two_phase_commit::record::{Log, Record, Tx};
 use crate::sim::simulation::DeliveryStatus;
 use crate::sim::{Event, NodeId};
 
 /// The reason why a participant wrote REFUSED.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(super) enum Refusal {
+pub(in crate::patterns::two_phase_commit) enum Refusal {
     /// The balance was too low.
     Balance,
     /// Saga: the balance was high enough, but this many dollars of it were pending credits, which
@@ -22,11 +22,15 @@ pub(super) enum Refusal {
 }
 
 /// Returns the reason why `who` refused `tx`, if the run shows it.
-pub(super) fn reason(now: &Now, who: NodeId, tx: Tx) -> Option<Refusal> {
+pub(in crate::patterns::two_phase_commit) fn reason(
+    now: &Now,
+    who: NodeId,
+    tx: Tx,
+) -> Option<Refusal> {
     let asked_at = |at: &dyn Fn(u32) -> bool| {
-        now.flights.iter().any(|flight| {
-            (flight.name.to, &flight.message) == (who, &Message::Ask { tx })
-                && matches!(flight.journey, DeliveryStatus::Arrived(step) if at(step))
+        now.flights.iter().any(|envelope| {
+            (envelope.name.to, &envelope.message) == (who, &Message::Ask { tx })
+                && matches!(envelope.journey, DeliveryStatus::Arrived(step) if at(step))
         })
     };
     match now.step.event {

@@ -2,20 +2,20 @@
 //! alert, crashes and restarts. The script also sets the time of each event. If the cluster has a
 //! standby (spare) node, the script replaces the crashed leader with that node.
 
-use super::Now;
+use super::machine::{Action, Quantity};
+use super::message::{Command, Note};
+use super::story::Now;
+use super::voters::Change;
+use super::{Raft, Replication, Workload};
 use crate::lesson::Cue;
 use crate::patterns::kit::faults::crashed;
-use crate::patterns::state_machine_replication::machine::{Action, Quantity};
-use crate::patterns::state_machine_replication::message::{Command, Note};
-use crate::patterns::state_machine_replication::voters::Change;
-use crate::patterns::state_machine_replication::{Raft, Replication, Workload};
 use crate::sim::{Event, Fault, Intervention, NodeId, Span, Status as NodeStatus};
 
 /// Returns the default script. A sensor sends a reading, and a node fails. The same sensor then
 /// sends an alert while a second sensor sends a reading, and the machine shuts down. The failed
 /// node restarts and catches up, and the operators read the machine's state. Then the leader fails,
 /// and the first sensor sends a reading to the next leader.
-pub(in crate::patterns::state_machine_replication) fn script(raft: &Raft) -> Vec<Cue<Raft>> {
+pub(super) fn script(raft: &Raft) -> Vec<Cue<Raft>> {
     let initial_voters = raft.initial_voters().count() as u16;
     let last = NodeId(initial_voters - 1);
     match raft.workload {

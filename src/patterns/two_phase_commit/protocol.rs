@@ -1,0 +1,143 @@
+//! Implements `Protocol` for two-phase commit. Creates the nodes, and gives each node the short
+//! code that identifies it in links, such as `N1`. Restores the state that survives a crash. Passes
+//! each input to the handler for the node's role. Also decides which retries count as background
+//! activity, which does not keep a run going.
+
+use super::algorithm::switched_off;
+use super::coordinator::Coordinator;
+use super::history::History;
+use super::message::{Command, Message, Note, Timer};
+use super::record::Log;
+use super::replicas::Backup;
+use super::{Variant, guarantees, symmetry, text, transit};
+use crate::sim::fingerprint::fingerprint;
+use crate::sim::sorted::SortedMap;
+use crate::sim::{
+    Context, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Symmetry, Time, World,
+};
+
+#[doc(hidden)]
+pub use super::compat::renamed::protocol::*;
+
+impl Protocol for TwoPhaseCommit {
+    type Node = Node;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Command;
+    type Note = Note;
+    type History = History;
+
+    fn cast(&self) -> Vec<Role> {
+        let role = |at: u16| match at {
+            0 => Role { code: "C".into(), name: text::COORDINATOR.into(), kind: "coordinator" },
+            _ => {
+                let kind = if at > self.participants { "backup" } else { "bank" };
+                Role { code: format!("N{at}"), name: text::node(NodeId(at)), kind }
+            }
+        };
+        (0..self.participants + self.coordinators).map(role).collect()
+    }
+
+    fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
+        match (me, before) {
+            (COORDINATOR, None) => Node::Desk(Coordinator::default()),
+            (NodeId(at), None) if at > self.participants => Node::Backup(Backup::default()),
+            (_, None) => Node::Bank(self.replay_log(Log::default())),
+            (_, Some(Node::Desk(coordinator))) => Node::Desk(Coordinator {
+                boot: Boot::Again,
+                log: if self.reads_log() { coordinator.log.after_crash() } else { Log::default() },
+                numbered: coordinator.numbered,
+                before: coordinator.numbered,
+                deals: SortedMap::new(),
+            }),
+            (_, Some(Node::Backup(backup))) => Node::Backup(Backup {
+                boot: Boot::Again,
+                log: backup.log.after_crash(),
+                leads: SortedMap::new(),
+            }),
+            (_, Some(Node::Bank(bank))) => Node::Bank(self.restarted(bank.log.after_crash())),
+        }
+    }
+
+    fn fingerprint(node: &Node) -> u64 {
+        fingerprint(node)
+    }
+
+    fn switched_off(&self) -> Lines {
+        switched_off(self)
+    }
+
+    fn step(&self, node: &mut Node, input: Input<Self>, io: &mut Context<'_, Self>) {
+        match node {
+            Node::Desk(coordinator) => self.step_coordinator(coordinator, input, io),
+            Node::Bank(bank) => self.step_participant(bank, input, io),
+            Node::Backup(backup) => self.step_backup(backup, input, io),
+        }
+    }
+
+    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
+        history.record(now, who, note);
+    }
+
+    /// Whether `message`, which is still in flight, may restore a violated guarantee. That is the
+    /// case if it is the only record of a balance change that `to` has yet to apply.
+    ///
+    /// This allowance applies only with `protocol=none` or with a rule disabled. An intact protocol
+    /// must not depend on a single message, so its violations are reported immediately.
+    fn may_restore(
+        &self,
+        world: &World<Self>,
+        property: &'static str,
+        to: NodeId,
+        message: &Message,
+    ) -> bool {
+        self.is_restorable(property) && transit::is_only_record(self, world, to, message)
+    }
+
+    fn symmetry(&self, commands: &[(NodeId, Command)]) -> Option<Symmetry<Self>> {
+        symmetry::largest_symmetry(self, commands)
+    }
+
+    fn properties(&self) -> Vec<Property<Self>> {
+        guarantees::all(self)
+    }
+
+    /// Treats the messages and timers of retries as background traffic, which does not keep a run
+    /// going. A node retries forever if its peer stays down.
+    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+        match activity {
+            PendingActivity::Timer(timer) => matches!(timer, Timer::Ask(_) | Timer::Resend(_)),
+            PendingActivity::Message(message) => {
+                use Message::{Abort, Ack, Ask, Commit, Move, Moved, Uncertain};
+                use Message::{Accept, Accepted, Ballot, Promise};
+                use Message::{Compensate, Compensated, Release, Released};
+                matches!(
+                    message,
+                    Ask { .. }
+                        | Uncertain { .. }
+                        | Commit { .. }
+                        | Abort { .. }
+                        | Ack { .. }
+                        | Move { .. }
+                        | Moved { .. }
+                        | Compensate { .. }
+                        | Compensated { .. }
+                        | Release { .. }
+                        | Released { .. }
+                        | Ballot { .. }
+                        | Promise { .. }
+                        | Accept { .. }
+                        | Accepted { .. }
+                )
+            }
+        }
+    }
+}
+
+impl TwoPhaseCommit {
+    /// Whether `guarantee` can be broken temporarily and then restored by a message in flight.
+    pub(super) fn is_restorable(&self, guarantee: &str) -> bool {
+        let can_forget = self.variant == Variant::None || !switched_off(self).is_empty();
+        can_forget && [guarantees::MONEY, guarantees::ATOMIC].contains(&guarantee)
+    }
+}

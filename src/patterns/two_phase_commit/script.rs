@@ -1,0 +1,23 @@
+//! Defines the transfers that start every run, and the time at which they are requested.
+
+use super::TwoPhaseCommit;
+use super::message::Command;
+use super::nodes::COORDINATOR;
+use crate::lesson::Cue;
+use crate::sim::{Intervention, NodeId, Time};
+
+/// The time at which the scripted transfers are requested.
+const REQUEST_TIME: Time = Time(5_000);
+
+/// Returns the default script: `concurrent` identical transfers at the same time. With two accounts
+/// they go from A to B. With more, A pays all others in equal parts, so that every node
+/// participates.
+pub(super) fn script(lesson: &TwoPhaseCommit) -> Vec<Cue<TwoPhaseCommit>> {
+    let (from, amount) = (NodeId(1), lesson.amount);
+    let command = match lesson.participants {
+        2 => Command::Transfer { from, to: NodeId(2), amount },
+        _ => Command::Share { from, amount },
+    };
+    let cue = |_| Cue::at(REQUEST_TIME, Intervention::Command(COORDINATOR, command.clone()));
+    (0..lesson.concurrent).map(cue).collect()
+}

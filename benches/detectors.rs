@@ -116,20 +116,20 @@ fn detector(query: &str) -> FailureDetector {
 fn run_metrics(
     detector: &FailureDetector,
     seed: u64,
-    acts: &[(Time, NodeId, Command)],
+    interventions: &[(Time, NodeId, Command)],
 ) -> impl Fn(&str) -> Option<f64> + use<> {
     let limits = limits(detector.settle());
     let mut simulation = Simulation::new(detector, detector.network(), seed, limits);
-    for (number, (time, node, command)) in (0..).zip(acts) {
-        let act = Intervention::Command(*node, command.clone());
-        simulation.post((*time, When::Person), act, number, None);
+    for (number, (time, node, command)) in (0..).zip(interventions) {
+        let intervention = Intervention::Command(*node, command.clone());
+        simulation.post((*time, When::Person), intervention, number, None);
     }
     let mut times = Vec::new();
     while let Ok(step) = simulation.step() {
         times.push(step.time);
     }
-    let (world, flights) = (simulation.world(), simulation.flights());
-    let run = Run { world, flights, times: &times, costs: Costs::default() };
+    let (world, messages) = (simulation.world(), simulation.flights());
+    let run = Run { world, flights: messages, times: &times, costs: Costs::default() };
     let metrics = detector.metrics(&run);
     move |name| metrics.iter().find(|metric| metric.name == name).expect("a figure").value
 }
@@ -139,12 +139,12 @@ fn measure(network: &Network, setting: &str) -> Quality {
     let mut hours = 0.0;
     for seed in 0..SEEDS {
         // Half of the crashes happen in a calm period, and half in a noisy one.
-        let (acts, after) = noise_script(network.noise, seed % 2);
+        let (interventions, after) = noise_script(network.noise, seed % 2);
         let query = format!(
             "services={SERVICES}&workload=probe&action=alert&after={after}s&{}&{setting}",
             network.query
         );
-        let metric = run_metrics(&detector(&query), seed, &acts);
+        let metric = run_metrics(&detector(&query), seed, &interventions);
         if let Some(ms) = metric("detection_ms") {
             detection += ms / 1e3;
             detected += 1.0;
@@ -161,7 +161,7 @@ fn measure(network: &Network, setting: &str) -> Quality {
 
 /// Returns the commands that change the links' conditions, and the time of the crash in seconds.
 fn noise_script(noise: Noise, half: u64) -> (Vec<(Time, NodeId, Command)>, u64) {
-    let act = |seconds: u64, service: u64, quality| {
+    let intervention = |seconds: u64, service: u64, quality| {
         let node = NodeId(FIRST + service as u16);
         (Time(seconds * 1_000_000), node, Command::Link(quality))
     };
@@ -169,7 +169,7 @@ fn noise_script(noise: Noise, half: u64) -> (Vec<(Time, NodeId, Command)>, u64) 
         Noise::Never => (Vec::new(), 450),
         Noise::HalfOfLinks => {
             let noisy = (0..SERVICES).filter(|service| service / 2 == half);
-            (noisy.map(|service| act(0, service, LinkQuality::Jittery)).collect(), 450)
+            (noisy.map(|service| intervention(0, service, LinkQuality::Jittery)).collect(), 450)
         }
         Noise::Alternating(minutes) => {
             let quality_in = |number: u64| match number % 2 {
@@ -177,11 +177,11 @@ fn noise_script(noise: Noise, half: u64) -> (Vec<(Time, NodeId, Command)>, u64) 
                 _ => LinkQuality::Jittery,
             };
             let last = 8 / minutes.clamp(1, 4) + half;
-            let acts = (1..=last).flat_map(|number| {
+            let interventions = (1..=last).flat_map(|number| {
                 let at = number * minutes * 60;
-                (0..SERVICES).map(move |service| act(at, service, quality_in(number)))
+                (0..SERVICES).map(move |service| intervention(at, service, quality_in(number)))
             });
-            (acts.collect(), last * minutes * 60 + minutes * 45)
+            (interventions.collect(), last * minutes * 60 + minutes * 45)
         }
     }
 }
@@ -299,11 +299,13 @@ fn estimate_downtime() {
             let detector = detector(&query);
             let mut down_s = 0.0;
             for Fault { per_year: times, script, .. } in FAULTS {
-                let act = |(ms, command): &(u64, Command)| {
+                let intervention = |(ms, command): &(u64, Command)| {
                     (Time(ms * 1_000), NodeId(FIRST), command.clone())
                 };
-                let acts: Vec<_> = script.iter().map(act).collect();
-                let one = |seed| run_metrics(&detector, seed, &acts)("downtime_ms").unwrap_or(0.0);
+                let interventions: Vec<_> = script.iter().map(intervention).collect();
+                let one = |seed| {
+                    run_metrics(&detector, seed, &interventions)("downtime_ms").unwrap_or(0.0)
+                };
                 let all: f64 = (0..EPISODES).map(one).sum();
                 down_s += times * all / EPISODES as f64 / 1e3;
             }

@@ -122,7 +122,7 @@ fn every_card_has_its_cells_and_nothing_moves_while_it_is_played() {
 }
 
 #[test]
-fn a_cell_that_changed_is_marked_and_says_what_it_was() {
+fn a_changed_cell_is_marked_and_shows_its_previous_value() {
     let trace = open("notes").trace;
     let receives = event(&trace, (Deliver, "S2"));
     let scene = topology(&trace, receives, &TopologyOptions::default());
@@ -159,8 +159,8 @@ fn clocks_are_written_beside_events_where_there_is_room() {
     assert!(session.clocks());
     assert!(open("notes?clocks=1").clocks());
     assert_eq!(session.update(&catalog(), Action::ToggleClocks).link, Link::of("notes"));
-    let acts: Vec<String> = (0..9).map(|k| format!("{}ms.write.S1.S2", 30 + k)).collect();
-    let trace = &open(&format!("notes?do={}", acts.join("~"))).trace;
+    let interventions: Vec<String> = (0..9).map(|k| format!("{}ms.write.S1.S2", 30 + k)).collect();
+    let trace = &open(&format!("notes?do={}", interventions.join("~"))).trace;
     let drawn = |cursor: u32, options: &SpacetimeOptions| -> Vec<(Option<Target>, String)> {
         let scene = spacetime(trace, cursor, options);
         let clocks = of_class(&scene.shapes, "clocked").into_iter();
@@ -207,9 +207,10 @@ fn clocks_are_written_beside_events_where_there_is_room() {
 }
 
 #[test]
-fn among_thousands_of_events_only_the_clocks_that_are_looked_at_are_written() {
-    let acts: Vec<String> = (0..600).map(|k| format!("{}ms.write.S1.S2", 3 * k + 40)).collect();
-    let trace = open(&format!("notes?do={}", acts.join("~"))).trace;
+fn a_long_run_draws_only_the_clocks_of_inspected_events() {
+    let interventions: Vec<String> =
+        (0..600).map(|k| format!("{}ms.write.S1.S2", 3 * k + 40)).collect();
+    let trace = open(&format!("notes?do={}", interventions.join("~"))).trace;
     let (cursor, selected) = (trace.last() / 2, Some(Target::Event(trace.last() / 3)));
     let options = SpacetimeOptions { clocks: true, selected, ..SpacetimeOptions::default() };
     let scene = spacetime(&trace, cursor, &options);

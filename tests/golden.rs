@@ -187,7 +187,7 @@ const EVENTS: u32 = 3_000;
 
 /// Each line has the short digest of a shared link, the digest of the full text, and the link.
 #[test]
-fn digests_are_those_that_the_browser_finds() {
+fn native_digests_match_the_golden_files() {
     let one = |lesson: &dyn AnyLesson| {
         let mut text = String::new();
         for link in pinned(lesson) {

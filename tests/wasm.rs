@@ -13,20 +13,8 @@ use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-/// One file per pattern.
-const DIGESTS: &[&str] = &[
-    include_str!("golden/vector-clock/digests.txt"),
-    include_str!("golden/two-phase-commit/digests.txt"),
-    include_str!("golden/quorum/digests.txt"),
-    include_str!("golden/failure-detector/digests.txt"),
-    include_str!("golden/version-vector/digests.txt"),
-    include_str!("golden/lease/digests.txt"),
-    include_str!("golden/state-machine-replication/digests.txt"),
-    include_str!("golden/federated-query/digests.txt"),
-    include_str!("golden/leader-follower/digests.txt"),
-    include_str!("golden/sharding/digests.txt"),
-    include_str!("golden/idempotency/digests.txt"),
-];
+/// The contents of each pattern's `digests.txt`. `build.rs` lists the files.
+const DIGESTS: &[&str] = include!(concat!(env!("OUT_DIR"), "/digests.rs"));
 
 /// Number of events pinned per link. See `tests/golden.rs`.
 const EVENTS: u32 = 3_000;
@@ -94,7 +82,7 @@ fn a_session_opens_steps_intervenes_and_is_drawn() {
 }
 
 #[wasm_bindgen_test]
-fn a_link_that_cannot_be_used_is_complained_about_and_still_plays() {
+fn an_invalid_link_is_reported_and_still_plays() {
     let catalog = catalog();
     for lesson in catalog.iter() {
         let name = lesson.about().name;

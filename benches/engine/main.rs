@@ -126,7 +126,7 @@ fn operation(number: usize) -> (Time, NodeId, Command) {
 
 /// Returns a link whose run consists of this many operations.
 fn link(operations: usize) -> String {
-    let act = |number| {
+    let intervention = |number| {
         let (time, node, command) = operation(number);
         let (ms, clinic) = (time.0 / 1_000, char::from(b'A' + node.0 as u8));
         match command {
@@ -134,8 +134,8 @@ fn link(operations: usize) -> String {
             Command::Read => format!("{ms}ms.read.{clinic}"),
         }
     };
-    let acts: Vec<String> = (0..operations).map(act).collect();
-    format!("#/quorum?n={CLINICS}&skip=all&do={}", acts.join("~"))
+    let interventions: Vec<String> = (0..operations).map(intervention).collect();
+    format!("#/quorum?n={CLINICS}&skip=all&do={}", interventions.join("~"))
 }
 
 /// Does all the work from parsing a link to a finished trace.

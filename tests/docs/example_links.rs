@@ -31,9 +31,14 @@ fn problems_of(catalog: &Catalog, text: &str) -> Vec<String> {
     let mut problems: Vec<String> = session.complaints().map(ToString::to_string).collect();
     let shared = session.shared.filter(|shared| *shared != DigestMatch::Yes);
     problems.extend(shared.map(|shared| format!("the digest does not match: {shared:?}")));
-    let own = session.trace.acts.iter().filter(|act| !matches!(act.source, Source::Script(_)));
-    problems
-        .extend(own.filter_map(|act| Some(format!("{} has no effect: {}", act.text, act.void?))));
+    let own = session
+        .trace
+        .acts
+        .iter()
+        .filter(|intervention| !matches!(intervention.source, Source::Script(_)));
+    problems.extend(own.filter_map(|intervention| {
+        Some(format!("{} has no effect: {}", intervention.text, intervention.void?))
+    }));
     problems.extend(exercise_problems(&session));
     problems
 }

@@ -42,8 +42,8 @@ impl Variant {
 
     /// Grades the settings and interventions of `work` as this student's hand-in.
     pub fn grade(&mut self, catalog: &Catalog, work: &Link) -> Row {
-        let (params, acts) = (work.params.clone(), work.acts.clone());
-        let hand_in = Link { params, acts, ..self.link.clone() };
+        let hand_in =
+            Link { params: work.params.clone(), acts: work.acts.clone(), ..self.link.clone() };
         self.grader.mark(catalog, 1, &format!("#{}", hand_in.address())).expect("a hand-in")
     }
 }

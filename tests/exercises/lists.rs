@@ -16,8 +16,8 @@ const SOLUTIONS: [&str; 3] = [
 ];
 const MISS: &str = "60ms.read.B";
 
-fn link(acts: &str) -> String {
-    format!("https://lab.example.edu/#/{EXERCISE}&do={acts}")
+fn link(interventions: &str) -> String {
+    format!("https://lab.example.edu/#/{EXERCISE}&do={interventions}")
 }
 
 fn rows_of(exercise: &str, list: &str) -> Vec<Row> {
@@ -44,8 +44,9 @@ fn cells_around_the_link_do_not_change_it() {
     for (delimiter, end) in [(",", "\n"), (",", "\r"), (";", "\r\n"), ("\t", "\n")] {
         for (solution, quote) in SOLUTIONS.iter().flat_map(|it| [(it, ""), (it, "\"")]) {
             for after in ["0.0", "7", "A", "late", "", "2026-03-14 09:05"] {
-                let row = |name: &str, acts: &str| {
-                    [name, &format!("{quote}{}{quote}", link(acts)), after].join(delimiter) + end
+                let row = |name: &str, interventions: &str| {
+                    [name, &format!("{quote}{}{quote}", link(interventions)), after].join(delimiter)
+                        + end
                 };
                 let rows = row("Zoë Quill", solution) + &row("Bo", MISS);
                 let header = ["Name", "Your link", "Grade"].join(delimiter);
@@ -61,9 +62,9 @@ fn cells_around_the_link_do_not_change_it() {
 fn a_header_decides_whether_a_cell_is_a_node_or_a_grade() {
     let list =
         format!("name,link,grade\nAnn,{},B\nBo,{},C", link(SOLUTIONS[1]), link("1ms.split.A"));
-    let acts: Vec<_> =
+    let interventions: Vec<_> =
         rows_of(EXERCISE, &list).iter().map(|it| Link::parse(&it.link).acts).collect();
-    assert_eq!(acts, [vec!["60ms.read.B", "1ms.split.A,D,E"], vec!["1ms.split.A"]]);
+    assert_eq!(interventions, [vec!["60ms.read.B", "1ms.split.A,D,E"], vec!["1ms.split.A"]]);
 }
 
 #[test]

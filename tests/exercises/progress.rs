@@ -18,8 +18,8 @@ fn open(link: &str) -> Session {
     Session::open(&catalog(), Link::parse(link)).expect("a known pattern")
 }
 
-fn insert(act: &str) -> Action {
-    Action::Insert(act.to_string())
+fn insert(intervention: &str) -> Action {
+    Action::Insert(intervention.to_string())
 }
 
 fn visit(link: &str) -> Action {
@@ -59,7 +59,8 @@ fn a_solution_from_a_link_is_not_progress() {
 #[test]
 fn own_work_is_progress_also_after_a_reload() {
     let solution = format!("{UNFINISHED}~{READ}");
-    let all: Vec<Action> = Link::parse(&solution).acts.iter().map(|act| insert(act)).collect();
+    let all: Vec<Action> =
+        Link::parse(&solution).acts.iter().map(|intervention| insert(intervention)).collect();
     let again = [vec![Action::Reset], all.clone()].concat();
     for (link, actions) in [(START, all), (UNFINISHED, vec![insert(READ)]), (&solution, again)] {
         let mut progress = Progress::default();

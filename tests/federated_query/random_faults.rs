@@ -39,7 +39,7 @@ fn with_faults(fault_free: &Link, cast: &[String], rng: &mut Rng) -> Link {
     let mut link = fault_free.clone();
     for _ in 0..1 + rng.below(5) {
         let (ms, who) = (rng.below(10_000), rng.choose(&cast[2..]));
-        let act = match rng.below(8) {
+        let intervention = match rng.below(8) {
             0..=2 => format!("crash.{who}"),
             3 => format!("restart.{who}"),
             4 => format!("pause.{who}"),
@@ -47,7 +47,7 @@ fn with_faults(fault_free: &Link, cast: &[String], rng: &mut Rng) -> Link {
             6 => format!("cut.E-{who}"),
             _ => "ask.M".to_string(),
         };
-        link.acts.push(format!("{ms}ms.{act}"));
+        link.acts.push(format!("{ms}ms.{intervention}"));
     }
     link
 }

@@ -12,7 +12,8 @@ const SOLUTION: &str =
     "0.delay.A-C.1.60ms~20ms.crash.A~25ms.restart.A~26ms.crash.B~28ms.restart.B~30ms.read.B";
 
 fn flagged_among(exercise: &str, solutions: &[&str]) -> Vec<usize> {
-    let row = |(at, acts): (usize, &&str)| format!("s{at} \"{exercise}&do={acts}\"\n");
+    let row =
+        |(at, interventions): (usize, &&str)| format!("s{at} \"{exercise}&do={interventions}\"\n");
     flagged(&book(exercise, &solutions.iter().enumerate().map(row).collect::<String>()))
 }
 
@@ -60,7 +61,7 @@ fn a_student_does_not_copy_from_their_own_earlier_hand_in() {
 }
 
 /// An intervention: its time in microseconds, and its action in link syntax.
-type Act = (u64, String);
+type Intervention = (u64, String);
 
 /// Exercises, each with the plans that its solvers follow. `*` stands for a duration.
 const PLANS: [(&str, &[&str]); 4] = [
@@ -88,30 +89,33 @@ impl Class {
         below(&mut self.random, sides)
     }
 
-    fn link(&self, acts: &[Act]) -> String {
-        let acts: Vec<String> = acts.iter().map(|(us, act)| format!("{us}us.{act}")).collect();
-        format!("{}&do={}", self.exercise, acts.join("~"))
+    fn link(&self, interventions: &[Intervention]) -> String {
+        let interventions: Vec<String> = interventions
+            .iter()
+            .map(|(us, intervention)| format!("{us}us.{intervention}"))
+            .collect();
+        format!("{}&do={}", self.exercise, interventions.join("~"))
     }
 
-    fn solves(&mut self, acts: &[Act]) -> bool {
-        let link = self.link(acts);
+    fn solves(&mut self, interventions: &[Intervention]) -> bool {
+        let link = self.link(interventions);
         self.grader.mark(&catalog(), 1, &link).is_some_and(|row| row.solved)
     }
 
     /// Simulates a student who tries random plans and times until the exercise is solved. Three
     /// students in four intervene at existing events, as the page suggests, and advance only a few
     /// events between interventions. The others type round-number times.
-    fn solve(&mut self, plans: &[&str]) -> Vec<Act> {
+    fn solve(&mut self, plans: &[&str]) -> Vec<Intervention> {
         let (catalog, types_times) = (catalog(), self.roll(4) == 0);
         for _ in 0..2_000 {
             let plan = plans[self.roll(plans.len() as u64) as usize];
-            let (mut acts, mut now) = (Vec::<Act>::new(), 0);
+            let (mut interventions, mut now) = (Vec::<Intervention>::new(), 0);
             for step in plan.split(' ') {
                 if step.ends_with('*') {
                     let round =
                         [50_000, 100_000, 100_000, 200_000, 1_000_000][self.roll(5) as usize];
                     let us = if self.roll(3) == 0 { 30_000 + self.roll(90_000) } else { round };
-                    acts.push((0, step.replace('*', &format!("{us}us"))));
+                    interventions.push((0, step.replace('*', &format!("{us}us"))));
                     continue;
                 }
                 if types_times {
@@ -122,7 +126,8 @@ impl Class {
                         (now / unit + 1 + self.roll(3)) * unit
                     };
                 } else {
-                    let trace = catalog.run(&catalog.normalize(Link::parse(&self.link(&acts))));
+                    let trace =
+                        catalog.run(&catalog.normalize(Link::parse(&self.link(&interventions))));
                     let mut times: Vec<u64> =
                         trace.iter().flat_map(|it| &it.records).map(|it| it.time.0).collect();
                     times.retain(|time| *time >= now);
@@ -134,28 +139,28 @@ impl Class {
                     };
                     now = times.get(self.roll(reach.max(1)) as usize).copied().unwrap_or(now);
                 }
-                acts.push((now, step.to_string()));
+                interventions.push((now, step.to_string()));
             }
-            if self.solves(&acts) {
-                return acts;
+            if self.solves(&interventions) {
+                return interventions;
             }
         }
         panic!("no plan solves {}", self.exercise);
     }
 
     /// Copies `source` in one of six ways. A disguise that breaks the solution is not used.
-    fn copy(&mut self, source: &[Act], way: usize) -> Vec<Act> {
-        let mut acts = source.to_vec();
-        let last = acts.len() - 1;
+    fn copy(&mut self, source: &[Intervention], way: usize) -> Vec<Intervention> {
+        let mut interventions = source.to_vec();
+        let last = interventions.len() - 1;
         match way {
-            1 => acts[last].0 += 1,
-            2 => acts.reverse(),
-            3 => acts.push((0, "delay.B-C.99.5ms".to_string())),
-            4 => acts[last].0 += 3_000,
-            5 => acts.iter_mut().for_each(|act| act.0 += 1_000),
+            1 => interventions[last].0 += 1,
+            2 => interventions.reverse(),
+            3 => interventions.push((0, "delay.B-C.99.5ms".to_string())),
+            4 => interventions[last].0 += 3_000,
+            5 => interventions.iter_mut().for_each(|intervention| intervention.0 += 1_000),
             _ => {}
         }
-        if self.solves(&acts) { acts } else { source.to_vec() }
+        if self.solves(&interventions) { interventions } else { source.to_vec() }
     }
 }
 
@@ -171,12 +176,15 @@ fn a_simulated_class_has_few_false_flags() {
         let mut class = Class { exercise, grader, random: Pcg32::new(7, 1) };
         let (mut false_positives, mut detected) = (0, [0; 6]);
         for _ in 0..classes {
-            let mut all: Vec<Vec<Act>> = (0..SOLVERS).map(|_| class.solve(plans)).collect();
+            let mut all: Vec<Vec<Intervention>> =
+                (0..SOLVERS).map(|_| class.solve(plans)).collect();
             for copier in 0..COPIERS {
                 let source = class.roll(SOLVERS as u64) as usize;
                 all.push(class.copy(&all[source], copier % 6));
             }
-            let row = |(at, acts): (usize, &Vec<Act>)| format!("s{at} \"{}\"\n", class.link(acts));
+            let row = |(at, interventions): (usize, &Vec<Intervention>)| {
+                format!("s{at} \"{}\"\n", class.link(interventions))
+            };
             for at in flagged(&book(exercise, &all.iter().enumerate().map(row).collect::<String>()))
             {
                 match at.checked_sub(SOLVERS) {

@@ -121,7 +121,7 @@ fn an_id_in_another_cell_of_the_row_counts() {
 }
 
 #[test]
-fn an_id_that_is_nobodys_costs_only_the_variants() {
+fn an_unknown_id_loses_only_the_points_for_variants() {
     let book = class("Comment", &[("", "20261234")]);
     let grades = &book.students[0].grades;
     let points: Vec<Option<f64>> = grades.iter().map(|it| it.points).collect();

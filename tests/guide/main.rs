@@ -30,7 +30,7 @@ fn texts() -> Vec<(&'static str, &'static str)> {
 }
 
 #[test]
-fn every_run_shows_what_is_said_of_it() {
+fn every_example_run_has_the_facts_that_the_guide_claims() {
     let catalog = catalog();
     let mut runs: BTreeMap<String, Trace> = BTreeMap::new();
     let mut problems = Vec::new();
@@ -61,7 +61,7 @@ fn every_run_shows_what_is_said_of_it() {
 
 /// The minutes on the home page match the time needed to read a whole story.
 #[test]
-fn minutes_are_measured() {
+fn reading_times_on_the_home_page_match_the_stories() {
     let catalog = catalog();
     let mut problems = Vec::new();
     for entry in guide::home::entries() {

@@ -47,7 +47,7 @@ fn a_changed_setting_can_be_the_solution_and_stays_out_of_the_link() {
     let mut author = exercise("quorum?n=3&r=1&w=1&skip=all&do=5ms.write.A.latex~60ms.read.B");
     author.edit(|draft, session| draft.set_all_roles(&session.link, Role::Given));
     author.edit(|draft, _| draft.unlock("r", "1".to_string()));
-    author.act(Action::SetParam("r", Some("3".to_string())));
+    author.apply(Action::SetParam("r", Some("3".to_string())));
     let link = author.link();
     assert_eq!((link.param("r"), link.may.as_deref()), (Some("1"), Some("set.r:1")));
     assert_eq!(link.goal.as_deref(), Some("keep.fresh"));
@@ -79,7 +79,7 @@ fn a_reopened_exercise_gives_the_same_link() {
     assert_eq!(Author::new(&link.address()).link(), link);
     let mut author = Author::new(&format!("{}&do=40ms.read.B", link.address()));
     assert_eq!(author.link(), link, "a hand-in's solution is left out");
-    author.act(Action::EditAct(1, "6ms.write.A.latex".to_string()));
+    author.apply(Action::EditAct(1, "6ms.write.A.latex".to_string()));
     assert_eq!(author.link().given[1], "6ms.write.A.latex", "an edited intervention stays given");
 }
 

@@ -42,13 +42,13 @@ impl Author {
         assert_eq!(self.drafts.annotate(&self.session), None, "one round is enough");
     }
 
-    fn act(&mut self, action: Action) {
+    fn apply(&mut self, action: Action) {
         self.session = self.session.update(&catalog(), action);
         self.settle();
     }
 
     fn visit(&mut self, link: Link) {
-        self.act(Action::Open(Box::new(Link::parse(&link.address()))));
+        self.apply(Action::Open(Box::new(Link::parse(&link.address()))));
     }
 
     fn edit(&mut self, change: impl FnOnce(&mut Draft, &Session)) {
@@ -57,7 +57,7 @@ impl Author {
     }
 
     fn note(&mut self, event: u32, text: &str) {
-        self.act(Action::Go(event));
+        self.apply(Action::Go(event));
         self.edit(|draft, session| {
             draft.new_note = text.to_string();
             draft.add_note(session);

@@ -31,7 +31,7 @@ fn notes_are_added_edited_moved_and_restored() {
     author.note(3, "First ");
     assert_eq!(author.texts(), ["First ", "Second"], "the text stays as typed");
     author.edit(|draft, _| draft.note_mut(0).expect("a note").text = "a & b + <c> #1?".into());
-    author.act(Action::Go(5));
+    author.apply(Action::Go(5));
     author.edit(|draft, session| draft.note_mut(1).expect("a note").move_to(session));
     author.edit(|draft, _| draft.remove_note(0));
     assert_eq!(events(&author.student()), [5]);
@@ -46,7 +46,7 @@ fn the_link_opens_before_every_note() {
         for (event, hides_story) in [(0, false), (0, true), (7, false), (7, true)] {
             let mut author = Author::new(run);
             author.note(event, "Look");
-            author.act(Action::End);
+            author.apply(Action::End);
             author.edit(|draft, _| draft.hides_story = hides_story);
             let student = author.student();
             assert!(student.cursor <= event.min(student.trace.opening), "{}", student.link);
@@ -86,14 +86,20 @@ fn a_chapter_does_not_end_before_its_notes() {
 #[test]
 fn a_note_keeps_its_moment_when_the_run_changes() {
     let mut author = Author::new(STALE);
-    let read =
-        author.session.trace.acts.iter().filter_map(|act| act.event).max().expect("the read");
+    let read = author
+        .session
+        .trace
+        .acts
+        .iter()
+        .filter_map(|intervention| intervention.event)
+        .max()
+        .expect("the read");
     author.note(read, "The read");
-    author.act(Action::Insert("30ms.pause.A".to_string()));
+    author.apply(Action::Insert("30ms.pause.A".to_string()));
     let event = events(&author.session)[0];
     assert_ne!(event, read);
     assert_eq!(author.session.trace.record(event).text, open(STALE).trace.record(read).text);
-    author.act(Action::RemoveAct(3));
+    author.apply(Action::RemoveAct(3));
     assert_eq!(events(&author.session), [read]);
 }
 
@@ -102,11 +108,11 @@ fn going_back_keeps_notes_that_were_written_since() {
     let mut author = Author::new("quorum?seed=1");
     author.note(2, "Before");
     let before = author.session.link.clone();
-    author.act(Action::Insert("30ms.crash.C".to_string()));
+    author.apply(Action::Insert("30ms.crash.C".to_string()));
     author.note(4, "After");
     author.visit(before);
     assert_eq!(author.texts(), ["Before", "After"]);
-    author.act(Action::Reset);
+    author.apply(Action::Reset);
     assert_eq!(author.session.notes().len(), 2);
 }
 

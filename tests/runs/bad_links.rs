@@ -345,7 +345,8 @@ fn a_link_over_a_limit_gets_one_complaint() {
             "{complaints:?}"
         );
         assert!(
-            session.trace.acts.iter().filter(|act| act.time.is_some()).count() <= ACTS_MAX + 100
+            session.trace.acts.iter().filter(|intervention| intervention.time.is_some()).count()
+                <= ACTS_MAX + 100
         );
     }
     let million = "1ms.heal~".repeat(1_000_000);
@@ -358,7 +359,7 @@ fn a_link_over_a_limit_gets_one_complaint() {
 }
 
 #[test]
-fn home_is_shown_for_what_names_no_pattern() {
+fn a_link_without_a_known_pattern_opens_the_home_page() {
     for text in ["", "#", "#/", "/", "?", "#/?n=3", "   ", "#//"] {
         let route = Route::open(&catalog(), Link::parse(text));
         assert!(matches!(route, Route::Home(_, None)), "{text:?}");

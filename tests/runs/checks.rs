@@ -11,23 +11,31 @@ use patternscope::sim::{Loss, NodeId};
 /// timers fire in clock order, but the checker fires them in any order.
 const INEXACT_REPLAYS: &[&str] = &["Broken rule: a suspicion is not refuted"];
 
+/// The start of a move that advances discrete time. If it is reworded, `expected_event` panics.
+const TICK: &str = "it is ";
+
+/// Returns the event that a move of an untimed counterexample must cause in the run, or `None` for
+/// a command, a drop or a duplication. A move is only text, so this panics on unknown wording.
+fn expected_event(trace: &Trace, text: &str) -> Option<String> {
+    if let Some((node, _)) = text.split_once(", timer: ") {
+        return Some(format!("{node}: a timer"));
+    }
+    let subject = text.split_once(": ").map(|(subject, _)| subject);
+    let node = subject.filter(|name| trace.cast.iter().any(|actor| actor.name == *name));
+    match (node, text.rsplit(' ').next()) {
+        (Some(node), Some("durable")) => Some(format!("{node}: a write")),
+        (None, Some("arrives" | "crashes" | "restarts")) => Some(text.to_string()),
+        (Some(_), _) | (None, Some("lost" | "doubled")) => None,
+        (None, _) => panic!("unknown move: {text}"),
+    }
+}
+
 /// Checks that the run follows the counterexample exactly: the same deliveries, timers, fsyncs and
 /// faults, in the same order. More events may follow if the property needs time to pass or the run
 /// to become quiescent.
 fn follows_counterexample(moves: &[String], trace: &Trace, event: u32) -> Result<(), String> {
     let name = |node: Option<NodeId>| node.map_or("?", |node| trace.name(node));
-    let expected = moves.iter().filter_map(|text| {
-        if let Some((node_name, _)) = text.split_once(", timer: ") {
-            return Some(format!("{node_name}: a timer"));
-        }
-        let (front, last) = text.rsplit_once(' ')?;
-        match last {
-            "arrives" => Some(text.clone()),
-            "durable" => Some(format!("{}: a write", front.split_once(": ")?.0)),
-            "crashes" | "restarts" => Some(text.clone()),
-            _ => None,
-        }
-    });
+    let expected = moves.iter().filter_map(|text| expected_event(trace, text));
     let (expected, mut actual): (Vec<String>, Vec<String>) = (expected.collect(), Vec::new());
     let settings = ["clock is set", "disk changes speed", "disk is as fast"];
     let push_arrival = |delivered: &Message, actual: &mut Vec<String>| {
@@ -71,14 +79,14 @@ fn verify(lesson: &dyn AnyLesson, check: &Check) -> Result<(), String> {
                 format!("no run goes this way:\n  {}", counterexample.moves.join("\n  "))
             })?;
             let trace = lesson.run(link);
-            let followed = follows_counterexample(&counterexample.moves, &trace, *event);
             // Within a tick of discrete time, timers fire in clock order.
-            let is_timed = counterexample.moves.iter().any(|text| text.starts_with("it is "));
-            match (followed, INEXACT_REPLAYS.contains(&check.title)) {
-                _ if is_timed => {}
-                (Ok(()), false) | (Err(_), true) => {}
-                (Ok(()), true) => return Err(format!("{link} does take the path")),
-                (Err(why), false) => return Err(format!("{link}: {why}")),
+            if !counterexample.moves.iter().any(|text| text.starts_with(TICK)) {
+                let followed = follows_counterexample(&counterexample.moves, &trace, *event);
+                match (followed, INEXACT_REPLAYS.contains(&check.title)) {
+                    (Ok(()), false) | (Err(_), true) => {}
+                    (Ok(()), true) => return Err(format!("{link} does take the path")),
+                    (Err(why), false) => return Err(format!("{link}: {why}")),
+                }
             }
             let verdict = trace.verdicts.iter().find(|verdict| verdict.name == check.property);
             match &verdict.expect("begin looked for it").standing {

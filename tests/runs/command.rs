@@ -117,7 +117,7 @@ fn exports_keep_the_id_and_released_name_of_every_guarantee() {
 const RELEASED: &str = "A read sees the last confirmed write";
 
 #[test]
-fn the_command_prints_what_other_programs_read() {
+fn the_command_prints_the_export_formats() {
     for (form, first, also) in [
         ("--mermaid", "sequenceDiagram\n    %% /quorum?seed=3", "participant A as Clinic A"),
         (

@@ -130,7 +130,7 @@ fn every_event_is_sorted_into_past_future_and_concurrent() {
 }
 
 #[test]
-fn messages_come_in_the_order_of_their_sending() {
+fn messages_are_sorted_by_send_event() {
     for (link, trace) in &runs(40) {
         let sorted = trace.letters.windows(2).all(|pair| pair[0].sent_by <= pair[1].sent_by);
         assert!(sorted, "{link}");

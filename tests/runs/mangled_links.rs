@@ -51,7 +51,7 @@ fn every_form_of_a_shared_link_is_its_run() {
 }
 
 #[test]
-fn the_command_takes_what_was_pasted() {
+fn the_command_accepts_pasted_links() {
     let address = shared(SHARED);
     let digest = |text: &str| {
         let program = env!("CARGO_BIN_EXE_patternscope");
@@ -216,8 +216,8 @@ fn guesses_are_reported_and_typos_get_a_suggestion() {
 fn free_text_is_never_reinterpreted() {
     for word in ["Rh+", "PENICILLIN", "a; b", "50% & more", "x~y", "“quoted”", "a  b", "(x)", "5\""]
     {
-        let act = format!("6ms.write.A.{word}");
-        let link = Link { acts: vec![act], ..Link::of("quorum") };
+        let write = format!("6ms.write.A.{word}");
+        let link = Link { acts: vec![write], ..Link::of("quorum") };
         for text in [link.to_string(), link.address()] {
             assert_eq!(Link::parse(&text), link, "{text}");
             let trace = open(&text).trace.clone();

@@ -80,12 +80,12 @@ fn check_guarantees(shard: u64) {
 
 // Split into two shards, so that two cores share the work.
 #[test]
-fn guarantees_hold_even() {
+fn guarantees_hold_under_random_faults_shard_0() {
     check_guarantees(0);
 }
 
 #[test]
-fn guarantees_hold_odd() {
+fn guarantees_hold_under_random_faults_shard_1() {
     check_guarantees(1);
 }
 
@@ -109,12 +109,15 @@ fn an_intervention_changes_nothing_before_it() {
             let mut rng = seeded_rng(0x9e1f, number);
             let commands = lesson.commands(&values(lesson, &link));
             let time = random_time(&before, &mut rng);
-            let act = format!("{time}{}", crate::support::random_act(&commands, &before, &mut rng));
+            let intervention = format!(
+                "{time}{}",
+                crate::support::random_intervention(&commands, &before, &mut rng)
+            );
             let mut modified = link.clone();
-            modified.acts.push(act.clone());
+            modified.acts.push(intervention.clone());
             let after = lesson.run_within(&modified, drawn.events_max);
             let (at, _) =
-                patternscope::link::intervention::split_time(&act).expect("it has a time");
+                patternscope::link::intervention::split_time(&intervention).expect("it has a time");
             assert_same_until(&modified, at, &before, &after);
         }
     }
@@ -165,7 +168,7 @@ fn the_same_link_is_the_same_run() {
 /// Setting a parameter that does not apply, or a choice that is not offered, leaves the run
 /// unchanged.
 #[test]
-fn what_does_not_apply_changes_nothing() {
+fn an_inapplicable_setting_does_not_change_the_run() {
     for lesson in catalog().iter() {
         let params = lesson.params();
         for number in 5_000..5_000 + DRAWS / 6 {
@@ -219,7 +222,7 @@ fn links_round_trip_through_text() {
 
 /// Experiments open without a complaint, are sound, and show every claim that a trade-off cites.
 #[test]
-fn presets_play_and_cover_every_claim() {
+fn experiments_run_and_cover_every_claim() {
     for lesson in catalog().iter() {
         let (about, presets) = (lesson.about(), lesson.presets());
         for link in stories(lesson) {

@@ -83,7 +83,7 @@ pub fn with_random_acts(
     let mut link = base.clone();
     for _ in 0..count {
         let time = random_time(trace, rng);
-        link.acts.push(format!("{time}{}", random_act(&commands, trace, rng)));
+        link.acts.push(format!("{time}{}", random_intervention(&commands, trace, rng)));
     }
     if below(rng, 4) == 0 {
         link.skips.push("all".to_string());
@@ -108,7 +108,7 @@ const VERBS: [&str; 14] = [
 ];
 
 /// Returns a random intervention without its time: a common verb or a command of the pattern.
-pub fn random_act(commands: &[CommandSpec], trace: &Trace, rng: &mut Pcg32) -> String {
+pub fn random_intervention(commands: &[CommandSpec], trace: &Trace, rng: &mut Pcg32) -> String {
     let code = |rng: &mut Pcg32| pick(rng, &trace.cast).code.clone();
     // Under some parameters the pattern has no commands.
     let command_weight = if commands.is_empty() { 0 } else { 5 };
@@ -216,7 +216,7 @@ pub fn check_invariants(trace: &Trace) -> Result<(), String> {
     // The step that crosses the limit may still broadcast, with each message duplicated.
     let messages_max = 4 * EVENTS_MAX as usize + 1_000;
     check(trace.letters.len() <= messages_max, "messages are bounded", trace.letters.len())?;
-    check(trace.acts.len() <= ACTS_MAX + 1_000, "acts are bounded", trace.acts.len())?;
+    check(trace.acts.len() <= ACTS_MAX + 1_000, "interventions are bounded", trace.acts.len())?;
     for (at, record) in trace.records.iter().enumerate() {
         let earlier = |index: &Option<u32>| index.is_none_or(|index| (index as usize) < at);
         let later = at + 1 == trace.records.len() || record.time <= trace.records[at + 1].time;

@@ -98,8 +98,8 @@ impl Nemesis<'_> {
         1 + below(self.rng, most)
     }
 
-    fn add(&mut self, time: u64, act: &str) {
-        self.link.acts.push(format!("{time}us.{act}"));
+    fn add(&mut self, time: u64, intervention: &str) {
+        self.link.acts.push(format!("{time}us.{intervention}"));
     }
 
     /// Repeats up to three kinds of command throughout the run.
@@ -115,8 +115,8 @@ impl Nemesis<'_> {
             let gap = self.horizon * 3 / 2 / count;
             for slot in 0..count {
                 let time = slot * gap + below(self.rng, gap);
-                let act = random_command(spec, trace, self.rng);
-                self.add(time, &act);
+                let intervention = random_command(spec, trace, self.rng);
+                self.add(time, &intervention);
             }
         }
     }

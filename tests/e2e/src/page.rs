@@ -338,11 +338,11 @@ impl Page {
         &self,
         goal: &str,
         css: &str,
-        act: impl AsyncFn(&Element) -> Result<T, CmdError>,
+        action: impl AsyncFn(&Element) -> Result<T, CmdError>,
     ) -> T {
         self.wait_idle();
         self.eventually(goal, async |client| {
-            act(&find(client, css).await?).await.map_err(error_summary)
+            action(&find(client, css).await?).await.map_err(error_summary)
         })
     }
 
@@ -350,9 +350,9 @@ impl Page {
     pub(crate) fn once<T>(
         &self,
         goal: &str,
-        act: impl AsyncFn(&Client) -> Result<T, CmdError>,
+        action: impl AsyncFn(&Client) -> Result<T, CmdError>,
     ) -> T {
-        let result = self.driver.block_on(act(self.driver.client())).map_err(error_summary);
+        let result = self.driver.block_on(action(self.driver.client())).map_err(error_summary);
         unwrap_or_fail(goal, result)
     }
 
@@ -362,12 +362,12 @@ impl Page {
     pub(crate) fn eventually<T>(
         &self,
         goal: &str,
-        act: impl AsyncFn(&Client) -> Result<T, String>,
+        action: impl AsyncFn(&Client) -> Result<T, String>,
     ) -> T {
         let deadline = Instant::now() + TIMEOUT;
         let result = self.driver.block_on(async {
             loop {
-                match act(self.driver.client()).await {
+                match action(self.driver.client()).await {
                     Err(_) if Instant::now() < deadline => tokio::time::sleep(POLL).await,
                     result => return result,
                 }

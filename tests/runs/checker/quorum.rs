@@ -126,7 +126,7 @@ fn with_write_back_two_clinics_are_linearizable_in_every_order() {
 }
 
 #[test]
-fn the_bound_on_states_is_an_outcome() {
+fn reaching_the_state_limit_is_reported() {
     let checker = checker("n=3", vec![write(A, "penicillin"), read(B)]);
     let explored = Checker { states_max: 100, ..checker }.explore(&[guarantees::FRESH]);
     assert!(!explored.complete);

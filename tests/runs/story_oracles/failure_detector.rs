@@ -2,7 +2,7 @@
 
 use super::queries::{
     announced, announces, arrivals, downtimes, end_if_positive, first_bar, first_sent,
-    first_stretch, metric_value,
+    first_stretch, metric_value, name_of,
 };
 use super::{DEFAULTS, Oracle, Suite, check_story};
 use patternscope::lesson::{Durability, Row, Tone};
@@ -20,7 +20,7 @@ const MONITOR: &[Oracle] = &[
     ("suspected", |trace| announced(trace, "suspects").next()),
     ("failover", |trace| first_bar(trace, |bar| Some(bar.node) == trace.node("G"))),
     ("start", |trace| {
-        let mut starts = arrivals(trace).filter(|(_, letter)| letter.label == "START");
+        let mut starts = arrivals(trace).filter(|(_, message)| name_of(message) == "START");
         starts.find(|(at, _)| !trace.record(*at).notes.is_empty()).map(|(at, _)| at)
     }),
     ("instance", new_instance),
@@ -36,7 +36,7 @@ const SWIM: &[Oracle] = &[
     ("dead", |trace| announced(trace, "declares-dead").next()),
     ("all-know", crash_known_to_all),
     ("new-instance", |trace| announced(trace, "new-instance").next()),
-    ("joins", |trace| first_sent(trace, |letter| letter.label.starts_with("WELCOME"))),
+    ("joins", |trace| first_sent(trace, |message| name_of(message) == "WELCOME")),
     ("pause", |trace| first_stretch(trace, |kind| matches!(kind, StretchKind::Paused(_)))),
     ("refutes", |trace| announced(trace, "refutes").next()),
     ("false-death", |trace| end_if_positive(trace, "false_deaths")),
@@ -47,7 +47,7 @@ const SWIM: &[Oracle] = &[
 /// sender and the send event.
 fn heartbeats(trace: &Trace) -> impl Iterator<Item = (u32, NodeId, u32)> {
     let pauses = gc_pauses(trace);
-    let all = arrivals(trace).filter(|(_, message)| message.label.starts_with('♥'));
+    let all = arrivals(trace).filter(|(_, message)| name_of(message) == "♥");
     all.filter(move |(at, _)| !pauses.iter().any(|(from, to)| from < at && at < to))
         .map(|(at, message)| (at, message.name.from, message.sent_by))
 }
@@ -112,6 +112,7 @@ fn the_monitor_story_denies_nothing_that_happened() {
     check_story(&Suite {
         pattern: "failure-detector",
         oracles: MONITOR,
+        messages: &["♥", "START"],
         adjust: |link, _| {
             // The slow and jittery conditions have no effect without longer delays.
             let link = link.with_param("slow", Some("700ms")).with_param("jitter", Some("400ms"));
@@ -134,6 +135,7 @@ fn the_swim_story_denies_nothing_that_happened() {
     check_story(&Suite {
         pattern: "failure-detector",
         oracles: SWIM,
+        messages: &["WELCOME"],
         adjust: |link, number| {
             let members = (3 + number % 6).to_string();
             link.with_param("detector", Some("swim")).with_param("members", Some(&members))

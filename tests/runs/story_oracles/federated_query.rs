@@ -1,11 +1,11 @@
 //! Checks the federated query story against the queries, sub-queries and results in the trace.
 
 use super::queries::{
-    announced, end_if_positive, first_sent, first_stretch, first_violation, metric_value,
+    announced, end_if_positive, first_sent, first_stretch, first_violation, metric_value, name_of,
 };
 use super::{DEFAULTS, Oracle, Suite, check_story};
 use patternscope::run::Trace;
-use patternscope::run::trace::{Ending, StretchKind};
+use patternscope::run::trace::{Ending, Message, StretchKind};
 use patternscope::sim::{NodeId, Time};
 
 /// Number of queries in the probe workload. It is fixed here because a trace does not record it.
@@ -14,14 +14,15 @@ const ASKS: &str = "5";
 const ORACLES: &[Oracle] = &[
     ("query", |trace| announced(trace, "asks").next()),
     ("split", |trace| {
-        let asks = |label: &str| label.split_once("QUERY ").map(|(_, id)| !id.starts_with("0."));
-        first_sent(trace, |letter| asks(&letter.label) == Some(true))
+        first_sent(trace, |message| {
+            name_of(message) == "QUERY" && !id_of(message).starts_with("0.")
+        })
     }),
     ("from-copy", |trace| {
         let asked = |number: &str| {
-            labeled(trace, "QUERY ").any(|(_, id)| id.starts_with(&format!("{number}.")))
+            numbered(trace, "QUERY").any(|(_, id)| id.starts_with(&format!("{number}.")))
         };
-        let mut answers = labeled(trace, "ANSWER ");
+        let mut answers = numbered(trace, "ANSWER");
         let alone = answers.find(|(_, number)| !asked(number));
         alone.map(|(at, _)| trace.letters[at as usize].sent_by)
     }),
@@ -37,12 +38,19 @@ const ORACLES: &[Oracle] = &[
     ("rule-off", |trace| first_violation(trace, |_| true)),
 ];
 
-/// Returns the index of each message whose label contains `keyword`, with the query or sub-query
-/// number that follows the keyword.
-fn labeled<'t>(trace: &'t Trace, keyword: &'t str) -> impl Iterator<Item = (u32, &'t str)> {
-    (0..).zip(&trace.letters).filter_map(move |(at, message)| {
-        message.label.split_once(keyword).map(|(_, number)| (at, number.trim()))
-    })
+/// Returns the query or sub-query number that ends the label of a query, its rows or its answer.
+/// The number of a retry includes its suffix: "3.2 again".
+fn id_of(message: &Message) -> &str {
+    let label = &message.label;
+    let mut suffixes = label.match_indices(' ').map(|(at, _)| &label[at + 1..]);
+    let id = suffixes.find(|suffix| suffix.starts_with(|c: char| c.is_ascii_digit()));
+    id.unwrap_or_else(|| panic!("no query number in “{label}”"))
+}
+
+/// Returns the index of each message called `name`, with its query or sub-query number.
+fn numbered<'t>(trace: &'t Trace, name: &'t str) -> impl Iterator<Item = (u32, &'t str)> {
+    let all = (0..).zip(&trace.letters).filter(move |(_, message)| name_of(message) == name);
+    all.map(|(at, message)| (at, id_of(message)))
 }
 
 fn arrival_time(trace: &Trace, message: u32) -> Option<Time> {
@@ -63,30 +71,29 @@ fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
         .records
         .iter()
         .flat_map(|record| record.notes.iter().map(|note| (note, record.time)))
-        .filter(|(note, _)| note.flag.as_ref().is_some_and(|flag| flag.ends_with('%')))
+        // New prices have a flag only if they jump.
+        .filter(|(note, _)| note.fact == "has-new-prices" && note.flag.is_some())
         .map(|(note, time)| (note.node, time))
         .collect();
     let updates = |replica: NodeId, primary: NodeId| {
-        let up_to = labeled(trace, "UP TO ").map(|(at, _)| at);
-        up_to.filter(move |at| {
-            let name = trace.letters[*at as usize].name;
-            (name.from, name.to) == (primary, replica)
+        (0..).zip(&trace.letters).filter_map(move |(at, message)| {
+            let route = (message.name.from, message.name.to);
+            (name_of(message) == "UPDATE" && route == (primary, replica)).then_some(at)
         })
     };
-    let answers: Vec<(u32, &str)> = labeled(trace, "ANSWER ").collect();
+    let answers: Vec<(u32, &str)> = numbered(trace, "ANSWER").collect();
     answers.iter().find_map(|(answer, number)| {
         let answer_time = trace.letters[*answer as usize].sent;
-        let mut sub_queries = labeled(trace, "QUERY ").filter(|(_, id)| {
+        let mut sub_queries = numbered(trace, "QUERY").filter(|(_, id)| {
             id.split_once('.').is_some_and(|(query_number, _)| query_number == *number)
         });
         sub_queries.find_map(|(query, id)| {
             let replica = trace.letters[query as usize].name.to;
             let query_arrival = arrival_time(trace, query)?;
             let query_count =
-                labeled(trace, "QUERY ").filter(|(_, other)| other.starts_with(id)).count();
+                numbered(trace, "QUERY").filter(|(_, other)| other.starts_with(id)).count();
             let mut rows = (0..).zip(&trace.letters).filter(|(_, message)| {
-                let rows =
-                    message.label.contains("ROW") && message.label.ends_with(&format!(" {id}"));
+                let rows = matches!(name_of(message), "ROW" | "ROWS") && id_of(message) == id;
                 message.name.from == replica && rows
             });
             let (rows, sent) = rows.next()?;
@@ -117,10 +124,11 @@ fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
 }
 
 #[test]
-fn no_line_denies_what_happened_to_a_query() {
+fn the_story_denies_nothing_that_happened() {
     check_story(&Suite {
         pattern: "federated-query",
         oracles: ORACLES,
+        messages: &["QUERY", "ROWS", "ANSWER", "UPDATE"],
         events: 3_000,
         adjust: |link, _| link.with_param("asks", Some(ASKS)),
         extra_links: &[

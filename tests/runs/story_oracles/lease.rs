@@ -1,9 +1,9 @@
 //! Checks the story of leases against the announcements, messages and intervals of the trace.
 
-use super::queries::{announced, arrivals, end_if_positive, first_sent};
+use super::queries::{announced, arrivals, end_if_positive, first_sent, name_of};
 use super::{DEFAULTS, Oracle, Suite, check_story};
 use patternscope::run::Trace;
-use patternscope::run::trace::StretchKind;
+use patternscope::run::trace::{Message, StretchKind};
 use patternscope::sim::NodeId;
 
 /// Whether `node` held the lease after event `at`, and would still hold it at event `then`. Assumes
@@ -47,9 +47,10 @@ fn parse_token(token: &str) -> Option<u32> {
     token.strip_prefix('#')?.parse().ok()
 }
 
-/// Returns the fencing token in a write's label, such as `WRITE $95 #33`.
-fn token(label: &str) -> Option<u32> {
-    parse_token(label.strip_prefix("WRITE ")?.split(' ').nth(1)?)
+/// Returns the fencing token of a write such as `WRITE $95 #33`, if the message is one.
+fn token(message: &Message) -> Option<u32> {
+    let token = message.label.split(' ').nth(2).filter(|_| name_of(message) == "WRITE")?;
+    Some(parse_token(token).unwrap_or_else(|| panic!("no token in “{}”", message.label)))
 }
 
 /// Finds a write in flight while a higher token was already in use.
@@ -57,7 +58,7 @@ fn stale_write_in_flight(trace: &Trace) -> Option<u32> {
     let acquired = acquisitions(trace);
     let found = trace.letters.iter().filter_map(|message| {
         let end = trace.end_time(message).unwrap_or(trace.record(trace.last()).time);
-        let token = token(&message.label)?;
+        let token = token(message)?;
         let mut later = acquired.iter().filter(|(_, _, later)| *later > token);
         let (at, ..) = later.find(|(at, ..)| trace.record(*at).time < end)?;
         Some(message.sent_by.max(*at))
@@ -73,13 +74,13 @@ fn stale_write_arrived(trace: &Trace) -> Option<u32> {
         let older = |token| {
             acquired.iter().any(|(acquired_at, _, later)| acquired_at < at && *later > token)
         };
-        token(&message.label).is_some_and(older)
+        token(message).is_some_and(older)
     });
     found.map(|(at, _)| at)
 }
 
 const ORACLES: &[Oracle] = &[
-    ("asks", |trace| first_sent(trace, |letter| letter.label.starts_with("ACQUIRE"))),
+    ("asks", |trace| first_sent(trace, |message| name_of(message) == "ACQUIRE")),
     ("holds", |trace| acquisitions(trace).first().map(|(at, ..)| *at)),
     ("update", |trace| {
         let set = ["changes-copy", "accepts"].map(|fact| announced(trace, fact).next());
@@ -114,10 +115,11 @@ const ORACLES: &[Oracle] = &[
 ];
 
 #[test]
-fn a_story_of_leases_denies_only_what_did_not_happen() {
+fn the_story_denies_nothing_that_happened() {
     check_story(&Suite {
         pattern: "lease",
         oracles: ORACLES,
+        messages: &["ACQUIRE", "WRITE"],
         extra_links: &[
             // A coordinator restart, a pause during an update, two holders, and writes that are
             // simply late.

@@ -25,6 +25,7 @@ use crate::support::{Rules, link, pick, random_link, seeded_rng, stories, with_r
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
+use queries::name_of;
 
 /// The ID of a story part, and a function that finds the first event at which that part's situation
 /// occurred. A part without an ID is identified by its title.
@@ -34,6 +35,8 @@ type Oracle = (&'static str, fn(&Trace) -> Option<u32>);
 struct Suite {
     pattern: &'static str,
     oracles: &'static [Oracle],
+    /// The exported message names that the oracles look for. Each must occur in some run.
+    messages: &'static [&'static str],
     /// Whether every explanation needs an oracle. If false, explanations without an oracle are
     /// skipped.
     needs_all_oracles: bool,
@@ -50,6 +53,7 @@ struct Suite {
 const DEFAULTS: Suite = Suite {
     pattern: "",
     oracles: &[],
+    messages: &[],
     needs_all_oracles: true,
     events: 1_500,
     adjust: |link, _| link,
@@ -63,18 +67,21 @@ const RANDOM: u64 = 20;
 /// mostly with several rules off. `NEMESIS_RUNS` overrides it.
 const NEMESIS_RUNS: u64 = 30;
 /// Maximum number of interventions per link.
-const ACTS: u64 = 12;
+const INTERVENTIONS: u64 = 12;
 
 /// The results for one suite so far.
 struct Tally {
     /// Two counts for each oracle: the runs whose story denied its part, and the runs in which both
     /// the story and the oracle found that part.
     counts: Vec<(u32, u32)>,
+    /// The suite's message names that no run has contained yet.
+    unseen: Vec<&'static str>,
     errors: Vec<String>,
 }
 
 impl Tally {
     fn compare(&mut self, suite: &Suite, link: &Link, trace: &Trace) {
+        self.unseen.retain(|name| trace.letters.iter().all(|message| name_of(message) != *name));
         for part in trace.beats.iter().filter(|part| !part.text.is_empty()) {
             let Some(index) = suite.oracles.iter().position(|(name, _)| *name == part.name) else {
                 if suite.needs_all_oracles && part.at.is_none() {
@@ -107,7 +114,11 @@ fn check_story(suite: &Suite) {
     let more = suite.extra_links.iter().map(|query| link(lesson, query));
     let stories = (0..).zip(stories(lesson)).map(|(number, story)| (suite.adjust)(story, number));
     let known: Vec<Link> = more.chain(stories).collect();
-    let mut tally = Tally { counts: vec![(0, 0); suite.oracles.len()], errors: Vec::new() };
+    let mut tally = Tally {
+        counts: vec![(0, 0); suite.oracles.len()],
+        unseen: suite.messages.to_vec(),
+        errors: Vec::new(),
+    };
     for number in 0..known.len() as u64 + RANDOM {
         let mut rng = seeded_rng(0xde27, number);
         let base = match known.get(number as usize) {
@@ -118,7 +129,7 @@ fn check_story(suite: &Suite) {
             None => (suite.adjust)(random_link(lesson, Rules::MaybeOff, &mut rng), number),
         };
         let baseline = lesson.run_within(&base, suite.events);
-        let link = with_random_acts(lesson, &base, &baseline, ACTS, &mut rng);
+        let link = with_random_acts(lesson, &base, &baseline, INTERVENTIONS, &mut rng);
         tally.compare(suite, &base, &baseline);
         tally.compare(suite, &link, &lesson.run_within(&link, suite.events));
     }
@@ -129,7 +140,8 @@ fn check_story(suite: &Suite) {
         let link = with_faults(lesson, &base, suite.events, &mut rng);
         tally.compare(suite, &link, &lesson.run_within(&link, suite.events));
     }
-    let Tally { counts, errors: wrong } = tally;
+    let Tally { counts, unseen, errors: wrong } = tally;
+    assert!(unseen.is_empty(), "the oracles look for messages that no run sends: {unseen:?}");
     assert!(wrong.is_empty(), "{} lines: {}", wrong.len(), wrong[..wrong.len().min(12)].join("\n"));
     let all = suite.oracles.iter().zip(&counts);
     let untested = all.filter(|(_, (denied, seen))| *denied == 0 || *seen == 0);

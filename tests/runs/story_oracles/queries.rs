@@ -22,6 +22,13 @@ pub fn number_after(text: &str, prefix: &str) -> Option<u32> {
     rest[..end].parse().ok()
 }
 
+/// Returns the exported name of a message, which is the first word of its label that is not a
+/// count. Unlike the titles on the page, exported labels are never reworded.
+pub fn name_of(message: &Message) -> &str {
+    let name = message.label.split(' ').find(|word| word.parse::<u64>().is_err());
+    name.unwrap_or(&message.label)
+}
+
 /// Returns the send event of the first message that satisfies `predicate`.
 pub fn first_sent(trace: &Trace, predicate: impl Fn(&Message) -> bool) -> Option<u32> {
     trace.letters.iter().find(|message| predicate(message)).map(|message| message.sent_by)

@@ -57,6 +57,6 @@ fn have_one_version(trace: &Trace, at: u32, clinics: usize) -> bool {
 }
 
 #[test]
-fn a_story_of_quorums_denies_only_what_did_not_happen() {
+fn the_story_denies_nothing_that_happened() {
     check_story(&Suite { pattern: "quorum", oracles: ORACLES, ..DEFAULTS });
 }

@@ -25,8 +25,8 @@ const ORACLES: &[Oracle] = &[
     ("all-stopped", |trace| {
         find_shutdown(trace, |_, shut, up| shut.len() == up.len() && up.len() == nodes(trace).len())
     }),
-    ("crash", |trace| crashed(trace, false)),
-    ("leader-crash", |trace| crashed(trace, true)),
+    ("crash", |trace| first_crash(trace, Crash::Other)),
+    ("leader-crash", |trace| first_crash(trace, Crash::Leader)),
     ("restart", |trace| announced(trace, "restarts").next()),
     ("caught-up", caught_up),
     ("published", |trace| announced(trace, "publishes").next()),
@@ -133,9 +133,16 @@ fn nodes_up(trace: &Trace, at: u32) -> Vec<NodeId> {
     nodes(trace).into_iter().filter(|id| !is_unavailable(id)).collect()
 }
 
-/// If `leader` is true, returns the first crash of a leader that leaves a majority working.
-/// Otherwise returns the first crash of any other kind.
-fn crashed(trace: &Trace, leader: bool) -> Option<u32> {
+/// The kinds of crash that the story tells apart.
+#[derive(Copy, Clone, PartialEq)]
+enum Crash {
+    /// A crash of a leader that leaves a majority working.
+    Leader,
+    Other,
+}
+
+/// Returns the first crash of the given kind.
+fn first_crash(trace: &Trace, kind: Crash) -> Option<u32> {
     // The tones of the bars of a leader, and of a node that waits for repair.
     const LEADS: Tone = Tone::Active;
     const HALTED: Tone = Tone::Bad;
@@ -159,7 +166,7 @@ fn crashed(trace: &Trace, leader: bool) -> Option<u32> {
             && left > nodes(trace).into_iter().filter(votes).count() / 2
     };
     let crashes = downtimes(trace, &nodes(trace)).into_iter();
-    crashes.filter(|crash| led(crash) == leader).map(|(_, from, _)| from).min()
+    crashes.filter(|crash| led(crash) == (kind == Crash::Leader)).map(|(_, from, _)| from).min()
 }
 
 /// Returns the first event that satisfies `predicate`. The predicate receives the event, the nodes
@@ -381,10 +388,11 @@ fn old_term_majority(trace: &Trace) -> Option<u32> {
 }
 
 #[test]
-fn a_story_of_raft_denies_only_what_did_not_happen() {
+fn the_story_denies_nothing_that_happened() {
     check_story(&Suite {
         pattern: "state-machine-replication",
         oracles: ORACLES,
+        messages: &["HAVE"],
         // With a rule off, these explanations may mention cases that the rule would prevent.
         adjust: |link, _| link.with_param("mistake", None).with_param("off", None),
         extra_links: &[
@@ -401,7 +409,7 @@ fn a_story_of_raft_denies_only_what_did_not_happen() {
 /// A part that has no explanation for its absence must appear whenever the situation that it
 /// describes occurs.
 #[test]
-fn a_story_of_raft_omits_nothing_that_happened() {
+fn the_story_omits_nothing_that_happened() {
     const EVENTS: u32 = 1_500;
     let catalog = catalog();
     let lesson = catalog.get("state-machine-replication").expect("a pattern of this name");
@@ -456,7 +464,7 @@ fn best_reach(trace: &Trace, at: u32) -> usize {
 /// With partitions, pauses and several rules off, the story never denies an announced fact. It
 /// reports a remaining majority after a crash only if that majority is connected.
 #[test]
-fn a_story_of_raft_is_true_under_the_nemesis() {
+fn the_story_is_true_under_the_nemesis() {
     const EVENTS: u32 = 1_500;
     let catalog = catalog();
     let lesson = catalog.get("state-machine-replication").expect("a pattern of this name");

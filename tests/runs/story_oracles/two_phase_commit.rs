@@ -3,10 +3,10 @@
 mod captions;
 
 use super::queries::{
-    announced, announces, arrivals, downtimes, first_sent, first_stretch, of_kind,
+    announced, announces, arrivals, downtimes, first_sent, first_stretch, name_of, of_kind,
 };
 use super::{DEFAULTS, Oracle, Suite, check_story};
-use crate::support::stories;
+use crate::support::{link, stories};
 use patternscope::lesson::Durability;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
@@ -20,10 +20,10 @@ const ORACLES: &[Oracle] = &[
     ("order", |trace| announced(trace, "begins").next()),
     ("debit", |trace| announced(trace, "debits").next()),
     ("prepare", |trace| announced(trace, "prepares").next()),
-    ("yes", |trace| first_sent(trace, |message| message.label.starts_with("YES"))),
+    ("yes", |trace| first_sent(trace, |message| name_of(message) == "YES")),
     ("no", |trace| {
         let rejected = announced(trace, "debit-rejected").next();
-        rejected.or(first_sent(trace, |message| message.label.starts_with("NO")))
+        rejected.or(first_sent(trace, |message| name_of(message) == "NO"))
     }),
     ("votes", last_yes_vote),
     ("commit-point", committed),
@@ -31,7 +31,7 @@ const ORACLES: &[Oracle] = &[
     ("broken-rule", skipped_rule),
     ("crash", |trace| first_stretch(trace, |kind| matches!(kind, StretchKind::Down(_)))),
     ("doubt", |trace| {
-        first_sent(trace, |message| message.label.starts_with("DECISION") && message.name.to == C)
+        first_sent(trace, |message| name_of(message) == "DECISION" && message.name.to == C)
     }),
     ("all-in-doubt", all_uncertain),
     ("takes-over", |trace| announced(trace, "takes-over").next()),
@@ -55,7 +55,7 @@ const ORACLES: &[Oracle] = &[
 ];
 
 #[test]
-fn no_line_denies_what_happened_to_a_transfer() {
+fn the_story_denies_nothing_that_happened() {
     // A rule that no event reaches, a rejected debit, and a lost order.
     let more = &[
         "mistake=forget-prepared",
@@ -66,6 +66,17 @@ fn no_line_denies_what_happened_to_a_transfer() {
     check_story(&Suite {
         pattern: "two-phase-commit",
         oracles: ORACLES,
+        messages: &[
+            "PREPARE",
+            "YES",
+            "NO",
+            "COMMIT",
+            "DECISION",
+            "UNCERTAIN",
+            "DEBIT",
+            "CREDIT",
+            "COMPENSATE",
+        ],
         events: 300,
         extra_links: more,
         ..DEFAULTS
@@ -84,11 +95,29 @@ fn every_note_that_the_oracles_read_names_its_transaction() {
         let trace = lesson.run_within(&link, 300);
         let notes = trace.records.iter().flat_map(|record| &record.notes);
         for note in notes.filter(|note| facts.contains(note.fact)) {
-            assert_ne!(transaction_named_in(&trace, &note.text), "", "{link}: {}", note.text);
+            let tx = transaction_named_in(&trace, &note.text);
+            let is_known = trace.letters.iter().any(|message| transaction(&message.label) == tx);
+            assert!(is_known, "{link}: {}", note.text);
             seen.insert(note.fact);
         }
     }
     assert_eq!(seen, facts);
+}
+
+/// The oracles read log records from the cards. This test fails if those records are renamed.
+#[test]
+fn the_log_records_that_the_oracles_read_exist() {
+    let lesson = catalog().get("two-phase-commit").expect("a pattern of this name");
+    for (query, node, record) in [
+        ("", NodeId(1), "PREPARED T1"),
+        ("", C, "COMMIT T1"),
+        ("", C, "END T1"),
+        ("amount=3000", NodeId(1), "REFUSED T1"),
+        ("coordinators=3", C, "ACCEPTED COMMIT T1"),
+    ] {
+        let trace = lesson.run(&link(lesson, query));
+        assert!(log(&trace, trace.last(), node).any(|(entry, _)| entry == record), "{record}");
+    }
 }
 
 /// Extracts the transaction ID from a label or log record: "T1" from "YES T1" or "DECISION T1?".
@@ -96,11 +125,13 @@ fn transaction(text: &str) -> &str {
     let word = text.split(' ').find(|word| {
         word.strip_prefix('T').is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
     });
-    word.unwrap_or_default().trim_end_matches(['?', ':', '.', ','])
+    word.unwrap_or_else(|| panic!("no transaction ID in “{text}”"))
+        .trim_end_matches(['?', ':', '.', ','])
 }
 
 /// Returns "T1" for a text about "Transfer 1" or "the transfer", and likewise for audits.
-fn transaction_named_in<'t>(trace: &'t Trace, text: &str) -> &'t str {
+/// Panics if the text names no transaction, so that a rewording cannot disable an oracle.
+fn transaction_named_in(trace: &Trace, text: &str) -> String {
     let first = |fact: &str| {
         let facts = trace.records.iter().flat_map(|record| &record.notes).map(|note| note.fact);
         Some(facts.filter(|it| it.starts_with("begins")).position(|it| it == fact)? + 1)
@@ -114,9 +145,7 @@ fn transaction_named_in<'t>(trace: &'t Trace, text: &str) -> &'t str {
     });
     // If there is only one transfer, the text of a log record does not name it.
     let number = number.or_else(|| first("begins").filter(|_| text.contains("PREPARED")));
-    let code = number.map(|number| format!("T{number}"));
-    let mut codes = trace.letters.iter().map(|message| transaction(&message.label));
-    codes.find(|it| Some(*it) == code.as_deref()).unwrap_or_default()
+    format!("T{}", number.unwrap_or_else(|| panic!("no transaction is named in “{text}”")))
 }
 
 /// Returns the records in the log of `node` after event `at`, each with its durability.
@@ -136,7 +165,7 @@ fn on_disk(trace: &Trace, at: u32, node: NodeId, entry: &str) -> bool {
 /// was already settled.
 fn last_yes_vote(trace: &Trace) -> Option<u32> {
     let (mut asked, mut yes) = (BTreeMap::new(), BTreeMap::new());
-    for message in trace.letters.iter().filter(|message| message.label.starts_with("PREPARE")) {
+    for message in trace.letters.iter().filter(|message| name_of(message) == "PREPARE") {
         let all: &mut BTreeSet<NodeId> = asked.entry(transaction(&message.label)).or_default();
         all.insert(message.name.to);
     }
@@ -149,7 +178,7 @@ fn last_yes_vote(trace: &Trace) -> Option<u32> {
         let received = arrived.get(&at).filter(|message| message.name.to == C);
         if let Some(message) = received {
             let tx = transaction(&message.label);
-            if !message.label.starts_with("YES") {
+            if name_of(message) != "YES" {
                 settled.insert(tx);
             } else if !settled.contains(tx) {
                 let all: &mut BTreeSet<NodeId> = yes.entry(tx).or_default();
@@ -176,9 +205,9 @@ fn last_yes_vote(trace: &Trace) -> Option<u32> {
 fn vote_timeout(trace: &Trace, at: u32) -> Option<&str> {
     let record = trace.record(at);
     let armed = record.cause.filter(|_| record.kind == RecordKind::Timer)?;
-    let sent = trace.record(armed).sent.first().map(|id| &trace.letters[*id as usize].label)?;
+    let sent = trace.record(armed).sent.first().map(|id| &trace.letters[*id as usize])?;
     let begins = announces(trace, armed, &["begins", "begins-audit"]);
-    (begins && sent.starts_with("PREPARE")).then(|| transaction(sent))
+    (begins && name_of(sent) == "PREPARE").then(|| transaction(&sent.label))
 }
 
 /// Returns an event at which the coordinator has finished a transfer. Audits are ignored, because
@@ -187,14 +216,14 @@ fn transfer_ended(trace: &Trace) -> Option<u32> {
     let notes =
         || (0..).zip(&trace.records).flat_map(|(at, it)| it.notes.iter().map(move |n| (at, n)));
     let reads = notes().filter(|(_, note)| note.fact == "begins-audit");
-    let audits: BTreeSet<&str> =
+    let audits: BTreeSet<String> =
         reads.map(|(_, note)| transaction_named_in(trace, &note.text)).collect();
     let last = (0..=trace.last()).rev().find(|at| trace.record(*at).node == Some(C));
     let is_end = |(entry, _): (String, Durability)| {
         entry.starts_with("END") && !audits.contains(transaction(&entry))
     };
     let ends = |(_, note): &(u32, &Announcement)| {
-        note.fact == "ends" && !audits.contains(transaction_named_in(trace, &note.text))
+        note.fact == "ends" && !audits.contains(&transaction_named_in(trace, &note.text))
     };
     let announcement = || notes().find(ends).map(|(at, _)| at);
     last.filter(|at| log(trace, *at, C).any(is_end)).or_else(announcement)
@@ -249,10 +278,9 @@ fn skipped_rule(trace: &Trace) -> Option<u32> {
         let entry = format!("{record} {}", transaction(&message.label));
         !on_disk(trace, message.sent_by, message.name.from, &entry)
     };
-    let vote = first_sent(trace, |it| it.label.starts_with("YES") && early(it, "PREPARED"));
-    let decision = first_sent(trace, |it| {
-        it.label.starts_with("COMMIT") && it.name.from == C && early(it, "COMMIT")
-    });
+    let vote = first_sent(trace, |it| name_of(it) == "YES" && early(it, "PREPARED"));
+    let decision =
+        first_sent(trace, |it| name_of(it) == "COMMIT" && it.name.from == C && early(it, "COMMIT"));
     let off = trace.records.iter().position(|record| record.lines.meets(trace.algorithm.off));
     vote.or(decision).or(off.map(|at| at as u32))
 }
@@ -285,7 +313,7 @@ fn all_uncertain(trace: &Trace) -> Option<u32> {
         let record = trace.record(at);
         let Some(node) = record.node else { continue };
         if let Some(message) = arrived.get(&at)
-            && message.label.starts_with("UNCERTAIN")
+            && name_of(message) == "UNCERTAIN"
             && let Some((asked, answered)) = open.get_mut(&(node, transaction(&message.label)))
         {
             answered.insert(message.name.from);
@@ -294,13 +322,14 @@ fn all_uncertain(trace: &Trace) -> Option<u32> {
             }
         }
         for note in record.notes.iter().filter(|note| OWN_ACTIONS.contains(&note.fact)) {
-            open.remove(&(node, transaction_named_in(trace, &note.text)));
+            let tx = transaction_named_in(trace, &note.text);
+            open.retain(|key, _| *key != (node, tx.as_str()));
         }
         if downtimes(trace, &[node]).iter().any(|(_, from, _)| *from == at) {
             open.retain(|(asker, _), _| *asker != node);
         }
         let messages = record.sent.iter().map(|id| &trace.letters[*id as usize]);
-        for message in messages.filter(|it| it.label.starts_with("DECISION") && it.name.to != C) {
+        for message in messages.filter(|it| name_of(it) == "DECISION" && it.name.to != C) {
             let entry = open.entry((node, transaction(&message.label))).or_default();
             entry.0.insert(message.name.to);
         }
@@ -313,7 +342,9 @@ fn lock_after_waiting(trace: &Trace) -> Option<u32> {
     let mut waited = BTreeSet::new();
     for at in 0..=trace.last() {
         let record = trace.record(at);
-        for note in &record.notes {
+        for note in
+            record.notes.iter().filter(|it| matches!(it.fact, "prepares" | "waits-for-lock"))
+        {
             let entry = (note.node, transaction_named_in(trace, &note.text));
             if note.fact == "prepares" && waited.contains(&entry) {
                 return Some(at);

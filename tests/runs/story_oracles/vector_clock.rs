@@ -1,6 +1,6 @@
 //! Checks the story of vector clocks against the versions on the cards.
 
-use super::queries::{announced, arrivals, first_sent, first_stretch};
+use super::queries::{announced, arrivals, first_sent, first_stretch, name_of};
 use super::{DEFAULTS, Oracle, Suite, check_story};
 use patternscope::run::Trace;
 use patternscope::run::trace::{Message, StretchKind};
@@ -28,12 +28,18 @@ const ORACLES: &[Oracle] = &[
 ];
 
 #[test]
-fn a_story_of_vector_clocks_denies_only_what_did_not_happen() {
-    check_story(&Suite { pattern: "vector-clock", oracles: ORACLES, events: 300, ..DEFAULTS });
+fn the_story_denies_nothing_that_happened() {
+    check_story(&Suite {
+        pattern: "vector-clock",
+        oracles: ORACLES,
+        messages: &["STATE", "ACK"],
+        events: 300,
+        ..DEFAULTS
+    });
 }
 
 fn is_state(message: &Message) -> bool {
-    message.label.starts_with("STATE")
+    name_of(message) == "STATE"
 }
 
 /// Returns every server's version vector after event `at`. The vector is empty if the server's disk
@@ -93,9 +99,9 @@ fn diverged(trace: &Trace) -> Option<u32> {
 
 /// Finds an acknowledgment that arrives once all servers have seen every update.
 fn all_acknowledged(trace: &Trace) -> Option<u32> {
-    let gossips = trace.letters.iter().any(|message| message.label == "ACK");
+    let gossips = trace.letters.iter().any(|message| name_of(message) == "ACK");
     let is_ack =
-        |message: &Message| if gossips { message.label == "ACK" } else { is_state(message) };
+        |message: &Message| if gossips { name_of(message) == "ACK" } else { is_state(message) };
     let mut all = arrivals(trace).filter(|(_, message)| is_ack(message)).take(60);
     let found = all.find(|(at, _)| {
         let acked = acknowledged(trace, *at);

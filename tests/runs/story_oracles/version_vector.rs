@@ -1,6 +1,8 @@
 //! Checks the story of version vectors against the records on the cards.
 
-use super::queries::{announced, arrivals, first_bar, first_sent, first_stretch, violation};
+use super::queries::{
+    announced, arrivals, first_bar, first_sent, first_stretch, name_of, violation,
+};
 use super::{DEFAULTS, Oracle, Suite, check_story};
 use patternscope::lesson::Card;
 use patternscope::patterns::version_vector::guarantees::KEEPS;
@@ -15,7 +17,7 @@ const ORACLES: &[Oracle] = &[
         reads.filter(|at| replaced_count(trace, *at) == 1).min()
     }),
     ("apart", diverged),
-    ("sends", |trace| first_sent(trace, |it| it.label.starts_with("RECORD"))),
+    ("sends", |trace| first_sent(trace, |it| name_of(it) == "RECORD")),
     ("conflict", |trace| announced(trace, "finds-concurrent").next()),
     ("stock", |trace| first_bar(trace, |bar| bar.what.strands.len() > 1)),
     ("by-hand", |trace| {
@@ -42,10 +44,11 @@ const WRITES: [&str; 5] =
     ["records", "records-blind", "records-count", "merges-versions", "keeps-one-version"];
 
 #[test]
-fn no_line_denies_what_happened_to_a_stock() {
+fn the_story_denies_nothing_that_happened() {
     check_story(&Suite {
         pattern: "version-vector",
         oracles: ORACLES,
+        messages: &["RECORD", "MERGED"],
         events: 300,
         extra_links: &[
             "do=100ms.crash.B~200ms.restart.B",
@@ -117,8 +120,7 @@ fn diverged(trace: &Trace) -> Option<u32> {
 /// Returns the first arrival of a record after which all warehouses hold the same nonempty set of
 /// versions.
 fn all_same(trace: &Trace) -> Option<u32> {
-    let syncs =
-        |message: &Message| ["RECORD", "MERGED"].iter().any(|it| message.label.starts_with(it));
+    let syncs = |message: &Message| ["RECORD", "MERGED"].contains(&name_of(message));
     let found = arrivals(trace).filter(|(_, message)| syncs(message)).find(|(at, _)| {
         let cards = trace.stage().cards(*at).into_iter().zip(&trace.cast);
         let warehouses = cards.filter(|(_, actor)| actor.kind == "warehouse");

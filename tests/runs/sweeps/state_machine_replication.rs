@@ -15,7 +15,7 @@ fn claim_9_a_narrow_range_splits_the_vote() {
 }
 
 #[test]
-fn claim_12_consensus_costs_a_round_trip_and_a_forced_write() {
+fn claim_12_consensus_costs_a_round_trip_and_an_fsync() {
     let commits = measured("state-machine-replication", "commit");
     for line in ["constant", "uniform", "exponential"] {
         assert!(rises(&commits.means(line, "messages")), "{line}");

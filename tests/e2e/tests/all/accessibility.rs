@@ -108,13 +108,13 @@ fn small_targets(page: &Page) -> Vec<String> {
 }
 
 #[test]
-fn everything_is_large_enough_to_hit() {
+fn click_targets_are_large_enough() {
     check_every_state(DESKTOP, ColorScheme::Light, small_targets);
     check_every_state(PHONE, ColorScheme::Light, small_targets);
 }
 
 #[test]
-fn the_forms_of_a_node_are_large_enough_to_hit() {
+fn click_targets_in_node_forms_are_large_enough() {
     for size in [DESKTOP, PHONE] {
         let page = Page::open_sized("#/quorum?at=14&select=B", size.0, size.1);
         page.wait_for("[data-test=stage] .node");
@@ -172,18 +172,18 @@ fn check_tab_order(link: &str, ready_selector: &str) {
 }
 
 #[test]
-fn the_tab_key_goes_through_home_in_order_and_is_seen() {
+fn the_home_page_has_ordered_tab_stops_with_visible_focus() {
     check_tab_order("#/", "header .brand");
 }
 
 #[test]
-fn the_tab_key_goes_through_a_pattern_in_order_and_is_seen() {
+fn a_pattern_has_ordered_tab_stops_with_visible_focus() {
     check_tab_order("#/quorum?at=12&select=B", "[data-test=selected]");
 }
 
 /// The first tab stop is a visible skip link past the story.
 #[test]
-fn the_first_stop_leads_past_the_story_to_the_stage() {
+fn the_first_tab_stop_skips_to_the_stage() {
     for size in [DESKTOP, PHONE] {
         let page = Page::open_sized("#/quorum?at=14", size.0, size.1);
         page.wait_for("[data-test=stage] .node");

@@ -80,7 +80,7 @@ fn optional_rules_are_shown_when_asked_for() {
 
 /// Clicking a line's number shows its purpose.
 #[test]
-fn a_line_says_what_it_is_for() {
+fn a_pseudocode_line_explains_its_purpose() {
     let page = open("#/quorum");
     page.click("[data-test=why-read-repair]");
     page.wait_text("[data-test=remark]", "Line ");

@@ -35,7 +35,7 @@ fn from_home_into_the_story_and_back() {
 }
 
 #[test]
-fn an_unknown_pattern_is_said_to_be_unknown() {
+fn an_unknown_pattern_is_reported() {
     let page = Page::open("#/no-such-pattern?n=3");
     page.wait_text("[data-test=complaints]", "no-such-pattern");
     page.wait_for("[data-test=start]");
@@ -226,7 +226,7 @@ fn a_violation_is_reported_at_its_event() {
 }
 
 #[test]
-fn a_preset_opens_by_a_click() {
+fn clicking_an_experiment_opens_it() {
     let page = Page::open("#/quorum");
     page.click("[data-test=mode-experiments]");
     page.wait_for("[data-test=preset]");
@@ -270,7 +270,7 @@ fn the_theme_is_remembered() {
 }
 
 #[test]
-fn a_message_in_flight_is_held_and_let_go() {
+fn a_message_in_flight_is_held_and_released() {
     let page = Page::open("#/quorum?skip=all&do=6ms.write.A.penicillin&at=1&select=A-B.1");
     panels::open(&page, "inspect");
     page.wait_for("[data-test=letter]");

@@ -151,7 +151,7 @@ fn wait_undo_redo(page: &Page, (undo, redo): (bool, bool)) {
 }
 
 #[test]
-fn what_was_changed_is_undone_and_redone() {
+fn changes_to_a_run_can_be_undone_and_redone() {
     let page = Page::open("#/");
     page.click("[data-test=entry-quorum]");
     page.wait_for("[data-test=stage] .node");

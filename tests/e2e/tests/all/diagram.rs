@@ -155,7 +155,7 @@ fn the_keyboard_does_everything_and_shows_its_map() {
 }
 
 #[test]
-fn a_step_tells_what_it_changed() {
+fn a_step_reports_its_state_changes() {
     let page = open("#/quorum?skip=all&do=6ms.write.A.penicillin");
     panels::open(&page, "inspect");
     page.press(Key::End);
@@ -219,7 +219,7 @@ fn a_question_is_asked_before_it_is_answered() {
 
 /// The hint describes the hovered element, and changing it does not shift the layout.
 #[test]
-fn a_hint_fits_what_is_pointed_at_and_moves_nothing() {
+fn a_hint_matches_the_hovered_item_and_causes_no_layout_shift() {
     let page = open("#/quorum?at=26");
     page.wait_text("[data-test=hint]", "Click anything");
     let bounds = page.rect("[data-test=diagram] .drawing");

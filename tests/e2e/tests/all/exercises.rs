@@ -157,7 +157,7 @@ fn a_solved_custom_exercise_can_be_proved_to_need_that_many_interventions() {
 }
 
 #[test]
-fn what_is_locked_stays_as_it_is() {
+fn a_change_to_a_locked_setting_is_rejected() {
     let page = open("#/quorum?exercise=stale-read");
     page.wait_for("[data-test=task]");
     page.click("[data-test=panel-settings]");
@@ -233,7 +233,7 @@ fn hand_ins_are_graded_in_the_page() {
 }
 
 #[test]
-fn notes_stop_the_run_and_say_whose_they_are() {
+fn notes_pause_the_run_and_show_their_source() {
     let page = open("#/quorum?at=2&note=3.Why+%3Ci%3Ewait%3C%2Fi%3E%3F&note=5-.Go+on");
     page.wait_for("[data-test=stage] .node");
     page.click("[data-test=play]");

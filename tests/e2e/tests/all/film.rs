@@ -38,7 +38,7 @@ fn choose(page: &Page, field: &str, event: u32) {
 }
 
 #[test]
-fn a_stretch_of_a_run_is_saved_as_a_gif() {
+fn a_range_of_events_is_saved_as_a_gif() {
     let page = open("#/quorum?at=5&do=7ms.write.B.%3Cb%3E%20%26%20%22");
     choose(&page, "film-from", 3);
     choose(&page, "film-to", 6);
@@ -94,7 +94,7 @@ fn a_gif_is_the_same_from_a_worker_and_from_the_page() {
 
 /// Each browser records in its own video format.
 #[test]
-fn a_video_is_one_that_the_browser_plays() {
+fn a_video_export_plays_in_the_browser() {
     let page = open("#/quorum?at=5");
     choose(&page, "film-from", 3);
     choose(&page, "film-to", 4);
@@ -201,7 +201,7 @@ fn a_film_can_be_stopped() {
 }
 
 #[test]
-fn what_is_seen_is_saved_for_a_slide() {
+fn the_current_scene_is_saved_as_a_slide_sized_png() {
     let page = open("#/quorum?at=12&select=D");
     page.click("[data-test=save-slide]");
     page.wait_until("a picture", "window.saved.length == 1");

@@ -23,9 +23,18 @@ const PANELS: [&str; 4] = ["settings", "guarantees", "inspect", "measure"];
 /// The width below which the columns become tabs.
 const NARROW: u32 = 960;
 
+/// The height that a page may take up.
+#[derive(Copy, Clone, PartialEq)]
+enum Height {
+    Window,
+    /// For a page that scrolls or is printed.
+    Unlimited,
+}
+
 /// Returns the current layout problems, each prefixed with `label`.
-fn layout_problems(page: &Page, is_print: bool, label: &str) -> Vec<String> {
-    let found = page.exec(&format!("return (function () {{ {FIND_PROBLEMS} }})({is_print})"));
+fn layout_problems(page: &Page, height: Height, label: &str) -> Vec<String> {
+    let is_unlimited = height == Height::Unlimited;
+    let found = page.exec(&format!("return (function () {{ {FIND_PROBLEMS} }})({is_unlimited})"));
     let lines = found.as_array().expect("layout.js returns a list");
     lines.iter().map(|line| format!("{label}: {}", line.as_str().unwrap_or_default())).collect()
 }
@@ -62,11 +71,11 @@ fn check_tabs(page: &Page, label: &str) -> Vec<String> {
             let shown = format!("document.querySelector('.{class}').offsetHeight > 60");
             page.wait_until(&format!("the room {name} at {label}"), &shown);
         }
-        found.extend(layout_problems(page, false, &format!("{label}, {name}")));
+        found.extend(layout_problems(page, Height::Window, &format!("{label}, {name}")));
     }
     for panel in PANELS {
         panels::open(page, panel);
-        found.extend(layout_problems(page, false, &format!("{label}, {panel}")));
+        found.extend(layout_problems(page, Height::Window, &format!("{label}, {panel}")));
     }
     found
 }
@@ -79,7 +88,11 @@ fn nothing_overlaps_is_cut_or_scrolls_sideways_on_any_screen() {
         page.set_viewport(width, height);
         page.visit("#/");
         page.wait_for("[data-test=start]");
-        found.extend(layout_problems(&page, true, &format!("home at {width}×{height}")));
+        found.extend(layout_problems(
+            &page,
+            Height::Unlimited,
+            &format!("home at {width}×{height}"),
+        ));
         for link in LINKS {
             page.visit(link);
             found.extend(check_tabs(&page, &format!("{link} at {width}×{height}")));
@@ -92,7 +105,7 @@ fn nothing_overlaps_is_cut_or_scrolls_sideways_on_any_screen() {
 
 /// WCAG 1.4.4: a 1440 by 900 window at 200% zoom has half as many CSS pixels in each dimension.
 #[test]
-fn nothing_is_lost_at_twice_the_size() {
+fn the_layout_holds_at_200_percent_zoom() {
     let page = Page::open("#/quorum?at=14");
     page.set_zoomed_viewport(720, 450, 2.0);
     let mut found = check_tabs(&page, "200 %");
@@ -100,12 +113,12 @@ fn nothing_is_lost_at_twice_the_size() {
     page.wait_text("[data-test=position]", "15 /");
     page.visit("#/");
     page.wait_for("[data-test=start]");
-    found.extend(layout_problems(&page, true, "home at 200 %"));
+    found.extend(layout_problems(&page, Height::Unlimited, "home at 200 %"));
     assert_no_problems(&found);
 }
 
 #[test]
-fn the_story_and_both_drawings_come_out_on_paper() {
+fn the_print_layout_has_the_story_and_both_drawings() {
     let page = Page::open("#/quorum?at=14");
     page.click("[data-test=theme]");
     page.click("[data-test=theme]");
@@ -130,7 +143,11 @@ fn the_story_and_both_drawings_come_out_on_paper() {
                 && one.checkVisibility() && one.scrollHeight > one.clientHeight + 1)
             .map((one) => one.getAttribute('class'))";
         assert_eq!(page.exec(clipped), json!([]), "what scrolls on the screen is whole on paper");
-        assert_no_problems(&layout_problems(&page, true, &format!("paper {width} wide")));
+        assert_no_problems(&layout_problems(
+            &page,
+            Height::Unlimited,
+            &format!("paper {width} wide"),
+        ));
         let tops = "return ['stage', 'caption', 'diagram', 'printed', 'guarantees']
             .map((part) => document.querySelector(`[data-test=${part}]`))
             .map((part) => part.getBoundingClientRect().y)";
@@ -199,7 +216,7 @@ fn frames_of_usual_sizes_show_cards_and_every_lane() {
         let (_, drawn_top, _, drawn_height) = page.rect("[data-test=diagram] .drawing");
         let free = top + pane_height - drawn_top - drawn_height;
         assert!(free < 40.0 || width == 1000, "{free} px are unused at {label}");
-        assert_no_problems(&layout_problems(&page, false, &label));
+        assert_no_problems(&layout_problems(&page, Height::Window, &label));
     }
 }
 

@@ -132,7 +132,7 @@ fn a_search_match_gets_a_lane_among_many_hosts() {
 }
 
 #[test]
-fn an_expression_that_would_take_for_ever_is_stopped() {
+fn a_runaway_regular_expression_is_stopped() {
     let page = open();
     let text = format!("{}!\nalice {{\"alice\":1}}", "a".repeat(60));
     page.type_keys("[data-test=log-text]", &text);

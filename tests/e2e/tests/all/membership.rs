@@ -43,7 +43,7 @@ fn free_play_can_do_without_the_script() {
 }
 
 #[test]
-fn the_node_to_add_is_at_first_the_one_that_stands_by() {
+fn the_node_to_add_defaults_to_the_standby() {
     let page = Page::open("#/raft?standby=2&skip=all&select=A");
     page.click("[data-test=more] summary");
     page.click("[data-test=selected] [data-test=command-add] button");

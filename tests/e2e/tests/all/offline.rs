@@ -330,7 +330,7 @@ fn a_corrupt_engine_is_reported() {
 }
 
 #[test]
-fn a_browser_without_webassembly_is_told_so() {
+fn missing_webassembly_support_is_reported() {
     let site = Site::start();
     site.inject_script("delete window.WebAssembly");
     site.visit("#/");

@@ -153,7 +153,7 @@ fn the_code_gives_way_to_the_story_and_has_a_heading_only_above_code() {
     let page = Page::open("#/");
     for pattern in crate::patterns() {
         let Some((_, event)) = QUESTIONS.iter().find(|(name, _)| *name == pattern) else {
-            continue;
+            panic!("add {pattern} to QUESTIONS");
         };
         page.visit(&format!("#/{pattern}?at={event}"));
         page.wait_for(".option");

@@ -202,7 +202,7 @@ fn a_refused_clipboard_write_selects_the_text_instead() {
 }
 
 #[test]
-fn the_dialog_is_left_by_keyboard_and_by_mouse() {
+fn the_dialog_closes_by_keyboard_and_by_mouse() {
     let page = open("#/quorum?at=4");
     let closed = "!document.querySelector('[data-test=shared]').open
         && document.activeElement.dataset.test == 'share'

@@ -69,7 +69,7 @@ fn the_story_tab_opens_at_the_current_part() {
 
 /// Clicking the name of the selected node shows its state.
 #[test]
-fn the_name_of_what_is_selected_leads_to_its_state() {
+fn the_name_of_the_selection_opens_its_state() {
     let page = Page::open("#/quorum?at=12");
     page.click("[data-test=stage] .node[data-target=n1]");
     page.click("[data-test=show-state]");
@@ -123,7 +123,7 @@ fn a_wrong_answer_leads_to_a_run_where_it_is_right() {
 /// The projector view is large and shows the question. Digits choose an answer, and the space bar
 /// goes to the next stop.
 #[test]
-fn a_lecture_is_large_and_led_by_keys() {
+fn a_lecture_has_large_text_and_keyboard_control() {
     let page = Page::open("#/quorum?seed=1&at=12");
     for (width, height) in [(1280, 720), (1920, 1080)] {
         page.set_viewport(width, height);

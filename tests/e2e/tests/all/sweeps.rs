@@ -43,7 +43,7 @@ fn a_sweep_is_measured_drawn_and_leads_to_its_runs() {
 }
 
 #[test]
-fn the_figures_are_a_table_that_a_keyboard_reaches() {
+fn the_figures_are_a_keyboard_accessible_table() {
     let page = open("#/two-phase-commit");
     page.exec("document.querySelector('[data-test=sweep-run]').focus()");
     page.press(Key::Enter);

@@ -2,7 +2,7 @@
 //! runs under the nemesis. Set `NEMESIS_RUNS` to search further than CI does.
 
 use super::super::phrases::UnseenPhrases;
-use super::super::queries::{announced, of_kind};
+use super::super::queries::{announced, announces, name_of, number_after, of_kind};
 use super::{C, has_one_ballot, log, majority_has_commit, transaction, transaction_named_in};
 use crate::support::grammar::{disagreement, texts};
 use crate::support::nemesis::{with_faults, with_rules_off};
@@ -183,7 +183,7 @@ fn money_at_crash(trace: &Trace) -> Option<bool> {
     let mut messages = in_flight(trace, at)
         .filter(|message| transaction(&message.label) == transaction_named_in(trace, text));
     Some(if text.contains(IN_FLIGHT) {
-        messages.any(|it| ["CREDIT", "COMPENSATE"].iter().any(|w| it.label.starts_with(w)))
+        messages.any(|it| matches!(name_of(it), "CREDIT" | "COMPENSATE"))
     } else {
         messages.all(|message| effect(trace, message) <= 0)
     })
@@ -207,15 +207,17 @@ fn closed_saga(trace: &Trace) -> Option<bool> {
 }
 
 fn refusal(trace: &Trace) -> Option<bool> {
-    let (at, text) = part(trace, "no").filter(|(_, text)| text.starts_with("Node"))?;
-    let (node, tx) =
-        (NodeId(text.split(' ').nth(1)?.parse().ok()?), transaction_named_in(trace, text));
+    // Without a commit protocol, the caption names no node.
+    let (at, text) =
+        part(trace, "no").filter(|(at, _)| !announces(trace, *at, &["debit-rejected"]))?;
+    let number = number_after(text, "Node ").unwrap_or_else(|| panic!("no node in “{text}”"));
+    let (node, tx) = (NodeId(number as u16), transaction_named_in(trace, text));
     let has_refused = |at| log(trace, at, node).any(|(entry, _)| entry == format!("REFUSED {tx}"));
     let written = (1..=at).rev().find(|at| has_refused(*at) && !has_refused(at - 1))?;
-    let trigger = trace.record(written).message.map(|id| &trace.letters[id as usize].label);
-    let is_asked = trigger.is_some_and(|label| label.starts_with("DECISION"));
+    let trigger = trace.record(written).message.map(|id| &trace.letters[id as usize]);
+    let is_asked = trigger.is_some_and(|message| name_of(message) == "DECISION");
     let request = trace.letters.iter().find(|message| {
-        let is_request = ["PREPARE", "DEBIT"].iter().any(|word| message.label.starts_with(word));
+        let is_request = matches!(name_of(message), "PREPARE" | "DEBIT");
         is_request && message.name.to == node && transaction(&message.label) == tx
     });
     let needs = request.and_then(|message| dollars(&message.label)).unwrap_or(0).abs();

@@ -192,15 +192,15 @@ fn measure_under_load(page: &Page) -> [Row; 2] {
 /// Returns the same workload as in benches/engine: alternating writes and reads, round-robin over
 /// the clinics.
 fn long_link() -> String {
-    let act = |number: usize| {
+    let intervention = |number: usize| {
         let (ms, clinic) = ((number + 1) * 20, ["A", "B", "C", "D", "E"][number % 5]);
         match number % 2 {
             0 => format!("{ms}ms.write.{clinic}.v{number}"),
             _ => format!("{ms}ms.read.{clinic}"),
         }
     };
-    let acts: Vec<String> = (0..OPERATIONS).map(act).collect();
-    format!("#/quorum?skip=all&do={}", acts.join("~"))
+    let interventions: Vec<String> = (0..OPERATIONS).map(intervention).collect();
+    format!("#/quorum?skip=all&do={}", interventions.join("~"))
 }
 
 fn percentile_95(samples: &[f64]) -> f64 {

@@ -1,5 +1,5 @@
-//! Defines `Link`, the URL fragment that holds the whole input of a run. Sets the maximum length of
-//! a link, and decides which parts of a link determine the run.
+//! `Link`, the URL fragment that holds the whole input of a run, and its maximum length. Some parts
+//! of a link determine the run, while others, such as the cursor, only affect the view.
 //!
 //! Parsing never fails, does not depend on any pattern, and preserves the text that the user
 //! entered.

@@ -44,8 +44,8 @@ impl Link {
         link
     }
 
-    /// Returns the stand-in for an overlong link. It keeps the pattern's name, and holds the first
-    /// 200 characters of `text` in the parameter `TOO_LONG`.
+    /// Returns the placeholder for an overlong link. It keeps the pattern's name, and holds the
+    /// first 200 characters of `text` in the parameter `TOO_LONG`.
     fn too_long(text: &str) -> Link {
         let beginning: String = text.chars().take(200).collect();
         let pattern = Link::parse(&beginning).pattern;

@@ -1,7 +1,6 @@
-//! Extracts a link from pasted text, such as a sentence, Markdown or a redirect URL. Repairs the
-//! damage that mail and chat software does: wrapped lines, quoted-printable encoding, trailing
-//! punctuation, and an encoded `?` or `#`. Lists the tracking parameters that are ignored, such as
-//! `utm_source`.
+//! Recovers a link from pasted text, such as a sentence, Markdown or a redirect URL. It undoes the
+//! damage done by mail and chat software: wrapped lines, quoted-printable encoding, trailing
+//! punctuation, an encoded `?` or `#`. It also recognizes tracking parameters such as `utm_source`.
 //!
 //! In this example, the link was percent-encoded, HTML-escaped, put in angle brackets and followed
 //! by a period:
@@ -132,8 +131,8 @@ fn without_soft_breaks(text: &str) -> String {
             continue;
         };
         let is_letter = |c: char| c.is_ascii_alphabetic() || c == '_';
-        let name = out.trim_end_matches(is_letter);
-        let ends_name = name.len() < out.len() && name.ends_with(['&', '?']);
+        let before_name = out.trim_end_matches(is_letter);
+        let ends_name = before_name.len() < out.len() && before_name.ends_with(['&', '?']);
         let next_is_name = next.trim_start_matches(is_letter).starts_with('=');
         if ends_name && !next_is_name {
             out.push('=');
@@ -156,8 +155,8 @@ fn without_escapes(text: &str) -> String {
     out
 }
 
-/// Returns the link inside a URL or a Markdown link in `text`. `None` means that all of `text` is
-/// the link.
+/// Returns the link that `text` contains in a URL, a Markdown link or a sentence. `None` means that
+/// all of `text` is the link.
 fn embedded_link(text: &str) -> Option<String> {
     // Markdown: [text](url) or [text](#/link).
     if let Some((before, after)) = text.rsplit_once("](").filter(|(text, _)| text.contains('[')) {
@@ -173,7 +172,8 @@ fn embedded_link(text: &str) -> Option<String> {
     link_in_url(text)
 }
 
-/// Returns the link inside the first URL in `text`.
+/// Returns the link inside the first URL in `text`. If there is no URL, looks for a word that
+/// starts with `#/`.
 fn link_in_url(text: &str) -> Option<String> {
     let Some(scheme) = text.find("://") else { return link_in_sentence(text) };
     let text = leading_link(&text[scheme + 3..]);
@@ -310,7 +310,7 @@ fn restore_delimiters(text: &str) -> String {
     for _ in 0..2 {
         // A link that was percent-encoded as a whole has no literal `=`. It may have been encoded
         // twice, hence the loop.
-        if !text.contains('=') && EQUALS.iter().any(|length| text.contains(length)) {
+        if !text.contains('=') && EQUALS.iter().any(|equals| text.contains(equals)) {
             text = decode(&text);
         }
     }

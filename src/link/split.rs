@@ -1,9 +1,6 @@
-//! Splits a link into its parts at each `&`, and splits a list of interventions at each `~`. Also
-//! accepts substitutes for these separators, such as `;` and `%7E`. Lists the reserved names, such
-//! as `do` and `at`, which do not refer to settings.
-//!
-//! Substitutes are accepted because other software may have percent-encoded or replaced the
-//! separators.
+//! Splits a link into its parts at each `&`, and a list of interventions at each `~`. Substitutes
+//! such as `;` and `%7E` work too, because other software may replace or encode the separators. A
+//! part is a setting unless it has one of the reserved names listed here, such as `do` or `at`.
 //!
 //! Some interventions end in a free-text argument, which may contain any character. Inside such an
 //! argument, a substitute is usually ordinary text. It counts as a separator only in certain
@@ -157,9 +154,11 @@ fn separators(text: &str, has_literal_tilde: bool) -> Vec<(usize, usize)> {
         // text after the separator starts with a time and a verb. Before the first letter, a comma
         // is part of the time, as in `0,5s`.
         let start = all.last().map_or(0, |(_, start)| *start);
-        let mut verb = text[start.min(at)..at].chars().take(NAME_MAX);
+        let mut current = text[start.min(at)..at].chars().take(NAME_MAX);
         let starts_with_verb = |(_, verb): (String, &str)| verb.starts_with(char::is_alphabetic);
-        if verb.any(char::is_alphabetic) && split_leading_time(next).is_some_and(starts_with_verb) {
+        if current.any(char::is_alphabetic)
+            && split_leading_time(next).is_some_and(starts_with_verb)
+        {
             all.push((at, at + length));
             in_free_text = may_have_free_text(next);
         }

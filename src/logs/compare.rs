@@ -1,5 +1,5 @@
-//! Compares two executions (runs of a logged system). Decides which events count as equal. Flags an
-//! event as "only here" if the other execution has no equal event.
+//! Compares two executions (runs of a logged system). An event is flagged as "only here" if the
+//! other execution has no counterpart with the same host and text.
 
 use super::Execution;
 use crate::lesson::inspect::Tone;

@@ -1,7 +1,6 @@
-//! Decides whether a log event sends or receives a message. Lists the words that indicate the
-//! direction, such as "published" and "dequeued". Also lists the fields that indicate it, such as
-//! `direction`. Recognizes phrases that do not count as a send or a receipt, such as "failed to
-//! send" and "about to send". Retries are handled in `mentions.rs`.
+//! Decides whether a log event sends or receives a message, from words such as "published" and
+//! "dequeued" or from a field such as `direction`. Phrases such as "failed to send" and "about to
+//! send" count as neither. Retries are handled in `mentions.rs`.
 
 use super::columns::leaf;
 use super::entry::Entry;
@@ -48,8 +47,9 @@ pub(super) fn role_of_word(word: &str) -> Role {
     }
 }
 
-/// Returns the role that the first word for sending or receiving in `text` states. Returns
-/// `Role::Neither` if that word is negated or only planned, or if the message is reported lost.
+/// Finds the first word for sending or receiving in `text`, and returns its role. Returns
+/// `Role::Neither` if that word is negated or only planned. An earlier word of loss, such as
+/// "timeout", cancels a receipt but not a send. By itself, it also gives `Role::Neither`.
 pub(super) fn role_of_text(text: &str) -> Role {
     let (mut rest, mut is_negated, mut is_lost) = (words(text), false, false);
     let mut previous = "";

@@ -1,8 +1,8 @@
-//! Defines `Draft`, the parsed but unordered events of one execution. Decides whether several files
-//! are merged into one execution or are kept as separate runs. Truncates a log that has too many
-//! events. Has the text of the notes that report the merging and the truncation.
+//! `Draft`, the parsed but unordered events of one execution (one run of the logged system).
+//! Several files become one execution unless they look like separate runs, and a log with too many
+//! events is truncated. Notes tell the user about both.
 //!
-//! An execution is one run of the logged system. `merge_files.rs` collects the drafts of the files.
+//! `merge_files.rs` collects the drafts of the files.
 
 use super::EVENTS_MAX;
 use super::edge::Edge;

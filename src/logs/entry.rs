@@ -1,6 +1,5 @@
-//! Defines `Entry`, one event as it is written in a log. Limits the length of an event's text and
-//! of its fields. Also limits the length of the excerpts that are quoted in notes. Lists the values
-//! that count as empty, such as `null` and `n/a`.
+//! `Entry`, one event as it is written in a log. Overlong texts and fields are cut here, as are the
+//! excerpts that notes quote. Placeholders such as `null` and `n/a` count as empty.
 
 use super::clocks::parse_clock;
 use super::columns::{Meaning, unit_of};
@@ -23,7 +22,7 @@ pub struct Entry {
     /// The timestamp as written, or an empty string.
     pub when: String,
     /// The vector clock, as (host name, count) pairs. If the clock is written as a list, such as
-    /// `[1, 0]`, the host names are empty strings.
+    /// `[1, 0]`, the host names are empty until its positions are matched to hosts.
     pub clock: Option<Vec<(String, u64)>>,
     /// The message ID, which pairs a send with its receipts, or an empty string.
     pub message: String,

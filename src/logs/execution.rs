@@ -1,6 +1,6 @@
-//! Builds an `Execution`, which is one run of the logged system. Runs the steps that read the
-//! times, find the arrows and order the events. Reverses a log that starts with its newest event.
-//! Has the text of the notes about a log without times and about a log with too many executions.
+//! Builds an `Execution`, one run of the logged system, from parsed events: it reads their times,
+//! finds the arrows and orders the events. A log that starts with its newest event is reversed. A
+//! log without times, or with too many executions, gets a note.
 
 use super::draft::Draft;
 use super::entry::{Entry, is_blank};

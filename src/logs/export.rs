@@ -1,6 +1,6 @@
-//! Saves an imported log as JSON, as a table (CSV), or in the format of the log viewer ShiViz.
-//! Chooses the table's columns. If an export includes vector clocks, this file limits the export's
-//! size and its number of hosts.
+//! Saves an imported log as JSON, as a table (CSV) with a column for each field, or in the format
+//! of the log viewer ShiViz. CSV and ShiViz include vector clocks, so their size and number of
+//! hosts are limited.
 //!
 //! An export holds one `Execution`, which is one run of the logged system. For CSV and ShiViz, the
 //! vector clocks are recomputed, because other tools require clocks that count from 1.
@@ -18,7 +18,7 @@ use std::fmt::Write;
 /// Maximum number of hosts in an export with vector clocks. With more, the clocks would be far
 /// larger than the rest of the log.
 const HOSTS_MAX: usize = 1_000;
-/// Maximum length of an export, in bytes.
+/// Maximum length of an export with vector clocks, in bytes.
 const LENGTH_MAX: usize = 100_000_000;
 
 /// The ShiViz expressions for a log with times and for one without.

@@ -1,13 +1,10 @@
-//! Reads a log with a regular expression, which comes from the user or from the file's first line.
-//! Suggests an expression for "How to read it", and limits the number of matches in the preview.
-//! Has the text of the errors for an expression that lacks a required group or matches nothing.
-//! Defines the default separator between executions, `=== name ===`.
+//! Reads a log with a regular expression that matches one event, given in "How to read it" or on
+//! the file's first line. It suggests an expression, previews the first matches, and reports a
+//! missing group or a lack of matches. By default, `=== name ===` separates executions.
 //!
-//! An expression matches one event, as in the log viewer ShiViz.
-//!
-//! The expressions use JavaScript syntax, as in ShiViz. This module does not run them itself. It
-//! gives the caller a [`Search`] to run, and converts the matches that come back into events. The
-//! page runs the search in a web worker. Native builds use the `regex` crate.
+//! Expressions use JavaScript syntax, as in the log viewer ShiViz. This module does not run them
+//! itself. It gives the caller a [`Search`] to run, and converts the matches that come back into
+//! events. The page runs the search in a web worker. Native builds use the `regex` crate.
 
 use super::columns::{Meaning, meanings};
 use super::draft::Draft;
@@ -160,7 +157,7 @@ pub(super) fn name_executions(drafts: &mut [Draft]) {
 }
 
 /// Suggests an expression for the user to edit, based on the first line of `text` that starts with
-/// a time.
+/// a time. If none of the first 20 lines does, it is based on the start of `text`.
 #[doc(hidden)]
 pub fn suggest_expression(text: &str) -> String {
     let timed = sample(text).lines().take(20).find_map(|it| Some((it, split_leading(it)?)));

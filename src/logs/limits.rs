@@ -1,6 +1,6 @@
-//! Limits a log's size, and the number of its events, executions, hosts and field names. Also sets
-//! the maximum number of hosts for which vector clocks are shown. Has the error message for a file
-//! that is too large. The limit on the length of an event's text is in `entry.rs`.
+//! The limits on a log: its size (with the error for a file that is too large), its numbers of
+//! events, executions, hosts and field names, and the number of hosts up to which vector clocks are
+//! shown. The limit on the length of an event's text is in `entry.rs`.
 
 /// Maximum size of a log, in bytes.
 pub const BYTES_MAX: u64 = 20 * 1024 * 1024;

@@ -1,8 +1,6 @@
-//! Defines the marks "error" and "never received" on the events of a log. Decides which log levels,
-//! fields, HTTP statuses and words make an event an error.
-//!
-//! A mark points to a possible bug: the event reports an error, or sends a message that was never
-//! received.
+//! The marks that point to possible bugs in a log: "error" on an event that reports one, and "never
+//! received" on a send without a receipt. An error is recognized by its log level, its fields, its
+//! HTTP status or its words.
 
 use super::Execution;
 use super::columns::leaf;

@@ -1,10 +1,8 @@
-//! Extracts what one log event says about a message. That includes the host at the other end, the
-//! message's content, and the message's kind, such as an ack or a reply. Decides whether a retry
-//! counts as a send, and whether adding a message to a local queue counts as a send. The words for
-//! sending and receiving are in `direction.rs`.
+//! Extracts what one log event says about a message: the host at the other end, the content, and
+//! the kind, such as an ack or a reply. It also decides when a retry or a local enqueue counts as a
+//! send. The words for sending and receiving are in `direction.rs`.
 //!
-//! The extracted information is called a mention. `message_pairs.rs` pairs the mentions to form the
-//! diagram's arrows.
+//! The result is called a mention. `message_pairs.rs` pairs mentions to form the diagram's arrows.
 
 use super::columns::{RECEIVERS, SENDERS, leaf};
 use super::direction::{Role, is_planned, role, role_of_word};
@@ -94,7 +92,9 @@ impl Mention<'_> {
     }
 }
 
-/// Returns what entry `at` says about a message, or `None` if it mentions none.
+/// Returns what entry `at` says about a message, or `None` if the entry cannot be paired. Pairing
+/// by ID needs an ID, and pairing by content needs a known host at the other end. A negated send or
+/// receipt also gives `None`, unless it reports a retry.
 pub(super) fn mention<'e>(
     entries: &'e [Entry],
     hosts: &Hosts,

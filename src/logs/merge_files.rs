@@ -1,7 +1,6 @@
-//! Collects the tables, spans and events of several files into one log. Concatenates tables that
-//! have the same host, event and time columns. Decides whether a row without a host is put in a
-//! lane that is named after the row's file. `draft.rs` decides whether the files are one execution
-//! or separate runs.
+//! Combines several parsed files into one log. Tables with the same host, event and time columns
+//! are concatenated, and a row without a host usually goes to a lane named after its file.
+//! `draft.rs` decides whether the files are one execution or separate runs.
 
 use super::columns::host::{self, HOST_IS_FILE, Origin};
 use super::columns::{Columns, Meaning, meanings};

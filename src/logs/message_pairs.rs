@@ -1,11 +1,10 @@
-//! Pairs each event that sends a message with the events that receive the message. Events are
-//! matched by message ID or by content. This file has the text of the notes about guessed arrows.
-//! It also has the notes about messages that are ambiguous, are never received, or have no sender.
+//! Finds a log's arrows by pairing each send with its receipts, by message ID or by content. Notes
+//! report guessed arrows, and messages that are ambiguous, never received or without a sender.
 //! Request IDs are handled in `request_ids.rs`.
 //!
-//! Each pair becomes an arrow in the diagram. A wrong arrow is worse than none. So if a receive
-//! event matches several send events, it gets an arrow only when the order of the events rules out
-//! all but one of them.
+//! A wrong arrow is worse than none. If a receipt matches several sends, the events are paired in
+//! chronological order, which is reported as a guess. Where that is unsafe, as with overlapping
+//! sends from different hosts, the receipt gets no arrow.
 
 use super::direction::Role;
 use super::edge::{Edge, EdgeKind};

@@ -1,7 +1,6 @@
-//! Handles a table row that describes a whole message, with the columns `from` and `to`. The row
-//! becomes one send event, plus a receive event and an arrow for each listed receiver. No arrow is
-//! drawn to the receiver `*` or `all`. There is also no arrow if the row's status says that the
-//! message was dropped or lost.
+//! Turns a table row with `from` and `to` columns into a whole message: one send event, plus a
+//! receive event and an arrow for each listed receiver. There is no arrow to `*`, to `all` or to
+//! the sender itself, or if the row's status says that the message was dropped or lost.
 
 use super::EVENTS_MAX;
 use super::columns::{Meaning, leaf, rank};

@@ -1,9 +1,6 @@
-//! Collects and orders the notes that "About this log" shows. Limits the number of contradictions
-//! that are listed, and the number of remarks of the same kind. The text of most notes is in the
-//! file that finds the problem.
-//!
-//! A note reports a contradiction in the log, or something that the parser guessed, dropped or
-//! truncated.
+//! The notes under "About this log". A note is either a contradiction in the log or a remark on
+//! something that was guessed, dropped or truncated. This file orders the notes and limits how many
+//! are listed. The text of most notes is in the file that finds the problem.
 
 use super::Execution;
 use crate::lesson::pluralize;

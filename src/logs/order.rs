@@ -1,10 +1,9 @@
 //! Sorts a log's events so that every cause comes before its effects, and breaks ties between
-//! concurrent events. If arrows form a cycle, one of the arrows is dropped and reported.
+//! concurrent events. If arrows form a cycle, arrows are dropped and reported until it is broken.
 //!
-//! This is a topological sort with Kahn's algorithm.
-//!
-//! Concurrent events are ordered by their timestamps. Without timestamps, they are ordered by
-//! depth, which is the length of the longest causal chain that leads to an event.
+//! This is a topological sort with Kahn's algorithm. Concurrent events are ordered by the caller's
+//! keys, which are usually timestamps. Without keys, they are ordered by depth: the length of the
+//! longest causal chain that leads to an event.
 
 use super::edge::Edge;
 use super::entry::Entry;
@@ -15,8 +14,8 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 /// Returns the entry indexes in topological order. `keys` has a sort key for each entry, which
-/// breaks ties. Without `keys`, ties are broken by the length of the longest path to the entry. An
-/// edge that closes a cycle is removed from `edges` and reported.
+/// breaks ties. Whenever a cycle blocks the sort, the edges that `blocked_entry` still waits for
+/// are removed from `edges` and reported. Duplicate edges are removed silently.
 pub(super) async fn topological_sort(
     entries: &[Entry],
     lanes: &[Vec<u32>],
@@ -138,8 +137,8 @@ impl<'k> Sorter<'k> {
         }
     }
 
-    fn release(&mut self, at: u32, after: u32) {
-        let depth = self.depth[after as usize] + 1;
+    fn release(&mut self, at: u32, predecessor: u32) {
+        let depth = self.depth[predecessor as usize] + 1;
         self.depth[at as usize] = self.depth[at as usize].max(depth);
         self.in_degree[at as usize] -= 1;
         if self.in_degree[at as usize] == 0 {

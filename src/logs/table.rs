@@ -1,7 +1,6 @@
-//! Defines `Table`, the rows and columns into which most log formats are parsed. Limits the number
-//! of rows and the length of column names. Converts rows to events, and reports rows that have no
-//! host. Decides whether a row that names a receiver stands for a whole message, or only for the
-//! send or the receipt.
+//! `Table`, the rows and columns into which most log formats are parsed, and its conversion to
+//! events. A row that names a receiver may stand for a whole message or for one end of it. Rows
+//! without a host are reported. The number of rows and the length of column names are limited.
 
 use super::columns::{AMBIGUOUS_NAMES, Columns, Meaning, leaf};
 use super::direction::{Role, role};
@@ -118,7 +117,8 @@ impl Table {
         }
     }
 
-    /// Converts the rows to entries. A row without a host goes to its file's lane in `lanes`.
+    /// Converts the rows to entries. A row without a host goes to its file's lane in `lanes`, or is
+    /// left out if the file has no lane.
     pub(super) async fn into_draft(self, columns: &Columns, lanes: &Files) -> Draft {
         let mut draft = Draft { omitted: self.omitted, ..Draft::default() };
         let (receiver, notes) = (columns.index_of(Meaning::Receiver), &mut draft.notes);

@@ -1,7 +1,6 @@
-//! Describes the syntax of interventions such as `12ms.crash.E`, and converts interventions to
-//! their canonical form. The parser is in `strict.rs`, and `lenient.rs` is its fallback. The code
-//! for each button or gesture writes the text of its own intervention.
-//! `src/session/interventions.rs` then adds that text to the link.
+//! The text form of interventions, such as `12ms.crash.E`: its syntax, and the conversion of loose
+//! spellings to the canonical one. `strict.rs` parses it, with `lenient.rs` as a fallback. Each
+//! button or gesture writes its own text, which `src/session/interventions.rs` adds to the link.
 //!
 //! An intervention is a time, a verb and arguments, separated by dots. The examples below show each
 //! verb, without the time. A to E are node codes, and `A-B.3` names the third message from A to B.

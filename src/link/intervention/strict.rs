@@ -1,8 +1,6 @@
-//! Parses an intervention that is written in canonical syntax. Has the built-in verbs and the error
-//! messages. Decides which connections are broken by `split` and by `cut`. Also decides which group
-//! a node joins if a `split` does not name that node. Sets the limits for an intervention's time, a
-//! clock's rate and a message's number. Also limits the length of a command's text argument, such
-//! as a patient's allergy or a comment.
+//! The parser for interventions in canonical syntax, with its error messages. It decides which
+//! connections `split` and `cut` break. It limits times, clock rates, message numbers, and the
+//! length of a command's text, such as a patient's allergy or a comment.
 
 use super::{Arg, ArgKind, ArgSpec, CommandSpec, RawIntervention, Specs};
 use crate::link::actor::Actor;
@@ -95,6 +93,8 @@ impl Parser<'_> {
         Ok(Fault::CrashAfter(self.node(code)?, sends))
     }
 
+    /// Parses groups such as `A,B.C`, and returns every (from, to) connection between two different
+    /// groups. The nodes that are not listed form one more group.
     fn split(&self, rest: &str) -> Result<Vec<(NodeId, NodeId)>, String> {
         let mut group = vec![0_usize; self.cast.len()];
         for (number, codes) in rest.split('.').enumerate() {

@@ -1,7 +1,6 @@
-//! Declares the settings that most patterns share, with their ranges and defaults. These settings
-//! are the seed, message delay, message loss and message duplication. Also declares the settings
-//! that switch off a rule or break a rule, and defines the latency distributions. The labels of the
-//! settings are in `text.rs`.
+//! The settings that most patterns share, with their ranges and defaults: the seed, message delay
+//! and its distribution, loss, duplication, and rules that are switched off or broken. Their labels
+//! are in `text.rs`.
 
 use super::{Group, Kind, Param, Params, Value, Values, text};
 use crate::lesson::phrase::phrase_by_id;
@@ -79,12 +78,12 @@ impl Params {
     /// If two parameters have the same name.
     pub fn new(own: Vec<Param>) -> Params {
         let mut all = own;
-        let number = |id: &str, decimals, unit, max: fn(&Values) -> (i64, i64)| {
+        let number = |id: &str, decimals, unit, range: fn(&Values) -> (i64, i64)| {
             let phrase = phrase_by_id(id, text::SETTINGS);
             Param::number(phrase.id, phrase.title, decimals, unit)
                 .about(phrase.text)
                 .group(Group::Network)
-                .range(max)
+                .range(range)
         };
         for id in ["loss", "dup"] {
             all.push(number(id, 1, "%", |_| (0, 500)).default(|_| Value::Number(0)));

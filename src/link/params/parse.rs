@@ -1,6 +1,6 @@
-//! Parses the value of one setting, first strictly and then leniently. Has the text of the
-//! complaints about a value that is out of range, is ambiguous, or is not one of the options.
-//! Limits the number of options that a complaint lists.
+//! Parses the value of one setting, first strictly and then leniently. A value gets a complaint if
+//! it is out of range, ambiguous or not among the options. The complaint may list the valid
+//! options, up to a limit.
 
 use super::format::EMPTY_SET;
 use super::{Kind, Param, Value, Values};

@@ -1,7 +1,6 @@
-//! Matches the names in a link to a pattern's settings. Lists the synonyms of the settings' names,
-//! such as `nodes` for `n`. Decides which value wins if a link repeats a setting. Replaces an
-//! invalid value with the default. Has the text of the complaints about an unknown setting and
-//! about a link that is too long.
+//! Turns a link's `name=value` pairs into a value for each of a pattern's settings. It accepts
+//! synonyms (`nodes` for `n`), picks one value if a setting is repeated, and uses the default for
+//! an invalid value. It also complains about unknown settings and about a link that is too long.
 
 use super::{Param, Params, Value, Values};
 use crate::link::complaint::Complaint;
@@ -41,7 +40,8 @@ type OnUsed<'u> = &'u mut dyn FnMut(usize, &Param, Option<Value>, &Values);
 impl Params {
     /// Returns a value for every parameter. `typed` holds the link's (name, value) pairs as the
     /// user entered them. A parameter without a valid value in `typed` gets its default. Invalid
-    /// pairs become complaints. If a name is repeated, the last pair wins.
+    /// pairs become complaints. If several pairs name one parameter, the best-matching name wins,
+    /// and among equal matches the last.
     pub fn resolve(&self, typed: &[(String, String)]) -> (Values, Vec<Complaint>) {
         self.resolve_with(typed, &mut |_, _, _, _| {})
     }

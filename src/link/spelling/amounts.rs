@@ -1,5 +1,5 @@
-//! Parses loosely written numbers and durations in links, such as `0,5s`, `12 MS` or `1,500`. Lists
-//! the spellings of time units, and chooses the unit for a duration that is written without a unit.
+//! Parses loosely written numbers and durations in links, such as `0,5s`, `12 MS` or `1,500`. It
+//! accepts many spellings of each time unit, and guesses the unit if there is none.
 //!
 //! An input may have several meanings: `1,500` can be 1500 or 1.5. The functions return each
 //! meaning in standard link syntax, most likely first.

@@ -1,6 +1,5 @@
-//! Recognizes misspelled and abbreviated words in a link. Decides how close a typo must be to a
-//! known word to get a "did you mean" suggestion. Lists the words that mean "on" or "off", such as
-//! `yes` and `false`.
+//! Recognizes misspelled and abbreviated words in a link, and synonyms for "on" and "off", such as
+//! `yes` and `false`. A typo that is close enough to a known word gets a "did you mean" suggestion.
 //!
 //! For example, `read-repair`, `Read Repair` and `READ_REPAIR` all count as the word `read_repair`,
 //! and are accepted silently. A typo such as `read_repiar` gets a suggestion: "did you mean

@@ -1,7 +1,9 @@
-//! Uses the vector clocks in a log to find the causal arrows between events. Removes redundant
-//! arrows, and limits the work that is spent on removing them. Reports a clock that decreases or
-//! that contradicts a sender's clock. Also reports a clock that refers to an event beyond the end
-//! of a host's log.
+//! Finds the arrows between a log's events from their vector clocks, and removes redundant arrows
+//! up to a work limit. It reports clocks that decrease, contradict a sender's clock, or refer to an
+//! event beyond the end of a host's log.
+//!
+//! If b's count for a rises to 3 at some event, then b has just learned of a's third event. That
+//! event is a possible sender: it either sent b a message, or b heard of it through another host.
 
 use super::EdgeFinder;
 use crate::lesson::pluralize;
@@ -17,9 +19,9 @@ pub(super) const WORK_MAX: usize = 200_000_000;
 impl EdgeFinder<'_> {
     /// Adds the edges that end at the entries of `host`, and reports counts that decrease.
     ///
-    /// `scratch` is (`known`, `slots`). Both are indexed by host and must be all zeros on entry.
-    /// `known` tracks the highest count that `host` has seen of each other host, and `slots` is
-    /// working space for `connect`.
+    /// `scratch` is (`known`, `slots`). Both are indexed by host and must start as all zeros.
+    /// `known` tracks the highest count that `host` has seen for each of the other hosts, and
+    /// `slots` is working space for `connect`.
     pub(super) async fn connect_lane(
         &mut self,
         host: usize,
@@ -27,7 +29,7 @@ impl EdgeFinder<'_> {
         notes: &mut Notes,
     ) {
         let (known, slots) = scratch;
-        let (mut seen, mut before) = (0, None);
+        let (mut known_hosts, mut before) = (0, None);
         for index in 0..self.lanes[host].len() {
             checkpoint(index).await;
             let at = self.lanes[host][index];
@@ -37,23 +39,23 @@ impl EdgeFinder<'_> {
             // The possible senders, one for each count that has increased. Each is a tuple of the
             // other host, its new count, and the index of its entry with that count.
             let mut advanced: Vec<(u32, u64, u32)> = Vec::new();
-            let (mut present, mut decreased) = (0, None);
+            let (mut listed_hosts, mut decreased) = (0, None);
             let clock = std::mem::take(&mut self.clocks[at as usize]);
             for (other, count) in &clock {
                 let previous = known[*other as usize];
                 if *other as usize == host {
                     continue;
                 }
-                present += 1;
+                listed_hosts += 1;
                 if *count < previous {
                     decreased = decreased.or(Some((*other, *count, previous)));
                 } else if *count > previous {
-                    seen += usize::from(previous == 0);
+                    known_hosts += usize::from(previous == 0);
                     known[*other as usize] = *count;
                     advanced.extend(self.find_sender(at, *other as usize, *count, notes));
                 }
             }
-            if present < seen && decreased.is_none() && self.work < WORK_MAX {
+            if listed_hosts < known_hosts && decreased.is_none() && self.work < WORK_MAX {
                 self.work += known.len();
                 let lost = (0..).zip(known.iter()).find(|(other, previous)| {
                     **previous > 0 && clock.binary_search_by_key(other, |(host, _)| *host).is_err()

@@ -1,13 +1,14 @@
-//! Reports events that are missing or duplicated in a log. Each host numbers its events, using its
-//! own entry of the vector clock. A missing event shows up as a skipped number, and a duplicated
-//! event as a repeated number.
+//! Reports events that are missing or duplicated in a log. A host's own count in its vector clock
+//! numbers its events, so a missing event shows up as a skipped count, and a duplicated event as a
+//! repeated one.
 
 use super::EdgeFinder;
 use crate::logs::entry::excerpt;
 use crate::logs::notes::Notes;
 
 impl EdgeFinder<'_> {
-    /// Reports missing and duplicate counts in a lane.
+    /// Reports missing and duplicate counts in `lane`, which holds one host's (own count, entry
+    /// index) pairs, sorted by count.
     pub(super) fn report_gaps(&self, lane: &[(u64, u32)], notes: &mut Notes) {
         let has_count = |at: u32| self.entries[at as usize].own_count().is_some();
         let Some((first, at)) = lane.first().filter(|(_, at)| has_count(*at)) else { return };

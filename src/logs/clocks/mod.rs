@@ -1,6 +1,6 @@
-//! Runs the steps that derive a log's arrows from its vector clocks. Each host counts its own
-//! events in its clock. This file orders a host's events by that count, and reports any clock that
-//! lacks the count. The arrows themselves are found in `arrows.rs`.
+//! Derives the order of a log's events, and the arrows between them, from their vector clocks. A
+//! host's events are ordered by its count for itself, and a clock that lacks this count is
+//! reported. The arrows are found in `arrows.rs`.
 //!
 //! In this example, each line is an event, with its host and its vector clock:
 //!
@@ -98,6 +98,7 @@ struct EdgeFinder<'e> {
     /// For each host, its own clock count at each of its entries. Parallel to `lanes`.
     counts: Vec<Vec<u64>>,
     edges: Vec<Edge>,
+    /// Number of clock components compared so far, which is checked against `WORK_MAX`.
     work: usize,
     files: Rc<Files>,
 }

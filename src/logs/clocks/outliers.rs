@@ -1,6 +1,5 @@
-//! Repairs a count that is too high in one of a log's vector clocks. A count is suspect if the same
-//! host's next clock has a lower count. This file lowers a wrong count, and reports the error as a
-//! contradiction.
+//! Repairs a count that is too high in one of a log's vector clocks, for example because of a typo.
+//! The count is lowered, and the error is reported as a contradiction.
 
 use super::arrows::WORK_MAX;
 use super::{EdgeFinder, count_of};

@@ -1,6 +1,6 @@
-//! Chooses a log's host column, whose values become the lanes of the diagram. Distrusts a field
-//! that is missing from most events. Also distrusts a nested field, which may name another machine.
-//! If no column is suitable, the lane is named after the log file.
+//! Chooses a log's host column, whose values become the lanes of the diagram. It distrusts a field
+//! that most events lack, and a nested field that may name another machine. If no column is
+//! suitable, the lane is named after the log file.
 //!
 //! `names.rs` lists the column names that suggest a host. If no column has such a name,
 //! `unnamed.rs` guesses the host column from the table's contents.
@@ -25,7 +25,7 @@ const WRITERS: &str = "kubernetes k8s docker container resource host service nod
 /// Names of JSON objects whose fields usually describe another machine. A host field inside one of
 /// them is not trusted.
 const PEERS: &str = "attr peer remote client upstream";
-/// Number of rows that are sampled to tell whether a column is mostly empty.
+/// Maximum number of rows that are sampled to tell whether a column is mostly empty.
 const SAMPLE: usize = 200;
 
 /// The file that a table comes from.
@@ -107,7 +107,7 @@ fn reason_to_distrust(table: &Table, column: usize, origin: Origin<'_>) -> Optio
 
 impl Columns {
     /// Switches to another column that is named like a host, if the current host column is mostly
-    /// empty or has the same value in every row.
+    /// empty or has the same value in every row. A sender column such as `from` may be constant.
     pub(super) fn improve_host(&mut self, rows: &[Row], sample: &Sample<'_>) {
         let Some(host) = self.index_of(Meaning::Host) else { return };
         let varies = |at: usize| rows.windows(2).any(|two| two[0].cell(at) != two[1].cell(at));

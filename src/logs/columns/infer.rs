@@ -1,6 +1,5 @@
-//! Runs the steps that infer the meanings of a log's columns, and sets the number of rows that
-//! these steps sample. A log may have several columns from which arrows could be derived, such as
-//! clocks and request IDs. This file decides which of those columns is used.
+//! Infers what each column of a log means, from its name and a sample of the rows. If several
+//! columns could give arrows, such as clocks and request IDs, the more exact ones are used.
 
 use super::names::{AMBIGUOUS_NAMES, SENDERS, meanings};
 use super::{Columns, Meaning};
@@ -12,7 +11,7 @@ use crate::logs::times::{TimeFormat, time_format};
 use crate::logs::words::prefix;
 use crate::sim::sorted::SortedSet;
 
-/// Number of rows that are sampled to classify a column.
+/// Maximum number of rows that are sampled to classify a column.
 const SAMPLE: usize = 200;
 
 impl Columns {

@@ -1,6 +1,5 @@
-//! Lists the column names that are recognized in a log, such as `pod`, `timestamp` and `trace_id`.
-//! Ranks the names that have the same meaning. Also extracts the unit from a name such as
-//! `time_ms`.
+//! The column names that are recognized in a log, such as `pod`, `timestamp` and `trace_id`, ranked
+//! by how reliable they are. The name of a time column may include a unit, as in `time_ms`.
 
 use super::Meaning;
 use crate::logs::words::{is_in, prefix};
@@ -36,8 +35,8 @@ pub(in crate::logs) const RECEIVERS: [&str; 6] =
 /// reliable. The rank is the name's row in `NAMES` and its position in that row. For a nested name,
 /// a penalty is added to the row number.
 pub(in crate::logs) fn rank(name: &str) -> Option<(Meaning, (usize, usize))> {
-    let find = |name: &str, first: usize| {
-        (first..).zip(NAMES).find_map(|(row, (names, meaning))| {
+    let find = |name: &str, penalty: usize| {
+        (penalty..).zip(NAMES).find_map(|(row, (names, meaning))| {
             Some((*meaning, (row, names.split(' ').position(|other| other == name)?)))
         })
     };

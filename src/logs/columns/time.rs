@@ -1,6 +1,5 @@
-//! Finds the column that holds the time of each event in a log. The result can also be a pair of
-//! columns, one for the date and one for the time of day. A column is skipped if its name suggests
-//! a deadline or a duration.
+//! Finds the column that holds the time of each event in a log, or two columns with the date and
+//! the time of day. A column is skipped if its name suggests a deadline or a duration.
 
 use super::infer::Sample;
 use super::{Columns, Meaning};

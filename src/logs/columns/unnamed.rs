@@ -1,5 +1,5 @@
-//! Guesses which column of a log holds the event's text and which holds the host. If the column
-//! names do not tell, the guess is based on the columns' contents.
+//! Guesses from their contents which columns of a log hold the event's text and the host, if the
+//! column names do not tell.
 
 use super::infer::Sample;
 use super::names::leaf;
@@ -13,7 +13,8 @@ impl Columns {
     /// with the most letters.
     ///
     /// The host column is the first one that looks like host names: it is always filled, it holds
-    /// no log levels, and its values vary but also repeat.
+    /// no log levels, and its values vary but also repeat. Failing that, it is the first unassigned
+    /// column that holds no log levels.
     pub(super) fn guess_missing(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
         let letters = |at: &usize| {
             let text = sample.values(*at).flat_map(|it| prefix(it).chars());

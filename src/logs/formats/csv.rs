@@ -1,6 +1,6 @@
-//! Reads logs that are tables with one event per row. The cells can be separated by commas,
-//! semicolons, tabs or `|`. This file finds the header, and skips a limited number of lines above
-//! the header. It handles repeated headers, stray quotes, and rows that have too many cells.
+//! Reads logs that are tables, with one event per row and commas, semicolons, tabs or `|` between
+//! the cells. It tolerates a limited number of lines above the header, repeated headers, stray
+//! quotes, and rows with too many cells.
 
 use super::sample;
 use crate::export::csv::{BOM, Reader as LenientReader, unescape_formula};
@@ -13,7 +13,8 @@ use crate::logs::time_slices::checkpoint;
 use crate::logs::times::{TimeFormat, time_format};
 
 const DELIMITERS: [u8; 4] = *b",;\t|";
-/// Maximum number of records above the header that are skipped as a title or comments.
+/// Number of records that are searched for the start of the table. The records above the start are
+/// skipped as a title or comments.
 const PREAMBLE_MAX: usize = 20;
 
 /// Reads a table whose header names the host and the event.

@@ -1,5 +1,5 @@
-//! Detects the format of a log by trying the parsers in a fixed order. Sets the size of the text
-//! sample that is examined, and the number of sampled lines that must fit a format.
+//! Detects the format of a log by trying the parsers in a fixed order. Most parsers judge by a
+//! sample from the start of the text. A line-based format must fit most of the first 100 lines.
 
 use super::errors::{check, diagnose};
 use super::{Guess, Parsed, csv, embedded, jepsen, json_events, lines, shiviz};

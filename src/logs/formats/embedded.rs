@@ -14,7 +14,9 @@ use crate::logs::words::{is_in, prefix};
 /// Maximum length of a text to expand, in bytes. Longer texts are left unchanged.
 const TEXT_MAX: usize = 16 * 1024;
 
-/// Adds the fields inside each event's text as columns named `log.…`, and fills in templates.
+/// Fills in templates, and adds the fields inside an event's text as columns named `log.…`. Fields
+/// are added only if they include the real text (such as `msg`) or a message or request ID, or if
+/// they are a JSON object that fills an unnamed column.
 pub(super) async fn expand(table: &mut Table, notes: &mut Notes) {
     let event = meanings(&table.names).iter().position(|it| *it == Meaning::Event);
     // If no column is named for the event and the table has no header, use the last column, because

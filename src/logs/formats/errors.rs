@@ -38,7 +38,7 @@ pub(in crate::logs) fn missing_columns_error<'n>(names: impl Iterator<Item = &'n
     )
 }
 
-/// Explains why no reader recognizes `text`.
+/// Explains why no parser recognizes `text`.
 pub(super) fn diagnose(text: &str) -> String {
     let start = sample(text).trim_start();
     let is_header = |line: &str| {

@@ -1,8 +1,9 @@
-//! Reads logs that have one JSON object per event. If the array of events is nested in a larger
-//! object, this file finds the array. It skips damaged lines, and has the text of the errors for
-//! invalid or truncated JSON.
+//! Reads logs that have one JSON object per event. The objects may follow one another or form an
+//! array, which may be nested in a larger object. Damaged lines are skipped, and an invalid or
+//! truncated document gets an error message.
 //!
-//! The objects may follow one another, form an array, or form an array inside another object.
+//! All JSON enters here. Distributed traces, Loki streams and the lab's own exports are passed on
+//! to their parsers.
 
 use super::json_syntax::{LineCounter, Object, elements, validate, value_length};
 use super::otlp_jaeger_zipkin::TraceReader;

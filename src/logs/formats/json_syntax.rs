@@ -1,6 +1,6 @@
-//! Splits a JSON array or object into the source text of its elements or members. Flattens nested
-//! objects into fields such as `body.type`, up to a maximum depth. An object is not flattened if it
-//! is a vector clock, or if it gives a time in seconds and nanoseconds.
+//! Splits a JSON array or object into the source text of its elements or members. Nested objects
+//! can be flattened into fields such as `body.type`, up to a maximum depth. A vector clock, or a
+//! time given as seconds and nanoseconds, stays one field.
 //!
 //! Splitting lets a large document be parsed one record at a time. The page therefore stays
 //! responsive, and each record has a line number. Fields keep their order, and numbers keep all
@@ -104,16 +104,16 @@ impl<'t> Object<'t> {
         fields
     }
 
-    fn flatten_into(&self, fields: &mut Vec<(String, String)>, parent: &str, depth: usize) {
+    fn flatten_into(&self, fields: &mut Vec<(String, String)>, parent: &str, depth_left: usize) {
         for (name, value) in self.0.iter().filter(|(_, value)| *value != "null") {
             let path = [parent, prefix(name)].concat();
-            let inner = Object::new(if depth > 0 { value } else { "" });
+            let inner = Object::new(if depth_left > 0 { value } else { "" });
             if let Some(seconds) = inner.seconds() {
                 fields.push((path, seconds));
             } else if inner.0.is_empty() || inner.is_clock(&path) {
                 fields.push((path, text(value).into_owned()));
             } else {
-                inner.flatten_into(fields, &(path + "."), depth - 1);
+                inner.flatten_into(fields, &(path + "."), depth_left - 1);
             }
         }
     }
@@ -134,9 +134,8 @@ impl<'t> Object<'t> {
     /// Whether this object, found at `path`, looks like a vector clock such as `{"A": 2, "B": 1}`.
     ///
     /// All values must be unsigned integers. That is enough if `path` is a known name for a clock.
-    /// Otherwise, the keys must also look like host names. A key does not if it contains `date`, or
-    /// if it is a known column name such as `time`. Names of host columns, such as `server`, are
-    /// allowed.
+    /// Otherwise, every key must also be plausible as a host name. This rules out keys that contain
+    /// `date`, and known column names such as `time`, except for those of host columns (`server`).
     fn is_clock(&self, path: &str) -> bool {
         let is_known = |name: &str| rank(name).is_some_and(|(it, _)| it != Meaning::Host);
         self.0.iter().all(|(_, value)| value.parse::<u64>().is_ok())

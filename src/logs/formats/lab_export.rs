@@ -176,8 +176,14 @@ impl Reader<'_> {
         })
     }
 
-    fn message(&self, message: &Value, events: usize, message_count: usize) -> Option<Message> {
-        let event = |name: &str| number(message, name).filter(|event| (*event as usize) < events);
+    fn message(
+        &self,
+        message: &Value,
+        event_count: usize,
+        message_count: usize,
+    ) -> Option<Message> {
+        let event =
+            |name: &str| number(message, name).filter(|event| (*event as usize) < event_count);
         let ending = match (event("arrived_by"), event("lost_by")) {
             (Some(event), _) => Ending::Arrived(event),
             (None, Some(event)) => Ending::Lost(event, loss(&text(message, "lost_why"))),
@@ -202,8 +208,9 @@ impl Reader<'_> {
         })
     }
 
-    fn stretch(&self, stretch: &Value, events: usize) -> Option<Stretch> {
-        let event = |name: &str| number(stretch, name).filter(|event| (*event as usize) < events);
+    fn stretch(&self, stretch: &Value, event_count: usize) -> Option<Stretch> {
+        let event =
+            |name: &str| number(stretch, name).filter(|event| (*event as usize) < event_count);
         let node = self.node(&stretch["node"]);
         let link = |link: &Value| Some((self.node(&link[0])?, self.node(&link[1])?));
         let kind = match stretch["what"].as_str()? {

@@ -171,7 +171,8 @@ fn logfmt(line: &str) -> Option<Fields> {
     })
 }
 
-/// Parses logfmt. Words without `=` continue the previous value, so that no text is lost.
+/// Parses logfmt. Words without `=` continue the previous value, so that no text is lost. Returns
+/// `None` unless the line starts with a pair and has at least two.
 pub(super) fn pairs(line: &str) -> Option<Fields> {
     let (mut rest, mut all) = (line.trim(), Fields::new());
     while !rest.is_empty() {

@@ -1,8 +1,9 @@
-//! Reads logs in the JSON format of Grafana Loki, either as a query response or as a push request.
-//! Turns the labels of each stream into columns, and limits the total size of those labels. The
-//! ranking in `../columns/names.rs` decides which label becomes the host.
+//! Reads logs in the JSON format of Grafana Loki: a query response or a push request. Loki's labels
+//! become columns, up to a size limit. The ranking in `../columns/names.rs` decides which label
+//! becomes the host.
 //!
-//! Both forms hold a list of streams. Each stream has labels and a list of `[time, line]` values.
+//! Responses and requests both hold a list of streams. Each stream has labels and a list of
+//! `[time, line]` values.
 
 use super::json_syntax::{LineCounter, Object, elements, text};
 use crate::logs::FIELDS_MAX;

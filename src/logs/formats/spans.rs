@@ -1,11 +1,9 @@
-//! Turns the spans of a distributed trace into events and arrows, with a lane for each service.
-//! Decides which calls and returns get an arrow. Also decides whether a link from a consumer span
-//! to a producer span gets an arrow. Has the text of the events, such as "starts" and "ends". Also
-//! has the text of the notes about duplicate spans and missing parents.
+//! Turns the spans of a distributed trace into "starts" and "ends" events, with a lane for each
+//! service. Arrows show calls, returns, and messages from a producer to a linked consumer.
+//! Duplicate spans and missing parents get a note.
 //!
-//! A span becomes a start event and an end event. If the span's parent is in another service, the
-//! span also gets two arrows: a call that arrives at its start, and a return that leaves from its
-//! end.
+//! If a span's parent is in another service, a call arrives at the span's start. A return leaves
+//! from its end, unless the caller does not wait for the answer or cannot have received it.
 
 use crate::lesson::pluralize;
 use crate::logs::columns::Meaning;
@@ -52,7 +50,7 @@ pub(crate) struct Span {
     pub(super) trace: String,
     pub(super) id: String,
     pub(super) parent: String,
-    /// Whether the parent does not wait for this span (`FOLLOWS_FROM`).
+    /// Whether the parent continues without waiting for this span (`FOLLOWS_FROM`).
     pub(super) is_async: bool,
     pub(super) service: String,
     pub(super) name: String,

@@ -6,7 +6,7 @@ use proptest::test_runner::{Config, RngSeed, TestRunner};
 
 const SEED: u64 = 1;
 
-/// Calls `test` with `cases` values from `inputs`.
+/// Calls `test` with random values from `inputs`. `cases` is the number of values.
 ///
 /// # Panics
 ///

@@ -1,8 +1,6 @@
-//! Converts a log's ordered events into a `Trace`, the type that the lab's diagram draws. Has the
-//! text of the first event ("The log begins."). Also has the labels of the arrows, such as "a
-//! call".
-//!
-//! The events become the trace's records. The arrows (edges) between events become its messages.
+//! Converts a log's ordered events into a `Trace`, which the diagram can draw. The events become
+//! records, after an added first one ("The log begins."). The arrows between them become messages,
+//! with labels such as "a call".
 
 use super::CLOCKS_MAX;
 use super::clocks::PartialOrder;

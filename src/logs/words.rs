@@ -1,6 +1,5 @@
-//! Splits the text of a log event into words, and also splits `camelCase` names. Checks whether a
-//! word is in a given list. Limits how much of a text is searched for words such as "sends" or
-//! "error".
+//! Splits the text of a log event into words, so that the importer can look for keywords such as
+//! "sends" or "error". Only the start of a long text is searched.
 
 /// Number of bytes at the start of a text that are searched for words.
 const PREFIX: usize = 300;
@@ -15,7 +14,8 @@ pub(super) fn prefix(text: &str) -> &str {
     &text[..text.floor_char_boundary(PREFIX)]
 }
 
-/// Splits a text into words and numbers, also within `camelCase` and `snake_case` names.
+/// Splits the first `PREFIX` bytes of a text into words and numbers, also within `camelCase` and
+/// `snake_case` names.
 pub(super) fn words(text: &str) -> impl Iterator<Item = &str> + Clone {
     let mut rest = prefix(text);
     std::iter::from_fn(move || {

@@ -1,6 +1,5 @@
-//! Declares the command-line flags and their `--help` texts. Also declares which flags conflict
-//! with each other. Defines the valid values of `--seeds`, `--room` and `--completions`.
-//! `docs/command-line.md` is the manual.
+//! The command-line flags, with their `--help` texts, their conflicts, and the valid values of
+//! `--seeds`, `--room` and `--completions`. `docs/command-line.md` is the manual.
 
 use super::threads::{default_threads, parse_threads};
 use crate::draw::Room;

@@ -1,6 +1,6 @@
-//! Implements `--grade LINK FILE`. Reads the input files, and prints CSV with one row per hand-in
-//! or one row per student. Also saves Gradescope's `results.json`. The grading itself is in
-//! `src/exercise/`, and `src/encoding.rs` detects a file's character encoding.
+//! Implements `--grade LINK FILE`: reads the hand-ins, prints CSV with one row per hand-in or per
+//! student, and can save Gradescope's `results.json`. The grading itself is in `src/exercise/`, and
+//! `src/encoding.rs` detects a file's character encoding.
 
 use super::cli::Grading;
 use crate::encoding::text_of;

@@ -1,6 +1,6 @@
-//! Checks that the command line has exactly one link, and finds the link's pattern. Has the error
-//! messages for a missing link, for a link that is too long, and for an unknown pattern.
-//! `src/link/pasted.rs` extracts the link from a full URL.
+//! Reads the command line's LINK argument and finds its pattern. Reports a missing or overlong
+//! link, several links, or an unknown pattern. `src/link/pasted.rs` extracts the link from a full
+//! URL.
 
 use super::cli::Cli;
 use crate::lesson::{AnyLesson, Catalog};

@@ -1,6 +1,6 @@
-//! Implements `--check`, which runs a pattern's bounded model checks from the command line. Sets
-//! the limit on states, which is higher than the browser's limit. Has the text of the printed
-//! report. Decides the order in which `--check all` starts the checks.
+//! Implements `--check`, which runs a pattern's bounded model checks and prints a report on each.
+//! The limit on states is higher than in the browser. `--check all` starts the slowest checks
+//! first.
 
 use super::cli::rejected;
 use super::threads::in_given_order;

@@ -1,6 +1,7 @@
-//! Simulates a link's run, and prints the run in the format that the flags select. JSON is printed
-//! on one line. This file also implements `--seeds`, `--sweep` and `--variants`, and has the text
-//! of their errors. It sets the width of the `--svg` image and the default value of `--room`.
+//! Prints a link's run in the format that the flags select: text, one-line JSON, `--svg` (at a
+//! fixed width), `--scene` (wide by default) and so on. `--seeds`, `--sweep` and `--variants`,
+//! which print many runs, are here too, with their error messages.
+//!
 //! `src/session/scene.rs` chooses what `--scene` shows, and `src/lesson/algorithm.rs` formats the
 //! output of `--algorithm`.
 
@@ -152,8 +153,8 @@ pub(super) fn print(
     }
 }
 
-/// Runs `link`, and reports its invalid parts on standard error. For formats that have no place for
-/// them.
+/// Runs `link`, and reports its invalid parts on standard error. Used for output formats that
+/// cannot include such complaints.
 fn run_and_warn(lesson: &dyn AnyLesson, link: &Link) -> Trace {
     let trace = lesson.run(link);
     warn(&trace.complaints);

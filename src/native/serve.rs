@@ -1,6 +1,6 @@
-//! Implements `--serve`, which starts a web server that hosts the lab, for example in an offline
-//! classroom. Parses the server's address, and sets the default port and the length of the listen
-//! queue. The server listens on the loopback interface unless the user gives another address.
+//! Implements `--serve`, a web server that hosts the lab, for example in an offline classroom.
+//! Opens the socket and its listen queue, on port 8080 of the loopback interface unless the user
+//! gives another port or address.
 
 mod build_page;
 mod connections;

@@ -9,7 +9,8 @@
 //!   Each document has its own title and description, for search engines, previews and browsers
 //!   without Wasm.
 //! - `first-….json` files hold the opening of each chapter, which is shown while the engine loads.
-//! - `sitemap.xml` lists the documents. It is written only if the URL of the site is given.
+//! - `sitemap.xml` lists the documents. It is written only if the URL of the site is given. If that
+//!   URL is the root of its host, `robots.txt` is written too.
 
 mod documents;
 mod first_paint;

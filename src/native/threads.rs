@@ -1,5 +1,5 @@
-//! Sets the default value and the maximum value of `--threads`. Runs seeds, sweeps and model checks
-//! in parallel for the command line, and delivers the results in order.
+//! An ordered parallel map, with which the command line runs seeds, sweeps and model checks on
+//! several cores. Includes the default and the maximum of `--threads`.
 
 use crate::lesson::{AnyLesson, SortedMap};
 use crate::session::survey::{Batch, Survey, Tally};
@@ -24,8 +24,9 @@ pub fn in_order<Item: Send, Done: Send>(
     in_given_order(items.enumerate(), cores(), work, emit)
 }
 
-/// Like `in_order`, but on this many `threads`. Each item comes with its position in the output, so
-/// items can be started in a different order. The positions must count from 0, without gaps.
+/// Like `in_order`, but with the given number of threads. Each item comes with its position in the
+/// output, so items can be started in a different order. The positions must count from 0, without
+/// gaps.
 pub fn in_given_order<Item: Send, Done: Send>(
     items: impl Iterator<Item = (usize, Item)> + Send,
     threads: usize,

@@ -1,6 +1,6 @@
-//! Lists the patterns in the order of the catalog, with one line for each pattern. Also collects
-//! the patterns' built-in worksheets. Each pattern sets its position on the learning path in its
-//! own `guide/mod.rs`.
+//! The list of all patterns, from which the catalog and the list of built-in worksheets are made.
+//! The order here is the catalog's. A pattern sets its position on the learning path in its own
+//! `guide/mod.rs`.
 //!
 //! docs/adding-a-pattern.md shows how to add a pattern.
 
@@ -38,7 +38,7 @@ pub fn catalog() -> Catalog {
 ///
 /// `catalog` is not enough for those screens. In a release build of the page, it includes a
 /// pattern's exercises only once the pattern is loaded. That way, visitors who never open such a
-/// list do not download them.
+/// list do not download the other patterns' exercises.
 pub fn catalog_with_exercises() -> Catalog {
     all::<true>()
 }

@@ -1,9 +1,9 @@
-//! Defines `Profile`, in which each pattern declares its names and its texts for the guide. Checks
-//! each pattern's name and its card for the home page at compile time. Builds the catalog. Also
-//! splits the code of each pattern and of its model checks into wasm chunks, which load on demand.
+//! Registers the patterns with the catalog and the guide (the home page and the other explanatory
+//! pages). Checks each pattern's name and home page card at compile time, and splits its code and
+//! its model checks into wasm chunks that load on demand.
 //!
-//! The guide is the home page and the other explanatory pages. The `register!` macro builds the
-//! catalog and the list of profiles. `build.rs` generates the call to that macro.
+//! Each pattern declares its names and its texts for the guide in a `Profile`. `build.rs` generates
+//! a call of the `register!` macro, which collects the profiles and builds the catalog.
 
 /// A pattern's entries in the catalog and the guide. Each pattern's `guide` module declares one as
 /// `PROFILE`. That module also declares `Pattern`, an alias of the pattern's `Lesson` type.
@@ -23,8 +23,8 @@ pub(crate) struct Profile {
     /// query of the first chapter. Patterns that are adjacent on the learning path and have the
     /// same question share a column.
     pub(crate) home: &'static str,
-    /// This pattern's rows in the table "Which pattern when?". Each row is preceded by a line `#
-    /// rank N`, where N is its sort key among the rows of all patterns.
+    /// This pattern's rows in the table "Which pattern when?". Each row is preceded by a line
+    /// `# rank N`, where N is its sort key among the rows of all patterns.
     pub(crate) which: &'static str,
     /// The recap cards, one line for each chapter: the id of the part to show, a title and a text.
     pub(crate) recap: &'static str,

@@ -53,9 +53,9 @@ pub(crate) fn measure_and_check<L: Lesson>(link: &Link) -> Measured {
     run
 }
 
-/// Whether `property` was promised in this run, and held. Tests of random runs count the runs for
-/// which this is true. The faults of a run can void a guarantee, and such a run says nothing about
-/// it.
+/// Whether `property` was promised in this run, and held. Faults can void a guarantee, and such a
+/// run says nothing about it. Tests of random runs therefore count the runs for which this returns
+/// true.
 pub(crate) fn is_upheld(run: &Measured, property: &str) -> bool {
     let held = |it: &Verdict| it.promised.is_ok() && it.standing == PropertyStatus::Held;
     run.verdicts.iter().any(|verdict| verdict.name == property && held(verdict))
@@ -105,7 +105,7 @@ pub(crate) fn times_of(trace: &Trace, fact: &str) -> Vec<Time> {
     all.filter(|(_, note)| note.fact == fact).map(|(time, _)| time).collect()
 }
 
-/// Returns the mean of a metric over `seeds` seeds, ignoring runs where it has no value.
+/// Returns the mean of a metric over the seeds `0..seeds`, ignoring runs where it has no value.
 pub(crate) fn mean<L: Lesson>(query: &str, name: &str, seeds: u64) -> f64 {
     let one = |seed| metric_value(&measure::<L>(&format!("{query}&seed={seed}")).metrics, name);
     let values: Vec<f64> = (0..seeds).filter_map(one).collect();

@@ -1,7 +1,6 @@
-//! Caches values that are computed from a whole trace. Each value is computed on first use.
-//! Examples are each node's longest badge (a short summary of its state) and the mean latency of
-//! messages. The list of faults and violations is cached too. The cached maximum of a chart is
-//! computed in `charts.rs`.
+//! Values that are derived from a whole trace on first use and then cached, such as each node's
+//! longest badge, the mean latency of messages, and the list of faults and violations. A chart's
+//! maximum is cached here, but computed in `charts.rs`.
 
 use super::trace::{Ending, Message, RecordKind, Trace};
 use crate::lesson::inspect::Card;
@@ -73,7 +72,8 @@ impl Trace {
         })
     }
 
-    /// Returns the events that are faults or first violate a property, in order.
+    /// Returns, in order, the events at which a fault is injected or repaired, or a property is
+    /// first violated.
     #[doc(hidden)]
     pub fn faults_and_violations(&self) -> &[u32] {
         self.cache.faults_and_violations.get_or_init(|| {

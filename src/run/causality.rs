@@ -1,7 +1,6 @@
-//! Computes the happened-before relation (Lamport 1978). Finds an event's causal past and future,
-//! and the shortest causal chain between two events. Also finds the messages that are in flight at
-//! an event. The sentences that explain how two events are related are in
-//! `src/session/causality.rs`.
+//! The happened-before relation (Lamport 1978): an event's causal past and future, the shortest
+//! causal chain between two events, and the messages in flight at an event. The sentences that
+//! explain a relation are in `src/session/causality.rs`.
 //!
 //! An event depends on the previous event at the same node. It also depends on its cause, such as
 //! the sending of a message or the arming of a timer.

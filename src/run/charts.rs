@@ -1,14 +1,13 @@
-//! Samples the values for each line in a run's charts, and limits the number of points per line.
-//! Also finds a chart's largest value, and looks up a line's value or distribution at a given
-//! moment.
+//! Computes the data of a run's charts: a limited number of points for each line, a chart's largest
+//! value, and a line's value or distribution at a given moment.
 //!
 //! A trace stores no samples. To sample a time range, this file replays the run once from the
 //! nearest key frame (a snapshot of the cluster).
 //!
 //! The caller chooses a grid of times. Each line of the chart is sampled at every grid time. A line
 //! is also sampled just before and just after every event at which its value jumps. Between two
-//! grid times, a line keeps at most four samples: the first, last, minimum and maximum. A long run
-//! therefore has no more points to draw than a short one.
+//! grid times, a line keeps at most four samples: the first, last, minimum and maximum. The number
+//! of points is therefore bounded by the grid, however long the run is.
 
 use super::trace::Trace;
 use crate::lesson::chart::{Curve, Distribution, Dot, Walk};

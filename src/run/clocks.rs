@@ -1,5 +1,5 @@
-//! The history of each node's physical clock: its initial setting and every later change. A clock
-//! counts as relevant to the run if the clock was set, or if the pattern declares it relevant
+//! The history of each node's physical clock: its initial offset and rate, and every later change.
+//! A clock is relevant to the run if it was set, or if its node measures durations on it
 //! (`Lesson::keeps_time`).
 //!
 //! The history is a sequence of intervals, each with a constant rate. For example, a clock first

@@ -1,8 +1,8 @@
-//! Stores a countdown for the timer that each node displays. Computes the fraction of the countdown
-//! that is left, and has the inspector's text for the countdown ("120ms of 180ms left, then: …").
+//! Countdowns that show how long it is until a node's timer fires, as a fraction or as the
+//! inspector's text ("120ms of 180ms left, then: …").
 //!
-//! For each node, a pattern can choose one of the armed timers to display. The trace stores the
-//! chosen timer after each event, so views can show the time until that timer fires.
+//! For each node, a pattern can choose one of the armed timers to display. The trace stores every
+//! change of that timer.
 
 use super::trace::Trace;
 use crate::sim::time::{NodeId, Time};
@@ -41,7 +41,7 @@ impl Countdown {
 pub(crate) struct CountdownHistory(Vec<Vec<(u32, Option<Countdown>)>>);
 
 impl CountdownHistory {
-    /// Creates an empty history for `nodes` nodes.
+    /// Creates an empty history for the given number of nodes.
     pub(crate) fn new(nodes: usize) -> CountdownHistory {
         CountdownHistory(vec![Vec::new(); nodes])
     }

@@ -1,6 +1,5 @@
-//! Decides whether a cut (**Check a snapshot** in the lab) is consistent. Has the text of the
-//! result, which includes the number of messages in the channels. Also reads and writes the `cut=`
-//! value of a link.
+//! **Check a snapshot**: decides whether a cut through a run is consistent, and describes the
+//! result, including the number of messages in the channels. A link stores the cut as `cut=`.
 //!
 //! A cut picks one point in each node's history, called that node's frontier. The node's events up
 //! to the frontier are inside the cut, and its later events are outside. A message can cross the
@@ -41,8 +40,8 @@ pub struct CutVerdict {
     pub in_channels: Vec<u32>,
     /// The orphan messages: delivered inside the cut, but sent outside it.
     pub orphans: Vec<u32>,
-    /// The events inside that depend on an event outside other than through a message, such as a
-    /// command that was issued in reaction to that event.
+    /// The events inside the cut that depend on an outside event, but not through a message. An
+    /// example is a command that was issued in reaction to the outside event.
     pub prompted: Vec<u32>,
 }
 

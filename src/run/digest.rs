@@ -1,9 +1,6 @@
-//! Computes a run's digest, which is the short checksum in a shared link (`run=`). Defines the
-//! digest's format and the data that is hashed. When a link is opened, this file decides whether
-//! the run is the same, the run differs, or the digest comes from an earlier version. It tolerates
-//! digests that mail or chat software has damaged.
-//!
-//! The digest verifies that opening the link reproduces the run that was shared.
+//! A run's digest: the short checksum in a shared link (`run=`) that verifies that the link still
+//! reproduces its run. A comparison says whether the run is the same, differs, or was shared from
+//! an earlier version. It tolerates digests that mail or chat software has damaged.
 //!
 //! A digest such as `f24-kD93xQ…` starts with the version prefix `f` and the number of events (24).
 //! A four-character hash of the whole run (`kD93`) follows, and then one character for each
@@ -76,16 +73,16 @@ pub enum DigestMatch {
     Yes,
     /// The first difference lies between these two events, inclusive.
     Differs(u32, u32),
-    /// The digest is too truncated to compare.
+    /// The digest is too short or too damaged to compare.
     Unreadable,
-    /// The digest does not match, but it comes from an earlier release. There are two possible
-    /// causes. The digest may hash captions, which may have been reworded. Or the shared run hit a
-    /// bug that has since been fixed. Holds the number of events of the shared run.
+    /// The digest does not match, but it comes from an earlier release. Either it hashes captions,
+    /// which may have been reworded, or the shared run hit a bug that has since been fixed. Holds
+    /// the number of events of the shared run.
     Earlier(u32),
 }
 
-/// Returns the event index of each checkpoint in a run of `events` events. The checkpoints are
-/// evenly spaced, and the last one is the last event.
+/// Returns the event index of each checkpoint in a run with the given number of events. The
+/// checkpoints are evenly spaced, and the last one is the last event.
 fn checkpoints(events: u32) -> impl Iterator<Item = u32> {
     let count = events.min(CHECKPOINTS);
     (1..=count).map(move |k| (u64::from(events) * u64::from(k) / u64::from(count)) as u32 - 1)

@@ -1,6 +1,6 @@
-//! Builds a trace from the events in another system's log, without simulating anything. Such a
-//! trace is drawn like a simulated one. This file also defines `your-log`, the name that links use
-//! for the log viewer.
+//! A trace whose events come from another system's log instead of a simulation. It is drawn like
+//! any other trace. In links, `your-log` takes the place of a pattern's name and opens the log
+//! viewer.
 //!
 //! A log provides only events and messages, so an imported trace has no node states to show.
 

@@ -1,5 +1,5 @@
-//! Splits the simulation of a run into short time slices, so that the page stays responsive. Sets
-//! the amount of work that a slow function, such as a join, may do before it yields. The length of
+//! Splits the simulation of a run into short time slices, so that the page stays responsive. Even a
+//! slow function, such as a join, is interrupted once it has used up its work budget. The length of
 //! a slice is set in `page/src/app/background_run.rs`.
 //!
 //! The recorder is the async function that simulates the run and builds its `Trace`. The recorder
@@ -49,12 +49,13 @@ thread_local! {
     static BUDGET: Cell<Budget> = const { Cell::new(Budget::Unlimited) };
 }
 
-/// Runs a long computation in slices. Each call of `do_slice` processes about `rows` rows (or
-/// similar units) and returns whether the computation is finished.
+/// Runs a long computation in slices. Each call of `do_slice` does one slice and returns whether
+/// the computation is finished. `rows` is the approximate cost of a slice, in table rows or similar
+/// units.
 ///
 /// Returns true once the computation is finished, and false if the budget ran out first. After
 /// false, the caller may return any value, because `retry_until_complete` discards that value and
-/// calls it again.
+/// starts another attempt.
 pub fn in_slices(rows: u64, mut do_slice: impl FnMut() -> bool) -> bool {
     loop {
         match BUDGET.get() {

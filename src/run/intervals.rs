@@ -1,8 +1,6 @@
-//! Defines a bar, which is an interval during which a node is in some state, such as holding a
-//! lease. Computes when a bar ends. Also finds overlaps, in which two nodes are in the same
-//! exclusive state at once. `recorder/intervals.rs` opens and closes the bars.
-//!
-//! A state is exclusive if only one node at a time should be in it.
+//! The diagram's bars: intervals during which a node is in some state, such as holding a lease.
+//! Finds when a bar ends, and the overlaps in which two nodes share a state that only one should be
+//! in. `recorder/intervals.rs` opens and closes the bars.
 //!
 //! For example, nodes A and B both believe for a while that they hold the lease, with the fencing
 //! tokens 33 and 34. Time runs to the right:

@@ -1,10 +1,9 @@
 //! Shortens the host names of an imported log, so that each name fits beside its host's lane in the
-//! diagram. Any text that the names have in common is dropped. The parts that differ are kept, so
-//! the lanes stay distinguishable.
+//! diagram. Keeps the parts in which the names differ, so that the lanes stay distinguishable.
 
 use crate::sim::sorted::sort_by_key;
 
-/// Number of characters kept before and after a point at which names differ.
+/// Maximum number of characters kept before and after a point at which names differ.
 const CONTEXT: (usize, usize) = (3, 6);
 /// Number of characters kept at the start of a name, in the longer label.
 const HEAD: usize = 8;

@@ -1,6 +1,5 @@
-//! Has the text that explains a run's symbols: a vector, "<", "∥" and a node's log. Lists only the
-//! symbols that the run uses. `page/src/diagram/legend.rs` renders that list as the diagram's
-//! legend.
+//! The entries of the diagram's legend that explain a vector, "<", "∥" and a node's log. Only the
+//! symbols that a run uses are listed. `page/src/diagram/legend.rs` renders them.
 
 use super::trace::Trace;
 use crate::lesson::inspect::{Symbol, has_groups};

@@ -14,7 +14,7 @@ pub fn limits(settle: Span) -> Limits {
     limits_within(settle, EVENTS_MAX)
 }
 
-/// Returns the simulator's limits for the first `events` events of a run.
+/// Returns the simulator's limits for a run that stops after the given number of events.
 pub fn limits_within(settle: Span, events: u32) -> Limits {
     let time = Time(7 * 86_400_000_000);
     Limits { events, messages: 4 * EVENTS_MAX, time, settle }

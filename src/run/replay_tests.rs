@@ -21,8 +21,8 @@ const EVENTS: u32 = 1_500;
 /// events.
 const WHOLE_RUN_EVERY: u64 = 12;
 
-/// Compares the live and the replayed state after each of the first `events` events of `link`. The
-/// error names the first event that differs.
+/// Compares the live and the replayed state after each event of `link`, up to the limit `events`.
+/// The error names the first event that differs.
 pub fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
     let trace = super::recorder::record_within::<L>(link, events);
     let mut step = 0;
@@ -55,7 +55,8 @@ pub fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
     }
 }
 
-/// Simulates `events` events of `link`, and calls `visit` with the state's hash after every step.
+/// Simulates `link` up to the limit `events`, and calls `visit` with the state's hash after every
+/// step.
 fn run_live<L: Lesson>(
     link: &Link,
     events: u32,

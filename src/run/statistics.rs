@@ -1,6 +1,5 @@
-//! Computes the statistics that **Many runs** shows for a metric: the mean, its confidence interval
-//! and a high percentile. Also sets the confidence level. The interval for an amount uses Student's
-//! t, and the interval for a proportion is the Wilson interval.
+//! The statistics that **Many runs** shows for a metric: the mean, its 95% confidence interval and
+//! the 99.9th percentile. The interval is Student's t for an amount, and Wilson's for a proportion.
 
 use crate::sim::sorted::sort_by;
 
@@ -68,7 +67,7 @@ impl Summary {
     }
 }
 
-/// Returns the two-sided 95% quantile of Student's t with `freedom` degrees of freedom. Beyond the
+/// Returns the two-sided 95% quantile of Student's t for the given degrees of freedom. Beyond the
 /// table, it uses the Cornish-Fisher (1937) expansion, whose error is then below 0.001.
 fn t_quantile(freedom: f64) -> f64 {
     if let Some(t) = SMALL_T.get(freedom as usize - 1) {

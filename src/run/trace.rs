@@ -222,11 +222,12 @@ pub struct PlannedIntervention {
     pub source: Source,
     /// A description, such as "Clinic E crashes".
     pub text: String,
-    /// The scheduled time, or `None` for a script line that was never triggered.
+    /// The scheduled time, or `None` for a script line that was never triggered and for an
+    /// intervention that could not be parsed.
     pub time: Option<Time>,
     /// The resulting event.
     pub event: Option<u32>,
-    /// The reason that it had no effect, if it had none.
+    /// If the intervention had no effect, the reason.
     pub void: Option<&'static str>,
     /// Whether the link skips this script line.
     pub skipped: bool,
@@ -282,8 +283,7 @@ pub struct Trace {
     pub charts: Vec<Chart>,
     /// The name of the operator tree shown beside the main view, such as "Plan", if there is one.
     pub tree: Option<&'static str>,
-    /// The names of the metrics by which alternative trees, such as other query plans, are
-    /// compared.
+    /// The names of the metrics that are used to compare alternative trees, such as query plans.
     pub estimated: &'static [&'static str],
     /// The run's costs.
     pub costs: Costs,

@@ -1,6 +1,5 @@
-//! Defines the types for a verdict, such as held or broken. A verdict is the outcome of a property
-//! (called a guarantee in the lab). `recorder/properties.rs` decides the verdict, and
-//! `src/session/verdict.rs` has the verdict's text.
+//! A verdict: the outcome of a guarantee (property) in one run, such as held or broken.
+//! `recorder/properties.rs` decides it, and `src/session/verdict.rs` puts it into words.
 
 /// The status of a property at the end of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,9 +1,7 @@
-//! The untimed model checker. It decides which moves are possible in a state. A move is one step,
-//! such as a delivery, a timeout or a crash. The checker also counts the moves, so that they stay
-//! within the check's bounds. The search loop is in `search.rs`. The maximum number of states for a
-//! check in the browser is set in `src/check/limits.rs`.
-//!
-//! The checker tries every enabled event to find the shortest run that violates a property.
+//! The untimed model checker, which tries every order of events to find the shortest run that
+//! violates a property. Lists the moves (deliveries, timeouts, crashes and so on) that are possible
+//! in a state, within the check's bounds. The search loop is in `search.rs`, and the browser's
+//! limit on states is in `src/check/limits.rs`.
 //!
 //! The search is breadth-first and uses the same [`World::apply`] as the simulation. Messages may
 //! arrive in any order and timers may fire at any moment, so a result holds for every timing.
@@ -148,8 +146,8 @@ impl<P: Protocol> Checker<P> {
         all
     }
 
-    /// Counts `event` in `usage`. Commands always count. A timeout or a fault counts only if it has
-    /// a bound.
+    /// Counts `event` in `usage`. Commands, crashes and restarts always count. Timeouts and crashes
+    /// per node count only if they have a bound.
     fn spend(&self, usage: &mut Rc<BudgetUsage>, event: &Event<P>) {
         match event {
             Event::Command { .. } => Rc::make_mut(usage).commands += 1,
@@ -306,8 +304,8 @@ impl<P: Protocol> Local for Checker<P> {
         !matches!(mv, Move::Event(Event::Deliver { .. } | Event::Forced { .. }))
     }
 
-    /// Removes the delivered message from the network, adds the messages that the step sent, and
-    /// updates the budgets.
+    /// Removes the delivered message from the network (unless the mode is `Kept`), adds the
+    /// messages that the step sent, and updates the budgets.
     fn post(&self, state: &mut State<P>, mv: &Move<P>, applied: &Applied<P>) {
         match mv {
             Move::Drop(from, to, message) => {

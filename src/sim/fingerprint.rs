@@ -1,15 +1,14 @@
-//! Defines fingerprints, which are hashes of node state that stay the same across versions of the
-//! lab. Also defines the `fingerprints!` macro, which lists the fields to hash. `src/run/digest.rs`
-//! builds a shared link's digest from the fingerprints.
-//!
-//! Comparing digests shows whether a link still reproduces its run.
+//! Fingerprints: hashes of node state that stay the same across versions of the lab.
+//! `src/run/digest.rs` combines them into the digest that shows whether a shared link still
+//! reproduces its run.
 //!
 //! A derived `Hash` covers every field, so it changes whenever a type grows. That suits the model
 //! checker, which must tell all states apart, but would invalidate stored links. A fingerprint
 //! covers only the fields and variants that [`fingerprints!`] lists, in the order of that list.
 //!
 //! Those lists are frozen, because changing a list would change existing digests. When a type gets
-//! a new field, do not add the field to the type's list. Add a new enum variant only at the end.
+//! a new field, do not add the field to the type's list. A new enum variant must be listed, and
+//! goes at the end of the list.
 
 use super::fault::{Fault, MessageFault};
 use super::protocol::OpId;

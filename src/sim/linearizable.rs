@@ -1,11 +1,10 @@
-//! Checks whether a history of operations is linearizable. If the history is not, this file finds a
-//! minimal set of operations that proves the violation. It limits the work that is spent on
-//! minimizing that set. The maximum length of a history and the maximum number of search steps are
-//! in `src/patterns/kit/linearizability.rs`.
+//! Checks whether a history of operations is linearizable. If not, spends a limited effort on
+//! finding a minimal set of operations that proves it. The limits on a history's length and on
+//! search steps are in `src/patterns/kit/linearizability.rs`.
 //!
-//! The search algorithm is due to Wing and Gong (1993). It repeatedly picks an operation that has
-//! no predecessor among the remaining operations. It then applies that operation to a sequential
-//! model of the object.
+//! The search is due to Wing and Gong (1993). It repeatedly picks a remaining operation and applies
+//! it to a sequential model of the object. An operation can be picked only if no other remaining
+//! one returned before it was invoked.
 //!
 //! A configuration consists of the model's state and the operations that have been picked so far.
 //! Following Lowe (2017), visited configurations are memoized, so no dead end is explored twice.
@@ -67,7 +66,8 @@ pub enum Verdict {
     Linearizable,
     /// The history is not linearizable. Holds the indices of the operations in a minimal
     /// counterexample. These operations have no valid order, no matter when or whether the others
-    /// took effect. If any one of them is removed, the remaining ones have a valid order.
+    /// took effect. If any one of them is removed, the remaining ones have a valid order, unless
+    /// minimizing ran out of steps.
     Not(Vec<usize>),
     /// The search reached its step limit without a result.
     Unknown,
@@ -78,7 +78,7 @@ pub type History<M> = [Operation<<M as Model>::Call, <M as Model>::Answer>];
 
 /// Checks whether `history` is linearizable, in at most `bound` steps. Minimizing a counterexample
 /// may take up to 5 × `bound` further steps. If those steps run out, the counterexample is valid
-/// but may not be the smallest.
+/// but may not be minimal.
 pub fn check_linearizable<M: Model>(model: &M, history: &History<M>, bound: u32) -> Verdict {
     if history.len() <= bound as usize && is_valid_sequential(model, history) {
         return Verdict::Linearizable;
@@ -241,10 +241,10 @@ impl<M: Model> Search<'_, M> {
     }
 }
 
-/// Finds the smallest set of operations that is not linearizable, in at most `steps_left` steps.
-/// First removes operations one at a time to get a minimal set. Then tries all smaller sets, in
-/// order of increasing size. Gives up at the first size for which there are more than `SUBSETS_MAX`
-/// sets to try.
+/// Looks for a small set of operations that is not linearizable, in at most `steps_left` steps.
+/// First removes operations one at a time to get a minimal set. A different set may be smaller
+/// still, so it then tries all smaller subsets of the history, in order of increasing size. Gives
+/// up at the first size for which there are more than `SUBSETS_MAX` sets to try.
 fn minimize<M: Model>(model: &M, history: &History<M>, mut steps_left: u32) -> Vec<usize> {
     let mut broken =
         |kept: &[bool]| is_linearizable(model, history, kept, &mut steps_left) == Some(false);

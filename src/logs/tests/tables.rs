@@ -16,14 +16,14 @@ const ORDERS: &str = "time,host,event,message
 
 #[test]
 fn a_table_is_read_whatever_separates_its_columns() {
-    let quoted = ORDERS.replace("\"sends an order, for 2\"", "sends an order for 2");
+    let unquoted = ORDERS.replace("\"sends an order, for 2\"", "sends an order for 2");
     for text in [
         ORDERS.to_string(),
-        quoted.replace(',', ";"),
-        quoted.replace(',', "\t"),
-        format!("sep=;\n{}", quoted.replace(',', ";")),
+        unquoted.replace(',', ";"),
+        unquoted.replace(',', "\t"),
+        format!("sep=;\n{}", unquoted.replace(',', ";")),
         format!("Orders of today\n\n{ORDERS}"),
-        quoted.replace("time,host,event,message", "@Timestamp,HOSTNAME,Log,Message ID"),
+        unquoted.replace("time,host,event,message", "@Timestamp,HOSTNAME,Log,Message ID"),
     ] {
         let execution = only_execution(&text);
         assert_consistent(&execution);

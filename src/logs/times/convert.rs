@@ -10,7 +10,7 @@ use crate::logs::notes::Notes;
 use crate::logs::time_slices::checkpoint;
 
 /// Converts timestamps, given as (line number, text), to nanoseconds. A timestamp that cannot be
-/// used gives `None`. Every guess is reported in `notes`.
+/// used gives `None`. Guesses that affect the order or spacing of events are reported in `notes`.
 pub(in crate::logs) async fn read(texts: &[(u32, &str)], notes: &mut Notes) -> Vec<Option<i64>> {
     let mut values = Vec::with_capacity(texts.len());
     for (at, (_, text)) in texts.iter().enumerate() {
@@ -63,11 +63,11 @@ pub(in crate::logs) async fn read(texts: &[(u32, &str)], notes: &mut Notes) -> V
     all
 }
 
-/// Reports timestamps that may not be comparable with the others. There are two kinds.
+/// Reports timestamps that may not be comparable with the others: those that lack a time zone
+/// although others have one, and those that differ in a part that could not be parsed.
 ///
-/// One kind has a different unparsed remainder than a reference timestamp. The reference is the
-/// first timestamp that was parsed completely, or simply the first if none was. The other kind
-/// lacks a time zone, although other timestamps have one.
+/// Unparsed parts are compared with that of a reference: the first timestamp that was parsed
+/// completely, or simply the first if none was.
 fn report_differences(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: &mut Notes) {
     let plain = stamps.iter().find(|(_, stamp)| stamp.rest.is_empty());
     let Some((first_at, first)) = plain.or(stamps.first()) else { return };
@@ -96,8 +96,8 @@ fn report_differences(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: 
 /// changed.
 ///
 /// A wrap is assumed in two cases. In the first, the timestamps ascend except for one jump back by
-/// more than half a period. In the second, there are timestamps near both ends of the period but
-/// none in its middle half.
+/// more than half a period, and the last is below the first. In the second, there are timestamps
+/// near both ends of the period but none in its middle half.
 fn roll_over(all: &mut [Option<i64>], period: i64) -> usize {
     let known: Vec<i64> = all.iter().flatten().copied().collect();
     let any = |from: i64, to: i64| known.iter().any(|ns| (from..to).contains(ns));

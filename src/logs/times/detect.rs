@@ -1,5 +1,5 @@
-//! Decides whether a table cell holds a timestamp. Also separates a leading timestamp from the rest
-//! of a line. The date formats are in `stamp.rs`.
+//! Recognizes a timestamp in a table cell or at the start of a log line. The accepted date formats
+//! are in `stamp.rs`.
 
 use super::Value;
 use super::numbers::epoch_unit;

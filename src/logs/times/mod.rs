@@ -1,5 +1,5 @@
 //! Converts a log's column of timestamps to nanoseconds on a common scale. The accepted dates and
-//! time zones are in `stamp.rs`. Times that are written as numbers are parsed in `numbers.rs`.
+//! time zones are in `stamp.rs`, and numeric times are in `numbers.rs`.
 //!
 //! These are some of the accepted formats:
 //!

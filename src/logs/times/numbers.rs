@@ -39,8 +39,8 @@ pub(super) fn number(text: &str) -> Option<i128> {
     Some(if text.starts_with('-') { -value } else { value })
 }
 
-/// Converts a result of `number` to nanoseconds, given that its unit is `unit` nanoseconds long.
-/// Returns `None` on overflow.
+/// Converts a parsed number (which is multiplied by 10^9) to nanoseconds. `unit` is the length of
+/// its unit in nanoseconds. Returns `None` on overflow.
 pub(super) fn scale(number: i128, unit: i64) -> Option<i64> {
     (number.checked_mul(unit.into())? / i128::from(SECOND)).try_into().ok()
 }
@@ -52,9 +52,9 @@ pub(super) fn epoch_unit(number: i128) -> Option<i64> {
     [SECOND, 1_000_000, 1_000, 1].into_iter().find(|it| scale(number, *it).is_some_and(is_recent))
 }
 
-/// Returns the unit to assume for numbers that are written without one. The unit is given as its
-/// length in nanoseconds. Returns `None` if there are no such numbers. Also returns `None` if they
-/// are all Unix times, because the unit of each is then detected separately.
+/// Guesses the unit of the numbers that are written without one, and returns its length in
+/// nanoseconds. Returns `None` if there are no such numbers, or if all are Unix times, whose units
+/// are detected one by one.
 pub(super) fn common_unit(
     values: &[Value],
     texts: &[(u32, &str)],

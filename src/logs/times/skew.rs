@@ -1,6 +1,5 @@
-//! Reports timestamps that contradict the order of events. There are two cases: a host's time goes
-//! backward, or clock skew makes a message seem to arrive before it was sent. This file also sorts
-//! each host's events by time.
+//! Sorts each host's events by time, and reports timestamps that contradict the log: a host's time
+//! goes backward, or clock skew makes a message seem to arrive before it was sent.
 
 use crate::logs::edge::Edge;
 use crate::logs::entry::{Entry, excerpt};

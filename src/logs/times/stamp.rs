@@ -62,7 +62,7 @@ pub(super) enum DateOrder {
 pub(super) struct Date {
     first: i64,
     second: i64,
-    /// The last number, unless the date has no year.
+    /// The third number, or `None` if the date has no year.
     third: Option<i64>,
     /// The order of the three numbers, or `None` if it must be inferred from the log's other dates.
     order: Option<DateOrder>,

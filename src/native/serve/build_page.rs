@@ -1,6 +1,5 @@
-//! Finds the built web app (the page) for `--serve`. Looks beside the program, then in `dist`, and
-//! then in the cache. If the page is not found, this file builds it and tells the user how long the
-//! build will take.
+//! Finds the built web app (the page) for `--serve`: beside the program, in `dist`, or in the
+//! cache. If there is none, builds it into the cache and tells the user how long that will take.
 //!
 //! The build uses the sources that `cargo install` left behind. The cache has this layout:
 //!

@@ -1,6 +1,5 @@
-//! Accepts HTTP connections for `--serve`. Limits the number of open connections and of keep-alive
-//! connections, so that file descriptors do not run out. Sets the timeouts for idle clients and
-//! slow clients.
+//! Accepts HTTP connections for `--serve`, with limits on open and keep-alive connections, and
+//! timeouts for idle and slow clients.
 //!
 //! The browsers in a classroom can open more connections than the process has file descriptors. The
 //! server therefore has a fixed number of slots, each of which holds one connection:

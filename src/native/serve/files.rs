@@ -1,6 +1,5 @@
-//! Answers HTTP requests for `--serve` with the files in a folder. Chooses between Brotli and gzip
-//! compression, and sets the `Cache-Control` and `ETag` headers. Limits the size of the in-memory
-//! cache.
+//! Answers HTTP requests for `--serve` with the files in a folder. Handles compression (Brotli or
+//! gzip), browser caching (`Cache-Control` and `ETag`), and an in-memory cache of limited size.
 //!
 //! A slow client must never keep a file open. So each file is read completely into memory, and only
 //! one file is read at a time. Every request reads its file again, so the files of a new build are

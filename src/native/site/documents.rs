@@ -1,6 +1,5 @@
-//! Renders a static HTML document for each pattern and for each page of the guide. Sets each
-//! document's title, sections and Content Security Policy. Also renders the list "Read as plain
-//! pages" on the home page.
+//! The static HTML document of each pattern and each guide page, with its title, sections and
+//! Content Security Policy. The home page links to them under "Read as plain pages".
 
 use super::metadata::{PREVIEW, SiteUrl, open_graph};
 use crate::guide::closing::{

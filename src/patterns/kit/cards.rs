@@ -1,5 +1,5 @@
-//! Adapts the card that the inspector shows for a crashed node. Marks the card as bad
-//! (`Tone::Bad`), and hides the rows whose data was only in memory.
+//! Shows a crash on a node's card in the inspector: marks the card as bad, and hides the rows whose
+//! data was only in memory.
 
 use crate::lesson::{Card, Durability, Tone};
 use crate::sim::Status;

@@ -1,10 +1,9 @@
-//! A builder for a pattern's guarantees. The function `guarantee` creates a guarantee with default
-//! options. Chained methods override those options.
+//! A builder for a pattern's guarantees. Start with `guarantee`, and chain methods to override its
+//! defaults.
 //!
-//! This example declares a guarantee with the id `FRESH`. The guarantee requires that the function
-//! `fresh` always returns `Ok`. `of_history` says that the guarantee depends only on the run's
-//! history. `given` limits the guarantee to the settings that the function `quorums_overlap`
-//! accepts.
+//! This example declares the guarantee `FRESH`: the function `fresh` must always return `Ok`. It
+//! depends only on the run's history, and is promised only under the settings that
+//! `quorums_overlap` accepts.
 //!
 //! ```text
 //! guarantee(FRESH, Always, fresh).of_history().given(quorums_overlap)
@@ -16,7 +15,7 @@ use crate::sim::{Property, Protocol, Scope, When, World};
 /// `Ok`, or the reason that a guarantee is broken or not promised.
 pub(crate) type Finding = Result<(), String>;
 
-/// Returns `Ok` if `condition` holds, and otherwise the reason `reason`.
+/// Returns `Ok` if `condition` holds, and otherwise `reason` as the error.
 pub(crate) fn require(condition: bool, reason: &str) -> Finding {
     if condition { Ok(()) } else { Err(reason.to_string()) }
 }

@@ -1,5 +1,6 @@
-//! Defines `DisplayOnly`, a wrapper for data that is ignored when two histories are compared. Also
-//! re-exports the linearizability check and its limits from `linearizability.rs`.
+//! Helpers for a pattern's history, the record of a run by which its guarantees are judged.
+//! `DisplayOnly` keeps data out of comparisons between histories. The linearizability check is
+//! re-exported from `linearizability.rs`.
 
 pub use super::linearizability::{MAX_CHECKED_OPS, SHORT, judged, non_linearizable_ops};
 use std::hash::{Hash, Hasher};

@@ -1,4 +1,4 @@
-//! Helpers that all patterns share. These helpers keep boilerplate out of each pattern.
+//! Shared helpers that keep boilerplate out of the patterns.
 
 pub(crate) mod cards;
 mod experiments;

@@ -1,6 +1,6 @@
-//! Provides constructors for a pattern's model checks. Defines the common fault bounds, which allow
-//! one lost message, one duplicated message or one crash. Also holds the title
-//! "The shortest run that breaks it". A check has this title if it runs with a rule switched off.
+//! Constructors for a pattern's model checks, including "The shortest run that breaks it" for a
+//! rule that is switched off. The common fault bounds allow one lost message, one duplicated
+//! message or one crash.
 
 use crate::lesson::{Bounds, Check, Expected};
 

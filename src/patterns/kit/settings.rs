@@ -1,7 +1,6 @@
-//! Defines the `settings!` macro, which declares a pattern's settings. The macro generates three
-//! things for each setting. The first is a struct field. The second is a `Param`, which describes
-//! the setting for links and forms. The third is code that fills the field from a link's parsed
-//! values.
+//! The `settings!` macro, which declares a pattern's settings. For each setting, it generates a
+//! struct field, a `Param` that describes the setting for links and forms, and code that fills the
+//! field from a link.
 //!
 //! This example declares the struct `Quorum` with two settings. `n` ranges from 1 to 9 and defaults
 //! to 5, and `read_repair` is on by default.
@@ -15,6 +14,7 @@
 //!         /// Whether a read repairs the stale copies it finds.
 //!         read_repair: bool, default(|_| Value::Choice("on"));
 //!     }
+//!     and {}
 //! }
 //! ```
 //!
@@ -115,9 +115,9 @@ pub(crate) use name;
 
 /// Declares a pattern's settings; see the module documentation.
 ///
-/// Settings that need a custom `Param` go in an `and { … }` block, each as `field: Type = param,
-/// read_fn;`. Fields that are computed from the settings go in an optional last block, `so { … }`,
-/// each as `field: Type = compute_fn;`.
+/// The `and { … }` block is required, but may be empty. It holds the settings that need a custom
+/// `Param`, each as `field: Type = param, read_fn;`. Fields that are computed from the settings go
+/// in an optional last block, `so { … }`, each as `field: Type = compute_fn;`.
 macro_rules! settings {
     (
         $(#[$about:meta])*

@@ -1,6 +1,5 @@
-//! Constructors for the constant lists that every pattern declares: trade-offs, citations, rules
-//! and alternate answers. The correct answer to a story's question can depend on the run. An
-//! alternate answer pairs one of the question's options with a run in which that option is correct.
+//! Constructors for the constant lists that every pattern declares: trade-offs, citations, rules,
+//! and alternate answers (runs in which a story's question has a different correct answer).
 //!
 //! This file also re-exports the constructors in `experiments.rs` and `model_checks.rs`.
 

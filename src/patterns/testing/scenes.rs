@@ -1,5 +1,5 @@
-//! Test helpers that build the scene (the picture) for each part of a pattern's chapters. Tests use
-//! these helpers to check that the picture of a part agrees with the text of that part.
+//! Builds the scene for each part of a pattern's chapters, so that tests can check that a part's
+//! picture agrees with its text.
 
 use super::run;
 use crate::draw::{Room, Scene};

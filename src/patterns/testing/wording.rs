@@ -1,7 +1,8 @@
-//! Test helpers that check which variant of a text is shown, without hard-coding the text's wording
-//! or values. A helper takes two variants. It returns either the passage that the variants share or
-//! the passage in which they differ. The test then looks for that passage in the text that is
-//! shown.
+//! Test helpers that check which variant of a text is shown, without hard-coding its wording or
+//! values.
+//!
+//! Given two variants, a helper returns the passage that they share or the one in which they
+//! differ. The test then looks for that passage in the displayed text.
 
 /// Minimum length of a passage, in bytes. A shorter one could occur in an unrelated text by
 /// accident.

@@ -1,7 +1,6 @@
-//! Collects the events of a run and builds the `Trace`. Warns about invalid interventions, too many
-//! interventions, and an invalid `skip=` value. Limits the number of these warnings. Also chooses
-//! the event at which the story opens. If a node joins the run late, this file decides when that
-//! node first appears.
+//! Collects the events of a run and builds the `Trace`, including the event at which the story
+//! opens and the event at which a late node first appears. Keeps a limited list of warnings:
+//! invalid or too many interventions, and invalid `skip=` values.
 //!
 //! This is the half of the recorder that does not depend on the pattern's types.
 

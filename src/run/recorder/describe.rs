@@ -1,9 +1,6 @@
-//! Asks the pattern for the caption, notes and badge of each event, and for the title of each
-//! message. If a node crashed in the middle of a step, this file adds a remark that says so. If the
-//! pattern has no caption for an event, `step_summary.rs` chooses a default.
-//!
-//! A note is something that a node reported during the step. A badge is a short summary of the
-//! node's state. A message's title is optional.
+//! Puts a run into words: asks the pattern for each event's caption and notes, the node's badge (a
+//! short summary of its state), and each message's title. Adds a remark to the caption if a node
+//! crashed mid-step. `step_summary.rs` chooses the default captions.
 
 use super::Recorder;
 use super::builder::StepDetails;

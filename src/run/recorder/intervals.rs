@@ -1,8 +1,6 @@
 //! Opens and closes the diagram's bars while a run is recorded. A bar is an interval during which a
-//! node is in some state, such as holding a lease. When a node renews that state, this file decides
-//! whether the same bar continues.
-//!
-//! An interval is opened when its state begins, and closed when the state ends.
+//! node is in some state, such as holding a lease. Renewing the state continues the same bar,
+//! unless the state has already expired.
 
 use crate::lesson::inspect::Lasting;
 use crate::run::trace::Bar;

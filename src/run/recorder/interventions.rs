@@ -1,9 +1,6 @@
-//! Schedules a run's interventions (commands and faults), which come from the link and from the
-//! pattern's script. Decides which values are valid in `skip=`. Also starts each waiting line of
-//! the script when its trigger occurs.
-//!
-//! The script lists the interventions of the default story. Each line of the script either has a
-//! fixed time or waits for a trigger.
+//! Schedules a run's commands and faults: those in the link, and those in the story's script. A
+//! script line either has a fixed time or waits for a trigger. `skip=` leaves out a line by its
+//! number, or `all` of them.
 
 use super::Recorder;
 use crate::lesson::Lesson;

@@ -1,6 +1,6 @@
-//! Simulates the run that a link describes, and records that run as a trace. Applies the link's
-//! seed, message loss rate and duplication rate. Estimates the progress of a long run. Also drops a
-//! question from the story if the run never shows the answer.
+//! The recorder, which simulates a link's run and stores it as a trace. Applies the link's seed and
+//! its rates of message loss and duplication, estimates the progress of a long run, and drops story
+//! questions that the run never answers.
 //!
 //! The recorder has two halves:
 //!
@@ -52,7 +52,7 @@ pub use probe::{OtherMessages, ProbeEvent, ProbeMessage, run_probe};
 /// The name of the setting that holds the random seed.
 const SEED: &str = "seed";
 
-/// Simulates and records the first `events` events of the run of `link`.
+/// Simulates and records the run of `link`, up to the given number of events.
 pub fn record_within<L: Lesson>(link: &Link, events: u32) -> Trace {
     derive::<L>(link, events).finish()
 }
@@ -71,7 +71,7 @@ async fn record_run<L: Lesson>(link: Link, events: u32, progress: SharedProgress
     let mut simulation = new_simulation(&lesson, &values, events);
     recorder.plan_link(&link, &mut simulation);
     recorder.plan_script(&link, &mut simulation);
-    let planned = recorder
+    let last_planned = recorder
         .builder
         .interventions
         .iter()
@@ -93,14 +93,14 @@ async fn record_run<L: Lesson>(link: Link, events: u32, progress: SharedProgress
         // Estimate the progress. Assume that the run continues until the last planned intervention,
         // and then for the settle time.
         let now = simulation.now();
-        let rest = planned.since(now).0 + lesson.settle().0.max(1);
+        let rest = last_planned.since(now).0 + lesson.settle().0.max(1);
         progress.set(now.0 as f64 / (now.0 + rest) as f64);
         yield_now().await;
     };
     recorder.finish(simulation, end)
 }
 
-/// Creates a simulation that is limited to `events` events.
+/// Creates a simulation that is limited to the given number of events.
 fn new_simulation<'l, L: Lesson>(lesson: &'l L, values: &Values, events: u32) -> Simulation<'l, L> {
     let mut network = lesson.network();
     network.loss_ppm = values.count("loss") * 1_000;

@@ -1,7 +1,6 @@
-//! Decides whether each guarantee (property) holds, is broken or cannot be judged. The check runs
-//! after each event and at the end of a run. A violation is not reported while a message in flight
-//! may still repair it. If the pattern says that a guarantee does not apply to the run, this file
-//! marks the guarantee as not promised.
+//! Judges a run's guarantees (properties) after each event and at the end: held, broken, impossible
+//! to judge, or not promised for this run. A violation is not reported while a message in flight
+//! may still repair it.
 
 use crate::lesson::Lesson;
 use crate::lesson::phrase::find;
@@ -19,7 +18,8 @@ pub(super) struct PropertyMonitor<'l, L: Lesson> {
     pub(super) verdicts: Vec<Verdict>,
     /// Whether a violation has been left unreported, because a message in flight might still
     /// restore the property. Losing that message would make the violation final. So once this flag
-    /// is set, properties are also checked after events that change no node, such as a loss.
+    /// is set, properties with `Scope::World` are also checked after events that change no node,
+    /// such as a loss.
     has_deferred: Cell<bool>,
 }
 

@@ -1,6 +1,5 @@
-//! Restores the state that the cluster had after any given event, so that the user can seek and
-//! step back. To do so, it replays the events since the nearest key frame (a stored snapshot of the
-//! state). This file also sets how often a key frame is stored.
+//! Restores the cluster's state after any event, so that the user can seek and step back. Stores a
+//! snapshot (a key frame) at regular intervals, and replays the events since the preceding one.
 //!
 //! A user usually steps forward one event at a time, and each step needs the states before and
 //! after its event. So the two most recently used states are cached. To reach the next event, the

@@ -1,9 +1,9 @@
-//! Summarizes a simulation step: classifies the step, and chooses its default caption from
-//! `src/lesson/text.rs`. Also decides which faults begin or end a fault interval. During such an
-//! interval, a node is down, paused, skewed, slow or cut off.
+//! A simulation step without the pattern's types. It gives the step's kind, its default caption
+//! (worded in `src/lesson/text.rs`), and the fault intervals that it begins or ends, in which a
+//! node is down, paused, skewed, slow or cut off.
 //!
-//! The summary has none of the pattern's types. Code that describes a step works on this summary.
-//! That code is therefore not generic, and is compiled once instead of once per pattern.
+//! Code that works on this summary is not generic, so it is compiled once instead of once per
+//! pattern.
 
 use crate::lesson::text;
 use crate::run::digest::EventFacts;

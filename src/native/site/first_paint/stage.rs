@@ -1,6 +1,5 @@
-//! Renders the stage of the static page that is shown while the engine loads. The stage consists of
-//! the scene, the settings above the scene, and the caption below the scene. The markup mirrors
-//! that of `page/src/stage`.
+//! Renders the stage of the static page that is shown while the engine loads: the scene, the
+//! settings above it and the caption below it. The markup mirrors that of `page/src/stage`.
 
 use super::story::prose;
 use super::{icon, live_selector};
@@ -18,7 +17,8 @@ const STOPS_MAX: i64 = 1_000;
 /// Length of the caption, in bytes, above which its font shrinks.
 const LONG_CAPTION_BYTES: usize = 130;
 
-/// Renders a scene. The script sets its `viewBox`, which depends on the size of the stage.
+/// Renders a scene. `static/first-paint.js` sets its `viewBox`, which depends on the size of the
+/// stage.
 pub(super) fn scene(scene: &Scene) -> Markup {
     html! {
         svg.scene role="img" aria-label=(scene.summary) {
@@ -120,7 +120,7 @@ fn choice(session: &Session, param: &Param, words: &[(&'static str, &str)]) -> M
                 @let is_chosen = values.get(param.name) == Value::Choice(word);
                 @if is_chosen || param.offers(values, Value::Choice(word)) {
                     option selected[is_chosen] {
-                        @match names.iter().find(|(of, _)| of == word) {
+                        @match names.iter().find(|(value, _)| value == word) {
                             Some((_, name)) => { (name) }
                             None => { (word.replace('-', " ")) }
                         }

@@ -4,7 +4,8 @@ use super::*;
 use crate::draw::{Geometry, Item};
 use crate::patterns::catalog;
 
-/// Parses markup as XML. maud writes void elements and boolean attributes the HTML way.
+/// Parses markup as XML. First rewrites void elements and boolean attributes, because their HTML
+/// form is not valid XML.
 fn with_xml<T>(markup: &Value, read: impl FnOnce(&roxmltree::Document) -> T) -> T {
     let mut xml = String::new();
     for tag in markup.as_str().expect("markup").split_inclusive('>') {

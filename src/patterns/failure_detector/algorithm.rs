@@ -1,8 +1,8 @@
-//! Defines the ids of the pseudocode lines. Also defines the rules, which are the lines that a
-//! learner can switch off. Each rule names the guarantee that it protects, and a run in which that
-//! guarantee breaks without the rule. This file also decides which rules are switched off by a
-//! mistake (a deliberately broken variant) or by a setting such as `k=0`. The pseudocode itself is
-//! in `pseudocode.rs`.
+//! The rules that a learner can switch off, and the ids of the pseudocode lines. A mistake, or a
+//! setting such as `k=0`, can switch off a rule too. The pseudocode itself is in `pseudocode.rs`.
+//!
+//! Each rule names the guarantee that it protects, and a run in which that guarantee breaks without
+//! the rule.
 //!
 //! The pattern has two detectors, a heartbeat monitor and the SWIM protocol, each with its own
 //! pseudocode. They share one enum of lines, because links use the same parameter, `off`, to switch

@@ -1,8 +1,6 @@
-//! Builds the cards, the badges and the diagram's bars for the monitor, gateway, orchestrator,
-//! standby and services. Decides which rows the inspector shows. Also limits the inspector's list
-//! of recent gaps between heartbeats. The wording is in `text/cards.rs`.
-//!
-//! A card is a node's state, prepared for display. A badge is a summary in a few characters.
+//! The cards, badges and diagram bars of the monitor, gateway, orchestrator, standby and services.
+//! This includes the inspector's rows, and how many recent gaps between heartbeats it lists. The
+//! wording is in `text/cards.rs`.
 
 use super::dispatcher::{Gateway, Orchestrator};
 use super::message::{GATEWAY, Level, LinkQuality, MONITOR, SilenceStart, Site, name};

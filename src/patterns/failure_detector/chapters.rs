@@ -1,9 +1,8 @@
-//! Defines the story's three chapters, with their runs, texts and questions. In the first chapter,
-//! a fixed timeout restarts a healthy service. In the second, φ adapts to the network. In the
-//! third, a pause looks like a crash. This file also chooses the suggested experiments, the colored
-//! words in the text, and the settings that are shown above the scene.
+//! The story's three chapters, with their runs, texts and questions. The suggested experiments, the
+//! colored words and the settings shown above the scene are also chosen here.
 //!
-//! φ is the suspicion level that the monitor computes instead of using a fixed timeout. No
+//! In the first chapter, a fixed timeout restarts a healthy service. The second replaces the
+//! timeout with a suspicion level, φ, which adapts to the network. The third shows that no
 //! threshold for φ can tell a pause from a crash.
 
 use super::scene::cue::{

@@ -1,6 +1,6 @@
-//! Defines the chart of each service's suspicion level φ over time. Sets the chart's threshold
-//! lines and the upper limit of its φ axis. Also defines a plot of the gaps between heartbeats,
-//! from which φ is computed. The curve inside the scene is drawn by `scene/curve.rs`.
+//! The chart of each service's suspicion level φ over time, with its threshold lines and axis
+//! limit, and the accompanying plot of the gaps between heartbeats. The curve inside the scene is
+//! drawn by `scene/curve.rs`.
 
 use super::gaps::Gaps;
 use super::message::{FIRST, MONITOR, Message, name};

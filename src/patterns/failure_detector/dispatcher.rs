@@ -1,23 +1,18 @@
-//! Implements the dispatcher, the part of the monitor that responds when a service is suspected.
-//! The dispatcher orders a failover and a restart, and later orders a failback. This file also sets
-//! the interval at which the dispatcher and the orchestrator resend their orders.
+//! The dispatcher: the part of the monitor that orders a failover and a restart when a service is
+//! suspected, and later a failback. The interval at which it and the orchestrator resend their
+//! orders is set here.
 //!
-//! The dispatcher directs three other nodes. The gateway routes client traffic, the standby is a
-//! spare machine, and the orchestrator starts processes.
-//!
-//! The dispatcher opens an incident for the service and sends *orders* (commands). It orders the
-//! gateway to route the service's traffic to the standby, which is a failover. It orders the
-//! orchestrator to replace the service's process with a new one, called a new instance. Later it
-//! orders the gateway to route the traffic back to the service, which is a failback.
-//!
-//! The three procedures use these messages:
+//! The dispatcher opens an *incident* for the suspected service and sends commands, called
+//! *orders*. Three nodes carry them out. The gateway routes client traffic, and the standby is a
+//! spare machine (both in `gateway.rs`). The orchestrator (`orchestrator.rs`) starts a new process
+//! for the service, called a new *instance*.
 //!
 //! - Failover: the monitor sends FAIL OVER to the gateway, which sends SERVE to the standby. When
 //!   the standby answers READY, the gateway moves the traffic.
 //! - Replacement: the monitor sends REPLACE to the orchestrator, which sends START to the service's
 //!   machine. The machine answers STARTED once a new instance runs.
 //! - Failback: when a heartbeat from the new instance arrives, the monitor sends FAIL BACK to the
-//!   gateway.
+//!   gateway, which routes the traffic to the service again.
 //!
 //! Every order names a desired state, and is retried until that state is reached. Stale orders are
 //! ignored. Message loss, duplication and delay therefore change the timing but not the outcome.
@@ -25,9 +20,6 @@
 //! The dispatcher's incidents, the gateway's routes and the orchestrator's desired state survive a
 //! crash. A real system would need fsyncs to keep them. Those fsyncs are not modeled: they take no
 //! time and do not count as costs.
-//!
-//! This file has the dispatcher's side. The gateway and the standby are in `gateway.rs`, and the
-//! orchestrator is in `orchestrator.rs`.
 
 use super::algorithm::Line;
 use super::message::{GATEWAY, LinkQuality, Message, Note, ORCHESTRATOR, Site, Timer};

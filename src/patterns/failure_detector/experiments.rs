@@ -1,6 +1,5 @@
-//! Defines the experiments, the parameter sweeps, and the defaults for "Compare settings" and "Many
-//! runs" (the `Study`). An experiment is a prepared run that demonstrates one behavior. The titles
-//! and hints are in `text/experiments.rs` and `swim/text/experiments.rs`.
+//! The experiments, the parameter sweeps, and the defaults for "Compare settings" and "Many runs".
+//! The titles and hints are in `text/experiments.rs` and `swim/text/experiments.rs`.
 
 use super::text::{self, PHRASES};
 use crate::lesson::phrase::phrase_by_id;

@@ -1,8 +1,8 @@
-//! Lists the fields of node state and messages that go into a run's digest. The digest is a hash. A
-//! shared link uses it to verify that it reproduces the same run.
+//! The fields of node state and messages that are hashed into a run's digest.
 //!
-//! Stored links depend on these lists. Do not add a new field to them, and add a new enum variant
-//! only at the end.
+//! A shared link carries the digest to verify that it still produces the same run, so existing
+//! links depend on these lists. Do not add a new field to them, and add a new enum variant only at
+//! the end.
 
 use super::dispatcher::{Gateway, Orchestrator};
 use super::gaps::Gaps;

@@ -1,6 +1,5 @@
-//! Keeps a sliding window of one service's most recent gaps. A gap is the time between the arrivals
-//! of two consecutive heartbeats. This file computes the mean, variance and percentiles of the
-//! gaps. It also sets the two estimated gaps that a new window starts with.
+//! A sliding window of the times between one service's heartbeats (the *gaps*), with their mean,
+//! variance and percentiles. A new window starts with two estimated gaps.
 
 use crate::sim::Span;
 use std::collections::VecDeque;
@@ -49,7 +48,7 @@ impl Gaps {
     }
 
     /// Returns the population variance in µs²: (n Σx² − (Σx)²) / n² for n gaps x. The numerator is
-    /// computed in integers, so only the final division rounds.
+    /// computed in integers, so the subtraction loses no precision.
     pub fn variance_us2(&self) -> f64 {
         let n = self.samples.len().max(1) as u128;
         (n * self.sum_of_squares - self.sum * self.sum) as f64 / (n * n) as f64

@@ -1,6 +1,6 @@
-//! Implements two nodes: the gateway and the standby. The gateway routes client traffic, and the
-//! standby is a spare machine. In a failover, the gateway waits until the standby is ready and then
-//! moves the traffic to the standby. The gateway ignores outdated orders.
+//! The gateway, which routes client traffic, and the standby, a spare machine. In a failover, the
+//! gateway moves a service's traffic once the standby is ready. It ignores outdated orders from the
+//! monitor.
 
 use super::FailureDetector;
 use super::algorithm::Line;

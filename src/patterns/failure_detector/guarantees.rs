@@ -94,9 +94,8 @@ fn monitor(world: &Cluster) -> Option<&Monitor> {
     world.node(MONITOR).monitor()
 }
 
-/// Returns the reference detector, which computes the correct φ. It is a copy of `detector` with
-/// `mistake` set to `None` and the `true-tail` rule switched on. That rule computes the tail
-/// probability directly instead of as 1 − cdf.
+/// Returns a copy of `detector` that computes φ correctly, for use as a reference. The copy has no
+/// mistake, and its `true-tail` rule is on, so it does not compute the tail as 1 − cdf.
 fn with_true_tail(detector: &FailureDetector) -> FailureDetector {
     let off = detector.off.without(Line::TrueTail.into());
     FailureDetector { mistake: Mistake::None, off, ..detector.clone() }
@@ -148,8 +147,8 @@ fn suspects_at_threshold(detector: &FailureDetector, world: &Cluster) -> CheckRe
     for (service, watch) in monitor.watches.iter() {
         let Some(silence) = watch.silence(monitor.seen) else { continue };
         let before = Span(silence.0.saturating_sub(TIMER_TOLERANCE.0));
-        let trusted = watch.level != Level::Suspected;
-        if trusted && reference.level(&watch.gaps, before) >= reference.threshold() {
+        let is_unsuspected = watch.level != Level::Suspected;
+        if is_unsuspected && reference.level(&watch.gaps, before) >= reference.threshold() {
             return Err(broken::not_suspected(*service, silence));
         }
     }

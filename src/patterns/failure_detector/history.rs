@@ -1,6 +1,6 @@
-//! Records what really happened (the ground truth) in a run that has a monitor. The guarantees and
-//! metrics are computed from this record. This file decides what counts as a false alarm, as a
-//! needless restart, and as downtime for clients.
+//! The record of what really happened in a run with a monitor (the ground truth), from which the
+//! guarantees and metrics are computed. It defines what counts as a false alarm, a needless
+//! restart, and downtime for clients.
 //!
 //! A monitor cannot know whether it is right to suspect a service. The history defined here can
 //! tell, because it sees all nodes. It records process states, machine faults, routes and the
@@ -22,6 +22,7 @@ pub struct Failure {
     /// Time of the crash.
     pub at: Time,
     /// Time at which the monitor suspected the service, if it did so before the service recovered.
+    /// If a suspicion was already open, this is the time of the crash.
     pub found: Option<Time>,
     /// Time at which a process was running again.
     pub ended: Option<Time>,
@@ -294,13 +295,13 @@ impl History {
 
     /// Returns whether the traffic of `service` is currently served.
     pub fn serves(&self, service: NodeId, service_history: &ServiceHistory) -> bool {
-        let site = match service_history.site {
+        let site_answers = match service_history.site {
             Site::Own => {
                 !self.halted.contains(&service) && service_history.process == Process::Running
             }
             Site::Standby => !self.halted.contains(&STANDBY) && self.ready.contains(&service),
         };
-        site && !self.halted.contains(&GATEWAY)
+        site_answers && !self.halted.contains(&GATEWAY)
     }
 
     /// Returns whether `service` has been suspected since the first heartbeat of its newest

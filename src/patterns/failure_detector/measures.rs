@@ -1,6 +1,6 @@
-//! Computes the monitor's metrics, such as detection time, false alarms and availability. Also
-//! computes the theoretical detection time. Sets the rate of client requests, which is used to
-//! derive the number of failed requests from the downtime. The labels are in `text/metrics.rs`.
+//! The monitor's metrics, such as detection time (measured and theoretical), false alarms and
+//! availability. Failed requests are derived from the downtime and a fixed request rate. The labels
+//! are in `text/metrics.rs`.
 //!
 //! The metrics cover the detector's quality of service (Chen, Toueg, Aguilera 2002) and the
 //! detector's effect on clients.
@@ -38,15 +38,15 @@ pub(super) fn metrics(detector: &FailureDetector, run: &Run<'_, FailureDetector>
     });
     let down_us: u64 =
         histories.iter().map(|service_history| service_history.unserved(end).0).sum();
-    let service_us = end.0 as f64 * f64::from(detector.services);
+    let total_service_us = end.0 as f64 * f64::from(detector.services);
     let heartbeat = |message: &Message| matches!(message, Message::Heartbeat { .. });
     let heartbeats =
         run.flights.iter().filter(|one| one.copy_of.is_none() && heartbeat(&one.message));
-    let periods = service_us / detector.heartbeat.0 as f64;
+    let periods = total_service_us / detector.heartbeat.0 as f64;
     let sum = |count: fn(&ServiceHistory) -> u32| {
         f64::from(histories.iter().map(|service_history| count(service_history)).sum::<u32>())
     };
-    let per = |amount: f64, of: f64| (of > 0.0).then(|| amount / of);
+    let per = |amount: f64, total: f64| (total > 0.0).then(|| amount / total);
     let count = |count: usize| Some(count as f64);
     let values = [
         count(failures.len()),
@@ -55,12 +55,12 @@ pub(super) fn metrics(detector: &FailureDetector, run: &Run<'_, FailureDetector>
         Some(undetected_times.fold(0.0, |a, b| a + b)),
         Some(sum(|service_history| service_history.alerts)),
         count(false_alarms.len()),
-        per(false_alarms.len() as f64 * 3.6e9, service_us),
+        per(false_alarms.len() as f64 * 3.6e9, total_service_us),
         mean(&alarm_durations),
         Some(sum(|one| one.needless)),
         Some(down_us as f64 / 1e3),
         Some(down_us as f64 / 1e6 * REQUESTS_PER_S),
-        per(100.0 * (service_us - down_us as f64), service_us),
+        per(100.0 * (total_service_us - down_us as f64), total_service_us),
         per(heartbeats.count() as f64, periods),
     ];
     let figures = text::METRICS.iter().zip(values);

@@ -1,9 +1,6 @@
-//! Defines the messages, timers, commands and notes of the heartbeat-based detector. Sets the size
-//! of each message in bytes. Also gives each service a code for links and a name for display. The
-//! text of the events is in `text/events.rs`.
-//!
-//! The nodes are the services, their monitor, and the nodes that carry out a failover or restart.
-//! This file has their ids. A note is something that a node reports during a step.
+//! The messages, timers, commands and notes of the heartbeat-based detector, with the message sizes
+//! in bytes, the node ids, and the services' names and codes in links. The text of the events is in
+//! `text/events.rs`.
 
 use super::gaps::Gaps;
 use super::swim;

@@ -1,22 +1,20 @@
-//! Two failure detectors for cloud services. With φ accrual, services send heartbeats to a monitor.
-//! With SWIM, the members of a group probe each other. This file implements `Lesson`. It sets how
-//! long a run with a monitor continues after the last intervention. It also decides which nodes
-//! stay hidden until they are first involved.
+//! Two failure detectors: φ accrual, in which services send heartbeats to a monitor, and SWIM, in
+//! which members probe each other. The `Lesson` here sets how long a run with a monitor continues
+//! after the last intervention, and which nodes stay hidden until they are first involved.
 //!
-//! A *gap* is the time between two heartbeats, and the *silence* is the time since the last one.
-//! The monitor turns the silence into a suspicion level, φ = −log10 P(gap > silence). For example,
-//! φ = 3 means that only 1 gap in 1,000 is longer than the current silence.
+//! A monitor cannot see a crash, only *silence*: the time since the last heartbeat. It compares the
+//! silence with the *gaps* between earlier heartbeats, and computes a suspicion level,
+//! φ = −log10 P(gap > silence). For example, φ = 3 means that only 1 gap in 1,000 is longer than the
+//! current silence.
 //!
-//! With the default thresholds, the monitor alerts the on-call team when φ reaches 3. When φ
-//! reaches 8, it suspects a crash and sends two orders:
+//! Each of the monitor's actions has its own threshold (Hayashibara et al. 2004). By default, the
+//! monitor alerts the on-call team when φ reaches 3. When φ reaches 8, it suspects a crash and
+//! sends two orders:
 //!
 //! - FAIL OVER goes to the gateway, which sends SERVE to a standby machine. When the standby
 //!   answers READY, the gateway moves the service's traffic to it.
 //! - REPLACE goes to the orchestrator, which sends START to the service. The service's new process
 //!   then sends heartbeats to the monitor again.
-//!
-//! A monitor cannot see a crash, only silence. So φ measures how unlikely the silence is for a live
-//! service, and each of the monitor's actions has its own φ threshold (Hayashibara et al. 2004).
 //!
 //! With `detector=swim` there is no monitor: members probe each other ([`swim`]).
 //!
@@ -254,8 +252,8 @@ impl Lesson for FailureDetector {
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
         match self.detector {
-            // A step that reports a forward clock jump may differ from the same step in released
-            // versions. Those noticed such a jump only if a timer was overdue.
+            // Released versions noticed a forward clock jump only if a timer was overdue, so a step
+            // that reports such a jump may have gone differently in those versions.
             Detector::Phi => {
                 moment.notes().any(|(_, note)| matches!(note, Note::SetForward { .. }))
             }

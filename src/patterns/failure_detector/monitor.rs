@@ -1,7 +1,6 @@
-//! Implements the monitor. When a service's suspicion level reaches a threshold, the monitor alerts
-//! the on-call team or suspects the service. This file decides when a service's first heartbeat is
-//! due. It also sets how late a timer may fire before the monitor concludes that it was paused.
-//! While the monitor is collecting garbage, it queues incoming messages.
+//! The monitor, which receives heartbeats, and raises an alert or suspects a service when they
+//! stop. Covers when a first heartbeat is due, how late a timer may fire before that counts as a
+//! pause, and the queuing of messages during the monitor's garbage collection.
 //!
 //! A service's *silence* is the time since its last heartbeat. The monitor compares the silence
 //! with the gaps between earlier heartbeats, and computes a suspicion level. At the alert threshold
@@ -22,11 +21,11 @@ use crate::sim::{Context, Input, LocalTime, NodeId, Span};
 #[doc(hidden)]
 pub use super::compat::renamed::monitor::*;
 
-/// An open incident for one service. The action dispatcher, which is the part of the monitor that
-/// orders failovers and restarts, keeps it across crashes.
+/// The progress of replacing one suspected service. The dispatcher (`dispatcher.rs`) keeps it
+/// across crashes of the monitor.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Incident {
-    /// The number of the instance that was suspected.
+    /// The number of the suspected instance or, once the service has recovered, of the new one.
     pub life: u32,
     /// The last routing order sent to the gateway, or `None` if the action involves no failover.
     pub order: Option<Order>,

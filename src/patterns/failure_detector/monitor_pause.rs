@@ -1,9 +1,5 @@
-//! Detects that the monitor itself was paused, or that the monitor's clock was changed. The pause
-//! or clock jump is then not counted in any service's silence (the time since its last heartbeat).
-//! The tolerance for a late timer is in `monitor.rs`.
-//!
-//! Without this correction, the monitor could conclude that the services had stopped sending
-//! heartbeats.
+//! The monitor's guard against its own pauses and clock jumps, which would otherwise look as if
+//! every service had stopped sending heartbeats. The tolerance for a late timer is in `monitor.rs`.
 
 use super::FailureDetector;
 use super::algorithm::Line;
@@ -13,8 +9,9 @@ use super::watch::Corrected;
 use crate::sim::{Context, LocalTime, Span};
 
 impl FailureDetector {
-    /// Detects a pause of the monitor (an overdue timer) or a clock jump, and excludes the time
-    /// since the last step from every silence. Returns whether it made that correction.
+    /// Detects a pause of the monitor (an overdue timer) or a clock jump. If there was one, the
+    /// time since the monitor's last step does not count toward any service's silence. Returns
+    /// whether this correction was made, which requires the `own-pause` rule.
     ///
     /// After a pause, timers are overdue and messages are waiting. In a real system the timer
     /// thread races with the receiving thread. Here the timers go first, which is the dangerous

@@ -23,7 +23,9 @@ impl FailureDetector {
         vec![calm.clone(), Delay::Plus(slow, Box::new(calm)), jittery]
     }
 
-    /// Services talk to the monitor and the orchestrator. SWIM members all talk to each other.
+    /// Returns whether two nodes talk to each other. The monitor talks to every node but the
+    /// standby, the gateway to the standby, and the orchestrator to the services. SWIM members all
+    /// talk to each other.
     pub(super) fn is_linked(&self, a: NodeId, b: NodeId) -> bool {
         let (first, second) = (a.min(b), a.max(b));
         match (self.detector, first) {

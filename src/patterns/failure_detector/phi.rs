@@ -1,6 +1,6 @@
-//! Has the formulas for the suspicion level φ, and the inverses of those formulas. There are three
-//! models: normal, logistic (Akka) and exponential (Cassandra). φ measures how unlikely it is that
-//! a live process stays silent for a given time.
+//! The formulas for the suspicion level φ, which measures how unlikely it is that a live process
+//! stays silent for a given time. There are three models, each with its inverse: normal, logistic
+//! (Akka) and exponential (Cassandra).
 //!
 //! A *gap* is the time between two heartbeats, and the *silence* is the time since the last one.
 //!
@@ -136,8 +136,8 @@ pub fn exponential_at(phi: f64) -> f64 {
 /// Hashes the bits of the φ functions for y = −10 … 37, and of their inverses for φ up to 16. Both
 /// ranges are sampled in steps of 0.1. The hash is identical natively and in every browser.
 pub fn fingerprint() -> u64 {
-    let levels = (-100..=370).map(|tenth| f64::from(tenth) / 10.0);
-    let forward = levels.flat_map(|y| [normal(y), logistic(y)]);
+    let ys = (-100..=370).map(|tenth| f64::from(tenth) / 10.0);
+    let forward = ys.flat_map(|y| [normal(y), logistic(y)]);
     let inverse = (1..=160).map(|tenth| f64::from(tenth) / 10.0);
     let inverse = inverse.flat_map(|phi| [normal_at(phi), logistic_at(phi), exponential_at(phi)]);
     // FNV-1a, applied to 64-bit words instead of bytes.

@@ -1,6 +1,6 @@
-//! Implements `Protocol` for both failure detectors, by passing each input to the handler for its
-//! node. Sets the names of the monitor, gateway, orchestrator and standby. Decides what these nodes
-//! remember after a crash. Also decides which timers prevent a run from ending.
+//! The `Protocol` of both failure detectors, which passes each input to the handler for its node.
+//! It names the monitor, gateway, orchestrator and standby, and defines what they remember after a
+//! crash and which timers keep a run from ending.
 
 use super::algorithm::{Line, switched_off};
 use super::dispatcher::{self, Gateway, Orchestrator};
@@ -140,9 +140,8 @@ impl Protocol for FailureDetector {
         dispatcher::leg(message)
     }
 
-    /// Returns whether a pending timer or message is background activity, which recurs forever and
-    /// so does not keep a run from ending. Only the one-time timers `Started`, `Awake` and `Fail`
-    /// are not.
+    /// Returns whether a pending timer or message is background activity, which does not keep a run
+    /// from ending. That is everything except the one-time timers `Started`, `Awake` and `Fail`.
     fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
         match activity {
             PendingActivity::Timer(timer) => {

@@ -1,5 +1,4 @@
-//! Has the pseudocode that the page shows for each detector. Also adapts the pseudocode to the
-//! run's settings.
+//! The pseudocode that the page shows for each detector, adapted to the run's settings.
 
 use super::algorithm::{Line, RULES, switched_off};
 use super::swim::Order;

@@ -1,7 +1,6 @@
-//! Implements a monitored service, which is a machine that runs one process. The process sends
-//! periodic heartbeats, and it can stop, restart, or pause for garbage collection. This file also
-//! staggers the first heartbeats of the services. In the `probe` workload, one service crashes, and
-//! this file chooses the time of that crash.
+//! A monitored service: a machine whose process sends heartbeats, and can stop, restart, or pause
+//! for garbage collection. The services' first heartbeats are staggered. In the `probe` workload,
+//! Service 1 crashes at a random time that is chosen here.
 //!
 //! Every start of the process creates a new *instance*, with a higher number. If only the process
 //! stops, the machine stays up, and the orchestrator can ask the machine to start a new instance. A

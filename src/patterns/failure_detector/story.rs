@@ -1,9 +1,8 @@
-//! The story of the φ accrual detector, in which a connection slows down and a service crashes. The
-//! story is told in parts, and each part appears when its condition is met. This file defines the
-//! condition of each part, and the questions for the learner.
+//! The story of the φ accrual detector, in which a connection slows down and a service crashes:
+//! when each part appears, and which answer to each question is correct. The wording is in
+//! `text/story.rs`.
 //!
-//! The conditions depend only on observed events, so the parts can narrate any run. The wording is
-//! in `text/story.rs`.
+//! A part's condition depends only on observed events, so the parts can narrate any run.
 
 use super::history::{ServiceHistory, Truth};
 use super::message::{GapHandling, Level, LinkQuality, MONITOR, Message, Note, Site};
@@ -185,7 +184,7 @@ fn instance(now: &Now) -> Option<String> {
     })
 }
 
-/// Narrates a heartbeat from a suspected instance that is already being replaced.
+/// Narrates a heartbeat from a suspected instance whose failover has already been ordered.
 fn suspect_was_alive(now: &Now) -> Option<String> {
     let monitor = now.world.node(MONITOR).monitor()?;
     now.notes().find_map(|(_, note)| match note {
@@ -198,8 +197,8 @@ fn suspect_was_alive(now: &Now) -> Option<String> {
     })
 }
 
-/// Narrates the recovery after a crash or a suspicion: every service is serving and trusted, and no
-/// replacement is pending.
+/// Narrates the recovery after a crash or a suspicion: every service serves its own traffic, none
+/// is suspected, and no replacement is pending.
 fn restored(now: &Now) -> Option<String> {
     let history = now.world.history();
     let had_incident = |history_of: &ServiceHistory| {
@@ -207,8 +206,9 @@ fn restored(now: &Now) -> Option<String> {
     };
     let monitor = now.world.node(MONITOR).monitor()?;
     let is_healthy = |service: NodeId| {
-        let trusted = monitor.watches.get(&service).is_none_or(|one| one.level != Level::Suspected);
-        trusted
+        let is_unsuspected =
+            monitor.watches.get(&service).is_none_or(|one| one.level != Level::Suspected);
+        is_unsuspected
             && service_history(now, service)
                 .is_some_and(|one| one.site == Site::Own && history.serves(service, one))
     };
@@ -289,8 +289,8 @@ fn recovery_answer(now: &Now) -> Option<usize> {
     })
 }
 
-/// Returns a specific description for steps that the generic one does not fit: a command that has
-/// an effect, an input during the monitor's garbage collection, and an ignored heartbeat.
+/// Describes the steps that the generic description does not fit: a command that has an effect, a
+/// timer or heartbeat during the monitor's garbage collection, and an ignored heartbeat.
 pub(super) fn describe_step(now: &Now) -> Option<String> {
     if let Some((who, command)) = now.command() {
         let idle = now.notes().any(|(_, note)| matches!(note, Note::Idle));

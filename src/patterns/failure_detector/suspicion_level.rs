@@ -51,8 +51,8 @@ impl FailureDetector {
         }
     }
 
-    /// Returns the standard deviation of the gaps in microseconds. While the rule `SigmaFloor` is
-    /// on, the result is at least `sigma_min`.
+    /// Returns the standard deviation of the gaps in microseconds. The result is at least
+    /// `sigma_min`, or at least `SIGMA_FLOOR_MIN` if the `sigma-floor` rule is off.
     pub fn sigma_us(&self, gaps: &Gaps) -> f64 {
         let floor =
             if self.is_enabled(Line::SigmaFloor) { self.sigma_min } else { SIGMA_FLOOR_MIN };

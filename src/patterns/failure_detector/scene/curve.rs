@@ -1,11 +1,9 @@
-//! Draws the bell curve in the scene's inset (detail panel). The curve is the distribution of the
-//! gaps between one service's heartbeats. This file adds a dot for each recent gap, a line at the
-//! current silence, and a line at the threshold. If the curve's tail is too thin to see, a
-//! magnifying lens is added too.
+//! The bell curve in the scene's inset (detail panel), which shows what gaps the monitor expects
+//! between one service's heartbeats. It has a dot for each recent gap, lines at the current silence
+//! and at the threshold, and a magnifying lens for a tail that is too thin to see.
 //!
-//! The monitor has fitted this distribution to the gaps. The silence is the time since the last
-//! heartbeat. The tail is the area under the curve to the right of the line that marks the silence.
-//! That area is the probability that a gap is at least as long as the silence.
+//! The *silence* is the time since the last heartbeat. The *tail* is the area under the curve to
+//! the right of the silence: the probability that a gap is at least that long.
 
 use super::cue;
 use super::fleet::Fleet;

@@ -1,9 +1,7 @@
-//! Draws the explanation panels below the gateway, and has their text. Examples are "The monitor’s
-//! helpers" and "Two ways to plan for false alarms". Also sets the long timeout that the first
-//! chapter shows for comparison.
+//! The explanation panels below the gateway, such as "The monitor’s helpers", with their text and
+//! the long timeout that the first chapter shows for comparison.
 //!
-//! A chapter of the story requests a panel with a cue, which is an instruction to the scene (see
-//! the `cue` module).
+//! A chapter requests a panel with one of the names in the `cue` module.
 
 use super::fleet::Fleet;
 use super::inset::{OTHER_THRESHOLDS, bar};
@@ -123,8 +121,8 @@ fn failover_time_bars(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Body {
     Body::Bars([("before".into(), limit(&earlier)), ("now".into(), limit(gaps))], Color::Request)
 }
 
-/// Returns a line for each service that is suspected and not working, up to three lines. Each line
-/// states the silence that led to the suspicion.
+/// Returns up to three lines, one for each service that is not working and has been suspected. Each
+/// line states the silence that led to the latest suspicion.
 fn verdicts(fleet: &Fleet<'_>) -> Body {
     let verdict = |row: &Row<'_>| {
         let (state, color, icon) = row.outage?;
@@ -142,13 +140,13 @@ fn verdicts(fleet: &Fleet<'_>) -> Body {
 /// and the one that a higher threshold would cause.
 fn cost_of_waiting(fleet: &Fleet<'_>) -> Option<Explanation> {
     let row = fleet.rows.iter().find(|row| fleet.shot.status(row.id) == Status::Down)?;
-    let (gaps, own) = (&row.view.as_ref()?.watch.gaps, fleet.detector.threshold());
+    let (gaps, configured) = (&row.view.as_ref()?.watch.gaps, fleet.detector.threshold());
     let limit = |phi: f64| fleet.detector.crossing(gaps, phi).0;
     let wait = |phi: f64| {
-        let span = Span((row.past_downtime.0 + limit(phi)).saturating_sub(limit(own)));
+        let span = Span((row.past_downtime.0 + limit(phi)).saturating_sub(limit(configured)));
         (format!("with φ = {}", format_threshold(phi)), span)
     };
-    let (service, bars) = (name(row.id), [own, OTHER_THRESHOLDS.1].map(wait));
+    let (service, bars) = (name(row.id), [configured, OTHER_THRESHOLDS.1].map(wait));
     let brief = format!("Clients of {service} wait {} {}", seconds(bars[1].1), bars[1].0);
     let title = format!("Wait for clients after {service} crashed");
     Some(Explanation { title, body: Body::Bars(bars, Color::Warn), brief: Some(brief) })

@@ -61,8 +61,8 @@ pub(super) fn draw(
     Some(scene)
 }
 
-/// Returns the service that a note is about, or `None` if the note reports a routine heartbeat or
-/// is not about a service.
+/// Returns the service that reported `note`, or the one whose heartbeat, alert, suspicion or
+/// rerouting it reports. Returns `None` for a routine heartbeat and for all other notes.
 fn affected_service(node: NodeId, note: &Note) -> Option<NodeId> {
     match note {
         Note::Heard { was: Level::Trusted, .. } => None,

@@ -1,11 +1,6 @@
-//! Draws the inset (detail panel) about one service's silence. Has the text of the inset's
-//! conclusion, such as "Timed out, declared dead". Draws the bars that grow toward a timeout. Also
-//! sets and draws the φ thresholds that are compared in the last chapter. The bell curve is in
-//! `curve.rs`.
-//!
-//! The silence is the time since the last heartbeat. For a φ accrual detector, the inset shows the
-//! distribution of the gaps between heartbeats. For a timeout detector, it shows the bars. A
-//! chapter of the story can instead request the comparison of three thresholds.
+//! The inset (detail panel) that shows how the monitor judges one service. It has a conclusion,
+//! such as "Timed out, declared dead", below a picture: the bars that grow toward a timeout, the
+//! last chapter's comparison of three φ thresholds, or the bell curve from `curve.rs`.
 
 use super::fleet::Fleet;
 use super::labels::{caption, label, seconds};
@@ -67,12 +62,12 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> It
         let sketch =
             view.map(|view| curve::bare_plot(fleet, view, frame.part(7.0, 2.0, 84.0, 20.0)));
         let sketch_width = if sketch.is_some() { 92.0 } else { 0.0 };
-        let room = frame.part(sketch_width, 0.0, frame.width - sketch_width, frame.height);
+        let text_area = frame.part(sketch_width, 0.0, frame.width - sketch_width, frame.height);
         let wordings: Vec<String> =
             wordings.iter().map(|text| format!("{service}: {text}")).collect();
-        let text = first_fitting(&wordings, MIN_SIZE, room.width - 4.0);
+        let text = first_fitting(&wordings, MIN_SIZE, text_area.width - 4.0);
         return Item::new(INSET, frame)
-            .shapes([plate, label(room.center(), text, color)])
+            .shapes([plate, label(text_area.center(), text, color)])
             .children(sketch);
     }
     let text = first_fitting(&wordings, MIN_SIZE, plot.width);
@@ -118,8 +113,8 @@ fn phi_conclusion(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Conclusion {
     (wordings, view.alarm().unwrap_or(Color::Answer))
 }
 
-/// Returns the gap between the service's last two heartbeats, or `None` unless both came from the
-/// same instance.
+/// Returns the gap between the service's last two heartbeats. Returns `None` if the monitor has
+/// received fewer than two since it started, or if the last one was its instance's first.
 fn last_gap(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>) -> Option<Span> {
     let latest = fleet.shot.notes().iter().rev().find_map(|(.., note)| match note {
         Note::Heard { service, gap, learning: handling, newest, .. } if *service == row.id => {
@@ -183,9 +178,9 @@ fn timeout_bars(fleet: &Fleet<'_>, view: &MonitorView<'_>, gap: Option<Span>, pl
         .child(Item::new("limit", plot).shapes([line, text]).backdrop())
 }
 
-/// Predicts how long the silence of a paused and suspected service will be when its next heartbeat
-/// arrives. The prediction assumes that the service resumes and is not replaced. Returns `None`
-/// unless the chapter has the `THRESHOLDS` cue.
+/// Predicts how long a paused service will have been silent when its next heartbeat arrives,
+/// assuming that it is not replaced. Returns `None` unless the `THRESHOLDS` cue is set, the service
+/// is suspected, and the scheduled end of its garbage collection has not passed.
 fn expected_silence(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>) -> Option<Span> {
     let Fleet { shot, detector, .. } = fleet;
     if !shot.has_cue(cue::THRESHOLDS) || view.watch.level != Level::Suspected {

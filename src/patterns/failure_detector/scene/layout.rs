@@ -1,8 +1,6 @@
-//! Computes the positions of the services and their monitor, and the paths (tracks) that messages
-//! follow. For each layout (`Room`), this file sets the maximum number of services that the scene
-//! can show. It also sets the number of services above which the inset (detail panel) has no plot.
-//!
-//! Positions and tracks depend on the available space and the number of services.
+//! The positions of the services and their monitor, and the paths (tracks) of their messages. Each
+//! layout (`Room`) has a maximum number of services. With many services, the inset (detail panel)
+//! loses its plot.
 //!
 //! Requests and heartbeats move from left to right, with one row for each service. In the narrow
 //! layout they move downward, with one column for each service.
@@ -163,7 +161,7 @@ impl Layout {
     fn row_track(&self, from: NodeId, to: NodeId) -> Track {
         let Layout { monitor, gateway, orchestrator, standby, .. } = *self;
         let (hub, at) = (gateway.center().x, Point::new);
-        let is_beside = self.inset.height <= BRIEF_HEIGHT;
+        let is_brief = self.inset.height <= BRIEF_HEIGHT;
         let beside = at(orchestrator.right(), orchestrator.center().y);
         match (from, to) {
             (MONITOR, GATEWAY) => {
@@ -174,7 +172,7 @@ impl Layout {
             (MONITOR, ORCHESTRATOR) => {
                 let start = at(monitor.x, monitor.bottom() - 8.0);
                 let (x, track) = (monitor.x - 80.0, Track::from(start));
-                if is_beside {
+                if is_brief {
                     let bend = (start.offset(-30.0, 0.0), at(start.x - 10.0, beside.y));
                     return track.curve_to(bend.0, bend.1, at(x, beside.y)).line_to(beside);
                 }
@@ -191,7 +189,7 @@ impl Layout {
                 let end = at(service.right(), service.center().y + 5.0);
                 let x = end.x + 44.0;
                 let (low, high) = (at(x, beside.y), at(x, end.y));
-                let start = if is_beside {
+                let start = if is_brief {
                     let along = Track::from(beside).line_to(low.offset(-20.0, 0.0));
                     along.curve_to(low, low, low.offset(0.0, -20.0))
                 } else {

@@ -1,6 +1,5 @@
-//! Chooses between the pattern's two scenes: `fleet` for the φ accrual detector, and `group` for
-//! SWIM. Also lists the cues. A cue is a name that a chapter uses to ask the scene to show
-//! something extra.
+//! The pattern's two scenes (`fleet` for the φ accrual detector and `group` for SWIM), and the cues
+//! with which a chapter asks a scene to show something extra.
 
 mod curve;
 mod explanation;

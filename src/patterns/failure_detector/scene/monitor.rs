@@ -1,10 +1,9 @@
-//! Draws the monitor. For each service, the monitor shows a gauge of the suspicion level and a
-//! timeline of sliding hearts. This file sets the gauge's scale and threshold marks, and formats
-//! the value beside the gauge. The limit on the number of hearts is in `row.rs`.
+//! Draws the monitor, with a timeline of heartbeats and a gauge of the suspicion level for each
+//! service. Covers the gauge's scale, its threshold marks and the value beside it. The limit on the
+//! number of heartbeats shown is in `row.rs`.
 //!
-//! Each heartbeat is a heart that slides along the timeline as it ages.
-//!
-//! The drawing uses only information that the monitor has.
+//! Each heartbeat is a heart that slides along the timeline as it ages. The drawing uses only
+//! information that the monitor has.
 
 use super::cue;
 use super::fleet::Fleet;
@@ -168,8 +167,8 @@ fn reading_at(fleet: &Fleet<'_>, view: &MonitorView<'_>, at: Point, anchor: Anch
 fn row_monitor(fleet: &Fleet<'_>) -> Item {
     let Fleet { layout, detector, .. } = fleet;
     let frame = layout.monitor;
-    let shown: u32 = if layout.room == Room::Wide { 3 } else { 2 };
-    let (now_x, lane) = (frame.x + 18.0, PERIOD_LENGTH.0 * f64::from(shown));
+    let periods_shown: u32 = if layout.room == Room::Wide { 3 } else { 2 };
+    let (now_x, lane) = (frame.x + 18.0, PERIOD_LENGTH.0 * f64::from(periods_shown));
     let gauge_x = now_x + lane + 28.0;
     let gauge_width = frame.right() - 58.0 - gauge_x;
     let along = |share: f64| GAUGE_THICKNESS + share * (gauge_width - GAUGE_THICKNESS);
@@ -192,18 +191,18 @@ fn row_monitor(fleet: &Fleet<'_>) -> Item {
                 view,
                 now,
                 Point::new(PERIOD_LENGTH.0, 0.0),
-                f64::from(shown) + 0.15,
+                f64::from(periods_shown) + 0.15,
             ))
             .child(gauge(track, filled, view))
             .child(reading_at(fleet, view, end, Anchor::End));
         item = item.child(row.backdrop());
     }
     let axis_y = frame.y + if layout.room == Room::Wide { 63.0 } else { 59.0 };
-    for age in 0..=shown {
+    for age in 0..=periods_shown {
         let time = detector.heartbeat.times(age.into()).to_string();
         let text_label = match age {
             0 => "now".to_string(),
-            _ if age == shown && time.chars().count() <= 3 => format!("{time} ago"),
+            _ if age == periods_shown && time.chars().count() <= 3 => format!("{time} ago"),
             _ => time,
         };
         let at = Point::new(now_x + PERIOD_LENGTH.0 * f64::from(age), axis_y);
@@ -237,8 +236,8 @@ fn silence(fleet: &Fleet<'_>, view: &MonitorView<'_>, now: Point, lane: f64) -> 
     let width = (periods(fleet, view.silence) * PERIOD_LENGTH.0 - 3.0).clamp(4.0, lane + 16.0);
     let height = (fleet.layout.pitch - 2.0).min(22.0);
     let frame = Rect::new(now.x - 8.0, now.y - height / 2.0, width, height);
-    let length = (width >= 50.0).then(|| label(frame.center(), seconds(view.silence), color));
-    Some(Item::new("silence", frame).shape(Shape::rect(frame, 5.0).tinted(color)).shapes(length))
+    let text = (width >= 50.0).then(|| label(frame.center(), seconds(view.silence), color));
+    Some(Item::new("silence", frame).shape(Shape::rect(frame, 5.0).tinted(color)).shapes(text))
 }
 
 fn column_monitor(fleet: &Fleet<'_>) -> Item {
@@ -263,7 +262,7 @@ fn column_monitor(fleet: &Fleet<'_>) -> Item {
         let x = fleet.layout.service(row.id).center().x;
         let bounds = Rect::new(x - 33.0, frame.y, 66.0, frame.height);
         let (now, track) = (bounds.at(21.0, 14.0), bounds.part(39.0, 8.0, GAUGE_THICKNESS, LENGTH));
-        let level = along(gauge_fraction(fleet.detector, view.suspicion));
+        let filled = along(gauge_fraction(fleet.detector, view.suspicion));
         let tick = |mark: &ThresholdMark| {
             let at = track.at(-4.0, LENGTH - along(mark.share));
             Shape::path(at, "M0 0h20").stroke(mark.color, 2.0)
@@ -279,7 +278,7 @@ fn column_monitor(fleet: &Fleet<'_>) -> Item {
             .children(silence)
             .children(hearts(fleet, view, now, Point::new(0.0, PERIOD_LENGTH.1), 2.05))
             .child(
-                gauge(track, track.part(0.0, LENGTH - level, GAUGE_THICKNESS, level), view)
+                gauge(track, track.part(0.0, LENGTH - filled, GAUGE_THICKNESS, filled), view)
                     .shapes(marks.iter().map(tick)),
             )
             .child(reading_at(fleet, view, bounds.at(33.0, 97.0), Anchor::Middle));

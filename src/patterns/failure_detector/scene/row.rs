@@ -1,6 +1,5 @@
-//! Collects the data that the scene shows for one service: the service's true state, and the
-//! monitor's view of that service. Limits the number of heartbeats that are shown as hearts. Also
-//! chooses the colors of the service and of its alarm.
+//! The data that the scene shows for one service: its true state, its color, and the monitor's view
+//! of it, including the alarm color and the number of heartbeats that are shown as hearts.
 
 use super::{DetectorShot, Outage};
 use crate::draw::{Color, Sign, things};
@@ -12,7 +11,7 @@ use crate::patterns::failure_detector::service::Process;
 use crate::patterns::failure_detector::watch::Watch;
 use crate::sim::{NodeId, Span, Status};
 
-/// Number of heartbeats that are shown for each service.
+/// Maximum number of heartbeats that are shown for each service.
 const HEARTS: usize = 5;
 
 pub(super) struct Row<'s> {
@@ -25,7 +24,7 @@ pub(super) struct Row<'s> {
     pub(super) current_downtime: Option<Span>,
     /// Total duration of past downtimes. A downtime that is still going on is not included.
     pub(super) past_downtime: Span,
-    /// The monitor's view, unless the monitor is down.
+    /// The monitor's view, or `None` if the monitor is down or is not watching this service yet.
     pub(super) view: Option<MonitorView<'s>>,
 }
 

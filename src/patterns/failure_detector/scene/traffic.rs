@@ -1,8 +1,5 @@
-//! Draws the clients and their requests. The requests are dots in a pipe that leads through the
-//! gateway. This file also has the text of the label that says how long clients have waited for an
-//! answer. A past wait is shown only if it lasted a minimum time, which this file sets.
-//!
-//! Each service has a pipe of its own.
+//! Draws each service's clients, and their requests as dots in a pipe through the gateway. A label
+//! says how long the clients have waited for an answer. It omits a past wait that was very short.
 //!
 //! The engine does not simulate individual requests. A pipe's path is derived from the gateway's
 //! route, and the pipe's color shows whether the destination currently answers.
@@ -131,12 +128,12 @@ fn pipe(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         .backdrop()
 }
 
-/// A wait that ended with a failover is shown only if it lasted at least this long. Clients would
-/// not notice a shorter one.
+/// After a failover, the clients' total past wait is shown only if it is at least this long. They
+/// would not notice a shorter one.
 const MIN_SHOWN_DOWNTIME: Span = Span(100_000);
 
-/// Returns the label that says how long a service's clients have been waiting for answers, or how
-/// long they waited before the standby took over.
+/// Returns the label that says how long a service's clients have been waiting for answers. While
+/// the standby serves them, the label shows the total of their past waits, if there is room.
 fn downtime_label(layout: &Layout, row: &Row<'_>) -> Option<Item> {
     let (text, span, color) = match row.current_downtime {
         Some(span) if layout.is_narrow() => ("waits", span, Color::Bad),

@@ -1,10 +1,9 @@
-//! Implements all-to-all heartbeats, a baseline for comparison with SWIM. In every period, each
-//! member sends a heartbeat to every other member. This file sets the number of periods that a
-//! member may be silent before it is declared dead.
+//! All-to-all heartbeats, a baseline for comparison with SWIM. In every period, each member sends a
+//! heartbeat to every other member. A peer is declared dead after more than three periods of
+//! silence, and counts as alive again when its next heartbeat arrives.
 //!
-//! In a group of n members, the heartbeats cost n(n − 1) messages per period. There are no probes,
-//! gossip or refutation. Each member declares a peer dead after more than three periods of silence.
-//! The peer counts as alive again when its next heartbeat arrives.
+//! In a group of n members, this costs n(n − 1) messages per period. There are no probes, gossip or
+//! refutation.
 
 use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Message, Note};
@@ -25,16 +24,17 @@ impl Handler<'_, '_> {
         for other in &others {
             self.send(*other, Message::Heartbeat { of: incarnation });
         }
-        let now = self.member.periods;
+        let current_period = self.member.periods;
         if was_paused {
             // This member could not receive heartbeats while it was paused, so measure every peer's
             // silence from now on.
-            let last_heard = others.into_iter().map(|id| (id, now)).collect();
+            let last_heard = others.into_iter().map(|id| (id, current_period)).collect();
             self.member.attended = Rc::new(last_heard);
             return;
         }
         for about in others {
-            let periods = now - self.member.attended.get(&about).copied().unwrap_or(now);
+            let periods = current_period
+                - self.member.attended.get(&about).copied().unwrap_or(current_period);
             let known = self.member.roster[&about];
             if periods > MAX_SILENT_PERIODS && known.is_living() {
                 self.line(Line::DeclareMissing);
@@ -47,8 +47,8 @@ impl Handler<'_, '_> {
     }
 
     pub(super) fn on_heartbeat(&mut self, from: NodeId, incarnation: Incarnation) {
-        let now = self.member.periods;
-        Rc::make_mut(&mut self.member.attended).insert(from, now);
+        let current_period = self.member.periods;
+        Rc::make_mut(&mut self.member.attended).insert(from, current_period);
         if self.member.roster.get(&from).is_none_or(|known| known.state == State::Dead) {
             Rc::make_mut(&mut self.member.roster).insert(from, MemberStatus::alive(incarnation));
             self.note(Note::HearsAgain { about: from });

@@ -1,8 +1,6 @@
-//! Builds a SWIM member's card, its badge and its bars in the diagram. The card shows the
-//! membership list, the updates that are waiting to be gossiped, and the outstanding probe. This
-//! file also limits the number of members that a card lists. The wording is in `text/cards.rs`.
-//!
-//! A card is the member's state, prepared for display.
+//! A SWIM member's card, badge and diagram bars. The card shows the membership list (shortened in a
+//! large group), the updates that are waiting to be gossiped, and the outstanding probe. The
+//! wording is in `text/cards.rs`.
 
 use super::Order;
 use super::gossip::retransmit_limit;
@@ -16,8 +14,8 @@ use crate::sim::{NodeId, Status, World};
 
 type Cluster = World<FailureDetector>;
 
-/// If a membership list has at most this many entries, the card shows a cell for each. For a longer
-/// list, it shows only the members that are not alive.
+/// The longest membership list that the card shows in full. Of a longer list, it shows only the
+/// members that are not alive. This also limits the list of next probe targets.
 const MAX_CELLS: usize = 16;
 /// Maximum number of cells on a compact card (see `glance`).
 const MAX_COMPACT_CELLS: usize = 8;

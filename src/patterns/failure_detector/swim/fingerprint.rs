@@ -1,9 +1,8 @@
-//! Lists the fields of SWIM members and messages that go into a run's digest. The digest is a hash
-//! of the run. A shared link carries the digest, so that the lab can verify that the link still
-//! produces the same run.
+//! The fields of SWIM members and messages that are hashed into a run's digest.
 //!
-//! The digests in existing links depend on these lists. When a struct gains a field, do not list
-//! that field here. When an enum gains a variant, list the variant last.
+//! A shared link carries the digest to verify that it still produces the same run, so existing
+//! links depend on these lists. Do not add a new field to them, and add a new enum variant only at
+//! the end.
 
 use super::gossip::{Gossip, Update};
 use super::member::{IndirectProbe, Member, Phase, Probe, Route, Suspicion};

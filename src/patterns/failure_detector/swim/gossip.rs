@@ -1,9 +1,6 @@
-//! Queues membership updates, and chooses which updates a SWIM member piggybacks on a message.
-//! Limits the number of updates per message. Decides which updates go first, and how many times
-//! each update is sent. A message to a suspected member carries the suspicion about that member
-//! before any other update.
-//!
-//! An update needs no message of its own: it is piggybacked on pings and acks.
+//! SWIM's gossip: membership updates are piggybacked on pings and acks, so they need no messages of
+//! their own. Covers how many updates fit in a message, how often each is sent, and which go first.
+//! A message to a suspected member starts with that suspicion.
 //!
 //! As in the SWIM paper (section 4.1), each update is sent λ·log n times, where λ is the retransmit
 //! multiplier and n is the group size. The updates that have been sent the fewest times go first.
@@ -51,9 +48,9 @@ impl Gossip {
         self.queue.insert(update.about, (0, update));
     }
 
-    /// Returns the updates to piggyback on the next message, and counts them as transmitted. The
-    /// list starts with the argument `first`, if it is given. The queued updates follow, ordered by
-    /// ascending transmit count and then by member id. An update leaves the queue after `limit`
+    /// Returns up to `MAX_PIGGYBACKED` updates for the next message, and counts them as
+    /// transmitted. The list starts with `first`, if given. The queued updates follow, least
+    /// transmitted first, with ties broken by member id. An update leaves the queue after `limit`
     /// transmissions.
     pub fn take_piggyback(&mut self, first: Option<Update>, limit: u32) -> Vec<Update> {
         self.queue.retain(|_, (transmits, _)| *transmits < limit);

@@ -28,13 +28,13 @@ pub const REFUTES: &str = "refutes";
 pub const LIVES: &str = "lives";
 /// No member is declared dead before its suspicion timeout has expired.
 pub const TIME: &str = "time";
-/// Each member probes every other member within 2n − 1 periods.
+/// Each member probes all of its peers within 2n − 1 periods.
 pub const WAIT: &str = "wait";
 /// No member is suspected because the prober was paused.
 pub const HASTY: &str = "hasty";
 /// Completeness: every live member eventually learns of every crash.
 pub const LEARN: &str = "learn";
-/// The update that declares a member dead reaches all members within log₂ n periods.
+/// The update that declares a member dead reaches all members within ⌈log₂ n⌉ periods.
 pub const SOON: &str = "soon";
 /// After a partition heals, connected members list each other as alive again.
 pub const REUNITED: &str = "reunited";
@@ -219,8 +219,8 @@ fn had_time_to_detect(protocol: &FailureDetector, world: &Cluster) -> CheckResul
     Ok(())
 }
 
-/// Checks that news of a death spreads in time. If each member passes an update to one other member
-/// per period, the update reaches n members in about log₂ n periods.
+/// Checks that news of the run's first crash spreads in time. If each member passes an update to
+/// one other member per period, the update reaches n members in about log₂ n periods.
 fn death_spreads_in_time(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     let (history, config) = (&world.history().swim, &protocol.swim);
     let Some(crash) = &history.crash else { return Ok(()) };

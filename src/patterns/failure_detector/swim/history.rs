@@ -1,6 +1,6 @@
-//! Records what really happens to all members in a SWIM run (the ground truth). The guarantees and
-//! metrics read this record. This file decides whether a member was still alive when it was
-//! declared dead. It also keeps the timeline of the first crash.
+//! The record of what really happened in a SWIM run (the ground truth), which the guarantees and
+//! metrics read. It includes the timeline of the first crash, and whether a member was still alive
+//! when it was declared dead.
 
 use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Note, ProbeOutcome, Source};
@@ -248,15 +248,15 @@ impl History {
                 }
             }
             (State::Dead, _) => {
-                let after = match from {
-                    Source::Unrefuted(after) => Some(after),
+                let time_to_refute = match from {
+                    Source::Unrefuted(time_to_refute) => Some(time_to_refute),
                     Source::Silence => Some(Span(0)),
                     _ => None,
                 };
-                if let Some(after) = after
-                    && self.shortest.is_none_or(|(least, ..)| after < least)
+                if let Some(time_to_refute) = time_to_refute
+                    && self.shortest.is_none_or(|(least, ..)| time_to_refute < least)
                 {
-                    self.shortest = Some((after, who, about));
+                    self.shortest = Some((time_to_refute, who, about));
                 }
                 self.record_death(now, who, about, entry.incarnation);
             }
@@ -299,8 +299,9 @@ impl Crash {
         }
     }
 
-    /// Returns the time by which all other members of a group of size `members` had learned of the
-    /// crash. Members that crashed before learning of it are ignored.
+    /// Returns the time by which all other members had learned of the crash, or `None` if that has
+    /// not happened yet. Members that crashed before learning of it are ignored. `members` is the
+    /// group size.
     pub fn known_to_all_at(&self, members: u16) -> Option<Time> {
         let mut last = self.declared?;
         for id in (0..members).map(NodeId).filter(|id| *id != self.who) {

@@ -1,7 +1,6 @@
-//! Implements how a member leaves and rejoins a SWIM group. Sets the number of members that a
-//! leaving member notifies. A joining member contacts a few well-known members, called seed nodes.
-//! If no seed answers, the joining member starts a group of its own. This file sets the number of
-//! seeds, and how many times each seed is contacted.
+//! Leaving and rejoining a SWIM group. A leaving member notifies three others. A joining member
+//! tries three well-known members (seed nodes) twice each, and starts a group of its own if none
+//! answers.
 //!
 //! Updates about a member are ordered by its *incarnation number*, which the member increments to
 //! refute a suspicion. That number is not enough to rejoin, for two reasons. First, death is final:
@@ -167,11 +166,11 @@ impl Handler<'_, '_> {
     pub(super) fn on_welcome(&mut self, by: NodeId, entries: &[(NodeId, MemberStatus)]) {
         self.line(Line::JoinAgain);
         self.disarm(Timer::Join);
-        let now = self.member.periods;
+        let current_period = self.member.periods;
         for (id, status) in entries {
             Rc::make_mut(&mut self.member.roster).insert(*id, *status);
             if status.is_living() {
-                Rc::make_mut(&mut self.member.attended).insert(*id, now);
+                Rc::make_mut(&mut self.member.attended).insert(*id, current_period);
             }
         }
         self.note(Note::Joined { known: entries.len() as u32 });

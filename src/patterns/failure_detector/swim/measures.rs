@@ -70,9 +70,9 @@ fn expected_probe_failures(protocol: &FailureDetector) -> Option<Theory> {
         Latency::Uniform => Span(protocol.delay.0 * 3 / 2),
         Latency::Exponential | Latency::Pareto => return None,
     };
-    let late = config.ping_timeout().0 + slowest.times(4).0 > config.period.0;
+    let acks_can_be_late = config.ping_timeout().0 + slowest.times(4).0 > config.period.0;
     let is_broken = protocol.mistake != Mistake::None || !protocol.off.is_empty();
-    if late || config.copies > 0 || is_broken {
+    if acks_can_be_late || config.copies > 0 || is_broken {
         return None;
     }
     let delivered = 1.0 - f64::from(config.loss) / 1_000.0;

@@ -1,6 +1,5 @@
-//! Defines the state of a SWIM member. The state includes the member's own version number (its
-//! incarnation), its membership list and its outstanding probe. It also includes the updates that
-//! the member still has to gossip.
+//! The state of a SWIM member, including its version number (incarnation), membership list,
+//! outstanding probe, open suspicions, and the updates that it still has to gossip.
 
 use super::gossip::Gossip;
 use super::member_status::{Incarnation, MemberStatus};

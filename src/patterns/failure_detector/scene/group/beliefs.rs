@@ -1,8 +1,8 @@
-//! Draws the inset "Who thinks Member N is". The inset sorts the other SWIM members into three
-//! lanes, by what they believe about member N: alive, suspect or dead. This file also draws a
-//! countdown of the time that member N has left to refute the suspicion.
+//! The inset (detail panel) "Who thinks Member N is". It sorts the other SWIM members into the
+//! lanes alive, suspect and dead, and counts down the time that member N has left to refute a
+//! suspicion.
 //!
-//! The inset is a detail panel, and the member that it is about is called the subject.
+//! The code calls member N the *subject*.
 
 use super::Group;
 use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};

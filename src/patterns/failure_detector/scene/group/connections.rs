@@ -1,14 +1,13 @@
-//! Draws the connections between SWIM members as lines. A connection is drawn if it was used in the
-//! last protocol period, or if a network fault has cut it. This file also limits the number of cut
-//! connections that are marked with a cross.
+//! The lines between SWIM members: the pings or heartbeats of the last protocol period, and the
+//! connections that a network fault has cut. Each cut gets a cross, unless there are too many.
 
 use super::{Group, add_chip, swim_note};
 use crate::draw::{Color, Dash, Item, Point, Scene, Shape, Sign};
 use crate::patterns::failure_detector::swim::Note;
 use crate::sim::NodeId;
 
-/// Maximum number of cut connections that are drawn individually, each with a cross. Any more are
-/// drawn together as one shape, without crosses.
+/// Maximum number of cut connections that are drawn individually, each with a cross. If there are
+/// more, all of them are drawn as one shape, with a count instead of crosses.
 const CUTS_MAX: usize = 16;
 
 /// Returns straight lines between pairs of members, as one faint shape.

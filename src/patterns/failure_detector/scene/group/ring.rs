@@ -1,6 +1,5 @@
-//! Places the SWIM members on an ellipse, and computes the paths (tracks) of the messages between
-//! members. Sets the size of the members' discs. Also sets the maximum number of members that the
-//! scene can show in each layout.
+//! The layout of a SWIM group: the members' discs on an ellipse, and the paths (tracks) of their
+//! messages. The size of the discs and the maximum number of members in each layout are set here.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::sim::NodeId;

@@ -1,6 +1,6 @@
-//! Builds two texts for the scene of a SWIM group: the status line above the scene, and a summary
-//! for screen readers. The status line says how many messages the group sends per protocol period.
-//! If any live members have been declared dead, the line shows the number of those members instead.
+//! The status line above the scene of a SWIM group, and the scene's summary for screen readers. The
+//! line shows the number of messages per protocol period or, if live members have been declared
+//! dead, how many.
 
 use super::{Group, beliefs};
 use crate::draw::Color;

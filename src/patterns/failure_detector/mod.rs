@@ -4,8 +4,8 @@
 //!
 //! A monitor cannot see a crash, only *silence*: the time since the last heartbeat. It compares the
 //! silence with the *gaps* between earlier heartbeats, and computes a suspicion level,
-//! φ = −log10 P(gap > silence). For example, φ = 3 means that only 1 gap in 1,000 is longer than the
-//! current silence.
+//! φ = −log10 P(gap > silence). For example, φ = 3 means that only 1 gap in 1,000 is longer than
+//! the current silence.
 //!
 //! Each of the monitor's actions has its own threshold (Hayashibara et al. 2004). By default, the
 //! monitor alerts the on-call team when φ reaches 3. When φ reaches 8, it suspects a crash and

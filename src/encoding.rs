@@ -11,9 +11,9 @@ const WINDOWS_1252: [char; 32] = [
 /// Decodes `bytes` as UTF-8, or as UTF-16 with or without a byte order mark. Falls back to
 /// Windows-1252, which Western European spreadsheets write.
 pub fn text_of(bytes: &[u8]) -> String {
-    let decode_utf16 = |bytes: &[u8], number: fn([u8; 2]) -> u16| {
+    let decode_utf16 = |bytes: &[u8], to_unit: fn([u8; 2]) -> u16| {
         let (pairs, _) = bytes.as_chunks::<2>();
-        let units: Vec<u16> = pairs.iter().map(|pair| number(*pair)).collect();
+        let units: Vec<u16> = pairs.iter().map(|pair| to_unit(*pair)).collect();
         String::from_utf16_lossy(&units)
     };
     // Without a byte order mark, detect UTF-16 by the zero byte in each Latin character.
@@ -36,10 +36,10 @@ pub fn text_of(bytes: &[u8]) -> String {
     }
 }
 
-/// Decodes text that is not valid UTF-8. If only a few bytes are damaged, the text is still read as
-/// UTF-8. Otherwise each line is decoded separately, because the text may be a concatenation of
-/// files from different programs. A line is read as UTF-8 if it is valid, and as Windows-1252 if
-/// not.
+/// Decodes text that is not valid UTF-8. If damaged sequences do not outnumber valid non-ASCII
+/// characters, the text is still read as UTF-8. Otherwise each line is decoded separately, because
+/// the text may be a concatenation of files from different programs. A line is read as UTF-8 if it
+/// is valid, and as Windows-1252 if not.
 fn decode_invalid_utf8(bytes: &[u8]) -> String {
     let (mut valid, mut invalid) = (0, 0);
     for chunk in bytes.utf8_chunks() {

@@ -1,5 +1,5 @@
-//! Converts a model checker's counterexample into a link that reproduces the counterexample in the
-//! simulator. Chooses the timing of the link's interventions. Also chooses which seeds to try.
+//! Converts a model checker's counterexample into a link that replays it in the simulator. Tries
+//! several timings and seeds until the link's run violates the property.
 //!
 //! A counterexample is a path: a sequence of moves, such as issuing a command or delivering a
 //! message. A path says only in which order things happen. A link must say when they happen, with a
@@ -7,8 +7,8 @@
 //!
 //! The table below shows each move of a path beside the intervention that it becomes. An
 //! intervention starts with its time, and `A-B.1` names the first message from A to B. An
-//! intervention on a message, such as a delay, can have the time 0. Such an intervention takes
-//! effect when the message is sent. In the link, the interventions are joined by `~`.
+//! intervention on a message, such as a delay, can have the time 0, and then takes effect when the
+//! message is sent. In the link, the interventions are joined by `~`.
 //!
 //! ```text
 //! move in the path                intervention in the link
@@ -141,8 +141,8 @@ struct LinkBuilder<'d> {
     step_us: u64,
 }
 
-/// Returns the intervention that postpones events of `kind`, as a verb and two alternative
-/// arguments. The first argument slows the disk or clock down, and the second restores its speed.
+/// Returns the intervention that postpones events of `kind`, as `(verb, [slow, restore])`. The
+/// argument `slow` slows the disk or clock down, and `restore` undoes that.
 fn slowdown(kind: RecordKind) -> (&'static str, [&'static str; 2]) {
     match kind {
         RecordKind::Forced => ("disk", ["10s", "normal"]),
@@ -221,8 +221,8 @@ fn try_path(
     }
     let link = builder.finish();
     let verdicts = builder.runner.verdicts(&link);
-    let broken = verdicts.into_iter().find(|verdict| verdict.name == property)?;
-    match broken.standing {
+    let verdict = verdicts.into_iter().find(|verdict| verdict.name == property)?;
+    match verdict.standing {
         PropertyStatus::Broken(event, why) => Some((link, event, why)),
         _ => None,
     }
@@ -284,8 +284,11 @@ impl LinkBuilder<'_> {
     /// Returns the time of the next move, and the messages sent by then.
     ///
     /// If the move is a timer or an fsync, `local_event` gives its node and kind, and the move
-    /// happens when that event does. Any other move happens at `next`. Other timers and fsyncs that
-    /// would complete earlier are postponed by slowing down their clocks and disks.
+    /// happens when that event does. Any other move happens at `next`. Under
+    /// `EarlyPolicy::Postpone`, other timers and fsyncs that would complete earlier are postponed
+    /// by slowing down their clocks and disks.
+    ///
+    /// Returns `None` if `local_event` never happens, or if slowing down is not enough.
     fn schedule(
         &mut self,
         local_event: Option<(&str, RecordKind)>,
@@ -349,9 +352,8 @@ impl LinkBuilder<'_> {
             .map(|message| (self.name(message), message.sent))
             .filter(|(name, _)| !self.dropped.contains(name))
             .collect();
-        let arrival_count = |name: &Name| {
-            self.arrivals.get(name).map_or(0, |(_, arrival_count)| arrival_count.len())
-        };
+        let arrival_count =
+            |name: &Name| self.arrivals.get(name).map_or(0, |(_, times)| times.len());
         let with_arrivals =
             |count: usize| names.iter().find(|(name, _)| arrival_count(name) == count);
         with_arrivals(0).or_else(|| with_arrivals(1)).cloned()
@@ -392,8 +394,8 @@ impl LinkBuilder<'_> {
     /// Returns the link for the moves so far, with the messages in `held` held.
     fn link(&self, held: &SortedSet<Name>) -> Link {
         let mut texts = Vec::new();
-        let all = held.iter().map(|name| format!("0.hold.{name}"));
-        texts.extend(all.chain(self.dropped.iter().map(|name| format!("0.drop.{name}"))));
+        let holds = held.iter().map(|name| format!("0.hold.{name}"));
+        texts.extend(holds.chain(self.dropped.iter().map(|name| format!("0.drop.{name}"))));
         for (name, (sent, times)) in &self.arrivals {
             match times.as_slice() {
                 [once] => texts.push(format!("0.delay.{name}.{}", once.since(*sent).exact())),

@@ -1,5 +1,5 @@
-//! Runs one model check on several threads, with the same result as on one thread. Sets the number
-//! of states at which another thread becomes worthwhile. Starts that thread only if a core is idle.
+//! Runs one model check on several threads, with the same result as on one thread. Another thread
+//! starts only when a core is idle and there are enough states to keep it busy.
 //!
 //! The search is breadth-first and proceeds in rounds. In each round, the threads compute the
 //! successors of the next unexpanded states. The calling thread then merges those successors into

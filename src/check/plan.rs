@@ -1,5 +1,4 @@
-//! Parses the settings and commands that a pattern declares for a model check. Also describes those
-//! commands as text.
+//! Parses the settings and client commands of a model check, and describes the commands in words.
 
 use super::Check;
 use crate::lesson::text::describe_intervention;

@@ -1,7 +1,6 @@
-//! The progress and result of a model check. There are three possible results: the guarantee holds,
-//! the guarantee is broken, or there are too many states. This file builds the result from a
-//! finished search, and adds the explanation of any violation. `counterexample.rs` makes the link
-//! that reproduces the violation.
+//! The progress and result of a model check: the guarantee holds, it is broken, or there are too
+//! many states. A broken guarantee comes with an explanation and, if `counterexample.rs` can build
+//! one, a link that reproduces it.
 
 use super::counterexample::{LinkMove, LinkRunner, build_link};
 use super::plan::Plan;

@@ -1,6 +1,5 @@
-//! The types that a pattern uses to declare a model check. A declaration has settings, commands,
-//! bounds and an expected result. The bounds say which kinds of fault may occur, and how often.
-//! They also say when timers may fire.
+//! The types in which a pattern declares a model check: its settings and client commands, how many
+//! faults of each kind may occur, when timers may fire, and the expected result.
 
 use crate::sim::checker::DeliveryMode;
 use crate::sim::time::Span;
@@ -36,9 +35,9 @@ pub struct Bounds {
     pub restarts: u8,
     /// Maximum number of dropped messages.
     pub drops: u8,
-    /// Maximum number of duplicated messages.
+    /// Maximum number of duplicated messages. Ignored in timed checks.
     pub duplicates: u8,
-    /// Whether a delivered message stays in the network.
+    /// Whether a delivered message stays in the network. Ignored in timed checks.
     pub mail: DeliveryMode,
     /// The timer model.
     pub timers: Timers,

@@ -17,7 +17,7 @@ pub use crate::run::{
 };
 pub use crate::{check, encoding as file, exercise, link};
 
-/// The items of the former `lesson/lesson.rs`.
+/// The items of the former module `lesson::lesson`.
 #[expect(clippy::module_inception, reason = "`lesson::lesson` is a released path")]
 pub mod lesson {
     pub use crate::lesson::{

@@ -1,7 +1,6 @@
-//! Draws a message in a scene, either as a capsule (a rounded label with an arrowhead) or as a dot.
-//! Sets the appearance of requests, replies, held messages and lost messages. Also positions each
-//! message on its track (the path that the message follows). `scene.rs` limits how many messages
-//! are drawn and how many get a label.
+//! Draws a message in a scene as a capsule (a rounded label with an arrowhead) or as a dot, and
+//! finds a free spot for it along its path. Requests, replies, held and lost messages each look
+//! different. `scene.rs` limits how many messages are drawn and labeled.
 
 use super::color::Color;
 use super::geometry::{Anchor, Point, Rect};
@@ -175,7 +174,7 @@ impl Capsule {
         }
     }
 
-    /// Returns the part of the track that it has traveled.
+    /// Returns the part of the track that the message has traveled.
     pub fn trail(&self) -> Item {
         let key = format!("trail-{}", self.flight.id);
         let trail =

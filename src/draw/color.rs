@@ -1,8 +1,6 @@
-//! Defines the colors of a scene, which are named after their meaning. Maps each color to a CSS
-//! variable and a pale tint. Decides how many nodes get a color of their own. The color values are
-//! in the style sheets.
-//!
-//! `static/drawing.css` and `static/style.css` hold the color values for the light and dark themes.
+//! The palette of a scene. Colors are named after their meaning, and five more tell nodes apart.
+//! Each maps to a CSS variable and a pale tint. The values for the light and dark themes are in
+//! `static/drawing.css` and `static/style.css`.
 
 /// A color of the palette.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -29,7 +27,7 @@ pub enum Color {
     /// higher numbers use [`Color::Ink`].
     Id(u16),
     /// A material, by the name of its CSS variable: `--wall`, `--roof`, `--metal`, `--skin`,
-    /// `--gold`, `--banknote` or `--wood`.
+    /// `--gold`, `--banknote` or `--wood`. `tint` also uses this variant for its backgrounds.
     Material(&'static str),
 }
 

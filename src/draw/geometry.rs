@@ -1,6 +1,5 @@
-//! Defines points and rectangles. Their coordinates are in a scene's own units, which the page
-//! scales to pixels. This file also sets how far two rectangles may intersect before they count as
-//! overlapping.
+//! Points and rectangles in a scene's own units, which the page scales to pixels. Rectangles count
+//! as overlapping only beyond a small tolerance.
 
 /// A position in a drawing.
 #[derive(Copy, Clone, Debug, Default, PartialEq)]

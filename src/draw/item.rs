@@ -1,7 +1,5 @@
-//! Defines `Item`, a group of shapes in a scene. An item has a key, which identifies the same item
-//! in the scenes of different moments.
-//!
-//! Animation, clicks and layout checks all work on items.
+//! `Item`, a group of shapes in a scene that is animated, clicked and checked for overlaps as a
+//! unit. Its key identifies it from one moment to the next.
 
 use super::geometry::Rect;
 use super::shape::Shape;

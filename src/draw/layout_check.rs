@@ -1,8 +1,5 @@
-//! The layout rules that tests apply to a scene. The rules report overlapping items, clipped items,
-//! and text that is too small. They also set the minimum length of a message's track (the path that
-//! the message follows).
-//!
-//! A scene is a pattern's picture of one moment.
+//! Finds layout problems in a scene, for tests: overlapping or clipped items, duplicate keys, text
+//! that is too small, and message tracks that are too short.
 
 use super::capsule::{Capsule, Form};
 use super::geometry::Rect;

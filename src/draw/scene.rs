@@ -1,11 +1,9 @@
-//! Defines a scene, which is the picture of one moment. Sets the sizes of the three rooms (layout
-//! areas): wide, presenting and narrow. Decides which rooms are legible in a given window. Also
-//! sets the size of a poster, which is a pattern's picture on the home page. Limits how many
-//! messages are drawn and labeled, and shortens labels if space runs out. Also draws the halo
-//! around a highlighted item, and marks a cut connection with a cross.
+//! `Scene`, a pattern's picture of one moment, and the canvas sizes for laptops, projectors, phones
+//! and home page posters. A scene limits how many messages are drawn and labeled, shortens crowded
+//! labels, and draws highlight halos and the cross on a cut connection.
 //!
-//! A scene holds items (groups of shapes), messages, and the tracks along which the messages
-//! travel.
+//! A scene holds items (groups of shapes) and messages. It is laid out for one canvas size, called
+//! a room. `Room::fitting` says which rooms are legible in a given window.
 
 use super::capsule::{Capsule, CapsuleContent, Flight, Form, Progress};
 use super::color::Color;
@@ -64,7 +62,8 @@ impl Room {
     /// The narrow room is always included.
     ///
     /// The best rooms are those whose smallest text is at least `text_px` high after scaling. They
-    /// are listed from largest to smallest. The other rooms follow, by descending text size.
+    /// are listed from largest to smallest. The other rooms follow, by descending text size, with a
+    /// penalty for the narrow room.
     pub fn fitting(width: f64, height: f64, text_px: f64) -> Vec<Room> {
         let size = |room: &Room| room.scale_in(width, height) * MIN_SIZE;
         let mut rooms = Room::ALL.to_vec();
@@ -86,8 +85,8 @@ pub struct Scene {
     pub room: Room,
     /// A sentence or two that describe it to a screen reader.
     pub summary: String,
-    /// A summary of the settings' effect or the run's result, and its color. Shown beside the
-    /// settings.
+    /// The text and color of the line beside the settings, which sums up their effect or the run's
+    /// result.
     pub verdict: Option<(String, Color)>,
     /// Its items, back to front. Backdrops lie below all others.
     pub items: Vec<Item>,
@@ -162,8 +161,9 @@ impl Scene {
         self.items.insert(0, Item { opacity: 0.15, ..spot });
     }
 
-    /// Moves every message to a place on its track where it covers no item and no other message.
-    /// If space is short, labels get shorter, and then messages become dots.
+    /// Moves every message to a place on its track where it covers no item and no other message. If
+    /// space is short, labels get shorter, and then messages become dots. Messages beyond
+    /// `CAPSULES_MAX` are removed.
     pub fn place_capsules(&mut self) {
         sort_by_key(&mut self.capsules, |capsule| match capsule.flight.progress {
             _ if capsule.form == Form::Dot => (3, 0),

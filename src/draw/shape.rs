@@ -1,5 +1,5 @@
-//! Defines the primitive shapes of a scene (rectangles, paths, arcs and text), with their fill and
-//! stroke. Sets the default line width, and shrinks text to fit a given width.
+//! The primitive shapes of a scene: rectangles, paths, arcs and text, with their fill, stroke and
+//! default line width. Text can shrink to fit a given width.
 
 use super::color::Color;
 use super::geometry::{Anchor, Point, Rect};

@@ -1,8 +1,7 @@
-//! Sets the smallest font size in a scene. Also estimates the width of text, and wraps text into
-//! lines. Neither step needs a browser.
+//! Measures and wraps the text of a scene without a browser, and sets the smallest font size.
 
-/// The smallest font size in a scene, in scene units. In the smallest supported window, such text
-/// is still larger than 13 px.
+/// The smallest font size in a scene, in scene units. Its size on screen depends on how the page
+/// scales the scene (see `Room::fitting`).
 pub const MIN_SIZE: f64 = 13.5;
 
 /// Advance widths of printable ASCII in Noto Sans Bold, in hundredths of the font size. The other

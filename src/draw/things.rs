@@ -1,6 +1,5 @@
-//! Draws two objects that appear in the scenes of several patterns: the padlock and the inset (a
-//! panel with a title). The other shared objects, such as people and servers, each have a file in
-//! `things/`.
+//! Ready-made objects that the scenes of several patterns share. The padlock and the inset (a panel
+//! with a title) are here. People, servers and the others are in `things/`.
 
 mod bubble;
 mod chip_and_record;

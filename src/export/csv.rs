@@ -1,6 +1,6 @@
-//! Writes and reads the CSV syntax of saved tables and pasted lists. The writer quotes fields and
-//! adds the byte order mark. It also puts an apostrophe before any field that a spreadsheet could
-//! take for a formula. The reader tolerates stray quotes.
+//! Writes saved tables as CSV, and reads pasted CSV lists. The output has a byte order mark for
+//! Excel, and an apostrophe before any field that a spreadsheet could take for a formula. The
+//! reader tolerates stray quotes.
 //!
 //! The writer uses the `csv` crate. The reader is hand-written for two reasons. Pasted lists mix
 //! delimiters, and the crate would let one stray quote swallow all following lines.
@@ -10,7 +10,8 @@ use csv::{QuoteStyle, WriterBuilder};
 /// Byte order mark. Without it, Excel reads a UTF-8 file in a legacy code page.
 pub(crate) const BOM: char = '\u{feff}';
 
-/// Maximum number of fields in a record. Further delimiters on the line are read as text.
+/// Maximum number of delimiters at which a record is split. Further ones on the line are read as
+/// text.
 const FIELDS_MAX: usize = 10_000;
 
 /// Whether a spreadsheet might evaluate `text` as a formula (CSV injection).
@@ -27,7 +28,7 @@ pub(crate) fn table(records: impl IntoIterator<Item = Vec<String>>) -> String {
 
 /// Escapes one field. A possible formula gets a leading apostrophe.
 pub(crate) fn escape(text: &str) -> String {
-    // The writer quotes a lone empty field, so that the record is not a blank line.
+    // `line` would write a lone empty field as `""`, to keep the record from being a blank line.
     if text.is_empty() {
         return String::new();
     }

@@ -1,6 +1,5 @@
-//! Builds the host names and vector clocks for exports to the log viewer ShiViz. Also chooses the
-//! hosts at which each event is logged. This file is used both to export a run and to export an
-//! imported log.
+//! Host names and vector clocks for the log viewer ShiViz, and the hosts at which each event is
+//! logged. Shared by the exports of runs and of imported logs.
 
 use crate::run::trace::{Record, RecordKind, Trace};
 use std::ops::Range;

@@ -1,7 +1,6 @@
-//! Exports a run as JSON (`--json`), and names most of the JSON fields. The fields of `cards` come
-//! from `src/lesson/inspect.rs`, and the fields of `costs` come from `src/lesson/metric.rs`. This
-//! file also has the wording that all text exports share. That wording covers verdicts, the reasons
-//! why a run ended, and the reasons why a message was lost.
+//! Exports a run as JSON (`--json`). The other text exports share its wording for verdicts, for why
+//! a run ended and for why a message was lost. The fields of `cards` are named in
+//! `src/lesson/inspect.rs`, and those of `costs` in `src/lesson/metric.rs`.
 //!
 //! docs/command-line.md describes the JSON schema, and tests keep the schema from changing. Fields
 //! may be added, but are never changed or removed.

@@ -19,11 +19,11 @@ pub struct SeedLine {
 impl SeedLine {
     /// Summarizes `trace`, which was run with `seed`.
     pub fn new(seed: u64, trace: &Trace) -> SeedLine {
-        let word = |verdict: &Verdict| (verdict.exported, standing_word(&verdict.standing).0);
+        let property = |verdict: &Verdict| (verdict.exported, standing_word(&verdict.standing).0);
         SeedLine {
             seed,
             metrics: metrics(&trace.metrics),
-            properties: trace.verdicts.iter().map(word).collect(),
+            properties: trace.verdicts.iter().map(property).collect(),
             events: trace.last() + 1,
             digest: digest(trace),
         }

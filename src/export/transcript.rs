@@ -1,6 +1,5 @@
-//! Exports a run as a plain-text transcript. The transcript is the default output of the
-//! command-line tool. It is also the format of the golden files, which hold the output that tests
-//! expect.
+//! Exports a run as a plain-text transcript: the default output of the command line, and the format
+//! of the golden files.
 
 use super::json::{end_word, standing_word};
 use crate::lesson::metric::Costs;

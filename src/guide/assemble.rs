@@ -1,8 +1,8 @@
-//! Joins the guide texts of all patterns at compile time. Sorts the patterns in the learning path
-//! (the suggested learning order) by rank. Sorts the rows of "Which pattern when?" by rank too.
-//! Also has the text of the tagline below the home page's headline.
+//! Joins the guide texts of all patterns at compile time. The order of the learning path, the order
+//! of the rows in "Which pattern when?" and the home page's tagline come from here.
 //!
-//! Each pattern contributes text files, which it registers in its `Profile`.
+//! Each pattern registers its text files in its `Profile`. It gives itself a rank on the learning
+//! path (the suggested order of study), and gives each of its rows a rank. Lower ranks come first.
 //!
 //! The WebAssembly build is split into chunks that load on demand. Each assembled text is a
 //! separate constant, so that a chunk contains only the texts that it uses.

@@ -1,6 +1,5 @@
-//! Handles citations such as `[riak]` in the guide's texts. Looks up the source of each citation,
-//! and removes citations from sentences. Renders the list "Where this is documented". The sources
-//! are in `texts/documents.txt`.
+//! Citations such as `[riak]` in the guide's texts. They are removed from the displayed sentences,
+//! and their sources (`texts/documents.txt`) are listed under "Where this is documented".
 
 use super::read::Section;
 use maud::{Markup, html};

@@ -1,10 +1,8 @@
-//! Renders the sections of the page that closes a story. Their headings are "An interviewer may
-//! ask", "Use it when", "What people get wrong" and "Figures worth knowing". This file also picks
-//! the "Next pattern" from the learning path (the suggested learning order). The content of the
-//! sections is in each pattern's `guide/closing.txt`.
+//! Renders the text of the page that closes a story, from the pattern's `guide/closing.txt`: "An
+//! interviewer may ask", "Use it when", "What people get wrong" and "Figures worth knowing". The
+//! "Next pattern" link follows the order of the home page.
 //!
-//! This module renders only the text. The pictures of the run are added by the `page` crate, or by
-//! the command line for a static page.
+//! The recap cards with pictures of the run are in `recap.rs`.
 
 use super::read::{Item, Section};
 use super::write::{UrlContext, question, run_links, sentences, sources, strip_citations};
@@ -30,21 +28,21 @@ pub struct KeyMoment {
 pub fn key_moments(pattern: &str) -> Vec<(KeyMoment, &'static str)> {
     let all = closing(pattern);
     let items = all.iter().filter(|section| section.kind == "seen").flat_map(|it| &it.items);
-    let part = |item: &Item<'static>| {
+    let moment = |item: &Item<'static>| {
         let link = crate::link::Link::parse(item.shown.first()?.link);
         let at = link.at?.parse().ok()?;
         let [title, text] = [0, 1].map(|part| item.part(part).to_string());
         Some((KeyMoment { title, text, at }, item.part(2)))
     };
-    items.filter_map(part).collect()
+    items.filter_map(moment).collect()
 }
 
 /// Renders the interview questions: the first one prominently, then the rest.
 pub fn interview_questions(pattern: &str, context: UrlContext) -> Markup {
     let all = closing(pattern);
-    let of = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
+    let of_kind = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
     html! {
-        @if let Some(first) = of("ask").next() {
+        @if let Some(first) = of_kind("ask").next() {
             section.card.asked {
                 p.eyebrow { "An interviewer may ask" }
                 h2 { "“" (first.title) "”" }
@@ -54,8 +52,8 @@ pub fn interview_questions(pattern: &str, context: UrlContext) -> Markup {
                     p.hint { "▷ shows a run in which this happens." }
                 }
                 h3 { "More questions" }
-                @for section in of("ask").skip(1) { (question(context, section)) }
-                @for section in of("senior") {
+                @for section in of_kind("ask").skip(1) { (question(context, section)) }
+                @for section in of_kind("senior") {
                     h3 { "Asked of seniors" }
                     (question(context, section))
                 }
@@ -73,17 +71,17 @@ fn title(catalog: &Catalog, name: &str) -> Option<&'static str> {
 /// Renders the advice on when to use the pattern, and when to use another.
 pub fn when_to_use(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
     let all = closing(pattern);
-    let of = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
-    if of("use").chain(of("instead")).next().is_none() {
+    let of_kind = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
+    if of_kind("use").chain(of_kind("instead")).next().is_none() {
         return html! {};
     }
     html! {
         section.card.when {
-            @for section in of("use") {
+            @for section in of_kind("use") {
                 h2 { "Use it when" }
                 ul.yes { @for item in &section.items { (reason(item, None)) } }
             }
-            @for section in of("instead") {
+            @for section in of_kind("instead") {
                 h2 { "Use something else when" }
                 ul.other {
                     @for item in &section.items {
@@ -107,7 +105,8 @@ pub(crate) fn story_url(pattern: &str, context: UrlContext) -> String {
     context.run(&entry.map_or_else(|| pattern.to_string(), |entry| entry.start().to_string()))
 }
 
-/// Returns the pattern after `pattern` on the learning path, or `None` for the last one.
+/// Returns the pattern after `pattern` on the learning path, or `None` if `pattern` is the last one
+/// or is unknown.
 pub fn next(pattern: &str) -> Option<&'static str> {
     let at = CLOSINGS.iter().position(|(name, _)| *name == pattern)?;
     CLOSINGS.get(at + 1).map(|(name, _)| *name)
@@ -146,18 +145,18 @@ fn reason(item: &Item<'_>, instead: Option<Markup>) -> Markup {
 /// Renders the common misconceptions, the key figures and the sources.
 pub fn misconceptions_and_figures(pattern: &str, context: UrlContext) -> Markup {
     let all = closing(pattern);
-    let of = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
+    let of_kind = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
     html! {
-        @if of("wrong").next().is_some() {
+        @if of_kind("wrong").next().is_some() {
             section.card.wrong {
                 h2 { "What people get wrong" }
-                @for section in of("wrong") {
+                @for section in of_kind("wrong") {
                     h3 { "“" (section.title) "”" }
                     (sentences(context, section))
                 }
             }
         }
-        @for section in of("figures") { (figures(context, section)) }
+        @for section in of_kind("figures") { (figures(context, section)) }
         (sources(&all))
     }
 }

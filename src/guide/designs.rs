@@ -1,5 +1,4 @@
-//! Loads the interview questions of the topic "Whole systems" from `texts/designs.txt`. Also
-//! defines the name of that topic.
+//! The interview questions under "Whole systems", loaded from `texts/designs.txt`.
 //!
 //! These questions do not name a pattern. Each answer combines several patterns.
 

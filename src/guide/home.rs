@@ -1,9 +1,6 @@
-//! Lays out the home page, and has the text of its headline. Also renders the main button ("Start
-//! with" or "Continue with"), and chooses the story that the button opens. The tagline is in
-//! `assemble.rs`.
-//!
-//! The home page has a card for each pattern, links to the guide, and an animated scene in which
-//! the reader can crash a node.
+//! Renders the home page: the headline, the main button ("Start with" or "Continue with"), an
+//! animated scene in which the reader can crash a node, a card for each pattern, and links to the
+//! guide. The tagline's text is in `assemble.rs`.
 
 mod cards;
 mod flipbook;
@@ -108,9 +105,9 @@ fn start_button(cards: &[Card]) -> Markup {
         @if let Some(card) = begun.or_else(|| cards.iter().find(is_new)) {
             @let href = format!("#{}", card.link);
             a.button.go.primary[!is_first_visit] href=(href) data-test="start" {
-                @if let StoryProgress::Begun(part, of) = card.progress {
+                @if let StoryProgress::Begun(part, total) = card.progress {
                     strong { "Continue with " (card.title) }
-                    span { "Part " (part) " of " (of) }
+                    span { "Part " (part) " of " (total) }
                 } @else {
                     strong {
                         @if is_first_visit { "Start with " } @else { "Go on with " }

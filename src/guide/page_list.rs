@@ -1,13 +1,12 @@
-//! Lists the guide's pages and comparisons in order. Each entry has a title, a description, and the
-//! name that identifies the page in a link. The list includes "Mark hand-ins", "Build a worksheet"
-//! and "Open your own log". Search engines show the description, and some pages also use it as
-//! their introduction.
+//! The list of the guide's pages, including the comparisons, "Mark hand-ins", "Build a worksheet"
+//! and "Open your own log". Each has a name in links, a title, and a description for search
+//! engines, which some pages also show as their introduction.
 
 use super::COMPARISONS;
 use super::read::sections;
 
-/// The ids of the comparisons, repeated from their text. Some code only looks up a page by name.
-/// With this list, its wasm chunk need not contain the whole text of the comparisons.
+/// The ids of the comparisons, repeated from `texts/comparisons.txt`. This keeps that file out of
+/// WebAssembly chunks that only look up a page by name.
 pub(super) const COMPARISON_IDS: &[&str] = &[
     "two-phase-commit-and-raft",
     "saga-and-two-phase-commit",

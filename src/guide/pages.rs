@@ -1,9 +1,9 @@
-//! Lays out the page "Which pattern when?", the glossary, and the comparison pages, which show runs
-//! side by side. Also renders the static lists of interview questions and exercises. The glossary's
-//! terms are in `texts/glossary.txt`, in display order. To add a comparison, edit both
-//! `texts/comparisons.txt` and `page_list.rs`.
+//! Renders the guide's reference pages: "Which pattern when?", the glossary, the comparisons with
+//! runs side by side, and the static lists of interview questions and exercises. Their titles and
+//! descriptions are in `page_list.rs`.
 //!
-//! The pages' names, titles and descriptions are in `page_list.rs`.
+//! The glossary's terms are in `texts/glossary.txt`, in display order. To add a comparison, edit
+//! both `texts/comparisons.txt` and `page_list.rs`.
 
 use super::home::entries;
 use super::read::{Item, sections};
@@ -58,10 +58,10 @@ fn interview(catalog: &Catalog, context: UrlContext) -> Markup {
     html! {
         p.lead { "Say your answer aloud, then compare. ▷ shows a run in which a sentence happens." }
         @for entry in entries().iter().filter(|entry| !closing(entry.pattern).is_empty()) {
-            @let title = catalog.listed().iter().find(|it| it.about.name == entry.pattern);
+            @let found = catalog.listed().iter().find(|it| it.about.name == entry.pattern);
             section.card.questions {
                 h2 { a href=(context.pattern(entry.pattern)) {
-                    (title.map_or("", |listed| listed.about.title)) } }
+                    (found.map_or("", |listed| listed.about.title)) } }
                 @for section in closing(entry.pattern) {
                     @if matches!(section.kind, "ask" | "senior") { (question(context, &section)) }
                 }
@@ -79,8 +79,8 @@ fn exercises(catalog: &Catalog, context: UrlContext) -> Markup {
     html! {
         p.lead { (Page::Exercises.description()) }
         @for entry in entries() {
-            @let own = catalog.listed().iter().find(|it| it.about.name == entry.pattern);
-            @if let Some(listed) = own.filter(|listed| !listed.exercises.is_empty()) {
+            @let found = catalog.listed().iter().find(|it| it.about.name == entry.pattern);
+            @if let Some(listed) = found.filter(|listed| !listed.exercises.is_empty()) {
                 section.card.questions {
                     h2 { a href=(context.pattern(entry.pattern)) { (listed.about.title) } }
                     @for one in declared(entry.pattern, listed.exercises) {

@@ -1,6 +1,5 @@
-//! Decides which words in a story's text are underlined as glossary terms. Only whole words match,
-//! and only the first occurrence of each term is underlined. This file also prevents a line break
-//! between a term and the punctuation next to it.
+//! Finds the glossary terms to underline in a story's text: whole words only, and only the first
+//! occurrence of each term. Punctuation next to a term stays on the same line as the term.
 
 use super::GLOSSARY;
 use super::read::sections;

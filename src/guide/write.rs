@@ -1,5 +1,5 @@
-//! Renders the pieces of HTML that the guide's pages share. These pieces are the ▷ link ("See it
-//! happen"), a list of sentences, and an interview question with its collapsed answer.
+//! The pieces of HTML that the guide's pages share: the ▷ link ("See it happen"), a list of
+//! sentences, and an interview question with its collapsed answer.
 //!
 //! This file also re-exports the helpers from `urls.rs` and `citations.rs`.
 

@@ -1,6 +1,5 @@
-//! Defines the pseudocode listing that is shown beside a run. Decides which lines are highlighted
-//! for a step, which line is the current line, and which lines count as switched off. Also formats
-//! the listing as plain text for `--algorithm`.
+//! The pseudocode listing that is shown beside a run and printed by `--algorithm`. For each step,
+//! it says which lines are highlighted, which is the current line, and which are switched off.
 //!
 //! The lines are grouped by role, such as coordinator. Some lines are rules, which the learner can
 //! switch off.
@@ -49,9 +48,9 @@ pub use crate::compat::renamed::lesson_algorithm::*;
 /// step reports this marker along with that line, the second occurrence is highlighted instead of
 /// the first. The marker has no id, so exports never show it.
 pub(crate) const SECOND_OCCURRENCE: Lines = Lines::at(63);
-/// A marker bit for a pseudocode line that is never highlighted. Such a line has one of two tags
-/// (see `algorithm/pseudocode.rs`). With `~id`, it is switched off together with the line `id`.
-/// With `-id`, it replaces the line `id` while that line is switched off.
+/// A marker bit for a pseudocode line that is never highlighted. It is set by two tags (see
+/// `algorithm/pseudocode.rs`). With `~id`, it is switched off together with the line `id`. With
+/// `-id`, it replaces the line `id` while that line is switched off.
 const NEVER_HIGHLIGHTED: Lines = Lines::at(62);
 /// The comment that is appended to a line that runs in place of a switched-off rule.
 const REPLACEMENT_COMMENT: &str = "  // instead";
@@ -187,10 +186,10 @@ impl Algorithm {
     /// empty.
     pub fn without(mut self, lines: Lines) -> Algorithm {
         self.rows.retain(|row| !matches!(row, Row::Line(line) if lines.meets(line.line)));
-        let is_role = |row: Option<&Row>| row.is_none_or(|row| matches!(row, Row::Role(..)));
+        let is_role_or_end = |row: Option<&Row>| row.is_none_or(|row| matches!(row, Row::Role(..)));
         let mut at = 0;
         while at < self.rows.len() {
-            if is_role(self.rows.get(at)) && is_role(self.rows.get(at + 1)) {
+            if is_role_or_end(self.rows.get(at)) && is_role_or_end(self.rows.get(at + 1)) {
                 drop(self.rows.remove(at))
             } else {
                 at += 1
@@ -230,7 +229,8 @@ impl Algorithm {
         self.all_lines().find(|line| line.is_named() && line.id == id)
     }
 
-    /// Returns `line` if it has an id, or else the line whose id it is tagged with.
+    /// Returns `line` if it has an id, or else the line whose id it is tagged with. Returns `None`
+    /// for an untagged line, for a second occurrence (`^id`), and if the owner is not listed.
     pub fn owner(&self, line: &Line) -> Option<&Line> {
         let owns =
             |it: &&Line| it.line == line.line || it.line.with(NEVER_HIGHLIGHTED) == line.line;
@@ -238,7 +238,8 @@ impl Algorithm {
     }
 
     /// Returns whether `line` is switched off, either directly or because its
-    /// [owner](Algorithm::owner) is.
+    /// [owner](Algorithm::owner) is. A replacement line (`-id`) and a second occurrence (`^id`) are
+    /// never off.
     pub fn is_off(&self, line: &Line) -> bool {
         let is_switchable = line.is_named() || !line.line.meets(SECOND_OCCURRENCE);
         is_switchable && !line.is_replacement() && self.off.meets(line.line)
@@ -261,7 +262,7 @@ impl Algorithm {
     }
 
     /// Like [`current_line`](Algorithm::current_line), but returns the line's second occurrence if
-    /// `reached` contains `SECOND_OCCURRENCE`.
+    /// it has one and `reached` contains `SECOND_OCCURRENCE`.
     pub(crate) fn current(&self, reached: Lines) -> Option<&Line> {
         let line = self.current_line(reached)?;
         let is_second = |it: &&Line| it.line == line.line.with(SECOND_OCCURRENCE);

@@ -1,6 +1,6 @@
-//! Defines the catalog of patterns. The catalog finds a link's pattern by its name or by an alias.
-//! The lookup ignores case, punctuation and a plural "s". This file also has the text of the error
-//! for an unknown pattern ("did you mean …?").
+//! The catalog of patterns. It finds a link's pattern by name, title or alias, ignoring case,
+//! punctuation and (except in an alias) a plural "s". An unknown name gets an error with "did you
+//! mean …?".
 
 use super::{About, AnyLesson, Entry, Lesson, Preset};
 use crate::exercise::{self, Exercise};
@@ -139,13 +139,13 @@ impl Catalog {
             return Some((entry, ""));
         }
         // Ignore case, punctuation and a plural s. Overlong names are rejected to save time.
-        let normalize = |word: &str| fold(word).trim_end_matches('s').to_string();
+        let stem = |word: &str| fold(word).trim_end_matches('s').to_string();
         let has_name = |entry: &&CatalogEntry| {
             [entry.about.name, entry.about.title]
                 .iter()
-                .any(|candidate| normalize(candidate) == normalize(name))
+                .any(|candidate| stem(candidate) == stem(name))
         };
-        let name = Some(name).filter(|name| name.len() < 200 && !normalize(name).is_empty())?;
+        let name = Some(name).filter(|name| name.len() < 200 && !stem(name).is_empty())?;
         if let Some(entry) = self.entries.iter().find(has_name) {
             return Some((entry, ""));
         }

@@ -1,6 +1,5 @@
-//! Defines the types with which a pattern declares time-series charts and histograms. When the user
-//! drags a threshold in a chart, this file finds the nearest valid value of the threshold's
-//! setting.
+//! The types in which a pattern declares time-series charts and histograms. A threshold that the
+//! user drags snaps to the nearest valid value of its setting.
 //!
 //! A chart has three kinds of elements:
 //!

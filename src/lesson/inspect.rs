@@ -1,7 +1,6 @@
-//! Defines the types with which a pattern describes a node's state: rows, cells, pictures and
-//! tones. A tone is a status, such as good or bad, that determines a color. The node's card and the
-//! inspector display the state. This file also decides which rows and cells count as changed
-//! between two cards.
+//! The types in which a pattern describes a node's state for its card and the inspector: rows,
+//! cells, pictures, and tones (statuses such as good or bad, shown as colors). Comparing two cards
+//! gives the rows and cells that changed.
 //!
 //! None of the types contains markup.
 
@@ -98,7 +97,8 @@ impl Cell {
         Cell { label, value, about, keep, tone: Tone::Plain, group: None }
     }
 
-    /// Whether the label, value and group equal those of `other`, regardless of durability.
+    /// Whether the label, value and group equal those of `other`, regardless of durability, tone
+    /// and tooltip.
     #[doc(hidden)]
     pub fn has_same_content(&self, other: &Cell) -> bool {
         (&self.label, &self.value, self.group) == (&other.label, &other.value, other.group)
@@ -315,8 +315,9 @@ pub enum Picture {
 /// A node's state at one moment, prepared for display.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Card {
-    /// A few characters, such as a version or a term, for the stage (the picture of the nodes) and
-    /// the diagram. Filled in from [`Lesson::badge`](super::Lesson::badge).
+    /// A summary in a few characters, such as a version or a term. It is shown in the diagram and
+    /// on the stage (the picture of the nodes). Filled in from
+    /// [`Lesson::badge`](super::Lesson::badge).
     pub badge: String,
     /// The badge's tone.
     pub badge_tone: Tone,
@@ -366,11 +367,12 @@ pub fn diff_cells<'c>(before: &'c [Cell], after: &'c [Cell]) -> Vec<CellDiff<'c>
         let same = |cell: &&Cell| cell.label == label;
         cells.get(at).filter(same).or_else(|| cells.iter().find(same))
     };
-    let now = after.iter().enumerate();
-    let now = now.map(|(at, cell)| CellDiff { was: find(before, at, &cell.label), is: Some(cell) });
+    let present = after.iter().enumerate();
+    let present =
+        present.map(|(at, cell)| CellDiff { was: find(before, at, &cell.label), is: Some(cell) });
     let removed = before.iter().enumerate();
     let removed = removed.filter(|(at, cell)| find(after, *at, &cell.label).is_none());
-    now.chain(removed.map(|(_, cell)| CellDiff { was: Some(cell), is: None })).collect()
+    present.chain(removed.map(|(_, cell)| CellDiff { was: Some(cell), is: None })).collect()
 }
 
 /// Returns the names of the rows in `after` that are new or differ from `before`. A row's tone is

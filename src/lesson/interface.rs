@@ -1,5 +1,4 @@
-//! Defines the [`Lesson`] trait, which each pattern implements. Also has the default
-//! implementations of the trait's optional methods.
+//! The [`Lesson`] trait, which each pattern implements, with the defaults of its optional methods.
 
 use super::about::About;
 use super::algorithm::Algorithm;
@@ -410,8 +409,9 @@ pub trait Lesson: Protocol {
         true
     }
 
-    /// Returns the index of the line of `chart` on which `event` is marked as a tick, provided that
-    /// the event takes effect. For example, a delivered heartbeat is a tick on its sender's line.
+    /// Returns the index of the chart line that gets a tick mark for `event`, if any. The mark
+    /// appears only if the event takes effect. For example, a delivered heartbeat is a tick on its
+    /// sender's line.
     fn tick(&self, _chart: &str, _event: &Event<Self>) -> Option<usize> {
         None
     }

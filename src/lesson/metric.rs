@@ -1,6 +1,5 @@
-//! Defines the types for a run's metrics and costs. Has the labels of the costs, such as "messages
-//! sent", and computes the costs per operation. `number_format.rs` formats the values of metrics
-//! and costs.
+//! A run's metrics, which each pattern defines, and its costs, which all patterns share, such as
+//! "messages sent" and "messages per operation". `number_format.rs` formats their values.
 
 pub use super::number_format::{format_number, format_rounded};
 use crate::run::verdict::Verdict;
@@ -73,8 +72,9 @@ pub struct Costs {
     pub forced_writes: u64,
     /// Number of completed operations ([`Milestone::Completes`]).
     pub operations: u64,
-    /// Number of messages on the causal chain from an operation's request to its completion, summed
-    /// over all operations. Waiting for a timer does not count as a message delay.
+    /// Total message delays of all operations. An operation has one delay for each message on the
+    /// causal chain from its request to its completion. Waiting for a timer does not count as a
+    /// message delay.
     pub message_delays: u64,
 }
 
@@ -82,7 +82,7 @@ impl Costs {
     /// Returns every cost with its label. The per-operation costs are `None` if no operation
     /// completed.
     pub fn figures(&self) -> [(&'static str, Option<f64>); 7] {
-        let each =
+        let per_operation =
             |total: u64| (self.operations > 0).then(|| total as f64 / self.operations as f64);
         [
             ("messages sent", Some(self.messages as f64)),
@@ -90,8 +90,8 @@ impl Costs {
             ("bytes sent", Some(self.bytes as f64)),
             ("forced writes", Some(self.forced_writes as f64)),
             ("operations completed", Some(self.operations as f64)),
-            ("messages per operation", each(self.messages)),
-            ("message delays per operation", each(self.message_delays)),
+            ("messages per operation", per_operation(self.messages)),
+            ("message delays per operation", per_operation(self.message_delays)),
         ]
     }
 }

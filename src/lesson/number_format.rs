@@ -28,7 +28,8 @@ pub(super) fn format_grouped(value: f64, separator: char) -> String {
     out + rest
 }
 
-/// Formats a number with about three significant digits, as is used for means over many runs.
+/// Formats a mean over many runs with about three significant digits. It keeps all digits before
+/// the decimal point, and at most three after it.
 pub fn format_rounded(value: f64) -> String {
     let scale = match value.abs() {
         size if size >= 100.0 => 1.0,

@@ -1,7 +1,6 @@
-//! Defines `Shot`, the input from which a pattern draws a scene. A shot gives the state of a
-//! finished run at one event, in the pattern's own types. This file decides which messages the
-//! scene shows. It also decides each message's status: moving, held, waiting at a paused node,
-//! arrived or lost.
+//! `Shot`, the input from which a pattern draws a scene: the state of a finished run at one event,
+//! in the pattern's own types. It lists the messages to show, each as moving, held, waiting at a
+//! paused node, arrived or lost.
 
 use super::direction::Direction;
 use super::message_role::MessageRole;

@@ -1,10 +1,9 @@
-//! Defines statements: the sentences with which a pattern says what happened in a run. This file
-//! picks the most important of the broken guarantees, and has the fallback text "a guarantee was
-//! broken". It also formats the counts, times and dollar amounts in an exercise's feedback.
+//! Statements: a pattern's plain sentences about what happened in a run, for verdicts and exercise
+//! feedback. They report the most important broken guarantee (by default as "a guarantee was
+//! broken"), or a metric as a count, a time or a dollar amount.
 //!
-//! For example, if a guarantee is broken, the learner does not see the guarantee's title, but a
-//! statement that says what went wrong. Likewise, a metric's value is shown in a statement instead
-//! of beside its label.
+//! The learner thus reads what went wrong instead of a guarantee's title, and a sentence instead of
+//! a metric's label and value.
 //!
 //! A statement starts in lowercase and has no period, like the text that explains why a guarantee
 //! was violated. A statement must be true for every run in which it is shown, whatever the
@@ -99,7 +98,8 @@ impl Quantity {
     }
 
     /// Returns the template filled in with a bound instead of a value, such as "at least 3
-    /// queries". `qualifier` is the text before the number.
+    /// queries". `qualifier` is the text before the number. A count with the bound 0 reads "no
+    /// queries", unless the qualifier is "at least".
     pub(crate) fn describe_bound(&self, qualifier: &str, bound: f64) -> String {
         let amount = match self.unit {
             Unit::Count(_, many) if bound == 0.0 && qualifier != "at least" => format!("no {many}"),

@@ -1,8 +1,8 @@
-//! Defines the types for a pattern's script. Also defines the types for story parts and prediction
-//! questions that appear when a condition holds. The types for chapters are in `storyboard.rs`.
+//! The types in which a pattern declares a story that adapts to any run: its script, narration and
+//! prediction questions. Chapters, which narrate one fixed run, are in `storyboard.rs`.
 //!
-//! A story has a script and a narration. The script lists the interventions that happen by default.
-//! The narration is divided into parts, each of which is shown once its condition holds in the run.
+//! The script lists the interventions that happen by default. The narration is divided into parts,
+//! each of which is shown once its condition holds in the run.
 
 use crate::sim::fault::{Intervention, MessageFault};
 use crate::sim::protocol::{Effect, Protocol};
@@ -33,12 +33,13 @@ pub enum Cue<P: Protocol> {
 }
 
 impl<P: Protocol> Cue<P> {
-    /// Schedules `act` at `time`.
+    /// Schedules `intervention` at `time`.
     pub fn at(time: Time, intervention: Intervention<P>) -> Cue<P> {
         Cue::At(time, intervention)
     }
 
-    /// Schedules `act` with the delay `wait` after the first step at which `when` holds.
+    /// Schedules `intervention` after the first step at which the condition `when` holds. `wait` is
+    /// the delay from that step.
     pub fn once(
         when: impl Fn(&Moment<'_, P>) -> bool + 'static,
         wait: Span,

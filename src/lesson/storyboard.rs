@@ -1,12 +1,9 @@
-//! Defines the types for a story's chapters, and for the parts and questions in a chapter. Decides
-//! whether a link opens one of the chapters. Decides how long a part's highlights and cues
-//! (instructions to the scene) stay in effect. Also parses the `[[word]]` markup, which colors a
-//! word in a part's text.
+//! The chapters of a story, for patterns that draw their own scene: the link that opens each
+//! chapter, its narration and questions, how long its highlights last, and the `[[word]]` markup
+//! that colors a word.
 //!
-//! A part is one step of the narration. Only patterns that draw their own scene use these types.
-//!
-//! A chapter is one fixed link, so its run is always the same. Each part can therefore be tied to
-//! an event number.
+//! A chapter is one fixed link, so its run is always the same. Each step of its narration, called a
+//! part, can therefore be tied to an event number.
 //!
 //! All other runs are narrated by [`Lesson::beats`](super::Lesson::beats). There, a part appears
 //! when its trigger condition is met, not at a fixed event.
@@ -91,7 +88,7 @@ pub struct Part {
     /// The cues that are set at this part's event, in addition to the chapter's cues. If the next
     /// part has the same cue, that cue also stays set at the events between the two parts.
     pub cues: &'static [&'static str],
-    /// Whether all of the cues stay set for as long as the text is shown.
+    /// Whether all of the part's cues stay set for as long as the text is shown.
     pub is_lasting: bool,
     /// A question that the next part answers.
     pub quiz: Option<Quiz>,

@@ -1,6 +1,5 @@
-//! Defines the types with which a pattern declares a sweep. A sweep runs many seeds for each value
-//! of one setting, and plots metrics against those values. This file also limits the number of
-//! values, series, charts and runs in a sweep.
+//! The types in which a pattern declares a sweep, which runs many seeds for each value of one
+//! setting and plots the metrics. The numbers of values, series, charts and runs are limited.
 //!
 //! A plot has the parameter's values on the x-axis and a metric on the y-axis. It shows one or more
 //! series. The sweep has a base link with the shared settings, and each series adds its own

@@ -1,6 +1,6 @@
-//! Has the sentences that all patterns share: default event captions ("B receives …"), descriptions
-//! of faults ("the network splits"), and linearizability verdicts. Also has helpers that form
-//! plurals, capitalize text, and keep a vector such as `[1, 0]` on one line.
+//! The sentences that all patterns share: default event captions ("B receives …"), descriptions of
+//! faults ("the network splits"), and linearizability verdicts. Helpers form plurals, capitalize
+//! text, and keep a vector such as `[1, 0]` on one line.
 //!
 //! The functions only format the facts that they are given. Text that is specific to a pattern is
 //! in that pattern's `text` module.
@@ -20,7 +20,8 @@ pub use crate::compat::renamed::lesson_text::*;
 /// The caption of the first event of every run.
 pub(crate) const START: &str = "The cluster starts.";
 
-/// Returns the title of a message for use inside a sentence: quoted if it has its own punctuation.
+/// Returns the title of a message for use inside a sentence: quoted if it has its own punctuation,
+/// unless it already contains quotes.
 pub(crate) fn in_sentence(title: &str) -> String {
     let has_punctuation = title.contains([':', '?']) || title.contains(", ");
     if has_punctuation && !title.contains('“') {
@@ -78,9 +79,9 @@ pub fn pluralize(count: impl Into<u64>, noun: &str) -> String {
     }
 }
 
-/// Splits `text` into pieces. The flag is true for a piece that is a vector such as `[1, 0]`, which
-/// must not be wrapped across lines. A vector that is too long for a narrow column counts as
-/// ordinary text.
+/// Splits `text` into pieces. The flag is true for a piece in square brackets, such as the vector
+/// `[1, 0]`, which must not be wrapped across lines. A vector that is too long for a narrow column
+/// counts as ordinary text.
 #[doc(hidden)]
 pub fn split_vectors(text: &str) -> Vec<(&str, bool)> {
     const LENGTH_MAX: usize = 36;
@@ -111,8 +112,8 @@ pub fn capitalize(text: &str) -> String {
 
 // Linearizability verdicts.
 
-/// Returns the reason that a history is not linearizable. `operations` is the smallest set of
-/// operations for which no valid order exists.
+/// Returns the reason that a history is not linearizable. `operations` is a set of operations for
+/// which no valid order exists.
 pub fn not_linearizable(operations: &[String]) -> String {
     format!("no order explains: {}", operations.join("; "))
 }

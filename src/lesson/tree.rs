@@ -1,6 +1,6 @@
-//! Defines the types with which a pattern describes an operator tree, such as the query plan in the
-//! **Plan** panel. Has the names of an operator's states, such as "waiting" and "left out". Limits
-//! the number of operators that are drawn.
+//! The types in which a pattern describes an operator tree, such as the query plan in the **Plan**
+//! panel. Each operator has a state, such as "waiting" or "left out". Only a limited number of
+//! operators are drawn.
 //!
 //! The page shows the tree beside the picture of the nodes.
 //!

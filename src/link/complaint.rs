@@ -1,6 +1,5 @@
-//! Defines `Complaint`, a report that tells the user about an invalid part of a link. Limits how
-//! much of the invalid part a complaint quotes. The text of each complaint is in the file that
-//! finds the problem.
+//! `Complaint`, a report that tells the user about an invalid part of a link. It quotes that part,
+//! truncated if long. The text of each complaint is in the file that finds the problem.
 
 use serde::Serialize;
 use std::fmt;

@@ -1,5 +1,5 @@
-//! Formats a `Link` as text. Sets the order of the link's parts, and decides which characters are
-//! escaped in each part.
+//! Formats a `Link` as text, with its parts in a fixed order and special characters
+//! percent-encoded.
 
 use super::percent_encoding::{encode, encode_text, encode_value, escape_last};
 use super::{Link, pasted, split};
@@ -51,9 +51,9 @@ impl Link {
             let all: Vec<String> =
                 interventions.iter().map(|intervention| encode(intervention, unescaped)).collect();
             let mut all = all.join("~");
-            // A literal `~` tells the parser that the separators are intact. Without one, it
-            // assumes that other software encoded them, and also splits at `%7E`. So prepend a `~`
-            // if the parser would otherwise misread this list.
+            // A literal `~` tells the parser that the separators are intact. Without one, the
+            // parser assumes that other software encoded them, and also splits at `%7E`. So prepend
+            // a `~` if the parser would otherwise misread this list.
             if all.contains('%')
                 && !all.contains('~')
                 && split::split_interventions(&all) != *interventions

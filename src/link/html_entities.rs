@@ -1,5 +1,5 @@
-//! Repairs a link that has passed through HTML. Decodes escapes such as `&amp;`. Also restores text
-//! that was wrongly decoded as an entity: for example, `¢` becomes `&cent` again.
+//! Repairs a link that has passed through HTML: `&amp;` becomes `&` again, and `¢er=1`, where
+//! `&cent` was mistaken for an entity, becomes `&center=1`.
 
 /// The HTML entities for characters that occur in links, as (name, decoded text) pairs.
 const ENTITIES: &[(&str, &str)] = &[
@@ -74,8 +74,8 @@ pub(super) fn repair_entities(text: &str) -> String {
         let mut decoded = "&";
         // Keep decoding while the result is `&`, because text that was escaped twice has
         // `&amp;amp;`.
-        while let Some((name, after)) = entity(rest).filter(|_| decoded == "&") {
-            (decoded, rest) = (name, after);
+        while let Some((value, after)) = entity(rest).filter(|_| decoded == "&") {
+            (decoded, rest) = (value, after);
         }
         out.push_str(decoded);
     }

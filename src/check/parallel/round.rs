@@ -1,5 +1,5 @@
-//! Divides the work of a parallel model check among the worker threads, one round of the
-//! breadth-first search at a time. Sets the size of a round, and lets idle threads steal work.
+//! One round of a parallel model check: how many states it covers, and how the worker threads
+//! divide them.
 //!
 //! In a round, each worker gets a range of states to expand (to compute their successors). A worker
 //! that runs out of states takes some from another worker (work stealing).
@@ -66,7 +66,7 @@ impl Round {
         self.states.len()
     }
 
-    /// Divides the states evenly among this many `workers`.
+    /// Divides the states evenly among the given number of workers.
     pub(super) fn assign(&mut self, workers: usize) {
         let start = |worker| self.states.start + (self.states.len() * worker / workers) as u32;
         self.queues = (0..workers).map(|at| Queue(Mutex::new(start(at)..start(at + 1)))).collect();

@@ -35,14 +35,14 @@ pub fn server(key: &str, frame: Rect, name: &str, color: Color, status: Status) 
     let body = if status == Status::Down { edge.tint() } else { Color::Panel };
     let title = Shape::text(frame.at(12.0, 21.5), name, 15.0).bold().fit(frame.width - 40.0);
     let free = frame.width - 12.0 - title.as_text().map_or(0.0, |text| text.bounds().width);
-    let rule = [frame.at(0.0, TITLE_HEIGHT), frame.at(frame.width, TITLE_HEIGHT)];
+    let divider = [frame.at(0.0, TITLE_HEIGHT), frame.at(frame.width, TITLE_HEIGHT)];
     Item::new(key, frame)
         .shapes([
             Shape::rect(frame, 12.0).solid(body),
             Shape::rect(frame.part(0.0, 0.0, frame.width, TITLE_HEIGHT), 12.0).solid(title_fill),
             Shape::rect(frame.part(0.0, 16.0, frame.width, TITLE_HEIGHT - 16.0), 0.0)
                 .solid(title_fill),
-            Shape::line(&rule).stroke(edge, 1.0),
+            Shape::line(&divider).stroke(edge, 1.0),
             Shape::rect(frame, 12.0).hollow().stroke(edge, 1.5).dash(dash),
             title.fill(if outage.is_some() { edge } else { color }),
         ])

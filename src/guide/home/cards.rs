@@ -1,7 +1,8 @@
-//! Renders each pattern's card on the home page. A card shows the story's length in minutes, and
-//! the reader's progress: "Not started", "Continue chapter" or "Done". Cards are grouped under
-//! questions. Each pattern's `guide/home.txt` supplies the card's teaser, the story's length and
-//! the group's question.
+//! Renders each pattern's card on the home page, with a teaser, the story's length in minutes, and
+//! the reader's progress: "Not started", "Continue chapter" or "Done".
+//!
+//! Cards are grouped under the question that their patterns answer. The question, the teaser and
+//! the length come from each pattern's `guide/home.txt`.
 
 use super::{CHAPTERS, StoryProgress};
 use crate::guide::HOME;

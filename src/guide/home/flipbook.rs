@@ -1,5 +1,5 @@
-//! Computes the frames of the home page's animation, and sets its frame rate. The result is an SVG
-//! that needs no JavaScript, because `static/home.css` shows the frames in turn.
+//! Turns a series of scenes into the home page's animation, at a fixed frame rate. The result is an
+//! SVG that needs no JavaScript, because `static/home.css` shows the frames in turn.
 //!
 //! A shape that stays unchanged across frames is written only once, with its start time and
 //! duration. If the browser has animations disabled, the last frame is shown.
@@ -52,8 +52,8 @@ impl Flipbook {
         let count = (ms / FRAME_MS).max(1);
         for step in 1..=count {
             self.now += FRAME_MS;
-            let time = f64::from(step) / f64::from(count);
-            self.add_frame(&frame(&self.scene, &next, time).layers());
+            let fraction = f64::from(step) / f64::from(count);
+            self.add_frame(&frame(&self.scene, &next, fraction).layers());
         }
         self.scene = next;
     }

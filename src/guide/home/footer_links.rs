@@ -1,7 +1,6 @@
-//! Renders the links at the bottom of the home page, with their icons and descriptions: "Which
-//! pattern when?", "Interview", "Exercises" and "For teachers".
-//!
-//! The links lead to three featured pages, to the pages for teachers, and to the rest of the guide.
+//! Renders the links at the bottom of the home page. "Which pattern when?", "Interview",
+//! "Exercises" and "For teachers" have an icon and a description. The guide's other pages follow as
+//! plain links.
 
 use crate::exercise::declared;
 use crate::guide::read::sections;

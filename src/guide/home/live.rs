@@ -1,6 +1,5 @@
-//! Renders the animated bank transfer on the home page, and sets how long the animation's steps and
-//! pauses last. The animation stops midway, and waits for a click on "Crash the coordinator". After
-//! the crash, it offers "Replay" and a link to the story.
+//! The animated bank transfer on the home page, and its pace. It stops midway and waits for a click
+//! on "Crash the coordinator". After the crash, it offers "Replay" and a link to the story.
 //!
 //! The scene is the first chapter of the two-phase commit story. It is rendered as two flipbooks,
 //! which are CSS animations. One shows the run up to the crash, and the other shows the crash. An

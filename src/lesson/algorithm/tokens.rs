@@ -1,5 +1,5 @@
-//! Highlights the syntax of pseudocode. Decides which words are keywords, and finds the start of a
-//! comment.
+//! Syntax highlighting for pseudocode: splits a line into keywords, comments, parameters and other
+//! code.
 
 use super::{Line, Part};
 
@@ -40,7 +40,7 @@ pub enum Token<'l> {
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum Position {
     Start,
-    /// After `send`, where `to` names the receiver.
+    /// After `send`, where `to` and `return` are keywords.
     Sending,
     Rest,
 }

@@ -1,6 +1,5 @@
-//! Accepts nonstandard spellings of hand-typed interventions, such as `12 ms.crash.Clinic E` and
-//! `0,5s.crash.e`. Lists the synonyms of the verbs, such as `kill` for `crash`. Warns the user when
-//! the meaning of an intervention has to be guessed.
+//! Accepts nonstandard spellings of hand-typed interventions, such as `12 ms.crash.Clinic E`,
+//! `0,5s.crash.e`, or the synonym `kill` for `crash`. Warns the user when it has to guess.
 //!
 //! An intervention is parsed leniently only after the strict parser has rejected it. This module
 //! then rewrites the text in canonical form, and the strict parser tries again. So the strict

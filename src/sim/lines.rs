@@ -1,6 +1,5 @@
-//! Defines `Lines`, a set of lines in a pattern's pseudocode. The set's capacity limits the number
-//! of named lines in an algorithm. Such sets record which lines a step executed, and which lines
-//! the learner has switched off.
+//! A set of lines in a pattern's pseudocode, such as those that a step executed or that the learner
+//! has switched off. Its capacity limits an algorithm to 64 named lines.
 
 use std::fmt;
 

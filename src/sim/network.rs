@@ -1,8 +1,6 @@
-//! Defines the distributions of message delays, such as uniform or exponential. Draws random delays
-//! from these distributions, and caps the length of a delay. Also holds a network's loss rate,
-//! duplication rate and disk latency.
-//!
-//! `simulation/delivery.rs` applies this model to each message.
+//! The model of the simulated network: message delays (uniform, exponential and others), the cap on
+//! long delays, the loss and duplication rates, and disk latency. `simulation/delivery.rs` applies
+//! it to each message.
 
 use super::random::{below, unit};
 use super::time::Span;

@@ -1,6 +1,6 @@
-//! Defines `Protocol`, the trait that a pattern's engine implements. Also defines the inputs that a
-//! node receives and the effects that a node can request. A protocol is a pure function from
-//! (state, input) to (state, effects).
+//! `Protocol`, the trait that a pattern's engine implements, with the inputs that a node receives
+//! and the effects that it can request. A protocol is a pure function from (state, input) to
+//! (state, effects).
 
 mod context;
 mod property;
@@ -89,7 +89,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
 
     /// Whether nodes timestamp user commands with their clocks and compare those timestamps. If so,
     /// the untimed [`Checker`](super::Checker) gives each command a later time than the previous
-    /// one. Otherwise its time is always 0.
+    /// one. Otherwise that checker's time is always 0.
     fn goes_by_clocks(&self) -> bool {
         false
     }
@@ -132,8 +132,8 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     }
 
     /// Returns how long the run continues after the last intervention, once only background
-    /// activity is pending in `world`. The default is `Limits::settle`. A shorter wait ends the run
-    /// sooner, and a longer one has no effect. Return `None` while progress is still possible.
+    /// activity is pending in `world`. `None` means the full wait, `Limits::settle`, so return
+    /// `None` while progress is still possible. A longer wait is capped at that limit.
     fn rests(&self, _world: &World<Self>) -> Option<Span> {
         None
     }

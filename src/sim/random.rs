@@ -1,7 +1,8 @@
-//! Provides the random number generator. Each message, node, timer and disk write gets its own
-//! random stream, which is derived from the seed. The model checkers do not use these streams, and
-//! instead try every possible sequence of values. When a step is replayed, it gets the values that
-//! were recorded for that step.
+//! The simulator's random numbers: seeded, exhaustive or replayed.
+//!
+//! In a simulation, each message, node, timer and disk write gets its own random stream, derived
+//! from the seed. The model checkers instead try every possible sequence of values. A replayed step
+//! gets the values that were recorded for it.
 
 use rand_core::Rng;
 use rand_pcg::Pcg32;
@@ -52,8 +53,8 @@ impl Random {
     /// Returns an independent random stream for the run's `seed`, a purpose `tag`, and a `key` that
     /// identifies the user of the stream, such as one message.
     ///
-    /// Streams do not depend on the order in which they are used, so an intervention changes only
-    /// the random choices that it causally affects.
+    /// Drawing from one stream does not shift any other, so an intervention changes only the random
+    /// choices that it causally affects.
     pub fn stream(seed: u64, tag: Tag, key: [u64; 3]) -> Pcg32 {
         let mut state = mix(seed ^ 0x9e37_79b9_7f4a_7c15);
         for part in [tag as u64, key[0], key[1], key[2]] {

@@ -64,8 +64,9 @@ pub trait Space: Sized {
     /// Returns every state that the move `mv` can lead to, one for each sequence of random values
     /// (rolls) that the node can draw.
     fn successors(&self, state: &State<Self>, mv: &Move<Self::Protocol>) -> Vec<State<Self>>;
-    /// Adds all successors of a state to `next`. The state is given by its `key`, which lists the
-    /// ids of its parts in `parts`. Returns whether that state is quiescent.
+    /// Adds all successors of a state to `next`. The state is given by its `key`: the ids under
+    /// which `parts` stores its nodes, history, messages and remaining state. Returns whether that
+    /// state is quiescent.
     fn follow(&self, parts: &mut Parts<Self>, key: &[u32], next: &mut Successors) -> bool {
         let state = parts.state(key);
         let moves = self.moves(&state);
@@ -227,8 +228,8 @@ impl<S: Space> Search<S> {
         self.explored
     }
 
-    /// Continues until about `more` new states have been visited. Returns true if the search has
-    /// finished.
+    /// Continues until the number of visited states has grown by about `more`. Returns true if the
+    /// search has finished.
     pub fn go(&mut self, more: u32) -> bool {
         let target = self.explored.states.saturating_add(more);
         while self.explored.violation.is_none() {
@@ -308,7 +309,7 @@ impl<S: Space> Search<S> {
     }
 
     /// Checks the properties of kind `when` in state `id`. Returns the first that is violated, with
-    /// a description.
+    /// a description. With `When::Always`, also records which `Sometimes` properties hold.
     ///
     /// A property that reads only the history needs checking only once per distinct history. If
     /// this state's history is new, the caller passes `Scope::History` as `scope`, and all

@@ -1,9 +1,9 @@
-//! The simulator's main loop, which processes events in time order. Decides the order of
-//! simultaneous events. Also decides when a run ends. A run ends when no event is pending (quiet),
-//! when only background activity is left (settled), or when a limit is reached. The values of the
-//! limits are in `src/run/limits.rs`.
+//! The main loop of the discrete-event simulator. It processes events in time order, breaks ties
+//! between simultaneous events, and decides when a run ends. The values of the limits on a run are
+//! in `src/run/limits.rs`.
 //!
-//! This is a discrete-event simulation. The seed determines the run.
+//! A run ends when no event is scheduled, when only background activity such as heartbeats is left,
+//! or when it reaches a limit. All randomness comes from the seed.
 
 mod delivery;
 mod event_queue;
@@ -225,9 +225,9 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         self.envelopes
     }
 
-    /// Schedules the intervention `act` at `time`, with `priority` among simultaneous events. A
-    /// time in the past means now. `number` is reported back in [`Step::act`]. `cause` is the step
-    /// that triggered the intervention.
+    /// Schedules `intervention` at `time`, with `priority` among simultaneous events. A time in the
+    /// past means now. `number` is reported back in [`Step::act`]. `cause` is the step that
+    /// triggered the intervention.
     pub fn post(
         &mut self,
         (time, priority): (Time, Priority),

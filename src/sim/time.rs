@@ -1,5 +1,5 @@
-//! Defines the types for simulated time and for durations. Both count whole microseconds. Also
-//! defines [`NodeId`]. A node's clock, with its offset and drift, is in `time/clock.rs`.
+//! Simulated time and durations, both in whole microseconds, and [`NodeId`]. A node's clock, with
+//! its offset and drift, is in `time/clock.rs`.
 
 mod clock;
 mod format;

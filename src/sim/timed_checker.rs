@@ -6,9 +6,9 @@
 //! up to the maximum delay, or is lost.
 //!
 //! Time advances to the next tick only when no deadline would be missed. A timer fires at the first
-//! tick at which its node's clock has reached the deadline. Messages and fsyncs
-//! complete within the maximum delay. The events of one tick are tried in every order. A paused
-//! node defers its timers and messages.
+//! tick at which its node's clock has reached the deadline, or at any tick in its range if the
+//! timer is randomized. Messages and fsyncs complete within the maximum delay. The events of one
+//! tick are tried in every order. A paused node defers its timers and messages.
 //!
 //! Because it models time, this checker can verify protocols that depend on timing. The untimed
 //! checker cannot do that. A result holds within the bounds on delays and clock rates, up to the

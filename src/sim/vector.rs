@@ -1,8 +1,6 @@
-//! Defines the vector clock type that the patterns share (Fidge 1988, Mattern 1989). Implements
-//! incrementing, merging and comparing clocks. Also formats a clock's counters, either in full as
-//! `[2, 0, 1]` or compactly as `2·0·0·1`.
-//!
-//! Vector clocks track causality between events.
+//! The vector clock that the patterns share to track causality between events (Fidge 1988, Mattern
+//! 1989). Clocks can be incremented, merged, compared, and formatted in full (`[2, 0, 1]`) or
+//! compactly (`2·0·0·1`).
 //!
 //! A clock has one count per node. These examples compare the clocks of two events, in a cluster of
 //! the nodes S1 and S2:
@@ -211,7 +209,7 @@ mod tests {
         VectorClock::from(counts)
     }
 
-    /// The cases come from Stateright's `vector_clock.rs`.
+    /// The cases come from Stateright's `vector_clock` module.
     #[test]
     fn comparison_matches_stateright() {
         const LESS: Option<Ordering> = Some(Ordering::Less);

@@ -67,9 +67,9 @@ where
     (yes, no)
 }
 
-/// Returns a copy of `history` with relaxed operations. The operations in `set` stay unchanged,
-/// except for the one with index `removed`. Every other operation loses its timing and its
-/// response, so it may take effect at any time or never.
+/// Returns a copy of `history` in which the operations outside `set` are relaxed, and so is the one
+/// with index `removed`. A relaxed operation loses its timing and its response, so it may take
+/// effect at any time or never.
 fn relax_except<C: Clone, A: Clone>(
     history: &[Operation<C, A>],
     set: &[usize],

@@ -1,8 +1,5 @@
-//! Has the text that describes each move of a counterexample under "All orderings", such as the
-//! arrival or loss of a message. Also builds the short code for each move, such as `timer.A`.
-//!
-//! A move is one step of the model checker's search, such as delivering a message or firing a
-//! timer. This file also finds the node that a move affects, and formats a `Violation` as text.
+//! The text for a counterexample under "All orderings". Each step (move), such as the arrival or
+//! loss of a message, has a description and a short code, such as `timer.A`.
 
 use super::{Move, Violation};
 use crate::sim::fault::Fault;

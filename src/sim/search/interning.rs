@@ -1,10 +1,9 @@
-//! Defines the hash tables that the model checker uses for interning. Interning stores each
-//! distinct value once, under an integer id. This file also defines a fast hash function,
-//! `FastHasher`. The digests in shared links depend on that function.
+//! Hash tables for interning, which stores each distinct value once, under an integer id. Their
+//! hash function, `FastHasher`, must not change, because the digests in shared links depend on it.
 //!
 //! The model checkers use interning to save space and time. They visit hundreds of thousands of
-//! states, but these states are made of only a few thousand distinct parts. Each state is
-//! represented by the ids of its parts, so there are only a few bytes to store, hash and compare.
+//! states, but these are made of only a few thousand distinct parts. A state is represented by its
+//! key, the list of its parts' ids, so there are only a few bytes to store, hash and compare.
 //!
 //! For example, a state with two nodes is stored as five ids, such as `[17, 4, 230, 51, 9]`. The
 //! first two are for the nodes. The third is for the history, which is the record that the checked
@@ -79,8 +78,8 @@ pub(super) fn hash_key(key: &[u32]) -> u64 {
     hasher.finish()
 }
 
-/// Compares two keys of equal length, one `u32` at a time. In WebAssembly, `==` on slices would
-/// compare byte by byte, which is slower.
+/// Compares two keys, one `u32` at a time. If one slice is longer, its extra ids are ignored. In
+/// WebAssembly, `==` on slices would compare byte by byte, which is slower.
 pub(super) fn keys_equal(one: &[u32], other: &[u32]) -> bool {
     one.iter().zip(other).all(|(one, other)| one == other)
 }

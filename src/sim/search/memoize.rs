@@ -27,10 +27,10 @@ use crate::sim::world::{Applied, Outcome};
 use std::cell::RefCell;
 use std::ops::Range;
 
-/// A state space whose moves can be memoized. A move may change three parts of a state: one node,
-/// the messages in flight (`mail`) and the remaining state (`rest`). The new `mail` must depend
-/// only on the old `mail` and on the move's outcome at that node. Likewise, the new `rest` must
-/// depend only on the old `rest` and on that outcome.
+/// A state space whose moves can be memoized. Besides the history, a move may change three parts of
+/// a state: one node, the messages in flight (`mail`) and the remaining state (`rest`). The new
+/// `mail` must depend only on the old `mail`, the move, its time and its outcome at that node. The
+/// same holds for `rest`.
 pub trait Local: Space {
     /// Returns the true time that the protocol sees during this move.
     fn when(&self, state: &State<Self>, mv: &Move<Self::Protocol>) -> Time;

@@ -38,7 +38,8 @@ pub(in crate::sim) type Rename<S, T> = fn(&mut T, &Symmetry<<S as Space>::Protoc
 /// The reduction by all permutations of one set of nodes.
 pub(in crate::sim) struct SymmetryReduction<S: Space> {
     symmetry: Symmetry<S::Protocol>,
-    /// The index of each interchangeable node in `symmetry.nodes`, by id.
+    /// For each node id, that node's index in `symmetry.nodes`, or `None` if it is not
+    /// interchangeable.
     indices: Vec<Option<usize>>,
     slots: Memo<S, NodeSlot<S::Protocol>>,
     histories: Memo<S, <S::Protocol as Protocol>::History>,

@@ -1,5 +1,4 @@
-//! Defines the states that a model checker searches. Converts each state between its full form and
-//! its compact key.
+//! The states that a model checker searches, in a full and a compact form.
 //!
 //! The full form is `SearchState`. It consists of parts, such as one node's state or the messages
 //! in flight. `Parts` stores each distinct part once and gives it an id. The compact form, called a

@@ -1,6 +1,6 @@
-//! Defines the tree of visited states. All threads of a parallel search share this tree. This file
-//! merges the threads' results in a fixed order. It stops the search when a violation is found, the
-//! state limit is reached, or no state is left to explore.
+//! The tree of visited states that all threads of a parallel model check share. Merging their
+//! results into it decides when the search stops: at a violation, at the state limit, or when no
+//! state is left to explore.
 //!
 //! The result of the search must not depend on which thread expanded which state. To ensure this,
 //! the search proceeds in rounds. In a round, each [`Worker`](super::worker::Worker) expands some
@@ -23,8 +23,9 @@ pub struct Origin {
 pub(super) struct Candidate {
     pub(super) hash: u128,
     pub(super) origin: Origin,
-    /// The state's id, assigned by the merge. With symmetry reduction, a duplicate gets no id,
-    /// because the state in the tree may be a permutation of this one.
+    /// The state's id, assigned by the merge. With symmetry reduction, a duplicate gets no id: the
+    /// state in the tree may be a permutation of this one, so the worker must not expand this one
+    /// in its place.
     pub(super) id: Option<u32>,
 }
 

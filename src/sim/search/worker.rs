@@ -101,7 +101,8 @@ impl<S: Space> Worker<S> {
         batch: &mut Batch,
     ) -> Option<(&'static str, String)> {
         let hash = self.hash(key);
-        // A worker may expand states out of order, and the merge needs the earliest origin.
+        // A worker may expand states out of order, and the merge needs the earliest origin. So a
+        // state that is already in the batch is skipped only if its origin there is earlier.
         let is_earlier = |at: u32| {
             let other = &batch.candidates[at as usize];
             other.hash == hash && other.origin < origin

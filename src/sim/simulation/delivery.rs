@@ -1,6 +1,6 @@
-//! Decides what happens to each simulated message. A message gets a random delay, and may be lost
-//! or duplicated at random. A partition or a crashed receiver can also cause a loss. This file also
-//! applies the user's interventions to a message: drop, hold, deliver, delay and duplicate.
+//! The delivery of simulated messages: random delay, loss and duplication, and loss through a
+//! partition or a crashed receiver. The user's interventions on a message (drop, hold, deliver,
+//! delay, duplicate) take effect here too.
 
 use super::{Item, Key, Priority, Simulation, Step};
 use crate::sim::fault::{MessageFault, MessageName};

@@ -1,8 +1,6 @@
-//! Schedules a node's timers and fsyncs. Reschedules them after a change to the node's clock or to
-//! the speed of its disk. Defers the events of a paused node until the node resumes. When a node
-//! crashes, this file cancels the node's timers and fsyncs.
-//!
-//! The deferred events of a node are called its backlog.
+//! The scheduling of a node's timers and fsyncs, and how faults affect it. A change of clock or
+//! disk speed reschedules them, and a crash cancels them. While a node is paused, its events wait
+//! in a backlog.
 
 use super::{ArmedTimer, DeliveryStatus, Item, PendingFsync, Priority, Simulation};
 use crate::sim::protocol::Protocol;

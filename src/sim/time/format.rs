@@ -1,6 +1,5 @@
-//! Formats times and durations, and chooses their units and number of digits. Values are rounded
-//! for display ("20.6 ms"), but are exact in links. This file also parses the times in links, so it
-//! decides which units a link may use.
+//! Times and durations as text: their units and number of digits, and the units that a link may
+//! use. Values are rounded for display ("20.6 ms"), but are exact in links.
 
 use super::{LocalTime, Span, Time};
 use std::fmt;
@@ -55,14 +54,14 @@ fn write_us(f: &mut fmt::Formatter<'_>, us: u64) -> fmt::Result {
         99_950..999_500 => (1_000, 0, "ms"),
         _ => (1_000_000, 2, "s"),
     };
-    let last = scale / 10_u64.pow(digits);
-    let rounded = us.saturating_add(last / 2) / last;
-    let (whole, rest) = (rounded * last / scale, rounded * last % scale / last);
+    let resolution = scale / 10_u64.pow(digits);
+    let rounded = us.saturating_add(resolution / 2) / resolution;
+    let (whole, rest) = (rounded * resolution / scale, rounded * resolution % scale / resolution);
     let mut text = match digits {
         0 => whole.to_string(),
         _ => format!("{whole}.{rest:0width$}", width = digits as usize),
     };
-    if us.is_multiple_of(last) && digits > 0 {
+    if us.is_multiple_of(resolution) && digits > 0 {
         let short = text.trim_end_matches('0').trim_end_matches('.').len();
         text.truncate(short);
     }

@@ -1,7 +1,6 @@
-//! Applies faults to the cluster: crashes, restarts, pauses, cut connections, clock changes and
-//! disk changes. Decides which pending writes survive a crash, and at which point a crash
-//! interrupts a step. Also has the text that explains why a fault had no effect, such as
-//! "it is down already".
+//! The effects of faults on a cluster: crashes, restarts, pauses, cut connections, and clock and
+//! disk changes. This includes which pending writes survive a crash, where a crash interrupts a
+//! step, and the text for a fault without effect ("it is down already").
 
 use super::{Applied, NodeSlot, Outcome, Status, World};
 use crate::sim::fault::Fault;

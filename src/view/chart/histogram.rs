@@ -1,6 +1,5 @@
-//! Draws the histogram beside a chart, such as the histogram of the gaps between heartbeats. Sets
-//! the number of bins. Also draws the probability density curve that is fitted to the samples, and
-//! shades the curve's tail.
+//! Draws the histogram beside a chart, such as that of the gaps between heartbeats: a fixed number
+//! of bins, and a fitted probability density curve with a shaded tail.
 //!
 //! The tail is the area under the curve to the right of `Distribution::tail`, if that field is set.
 
@@ -20,8 +19,8 @@ const MARGIN_SIDE: f64 = 3.0;
 pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Scene {
     let (width, height) = (width.max(40.0), height.max(40.0));
     let (from, to) = distribution.axis;
-    let (baseline, bin) = (height - MARGIN_BOTTOM, (to - from) / BINS as f64);
-    let heights = densities(distribution, bin);
+    let (baseline, bin_width) = (height - MARGIN_BOTTOM, (to - from) / BINS as f64);
+    let heights = densities(distribution, bin_width);
     let fitted = distribution.fit.iter().map(|(_, density)| *density);
     let top = heights.iter().copied().chain(fitted).fold(0.0, f64::max).max(1e-12);
     let x = |value: f64| {
@@ -30,7 +29,8 @@ pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Scene 
     let y = |density: f64| baseline - (baseline - MARGIN_TOP) * (density / top).clamp(0.0, 1.0);
     let mut path = PathData::with_capacity(5 * BINS);
     for (at, high) in (0..).zip(&heights).filter(|(_, high)| **high > 0.0) {
-        let (left, right) = (x(from + bin * f64::from(at)), x(from + bin * f64::from(at + 1)));
+        let (left, right) =
+            (x(from + bin_width * f64::from(at)), x(from + bin_width * f64::from(at + 1)));
         let (side, up) = (right - left - 0.6, baseline - y(*high));
         path = path.move_to(left + 0.3, baseline).down(-up).right(side).down(up).closed();
     }
@@ -53,9 +53,12 @@ pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Scene 
         shapes.push(Shape::line(head, low, "tail-line"));
         // Round the label to about 1/500 of the axis range, which is as precisely as a position can
         // be read off the axis.
-        let digit = crate::view::diagram::x_axis::nice_ceil((to - from) * 1e6 / 500.0) / 1e6;
-        let text =
-            format!("{}{}", format_number(Some((tail / digit).round() * digit)), distribution.unit);
+        let resolution = crate::view::diagram::x_axis::nice_ceil((to - from) * 1e6 / 500.0) / 1e6;
+        let text = format!(
+            "{}{}",
+            format_number(Some((tail / resolution).round() * resolution)),
+            distribution.unit
+        );
         let half = text_width(&text, SMALL, Face::Sans) / 2.0;
         let used = ends.each_ref().map(|end| text_width(end, SMALL, Face::Sans) + 5.0);
         if at - half > used[0] && at + half < width - used[1] {
@@ -76,13 +79,13 @@ pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Scene 
 
 /// Returns the density of each bin, or nothing if there are no samples. Samples beyond the axis
 /// count toward the total, but are in no bin.
-fn densities(distribution: &Distribution, bin: f64) -> Vec<f64> {
+fn densities(distribution: &Distribution, bin_width: f64) -> Vec<f64> {
     if distribution.samples.is_empty() {
         return Vec::new();
     }
     let mut counts = [0_u32; BINS];
     for sample in &distribution.samples {
-        let at = (sample - distribution.axis.0) / bin;
+        let at = (sample - distribution.axis.0) / bin_width;
         // The upper end of the axis belongs to the last bin.
         let at = if *sample == distribution.axis.1 { at - 0.5 } else { at };
         if at >= 0.0
@@ -91,7 +94,7 @@ fn densities(distribution: &Distribution, bin: f64) -> Vec<f64> {
             *count += 1;
         }
     }
-    let whole = distribution.samples.len() as f64 * bin;
+    let whole = distribution.samples.len() as f64 * bin_width;
     counts.iter().map(|count| f64::from(*count) / whole).collect()
 }
 

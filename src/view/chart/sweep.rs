@@ -1,8 +1,6 @@
-//! Draws the graph of a sweep under "Many runs", with its axes, markers and legend. The graph shows
-//! the measured means with their 95% confidence bands. It also shows the curves that theory
-//! predicts.
-//!
-//! A sweep measures many runs for each value of one parameter.
+//! Draws the graph of a sweep under "Many runs", which measures runs at each value of one
+//! parameter. The graph has axes, a legend, the measured means with their 95% confidence bands, and
+//! the curves that theory predicts.
 //!
 //! The x-axis shows the parameter's values, and the y-axis shows the measured quantity. Either axis
 //! can be logarithmic. Measured lines have a marker at each mean, and theoretical curves have none.

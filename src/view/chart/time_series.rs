@@ -1,15 +1,12 @@
 //! Draws the chart below the space-time diagram, such as a failure detector's suspicion over time.
-//! The chart has axes, labeled curves, threshold lines and shaded intervals. An overlay covers the
-//! part that lies in the future. `y_axis.rs` chooses the range of the y-axis.
+//! It has axes, labeled curves, threshold lines, shaded intervals, and an overlay over the time
+//! after the current event. `y_axis.rs` chooses the range of the y-axis.
 //!
-//! The chart shares its x-axis with the diagram. A data series is a `Line`, and a threshold is a
-//! `Level`.
+//! The chart shares its x-axis with the diagram. A data series is a `Line`, its sampled values are
+//! a `Curve`, and a threshold is a `Level`.
 //!
-//! Below the plot area are rows of small marks that show events. Normally, each curve has its own
-//! row. If the chart has many curves, they all share one row.
-//!
-//! The playhead is a vertical line at the current event. An overlay covers the time after the
-//! playhead.
+//! Below the plot area, each series has a row of small marks that show events. If there are many
+//! series, they share one row.
 
 use super::line_class;
 use super::y_axis::{ROW_HEIGHT, ROWS_MAX, TIME_LABELS_HEIGHT, YAxis, step};
@@ -88,7 +85,7 @@ pub fn chart(
     curves: &[Curve],
 ) -> Scene {
     let scale = scale_of(trace, options);
-    let (chart, now) = (&trace.charts[chart_options.chart], scale.x_event(trace, cursor));
+    let (chart, playhead_x) = (&trace.charts[chart_options.chart], scale.x_event(trace, cursor));
     let frame = Frame {
         trace,
         chart,
@@ -96,7 +93,7 @@ pub fn chart(
         y_axis: YAxis::new(trace, chart_options),
         options,
         chart_options,
-        playhead_x: now,
+        playhead_x,
     };
     let mut placer = Placer::default();
     let mut shapes = frame.axes(&mut placer);

@@ -1,9 +1,6 @@
-//! Chooses the range of the y-axis in a time-series chart, and the number of decimal places in the
-//! values. Decides how far a threshold moves when the user drags it or presses a key. Also sets the
-//! chart's top and bottom margins, and limits the number of rows of event marks.
-//!
-//! This file draws nothing. `Frame::axes` in `time_series.rs` draws the grid lines and labels of
-//! both axes. For the y-axis, it gets their spacing from this file's `step` function.
+//! The vertical layout of a time-series chart: the range of the y-axis, the decimal places of
+//! values, the margins, the number of rows of event marks, and how far a drag or a key press moves
+//! a threshold. `time_series.rs` draws the axes.
 //!
 //! From top to bottom, a chart has its title, the plot area, the rows of event marks and the time
 //! labels. The plot area's upper edge has the y-coordinate `roof` and stands for the value `top`.

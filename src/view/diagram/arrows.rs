@@ -1,6 +1,6 @@
-//! Draws the message arrows of the space-time diagram, with their draggable arrowheads. Also draws
-//! the preview that appears during a drag. Adds the labels "held" and "×2", and marks the messages
-//! that make a cut ("Check a snapshot") inconsistent. `routes.rs` computes each arrow's path.
+//! Draws the message arrows of the space-time diagram, with their draggable heads, the drag
+//! preview, the labels "held" and "×2", and the mark on a message that makes a cut ("Check a
+//! snapshot") inconsistent. `routes.rs` computes each arrow's path.
 //!
 //! An arrow is solid up to the playhead (the current playback position), and faint after it.
 
@@ -50,13 +50,13 @@ pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
     };
     // The x-coordinate at which the arrow turns faint. Event order decides this, not time: an event
     // can have the same time as the playhead and still be in the future.
-    let now = match (sent, ended) {
+    let faint_from_x = match (sent, ended) {
         (false, _) => f64::NEG_INFINITY,
         (true, false) => plot.now_x,
         (true, true) => f64::INFINITY,
     };
     let is_revealed = is_end_revealed(plot, message);
-    let mut pen = Pen::new(plot, now, detail);
+    let mut pen = Pen::new(plot, faint_from_x, detail);
     if !is_revealed {
         pen.until = plot.revealed_x;
     }

@@ -1,12 +1,9 @@
-//! Draws the labeled bars under a node's lane in the space-time diagram, and limits the number of
-//! bars. A bar shows how long the node is in some state. For example, the node may be in doubt, or
-//! may hold a lock or a lease. This file also draws a fork in the lane while the node holds
-//! concurrent versions.
+//! Draws the labeled bars in the space-time diagram that show how long a node is in some state,
+//! such as being in doubt or holding a lock or a lease. Concurrent versions of a value are drawn as
+//! a fork instead. The number of bars is limited.
 //!
-//! A lane is a node's horizontal line.
-//!
-//! An interval in which the node holds concurrent versions of a value is drawn as a fork instead of
-//! a bar. The lane branches into one line (strand) per version.
+//! A bar lies under the node's horizontal line (its lane). In a fork, the lane branches into one
+//! line (strand) per version.
 //!
 //! In the example below, each dot is an event. Node N1 has a bar for the time in which it is in
 //! doubt about transaction t1. Node N2 has a fork with two strands. Each strand is labeled with a
@@ -78,8 +75,8 @@ fn visible_bar<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<VisibleB
     if !is_fully_revealed && bar.from > last_revealed {
         return None;
     }
-    let now = plot.trace.record(last_revealed).time;
-    let end = bar.end(plot.trace).filter(|end| is_fully_revealed || *end <= now);
+    let revealed_until = plot.trace.record(last_revealed).time;
+    let end = bar.end(plot.trace).filter(|end| is_fully_revealed || *end <= revealed_until);
     let left = scale.x_event(plot.trace, bar.from).max(scale.left);
     let right = match end {
         // Several events can have the same time but different x-coordinates. If an event ends the
@@ -222,7 +219,7 @@ struct Label<'w> {
 }
 
 impl Label<'_> {
-    /// Returns the label shifted right by `step` steps and truncated to fit, or `None` if too
+    /// Returns the label shifted right by `step * STEP` and truncated to fit, or `None` if too
     /// little of it would be left to be meaningful.
     fn at(&self, step: u32) -> Option<Shape> {
         let at = Point::new(self.at.x + STEP * f64::from(step), self.at.y);
@@ -254,8 +251,8 @@ fn expected_end(plot: &Plot<'_>, bar: &Bar) -> Option<Time> {
     if !open || bar.what.until.is_none() {
         return None;
     }
-    let now = plot.trace.stage().lasting(at, bar.node);
-    let until = now.iter().find(|what| bar.what.is_same_state(what))?.until?;
+    let states = plot.trace.stage().lasting(at, bar.node);
+    let until = states.iter().find(|what| bar.what.is_same_state(what))?.until?;
     (until > plot.trace.record(at).time).then_some(until)
 }
 

@@ -1,5 +1,5 @@
-//! Draws the line of "Check a snapshot" (a cut) across the space-time diagram. Also draws the
-//! line's drag handles and its label, "consistent" or "not consistent". The check itself is in
+//! Draws the line of "Check a snapshot" (a cut) across the space-time diagram, with its drag
+//! handles and its label, "consistent" or "not consistent". The check itself is in
 //! `src/run/cut.rs`.
 //!
 //! A cut divides each node's events into a past (inside the cut) and a future. On each lane, the
@@ -50,7 +50,7 @@ pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     // Prefer to put the label left of the line, unless the "run changes here" flag is in the way.
     let divergence_x = plot.options.differs.map(|at| plot.scale.x_event(plot.trace, at));
     let hits_flag = |x: f64| bottom_x > x && bottom_x - width < x + DIVERGENCE_FLAG_WIDTH;
-    let left = bottom_x - width > plot.scale.left && !divergence_x.is_some_and(hits_flag);
+    let fits_left = bottom_x - width > plot.scale.left && !divergence_x.is_some_and(hits_flag);
     let right_x = match divergence_x.filter(|x| hits_flag(*x)) {
         Some(x) => (x + DIVERGENCE_FLAG_WIDTH).max(bottom_x) + 6.0,
         None => bottom_x + 6.0,
@@ -58,7 +58,7 @@ pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let left_of_both = divergence_x
         .map_or(bottom_x, |x| bottom_x.min(x - DIVERGENCE_FLAG_WIDTH))
         .max(plot.scale.left + width);
-    let (x, anchor) = if left {
+    let (x, anchor) = if fits_left {
         (bottom_x - 6.0, Anchor::End)
     } else if right_x + width > plot.scale.right {
         // If the text does not fit on the right either, put it left of both the line and the flag.

@@ -1,7 +1,9 @@
-//! Chooses the level of detail of the space-time diagram, so that the number of SVG elements stays
-//! within a limit. Also chooses which events get labels at each level. At reduced detail, it limits
-//! the number of messages, faults and flags (labels for a node's announcements) that are drawn
-//! individually. `dense.rs` draws the lowest level.
+//! The space-time diagram's levels of detail, which keep the number of SVG elements within a limit.
+//! The level determines which events get labels, and how many messages, faults and announcements
+//! are drawn individually.
+//!
+//! There are three levels. *Full* draws everything. *Plain* has simpler arrows and fewer labels.
+//! *Dense* has tick marks and histograms, and is drawn by `dense.rs`.
 
 use super::arrows::{self, ArrowDetail};
 use super::events::{self, FaultTransitions};
@@ -133,6 +135,8 @@ pub(super) fn draw_plain(
     draw_labels(plot, visible, placer, shapes, |at| has_flag(plot, at));
 }
 
+/// Whether event `at` keeps its labels at reduced detail: it has a flag, or it is the current or
+/// the selected event.
 pub(super) fn has_flag(plot: &Plot<'_>, at: u32) -> bool {
     let notes = &plot.trace.record(at).notes;
     dense::is_emphasized(plot, at) || notes.iter().any(|note| note.flag.is_some())

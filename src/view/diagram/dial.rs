@@ -1,7 +1,6 @@
-//! Converts angles on the clock dial to clock offsets and rates. The user turns this dial to set a
-//! node's clock. This file sets the range of rates, and the zone in which the rate snaps to 100%.
-//! It also sets the smallest step of the dial's hand, and the time that one revolution represents.
-//! `page/src/stage/clock_dial.rs` draws the dial.
+//! The geometry of the dial with which the user sets a node's clock. It converts angles to offsets
+//! and rates, which fixes the range of rates, the snap to 100%, the hand's smallest step and the
+//! time per revolution. `page/src/stage/clock_dial.rs` draws the dial.
 //!
 //! The dial's outer ring sets the clock's rate, from 10% to 1000% with 100% at the top. The dial
 //! has two hands. The main hand shows the clock's reading, and turning that hand changes the
@@ -35,7 +34,7 @@ pub struct Dial {
 
 impl Dial {
     /// Returns a dial on which one revolution is the run's duration, rounded up to 1, 2 or 5 times
-    /// a power of ten microseconds.
+    /// a power of ten microseconds, and at least 100 µs.
     pub fn of(trace: &Trace) -> Dial {
         Dial { turn_us: nice_ceil(axis_length(trace, Axis::Time)).max(100.0) as i64 }
     }

@@ -1,9 +1,8 @@
-//! Draws and places the small labels beside the events of the space-time diagram, and limits the
-//! labels' width. There are three kinds. A chip shows a short summary of the node's new state (its
-//! badge). A flag shows something that the node announced. The third kind shows the event's logical
-//! clock.
+//! Draws the small labels beside the events of the space-time diagram: chips, which summarize a
+//! node's new state (its badge), flags, which show what it announced, and logical clocks. Long
+//! chips and flags are truncated.
 //!
-//! Labels are placed greedily, so that none overlap.
+//! Labels are placed greedily, so that none overlap. A label that finds no room is omitted.
 
 use super::layout::{CHIP_ROW_HEIGHT, Plot};
 use crate::lesson::Tone;

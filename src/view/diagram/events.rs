@@ -1,8 +1,6 @@
-//! Chooses the marker for each kind of event in the space-time diagram, such as a timer or a crash.
-//! Draws a ring around the current event and around the selected event. Also draws the red line at
-//! which a guarantee first breaks. The markers' shapes are in `src/view/symbols.rs`.
-//!
-//! A marker lies on its node's lane, which is that node's timeline.
+//! Draws the events of the space-time diagram: a marker for each kind (such as a timer or a crash),
+//! rings around the current and the selected event, and the red line where a guarantee first
+//! breaks. The markers' shapes are in `src/view/symbols.rs`.
 
 use super::layout::{Plot, RAIL};
 use crate::run::trace::{MessageRole, PropertyStatus, Record, RecordKind, Relation, StretchKind};

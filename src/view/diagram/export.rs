@@ -1,6 +1,5 @@
-//! Places a run's charts below the diagram when the diagram is saved as SVG or PNG. Sets the height
-//! of those charts. `page/src/save/pictures.rs` chooses the diagram's width and the range of events
-//! to show.
+//! The space-time diagram as it is saved to SVG or PNG, with the run's charts below it at a fixed
+//! height. `page/src/save/pictures.rs` chooses the width and the range of events.
 
 use super::{SpacetimeOptions, spacetime};
 use crate::run::trace::Trace;

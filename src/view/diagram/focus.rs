@@ -1,16 +1,11 @@
-//! Decides what is highlighted in the space-time diagram: the selected item, the hovered item, the
-//! items related to them, and the messages that cross a cut. When the user compares two events,
-//! this file also draws the causal chain between them.
+//! Highlighting in the space-time diagram: the selected and the hovered item, the items related to
+//! them, the causal chain between two compared events, and the messages that cross a cut ("Check a
+//! snapshot").
 //!
-//! A message is related to its send and receive events. An event is related to its node's lane and
-//! to its message.
+//! A message is related to the events in which it is sent and arrives or is lost. An event is
+//! related to its node's lane and to its message.
 //!
-//! If the user compares two events, the causal chain between them is highlighted too. If the user
-//! has drawn a cut (a line through all lanes that defines a global state), the messages that cross
-//! the cut are highlighted.
-//!
-//! The result, a `Focus`, is computed once per drawing. Each shape then gets its CSS classes from
-//! that `Focus`.
+//! A `Focus` is computed once per drawing, and gives each shape its CSS classes.
 
 use super::SpacetimeOptions;
 use super::layout::Plot;

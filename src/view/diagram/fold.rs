@@ -1,10 +1,6 @@
-//! Orders the lanes of the space-time diagram, and folds some lanes into one band labeled "N more".
-//! Draws that band, limits the number of lanes, and ranks the nodes to decide which nodes keep a
-//! lane. Lanes are folded if the cluster is large or the diagram has little height. A node's lane
-//! can also be folded if the node is idle during a part of the story.
-//!
-//! Normally each node has a lane, which is a horizontal line. The band lies below the remaining
-//! lanes.
+//! Chooses which nodes get their own horizontal line (lane) in the space-time diagram, and in what
+//! order. The others are folded into one band labeled "N more". This happens if there are too many
+//! lanes, the diagram has little height, or nodes are idle during a part of the story.
 //!
 //! In this example, two of 200 nodes keep their lanes. Each dot on a lane is an event. The band has
 //! one tick mark for each event at the other nodes. The arrow of a message to one of those nodes
@@ -130,8 +126,8 @@ pub fn most_relevant_nodes(
 /// Returns `focus` and the nodes that have an event or exchange a message in the events
 /// `from..=to`.
 ///
-/// Returns `None` if nothing should be folded. Folding requires that at least two nodes keep their
-/// lanes and at least two others are folded.
+/// Returns `None`, which means no folding, unless at least two nodes are active and at least two
+/// are idle.
 pub fn active_nodes(
     trace: &Trace,
     (from, to): (u32, u32),

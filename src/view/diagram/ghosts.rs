@@ -1,6 +1,5 @@
 //! Draws the previous run (the ghost) in the space-time diagram, as thin gray lines behind the
-//! current run. The ghost shows only the events and messages that are missing from the current run.
-//! This file limits the number of those events and messages.
+//! current run. It shows only the events and messages that the current run lacks, up to a limit.
 
 use super::fold;
 use super::layout::Plot;
@@ -16,8 +15,8 @@ use crate::view::symbols;
 const ARROWS_MAX: usize = 600;
 /// Maximum number of events drawn for the other run.
 const EVENTS_MAX: usize = 2_000;
-/// Limits the search for the current run's counterpart of a ghost's event or message. At most this
-/// many candidates with the same timestamp are checked.
+/// Maximum number of candidates with the same timestamp to check when looking for a ghost's event
+/// or message in the current run.
 const CANDIDATES_MAX: usize = 64;
 const HEAD_LENGTH: f64 = 6.0;
 
@@ -144,9 +143,9 @@ fn marks(plot: &Plot<'_>, ghost: &Ghost) -> PathData {
 /// Whether `trace` has a message that matches `message`, which is from the run `other`. The two
 /// must have the same name, label and send time, and the same outcome at the same time.
 fn has_same_message(trace: &Trace, other: &Trace, message: &Message) -> bool {
-    let end = |of: &Trace, message: &Message| match message.ending {
-        Ending::Arrived(event) => Some((of.record(event).time, None)),
-        Ending::Lost(event, why) => Some((of.record(event).time, Some(why))),
+    let end = |run: &Trace, message: &Message| match message.ending {
+        Ending::Arrived(event) => Some((run.record(event).time, None)),
+        Ending::Lost(event, why) => Some((run.record(event).time, Some(why))),
         Ending::Open(_) => None,
     };
     let first = trace.letters.partition_point(|own| own.sent < message.sent);

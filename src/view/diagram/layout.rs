@@ -1,16 +1,11 @@
-//! Lays out the space-time diagram: the spacing of lanes, the margins, and the rows for labels.
-//! Decides whether to shorten the lanes' names. Chooses the point at which the arrow of a lost or
-//! held message stops. Also assigns the CSS classes that mark an event or message as past, future
-//! or concurrent.
+//! The geometry of the space-time diagram: lane spacing, margins, rows for labels, shortened node
+//! names, and where the arrow of a lost or held message stops. The CSS classes that mark an item as
+//! past, future or concurrent are assigned here too.
 //!
-//! A lane is a node's horizontal line. This file computes the positions of events, messages and
-//! lanes. It also determines whether an event or message comes after the current event. Finally, it
-//! determines how each event or message is causally related to the selected event.
-//!
-//! The axis line at the top is called the rail. Events that belong to no node are drawn on the
-//! rail. The lanes are below the rail, and the distance between two lanes is `gap`. The lanes'
-//! names are in a gutter to the left of the plot. Above each lane are up to two rows of chips, the
-//! small labels that show a node's new state. All lengths are in drawing units.
+//! The axis line at the top is called the rail. Events that belong to no node are drawn on it.
+//! Below it, each node has a horizontal line (its lane), with the node's name on the left. Above
+//! each lane are up to two rows of chips, the small labels that show a node's new state. All
+//! lengths are in drawing units.
 
 use super::SpacetimeOptions;
 use super::focus::Focus;
@@ -96,7 +91,7 @@ impl<'t> Plot<'t> {
         } else {
             scale.x_event(trace, last_revealed).min(scale.right)
         };
-        let (past, now) = if trace.is_imported() {
+        let (last_past, now_x) = if trace.is_imported() {
             (trace.last(), f64::INFINITY)
         } else {
             (cursor, scale.x_event(trace, cursor))
@@ -105,8 +100,8 @@ impl<'t> Plot<'t> {
             trace,
             options,
             cursor,
-            last_past: past,
-            now_x: now,
+            last_past,
+            now_x,
             last_revealed,
             revealed_x,
             scale,
@@ -166,8 +161,8 @@ impl<'t> Plot<'t> {
     }
 
     /// Returns the y-coordinate at which a message's arrow ends. This is normally the receiver's
-    /// lane. If the receiver is down or paused, the arrow ends just short of that lane. If the
-    /// message is lost on the way, the arrow ends between the two lanes.
+    /// lane. If the receiver is down, or is still paused when the run ends, the arrow ends just
+    /// short of that lane. If the message is lost on the way, the arrow ends between the two lanes.
     pub fn arrow_end_y(&self, message: &Message) -> f64 {
         let (from, to) = (self.lane_y(message.name.from), self.lane_y(message.name.to));
         // Measured in rows, not node ids, because the nodes between the two may be folded.

@@ -1,10 +1,8 @@
-//! Draws the ticks of a node's physical clock on the node's lane in the space-time diagram. The
-//! spacing of the ticks shows the clock's drift. If a clock is skewed, this file also adds labels
-//! for the clock's readings and for its jumps, such as "+2s".
+//! Draws a node's physical clock as ticks on its lane in the space-time diagram. A skewed clock
+//! also gets labels for its readings and its jumps, such as "+2s".
 //!
-//! The ticks are equally far apart in local time.
-//!
-//! Below are the lanes of four nodes. Each `┼` is a tick:
+//! The ticks are equally far apart in local time, so their spacing shows the clock's drift. In
+//! these four lanes, each `┼` is a tick:
 //!
 //! ```text
 //! ┼────┼────┼────┼────┼────┼   An accurate clock: the ticks align with the grid lines.

@@ -39,8 +39,8 @@ pub struct SpacetimeOptions {
     pub hovered: Option<Target>,
     /// The last event to draw, or `None` for the whole run.
     pub until: Option<u32>,
-    /// Whether to hide the chips and flags of events after the cursor. This is set while the story
-    /// asks a question, so that the diagram does not give away the answer.
+    /// Whether to hide the event labels, bars, violations and chart curves after the cursor. This
+    /// is set while the story asks a question, so that the diagram does not give away the answer.
     pub discreet: bool,
     /// Whether to show each event's logical clock beside it, where there is room.
     pub clocks: bool,

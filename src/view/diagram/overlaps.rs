@@ -1,11 +1,8 @@
-//! Draws the hatched band labeled "2 holders" in the space-time diagram. The band marks a time
-//! during which two nodes hold the same exclusive resource, such as a lease. This file also limits
-//! the number of these bands.
+//! Draws the hatched bands labeled "2 holders" in the space-time diagram, up to a limit. A band
+//! marks a violation of mutual exclusion: two nodes hold the same resource, such as a lease, at
+//! once.
 //!
-//! Such an overlap violates mutual exclusion.
-//!
-//! A bar shows the interval in which a node holds an exclusive resource, such as a lease. Where the
-//! bars of two nodes overlap in time, a hatched band joins them. Below, nodes A and B hold a lease
+//! The band joins the two nodes' bars where they overlap in time. Below, nodes A and B hold a lease
 //! with the fencing tokens 33 and 34, and their bars overlap for 420 ms:
 //!
 //! ```text
@@ -47,9 +44,13 @@ struct VisibleOverlap {
 /// event that the story has revealed.
 fn visible_overlaps(plot: &Plot<'_>) -> Vec<VisibleOverlap> {
     let last_revealed = if plot.options.discreet { plot.cursor } else { plot.last_revealed };
-    let now = plot.trace.record(last_revealed).time;
+    let revealed_until = plot.trace.record(last_revealed).time;
     let until = |it: Overlap| {
-        if last_revealed == plot.trace.last() { it } else { Overlap { to: it.to.min(now), ..it } }
+        if last_revealed == plot.trace.last() {
+            it
+        } else {
+            Overlap { to: it.to.min(revealed_until), ..it }
+        }
     };
     let to_visible = |overlap: Overlap| {
         let bars = [overlap.bars.0, overlap.bars.1];
@@ -71,9 +72,10 @@ pub fn bands(plot: &Plot<'_>) -> Vec<Shape> {
         let Overlap { bars, from, to } = overlap;
         let [a, b] = [bars.0, bars.1].map(|number| &trace.bars[number as usize]);
         let (at, width, height, r) = (Point::new(left, top), right - left, bottom - top, 2.0);
-        let (band, other) = (trace.name(a.node), trace.name(b.node));
+        let (holder, other) = (trace.name(a.node), trace.name(b.node));
         let (what, span) = (a.what.sole.unwrap_or_default(), to.since(from));
-        let label = format!("{band} and {other} both have {what}, from {from} until {to}: {span}");
+        let label =
+            format!("{holder} and {other} both have {what}, from {from} until {to}: {span}");
         Shape::Group(Group {
             class: if from > now { "overlap future" } else { "overlap" }.into(),
             target: Some(Target::Event(b.from)),

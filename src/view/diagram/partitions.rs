@@ -29,7 +29,7 @@ pub fn partitions(plot: &Plot<'_>) -> Vec<Shape> {
         };
         let one_way = one_way(pairs);
         let (top, bottom) = match lanes_of(plot, &one_way) {
-            // If all links are cut in one direction only, shade only the lanes involved.
+            // If every cut of this partition is one-way, shade only the lanes involved.
             Some(lanes) if one_way.len() == pairs.len() => lanes,
             _ => (RAIL, plot.bottom()),
         };
@@ -74,7 +74,7 @@ fn lanes_of(plot: &Plot<'_>, pairs: &[(NodeId, NodeId)]) -> Option<(f64, f64)> {
     Some((plot.lane_y(nodes().min()?) - reach, plot.lane_y(nodes().max()?) + reach))
 }
 
-/// Draws a crossed-out arrow for each link that is cut in one direction.
+/// Draws a crossed-out arrow for each link that is cut in one direction, up to `ONE_WAY_MAX`.
 fn cut_arrows(plot: &Plot<'_>, pairs: &[(NodeId, NodeId)], left: f64) -> Option<Shape> {
     let mut stroke = PathData::default();
     for (k, (from, to)) in pairs.iter().take(ONE_WAY_MAX).enumerate() {

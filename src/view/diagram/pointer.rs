@@ -56,9 +56,9 @@ pub fn moment(trace: &Trace, scale: &Scale, axis: Axis, x: f64) -> Time {
 /// Returns the last event of `node` at or left of `x`, or 0 (the start) if there is none.
 pub fn frontier_at(trace: &Trace, options: &SpacetimeOptions, node: NodeId, x: f64) -> u32 {
     let scale = scale_of(trace, options);
-    let left = scale.events_until(trace, value(&scale, x));
+    let event_count = scale.events_until(trace, value(&scale, x));
     let is_own = |at: &u32| trace.record(*at).node == Some(node);
-    (0..left).rev().find(is_own).unwrap_or(0)
+    (0..event_count).rev().find(is_own).unwrap_or(0)
 }
 
 /// Returns the axis value (µs or event number) at `x`, with `x` clamped to the plot area.

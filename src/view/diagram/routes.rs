@@ -1,6 +1,6 @@
-//! Computes the path of each arrow in the space-time diagram. The path has a flat segment while its
-//! message is held or waiting. If a node sends a message to itself, the path is an arc. This file
-//! also clips paths to the visible part of the diagram.
+//! Computes the path of each message arrow in the space-time diagram, and clips it to the visible
+//! part. A held message has a flat segment, as does one that still waits at a paused node when the
+//! run ends. A message from a node to itself is an arc.
 
 use super::layout::Plot;
 use crate::run::trace::{Ending, Message};
@@ -10,7 +10,8 @@ use crate::view::shapes::Point;
 pub struct Route {
     /// The polylines along which it travels, from left to right.
     pub paths: Vec<Vec<Point>>,
-    /// The horizontal segment along which the user held it, or it waited for a paused receiver.
+    /// The horizontal segment along which the message is held, or waits for a receiver that stays
+    /// paused to the end of the run.
     pub wait: Option<[Point; 2]>,
 }
 

@@ -28,7 +28,8 @@ pub(super) struct Memo<S: Space, T> {
     renamed: Vec<u32>,
 }
 
-/// The information that a part holds about the interchangeable nodes, which are given by index.
+/// A summary of what a part says about each interchangeable node. Nodes are identified by their
+/// index in `Symmetry::nodes`.
 pub(super) enum Profile {
     /// The part mentions no interchangeable node, so it has this same hash for every node.
     Uniform(u64),
@@ -39,14 +40,8 @@ pub(super) enum Profile {
 
 impl<S: Space, T: Clone + Eq + Hash> Memo<S, T> {
     pub(super) fn new(rename: Rename<S, T>) -> Self {
-        let (requests, renamed) = (Vec::new(), Vec::new());
-        Memo {
-            rename,
-            profiles: Vec::new(),
-            cache_keys: requests,
-            index: Index::default(),
-            renamed,
-        }
+        let (cache_keys, renamed) = (Vec::new(), Vec::new());
+        Memo { rename, profiles: Vec::new(), cache_keys, index: Index::default(), renamed }
     }
 
     /// Returns the profile of the part `id`.
@@ -94,8 +89,8 @@ impl<S: Space, T: Clone + Eq + Hash> Memo<S, T> {
         self.profiles[id] = Some(profile);
     }
 
-    /// Returns the id of the part `id` under the permutation that puts the nodes into `order`. The
-    /// part's profile must have been computed.
+    /// Renames the nodes in the part `id`, so that node `order[i]` becomes node `i`, and returns
+    /// the id of the result. The part's profile must have been computed.
     #[inline]
     pub(super) fn renamed(
         &mut self,

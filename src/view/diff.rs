@@ -1,5 +1,5 @@
-//! Pairs each shape in a new drawing with the same shape in the previous drawing, so that the page
-//! can reuse the shape's SVG element. The drawing can be the diagram, a chart or the ring view.
+//! Matches the shapes of a new drawing with those of the previous one, so that the page can reuse
+//! their SVG elements. It applies to the diagram, the charts and the ring view.
 //!
 //! A shape is identified by its kind, its target (the item that it represents) and its first CSS
 //! class. Shapes that agree in all three are matched in order.

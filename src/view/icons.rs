@@ -1,9 +1,9 @@
-//! Defines the shape of each button icon, such as play, undo and share. The icons include the sun
-//! and the moon on the theme button.
+//! The icons on the page's buttons, such as play, undo, share, and the theme button's sun and moon.
 //!
 //! The icons are drawn as paths in the text color, so that they need no font.
 
-/// Returns the CSS class and the path data of the icon with this name, on a 16 × 16 grid.
+/// Returns the CSS class and the path data of the icon with this name, on a 16 × 16 grid. An
+/// unknown name gives an empty path.
 pub fn icon(name: &str) -> (&'static str, &'static str) {
     let (d, filled) = match name {
         "first" => ("M4 3v10M13 3.4v9.2L6 8z", true),

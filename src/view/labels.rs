@@ -1,6 +1,5 @@
-//! Has the text of the tooltips and screen reader labels for events, messages and nodes. A
-//! message's label says when the message was sent. It also says whether the message arrived, is
-//! held or was lost, and gives the reason for a loss.
+//! The text of the tooltips and screen reader labels for events, messages and nodes. For example, a
+//! message's label says when it was sent, and whether it arrived, is held or was lost, and why.
 
 use super::ring::log_strip;
 use crate::lesson::inspect::has_groups;
@@ -45,7 +44,7 @@ fn message_name(trace: &Trace, message: &Message) -> String {
 }
 
 /// Returns a message's label, including its outcome: "ACK v2 from Clinic B to Clinic A, sent 13 ms,
-/// arrives 10 ms later".
+/// arrives 10 ms later". If the trace has no times, the label is only the message's name.
 pub fn message_label(trace: &Trace, message: &Message) -> String {
     let name = message_name(trace, message);
     if !trace.is_timed() {
@@ -115,7 +114,7 @@ pub fn node(trace: &Trace, node: NodeId, card: &Card, status: Status, since: Tim
 /// Returns the time at which `node` crashed or paused, if it is still stopped at event `at`.
 pub fn stopped_at(trace: &Trace, node: NodeId, at: u32) -> Option<Time> {
     let stops_node = |kind: &StretchKind| match kind {
-        StretchKind::Down(of) | StretchKind::Paused(of) => *of == node,
+        StretchKind::Down(stopped) | StretchKind::Paused(stopped) => *stopped == node,
         StretchKind::Skewed(_) | StretchKind::Slow(_) | StretchKind::Cut(_) => false,
     };
     let open = |from: u32, to: Option<u32>| from <= at && to.is_none_or(|to| to > at);

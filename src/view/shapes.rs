@@ -1,8 +1,6 @@
-//! Defines the shapes, such as lines, circles and text, that make up the diagram, the charts and
-//! the ring view. Also defines which items can be selected or dragged in these views, and documents
-//! the shapes' CSS classes.
-//!
-//! The shapes do not depend on how they are rendered.
+//! The shapes, such as lines, circles and text, that make up the diagram, the charts and the ring
+//! view, independent of how they are rendered. A group of shapes can be selectable or draggable.
+//! This header is the reference for their CSS classes.
 //!
 //! # CSS classes
 //!
@@ -61,10 +59,10 @@
 //! | `strip-mark other-0` | group | text `mark-text`: the peers there; `other-1` after a "›" |
 //! | `outline` | group | nodes that belong together, path `outline-area`; with `look-…` |
 //! | `outline-words` | text | a caption; `both`: the intersection, `apart`: an empty one |
-//! | `note` | group | a chart's note: rect `note-box`, paths `note-sign`; `blank` if empty |
+//! | `note` | group | a patient's note: rect `note-box`, paths `note-sign`; `blank` if empty |
 //! | `heart` | path | a post's heart; `liked`: filled |
 //! | `node-number` | text | a count or an amount; `low`: smaller |
-//! | `chart-clip` `chart-person` | rect, circle | the clip of a chart; a person |
+//! | `chart-clip` `chart-person` | rect, circle | the clip of a patient's chart; a person |
 //! | `dial` | group | a countdown: circle `dial-track`, arc `dial-left` |
 //! | `cells-more` | text | "+3" for cells that do not fit; `changed` when one of them is |
 //! | `cross` | path | on a node that is down, a cut link, a lost message |

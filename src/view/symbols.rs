@@ -1,7 +1,6 @@
-//! Draws the small symbols that the diagram and the ring view share. A disc, diamond or triangle
-//! marks a kind of message, and a cross marks a crash or loss. Other symbols stand for a pause, a
-//! recovery, a clock, a disk or an fsync. This file also draws the symbols for a user's
-//! intervention and for a timer's countdown.
+//! The small symbols that the diagram and the ring view share. A disc, diamond or triangle marks a
+//! kind of message, and a cross marks a crash or loss. Others stand for a pause, a recovery, a
+//! clock, a disk, an fsync, a user's intervention and a timer's countdown.
 //!
 //! A symbol has the same meaning in every view.
 
@@ -24,9 +23,11 @@ pub fn role_mark(role: MessageRole, r: f64) -> Shape {
             Shape::path(d.closed(), "mark")
         }
         MessageRole::Question => {
-            let (wide, low) = (r * 1.15, r * 0.85);
-            let d =
-                PathData::default().move_to(0.0, -r * 1.2).line_to(wide, low).line_to(-wide, low);
+            let (half_width, low) = (r * 1.15, r * 0.85);
+            let d = PathData::default()
+                .move_to(0.0, -r * 1.2)
+                .line_to(half_width, low)
+                .line_to(-half_width, low);
             Shape::path(d.closed(), "mark")
         }
     }
@@ -60,16 +61,16 @@ pub fn cross(at: Point, r: f64, class: &'static str) -> Shape {
 
 /// Appends a cross to a path.
 pub fn append_cross(stroke: PathData, at: Point, r: f64) -> PathData {
-    let (left, right, top, low) = (at.x - r, at.x + r, at.y - r, at.y + r);
-    stroke.move_to(left, top).line_to(right, low).move_to(right, top).line_to(left, low)
+    let (left, right, top, bottom) = (at.x - r, at.x + r, at.y - r, at.y + r);
+    stroke.move_to(left, top).line_to(right, bottom).move_to(right, top).line_to(left, bottom)
 }
 
 /// Draws the pause symbol.
 pub fn pause(at: Point, r: f64, class: &'static str) -> Shape {
     let (left, right, top) = (at.x - r * 0.45, at.x + r * 0.45, at.y - r);
-    let high = 2.0 * r;
+    let height = 2.0 * r;
     Shape::path(
-        PathData::default().move_to(left, top).down(high).move_to(right, top).down(high),
+        PathData::default().move_to(left, top).down(height).move_to(right, top).down(height),
         class,
     )
 }
@@ -85,11 +86,17 @@ pub fn clock(r: f64, class: &'static str) -> Shape {
 
 /// Draws a disk: a cylinder with a rim.
 pub fn disk(r: f64, class: &'static str) -> Shape {
-    let (wide, rim) = (r * 0.9, r * 0.35);
-    let d = PathData::default().move_to(-wide, -r + rim).line_to(0.0, -r).line_to(wide, -r + rim);
-    let d = d.line_to(wide, r - rim).line_to(0.0, r).line_to(-wide, r - rim).closed();
+    let (half_width, rim) = (r * 0.9, r * 0.35);
+    let d = PathData::default()
+        .move_to(-half_width, -r + rim)
+        .line_to(0.0, -r)
+        .line_to(half_width, -r + rim);
+    let d = d.line_to(half_width, r - rim).line_to(0.0, r).line_to(-half_width, r - rim).closed();
     let rim_low = -r + 2.0 * rim;
-    Shape::path(d.move_to(-wide, -r + rim).line_to(0.0, rim_low).line_to(wide, -r + rim), class)
+    Shape::path(
+        d.move_to(-half_width, -r + rim).line_to(0.0, rim_low).line_to(half_width, -r + rim),
+        class,
+    )
 }
 
 /// Draws a check mark, which means restarted, resumed or healed.
@@ -116,8 +123,11 @@ pub fn square(r: f64, class: &'static str) -> Shape {
 
 /// Draws the marker for a completed fsync: a flat bar.
 pub fn bar(r: f64, class: &'static str) -> Shape {
-    let (wide, high) = (2.4 * r, 1.2 * r);
-    let d =
-        PathData::default().move_to(-wide / 2.0, -high / 2.0).right(wide).down(high).right(-wide);
+    let (width, height) = (2.4 * r, 1.2 * r);
+    let d = PathData::default()
+        .move_to(-width / 2.0, -height / 2.0)
+        .right(width)
+        .down(height)
+        .right(-width);
     Shape::path(d.closed(), class)
 }

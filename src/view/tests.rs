@@ -1,5 +1,5 @@
-//! Tests the invariants of the ring view and the space-time diagram. The tests draw each pattern's
-//! default run and its experiments. They also draw runs that contain every kind of fault.
+//! Tests the invariants of the ring view and the space-time diagram, on each pattern's default run,
+//! its experiments, and runs with message, network, node and clock faults.
 
 mod interaction;
 mod invariants;
@@ -20,7 +20,7 @@ use crate::sim::world::Status;
 use invariants::{assert_finite, check, class_of, groups, texts};
 
 /// Returns (link, trace) for every experiment of every pattern, for each pattern's default run, and
-/// for each pattern under every kind of fault.
+/// for each pattern under five combinations of faults.
 fn runs() -> Vec<(String, Trace)> {
     let catalog = crate::patterns::catalog();
     let mut runs = Vec::new();
@@ -395,7 +395,8 @@ const ENDED: &str = "later";
 /// The word by which a message's label reveals that the message is lost.
 const LOST: &str = "lost";
 
-/// Other tests check that these words are absent, and would keep passing after a rewording.
+/// Other tests check that `ENDED` and `LOST` are absent from labels. This one checks that labels
+/// use those words at all, so that a rewording cannot make the others pass trivially.
 #[test]
 fn a_message_label_reveals_its_outcome() {
     let link = Link::parse("quorum?skip=all&do=0.drop.A-B.1~6ms.write.A.penicillin");

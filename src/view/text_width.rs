@@ -1,6 +1,5 @@
-//! Estimates the width of text in the diagram, the charts and the ring view. Truncates long text
-//! with an ellipsis. Also sets the smallest font size in these views. Scenes use `src/draw/text.rs`
-//! instead.
+//! Text measurement for the diagram, the charts and the ring view: estimated widths, truncation
+//! with an ellipsis, and the smallest font size. Scenes use `src/draw/text.rs` instead.
 
 /// The smallest font size in a drawing.
 pub const SMALL: f64 = 12.0;
@@ -33,16 +32,17 @@ fn char_width(c: char, face: Face) -> f64 {
     }
 }
 
-/// Truncates `text` with an ellipsis so that it is at most `width` wide.
+/// Truncates `text` with an ellipsis so that it is at most `width` wide. Returns an empty string if
+/// no character fits before the ellipsis.
 pub fn fit(text: &str, width: f64, size: f64, face: Face) -> String {
     if text_width(text, size, face) <= width {
         return text.to_string();
     }
-    let mut room = width - char_width('…', face) * size;
+    let mut remaining = width - char_width('…', face) * size;
     let mut out = String::new();
     for c in text.chars() {
-        room -= char_width(c, face) * size;
-        if room < 0.0 {
+        remaining -= char_width(c, face) * size;
+        if remaining < 0.0 {
             break;
         }
         out.push(c);

@@ -1,8 +1,5 @@
-//! Draws the tree lines of the "Plan" panel, which shows a query plan with one operator per row.
-//! For each operator, this file chooses the progress marker, the text for screen readers, and the
-//! thickness of the edge to its parent.
-//!
-//! The tree is an indented outline. The page shows it beside the picture of the cluster.
+//! The tree in the "Plan" panel, which shows a query plan as an indented outline with one operator
+//! per row. This file draws the lines and progress markers, and words the text for screen readers.
 //!
 //! Each operator has a marker that shows its progress, drawn as `●` or `○` in this example. The
 //! width of an edge shows how much data passed along that edge. Here, the first child's edge

@@ -1,6 +1,6 @@
-//! Finds Chromium, chromedriver and Firefox for the tests, either through an environment variable
-//! or on the PATH. Installs any missing program with apt-get. Writes the programs' paths into a
-//! copy of `webdriver.json`.
+//! The browsers for the tests. Chromium, chromedriver and Firefox are found through an environment
+//! variable or on the PATH, or else installed with apt-get. The browsers' paths go into a copy of
+//! `webdriver.json`.
 
 use std::env;
 use std::fs;

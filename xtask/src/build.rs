@@ -1,10 +1,9 @@
-//! `cargo xtask build`: builds the release page with trunk, the bundler. This file can also start
-//! compiling the page in the background. The optimization levels are in `Cargo.toml`, and trunk's
-//! options are in `Trunk.toml`. The steps that follow compilation are in `seal.rs`, and the options
-//! of wasm-opt are in `chunks.rs`.
+//! `cargo xtask build`: builds the release page with trunk, the bundler. Other commands can start
+//! the compilation early, in the background. The optimization levels are in `Cargo.toml`, trunk's
+//! options in `Trunk.toml`, and wasm-opt's in `chunks.rs`.
 //!
-//! At the end, trunk calls `cargo xtask seal`, which makes the page self-contained and usable
-//! offline.
+//! At the end, trunk calls `cargo xtask seal` (`seal.rs`), which makes the page self-contained and
+//! usable offline.
 
 use std::process::{Child, Command, Stdio};
 

@@ -1,6 +1,6 @@
-//! Installs a tool such as trunk with `cargo install`, using settings that shorten the compile
-//! time. Checks whether an installed version is acceptable. Also has the text that estimates the
-//! wait ("about 3 minutes"). The accepted versions of each tool are in `tools.rs`.
+//! Installs a tool such as trunk with `cargo install`, unless an accepted version is present. It
+//! uses settings that shorten the compile time, and announces the wait ("about 3 minutes"). The
+//! accepted versions are in `tools.rs`.
 
 use std::path::{Path, PathBuf};
 use std::thread;

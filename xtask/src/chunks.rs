@@ -1,9 +1,8 @@
-//! Turns the release page's wasm binary into chunks that load on demand, and names the chunks'
-//! files. Runs three tools: the splitter, wasm-bindgen and wasm-opt. Also sets the options of
-//! wasm-opt. `xtask/split` decides which code goes into which chunk.
+//! Turns the release page's wasm binary into chunks that load on demand, by running the splitter,
+//! wasm-bindgen and wasm-opt. The chunks' file names and wasm-opt's options are here. The splitter,
+//! `xtask/split`, decides which code goes into which chunk.
 //!
-//! `xtask/split` divides the binary into modules. In the file names below, `NAME` is the name that
-//! the page's binary already has:
+//! Each chunk is a wasm module. Below, `NAME` is the name that trunk gave the unsplit binary:
 //!
 //! - The main module goes through wasm-bindgen, which makes `NAME_bg.wasm` and `NAME.js` from it.
 //! - The code that all patterns need is in `NAME-common.wasm`.
@@ -25,7 +24,7 @@ use serde_json::Value;
 use crate::shell::{self, Result, Shell};
 use crate::tools::{Tool, Toolbox};
 
-/// The file name suffix of the engine's main wasm module.
+/// The file name suffix of the engine, which is the page's main wasm module.
 pub const ENGINE: &str = "_bg.wasm";
 
 /// Arguments for wasm-opt. The second argument turns off the inlining of large functions into their

@@ -1,5 +1,5 @@
-//! Defines the commands and flags of `cargo xtask`. Sets their defaults, such as the port for
-//! `serve`. Also has the `--help` text, which lists the environment variables.
+//! The command line of `cargo xtask`: its commands, flags and defaults (such as the port for
+//! `serve`), and the `--help` text, which lists the environment variables.
 
 use std::path::PathBuf;
 

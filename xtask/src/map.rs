@@ -1,6 +1,7 @@
-//! `cargo xtask map` prints a summary of each source file. This file chooses which folders and file
-//! types are listed. A summary is the first paragraph of the source file's header, so the map
-//! cannot go out of date.
+//! `cargo xtask map`: prints a summary of each folder, or of each Rust, CSS and JavaScript file.
+//! Some folders, such as `tests`, are listed only when named.
+//!
+//! A file's summary is the first paragraph of its header, so there is no separate map to maintain.
 
 use std::fs;
 use std::io::{self, ErrorKind, Write};

@@ -1,6 +1,5 @@
-//! `cargo xtask package`: builds an archive of the whole lab, for classrooms that have no network
-//! or no Rust toolchain. This file sets the archive's name and contents. It also has the text of
-//! the archive's `README.txt`.
+//! `cargo xtask package`: builds an archive of the whole lab, with its own `README.txt`, for
+//! classrooms that have no network or no Rust toolchain.
 //!
 //! On Linux, for example, the archive has this name and contents:
 //!

@@ -1,10 +1,6 @@
-//! `cargo xtask screenshots`: builds the page, and starts the program that takes the screenshots.
-//! This file sets the default output folder. `tests/e2e/src/bin/screenshots.rs` chooses which
-//! screenshots to take.
-//!
-//! The screenshot program belongs to the end-to-end test harness (the `e2e` package).
-//!
-//! `cargo xtask bench` runs another program from that package in the same way.
+//! `cargo xtask screenshots`: builds the page and saves screenshots of it, by default in
+//! target/screenshots. They are chosen and taken by `tests/e2e/src/bin/screenshots.rs`, a program
+//! of the end-to-end test harness.
 
 use std::path::{Path, PathBuf};
 

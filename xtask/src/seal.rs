@@ -1,11 +1,9 @@
-//! `cargo xtask seal`: runs the last steps of a release build, which make the page self-contained
-//! and usable offline. This file sets the order of the steps, and decides which steps are skipped
-//! under `trunk serve`. It also runs the native command that writes the static pages. That command
-//! gets the site's address from `PATTERNSCOPE_SITE_URL`.
+//! `cargo xtask seal`: the last steps of a release build, which make the page self-contained and
+//! usable offline. They include writing the static pages, for the site address in
+//! `PATTERNSCOPE_SITE_URL`. Some steps are skipped under `trunk serve`.
 //!
-//! Trunk calls this command at the end of a build (see Trunk.toml).
-//!
-//! The main steps are:
+//! Trunk calls this command at the end of a build (see Trunk.toml). Under `cargo xtask build`, it
+//! first splits the wasm binary (see `chunks.rs`). The main steps after that are:
 //!
 //! 1. Join the scripts into one file and the style sheets into another, and minify both (see
 //!    `bundle` and `minify`).
@@ -19,10 +17,9 @@
 //!    (see `service_worker` and `previews`).
 //! 7. Add a `.br` and a `.gz` copy of each file (see `xtask/compress`).
 //!
-//! `trunk serve --release` is handled differently. Its page also gets the Content Security Policy,
-//! so that violations show up early. In this case, the policy allows trunk's auto-reload script.
-//! That page gets no service worker, because a service worker would serve stale code. Other
-//! development builds are left unchanged.
+//! Under `trunk serve --release`, the page gets no service worker, which would serve stale code. It
+//! does get the Content Security Policy, so that violations show up early, with an exception for
+//! trunk's auto-reload script. Other development builds are left unchanged.
 
 mod bundle;
 mod files;

@@ -1,7 +1,6 @@
-//! `cargo xtask serve`: serves a development build of the page, and rebuilds the page after each
-//! edit. This file lists the folders that are not watched for edits. The command reports an error
-//! if the port is in use, and announces how long the first start takes. The default port is in
-//! `cli.rs`.
+//! `cargo xtask serve`: serves a development build of the page, and rebuilds it after each edit,
+//! except in a few unwatched folders. It fails if the port is in use, and announces how long the
+//! first start takes. The default port is in `cli.rs`.
 
 use std::net::{Ipv4Addr, TcpListener};
 
@@ -64,8 +63,8 @@ pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
     shell::replace_process(&mut trunk(toolbox, &line))
 }
 
-fn pending_builds(tools: u32, page: u32) -> &'static str {
-    match (tools, page) {
+fn pending_builds(tool_seconds: u32, page_seconds: u32) -> &'static str {
+    match (tool_seconds, page_seconds) {
         (_, 0) => "the tools",
         (0, _) => "the page",
         _ => "the tools and the page",
@@ -80,8 +79,8 @@ fn check_port_free(port: u16) -> Result {
 
 /// Returns [`UNWATCHED`] in the form that this trunk version expects: paths up to 0.21, globs from
 /// 0.22 on.
-fn ignore_patterns(trunk: &str) -> [String; 3] {
-    let end = if cargo_install::version_numbers(trunk) < vec![0, 22] { "" } else { "/**" };
+fn ignore_patterns(trunk_version: &str) -> [String; 3] {
+    let end = if cargo_install::version_numbers(trunk_version) < vec![0, 22] { "" } else { "/**" };
     UNWATCHED.map(|folder| format!("{folder}{end}"))
 }
 

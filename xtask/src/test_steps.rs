@@ -1,8 +1,6 @@
-//! Implements `cargo xtask test`. This file lists the test steps in order, with each step's
-//! commands, lint flags and tools. It sets the timeouts of the wasm tests, and chooses which
-//! end-to-end tests also run in Firefox. The command reports how long each step took.
-//!
-//! Before a step runs, its tools are installed.
+//! `cargo xtask test`: runs the test steps in order, installs the tools that each needs, and
+//! reports how long each took. The steps' commands, lint flags and wasm test timeouts are here, as
+//! is the list of end-to-end tests that also run in Firefox.
 
 use std::env;
 use std::fmt::Write;
@@ -203,8 +201,9 @@ pub fn run(toolbox: &mut Toolbox, steps: &[&Step]) -> Result {
     let mut rows = Vec::new();
     let mut background: Option<build::BackgroundBuild> = None;
     let result = steps.iter().enumerate().try_for_each(|(at, step)| {
-        let later = || steps[at + 1..].iter().any(|step| step.name == PAGE);
-        if CONCURRENT_WITH_PAGE.contains(&step.name) && background.is_none() && later() {
+        let builds_page_later = || steps[at + 1..].iter().any(|step| step.name == PAGE);
+        if CONCURRENT_WITH_PAGE.contains(&step.name) && background.is_none() && builds_page_later()
+        {
             toolbox.need(&[Tool::WasmTarget])?;
             background = build::BackgroundBuild::start(toolbox);
         } else if let Some(background) = background.take_if(|_| step.name == PAGE) {

@@ -1,6 +1,6 @@
-//! Sets the required versions of the tools, such as trunk, wasm-opt, esbuild, ESLint and
-//! geckodriver. Finds or installs each tool, and chooses the cache folder. Prints a warning when it
-//! skips an optional tool from npm.
+//! The external tools, such as trunk, wasm-opt, esbuild, ESLint and geckodriver: their required
+//! versions, and how each is found or installed into the cache folder. The tools from npm are
+//! optional: without npm, they are skipped with a warning.
 
 use std::env;
 use std::fs;
@@ -88,6 +88,8 @@ impl Toolbox {
         Ok(installed)
     }
 
+    /// Makes `tool` available. Returns whether it had to be installed, as does each method that it
+    /// dispatches to.
     fn provide(&mut self, tool: Tool) -> Result<bool> {
         match tool {
             Tool::Rustfmt => self.component("fmt", "rustfmt"),

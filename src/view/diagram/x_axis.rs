@@ -1,9 +1,8 @@
-//! The x-axis of the space-time diagram: maps times or event numbers to x-coordinates. Also chooses
-//! the ticks, with their spacing and the text of their labels.
+//! The x-axis of the space-time diagram. It maps times or event numbers to x-coordinates, and
+//! chooses the spacing and the labels of the ticks, which `axis_labels.rs` draws.
 //!
-//! The visible part of the axis is called the window. The window is given as `from..to`, in
-//! fractions of the whole run. That range maps to `left..right` in drawing units, with padding at
-//! both ends. `axis_labels.rs` draws the ticks.
+//! The window is the visible part of the axis. It is given in fractions of the whole run, so
+//! `(0.5, 1.0)` is the second half.
 
 use super::Axis;
 use crate::run::trace::Trace;
@@ -129,8 +128,8 @@ impl Scale {
         for _ in 0..4 {
             let longest = self.values(step).map(|value| self.text(value).len()).max();
             let digits = "0".repeat(longest.unwrap_or(0));
-            let room = width * step / (self.to - self.from);
-            if text_width(&digits, TICK_SIZE, Face::Sans) + 12.0 <= room {
+            let tick_distance = width * step / (self.to - self.from);
+            if text_width(&digits, TICK_SIZE, Face::Sans) + 12.0 <= tick_distance {
                 break;
             }
             step = nice_ceil(step * 1.5);

@@ -1,10 +1,7 @@
-//! Draws the content of a node's card in the ring view: the node's name, badge and summary line.
-//! The card of a crashed node shows "crashed at" and a time. This file also chooses whether the
-//! cards show cells, a log or an illustration.
+//! The content of a node's card in the ring view: its name and its state, or "crashed at" and a
+//! time. Depending on the run, cards also show labeled values, a log or an illustration.
 //!
-//! The badge is the node's state in brief. A cell is a small box with one labeled value.
-//!
-//! This card has the badge `v2` and two cells, labeled `S1` and `S2`:
+//! The badge is the node's state in brief, and a cell is a small box with one labeled value:
 //!
 //! ```text
 //! ╭────────────────────────╮
@@ -47,7 +44,7 @@ pub const DIAL_RADIUS: f64 = 5.5;
 /// The radius of a gauge beside a strip.
 const GAUGE_RADIUS: f64 = 13.0;
 
-/// The kind of content below the name. It is the same for all cards of a run.
+/// The kind of content in the lower part of a card. It is the same for all cards of a run.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub enum Row {
     /// Cells with a label and a value.
@@ -59,7 +56,7 @@ pub enum Row {
 }
 
 impl Row {
-    /// Returns the card size that this row needs, with a width of at most `max`.
+    /// Returns the card size that this row needs. `max` limits the width for plain cells.
     pub fn card_size(&self, max: f64) -> Point {
         match self {
             Row::Cells(widths) => Point::new(widths.card_width(max), CARD_HEIGHT + CELLS_HEIGHT),
@@ -117,7 +114,7 @@ pub fn dial_width(trace: &Trace, id: NodeId) -> f64 {
     if trace.has_countdown(id) { 2.0 * DIAL_RADIUS + 7.0 } else { 0.0 }
 }
 
-/// Returns the kind of row for this run's cards, or `None` if they have no cells.
+/// Returns the kind of row for this run's cards, or `None` if they have no cells, log or picture.
 pub fn row(trace: &Trace) -> Option<Row> {
     let cards = || trace.first_and_last_cards().iter().flatten();
     let cells = || cards().flat_map(|card| &card.cells);
@@ -132,7 +129,7 @@ pub fn row(trace: &Trace) -> Option<Row> {
         let widest = written.map(|text| log_strip::cell_width(&text)).fold(0.0, f64::max);
         return Some(Row::Strip(widest.max(log_strip::cell_width("9"))));
     }
-    let widest = |of: fn(&Cell) -> f64| cells().map(of).fold(0.0, f64::max);
+    let widest = |width_of: fn(&Cell) -> f64| cells().map(width_of).fold(0.0, f64::max);
     let label =
         widest(|cell| text_width(&cell.label, LABEL_SIZE, Face::Sans)).min(CELL_WIDTH_MAX / 2.0);
     let value =
@@ -158,9 +155,9 @@ pub fn card(
     if let (Some(Row::Picture), Some(picture)) = (stage.row, &card.picture) {
         return pictures::card(stage, id, (card, picture), status, since);
     }
-    let half = stage.ring.width / 2.0 - PAD;
-    let room = 2.0 * half;
-    let badge = fit(&card.badge, room * 0.55, BADGE_SIZE, Face::Mono);
+    let half_width = stage.ring.width / 2.0 - PAD;
+    let inner_width = 2.0 * half_width;
+    let badge = fit(&card.badge, inner_width * 0.55, BADGE_SIZE, Face::Mono);
     let dial = dial_width(stage.trace, id);
     let taken = dial
         + match status {
@@ -175,7 +172,7 @@ pub fn card(
         Status::Down => format!("crashed at {}", labels::rounded(since)),
     };
     // The baselines of the name and of the summary line. The cells follow below.
-    let (top, low) = match stage.row {
+    let (name_y, summary_y) = match stage.row {
         None | Some(Row::Picture) => (-7.0, 14.0),
         Some(Row::Cells(_)) => (-7.0 - CELLS_HEIGHT / 2.0, 14.0 - CELLS_HEIGHT / 2.0),
         Some(Row::Strip(_)) if card.cells.is_empty() && card.marks.is_empty() => (-7.0, 14.0),
@@ -183,15 +180,15 @@ pub fn card(
         Some(Row::Strip(_)) => (-22.5, -8.0),
     };
     // If name and badge do not fit side by side, the badge moves down to the summary line.
-    let name_width = room - taken - 8.0;
+    let name_width = inner_width - taken - 8.0;
     let is_badge_below = status == Status::Up
         && !badge.is_empty()
-        && low - top > SMALL
+        && summary_y - name_y > SMALL
         && text_width(name, NAME_SIZE, Face::Sans) > name_width;
     let (name_width, line_width) = if is_badge_below {
-        (room - dial - 8.0, room - badge_width - 8.0)
+        (inner_width - dial - 8.0, inner_width - badge_width - 8.0)
     } else {
-        (name_width, room)
+        (name_width, inner_width)
     };
     let name = fit(name, name_width, NAME_SIZE, Face::Sans);
     let line = if is_badge_below && text_width(&line, LINE_SIZE, Face::Sans) > line_width {
@@ -199,35 +196,41 @@ pub fn card(
     } else {
         fit(&line, line_width, LINE_SIZE, Face::Sans)
     };
-    let icon_position = Point::new(half - dial - 5.0, top - 4.5);
-    let mut shapes = vec![Shape::text(Point::new(-half, top), Anchor::Start, name, "node-name")];
+    let icon_position = Point::new(half_width - dial - 5.0, name_y - 4.5);
+    let mut shapes =
+        vec![Shape::text(Point::new(-half_width, name_y), Anchor::Start, name, "node-name")];
     let no_line = line.is_empty();
-    if low - top > SMALL {
-        shapes.push(Shape::text(Point::new(-half, low), Anchor::Start, line, "node-line"));
+    if summary_y - name_y > SMALL {
+        shapes.push(Shape::text(
+            Point::new(-half_width, summary_y),
+            Anchor::Start,
+            line,
+            "node-line",
+        ));
     }
     match stage.row {
         None | Some(Row::Picture) => {}
         Some(Row::Cells(widths)) => {
-            let left = Point::new(-half, low + 8.0);
+            let left = Point::new(-half_width, summary_y + 8.0);
             let all = visible_cells(card, &old.cells, status);
-            shapes.extend(cells(widths.fit_to(room), room, left, &all));
+            shapes.extend(cells(widths.fit_to(inner_width), inner_width, left, &all));
         }
         Some(Row::Strip(entry)) => {
-            let left = Point::new(-half, low + 3.5 + log_strip::PEER_MARKS_HEIGHT);
+            let left = Point::new(-half_width, summary_y + 3.5 + log_strip::PEER_MARKS_HEIGHT);
             let gauge = card.picture.as_ref().filter(|_| status == Status::Up);
             let taken = gauge.map_or(0.0, |_| 2.0 * GAUGE_RADIUS + 6.0);
             // On a compact card, the marks of other nodes would overlap the name.
             let own = (stage.ring.height < STRIP_CARD_HEIGHT).then(|| with_own_marks(card));
             let card = own.as_ref().unwrap_or(card);
-            shapes.extend(strip_of(card, old, status, (entry, room - taken), left));
+            shapes.extend(strip_of(card, old, status, (entry, inner_width - taken), left));
             let middle =
-                Point::new(half - GAUGE_RADIUS, stage.ring.height / 2.0 - GAUGE_RADIUS + 1.0);
+                Point::new(half_width - GAUGE_RADIUS, stage.ring.height / 2.0 - GAUGE_RADIUS + 1.0);
             shapes
                 .extend(gauge.into_iter().flat_map(|it| pictures::gauge(it, middle, GAUGE_RADIUS)));
         }
     }
-    let mut end = half - dial;
-    let dial_position = Point::new(half - DIAL_RADIUS - 1.5, top - 4.5);
+    let mut end = half_width - dial;
+    let dial_position = Point::new(half_width - DIAL_RADIUS - 1.5, name_y - 4.5);
     shapes.extend(symbols::dial(stage.trace, id, stage.cursor, dial_position, DIAL_RADIUS));
     match status {
         Status::Down => {
@@ -241,11 +244,11 @@ pub fn card(
         Status::Up => {}
     }
     let (at, anchor) = if !is_badge_below {
-        (Point::new(end, top), Anchor::End)
+        (Point::new(end, name_y), Anchor::End)
     } else if no_line {
-        (Point::new(-half, low), Anchor::Start)
+        (Point::new(-half_width, summary_y), Anchor::Start)
     } else {
-        (Point::new(half, low), Anchor::End)
+        (Point::new(half_width, summary_y), Anchor::End)
     };
     shapes.push(Shape::text(at, anchor, badge, badge_class(card)));
     shapes
@@ -258,19 +261,18 @@ pub fn with_own_marks(card: &Card) -> Card {
     Card { marks, cells: card.cells.clone(), ..Card::default() }
 }
 
-/// Draws a node's log strip from the top left corner `left`. `entry` is the width of one log entry,
-/// and `room` the available width. A crashed node shows only its durable entries.
+/// Draws a node's log strip. A crashed node shows only its durable entries.
 pub fn strip_of(
     card: &Card,
     old: &Card,
     status: Status,
-    (entry, room): (f64, f64),
-    left: Point,
+    (entry_width, max_width): (f64, f64),
+    top_left: Point,
 ) -> Vec<Shape> {
     let mut all = log_strip::content(card, old);
     if status == Status::Down {
         all.cells.retain(|one| one.is.is_some_and(|cell| cell.keep == Durability::Durable));
         (all.marks, all.old) = (&[], &[]);
     }
-    log_strip::strip(&all, entry, room, left)
+    log_strip::strip(&all, entry_width, max_width, top_left)
 }

@@ -1,8 +1,6 @@
-//! Draws the row of labeled values (cells) on a node's card in the ring view. Has the text of the
-//! cells' tooltips. Marks the cells that have changed, and shows "+N" in place of the cells that do
-//! not fit. If the node has crashed, its volatile cells are hidden.
-//!
-//! A cell is a small box with one labeled value.
+//! The cells on a node's card in the ring view: a row of small boxes, each with one labeled value
+//! and a tooltip. Changed cells are marked, and "+N" stands for those that do not fit. A crashed
+//! node shows only its durable cells.
 
 use super::cards::PAD;
 use crate::lesson::inspect::{CellDiff, diff_cells};
@@ -35,9 +33,9 @@ impl Widths {
         2.0 * CELL_PAD + label + self.value
     }
 
-    /// Returns the number of cells that fit into `room`.
-    fn fitting_count(&self, room: f64) -> usize {
-        ((room + CELL_GAP) / (self.width() + CELL_GAP)) as usize
+    /// Returns the number of cells that fit into `max_width`.
+    fn fitting_count(&self, max_width: f64) -> usize {
+        ((max_width + CELL_GAP) / (self.width() + CELL_GAP)) as usize
     }
 
     /// Returns the total width of the longest row of cells.
@@ -54,10 +52,11 @@ impl Widths {
         widths.find(|width| *width <= max).unwrap_or(max)
     }
 
-    /// Drops the labels if all cells fit into `room` only without them.
-    pub(super) fn fit_to(self, room: f64) -> Widths {
+    /// Drops the labels if that is necessary and sufficient to fit all cells into `max_width`.
+    pub(super) fn fit_to(self, max_width: f64) -> Widths {
         let bare = Widths { label: 0.0, ..self };
-        if self.fitting_count(room) < self.cell_count && bare.fitting_count(room) >= self.cell_count
+        if self.fitting_count(max_width) < self.cell_count
+            && bare.fitting_count(max_width) >= self.cell_count
         {
             bare
         } else {
@@ -75,37 +74,41 @@ pub fn visible_cells<'c>(card: &'c Card, old: &'c [Cell], status: Status) -> Vec
     all
 }
 
-/// Draws a row of cells from the top left corner `left`. If there are too many, only the last ones
-/// are drawn.
-pub(super) fn cells(row: Widths, room: f64, left: Point, all: &[CellDiff<'_>]) -> Vec<Shape> {
+/// Draws a row of cells. If there are too many, only the last ones are drawn.
+pub(super) fn cells(
+    row: Widths,
+    max_width: f64,
+    top_left: Point,
+    all: &[CellDiff<'_>],
+) -> Vec<Shape> {
     let cell_width = row.width();
-    let mut x = left.x;
+    let mut x = top_left.x;
     let mut shapes = Vec::new();
-    let hidden = hidden(row, room, all.len());
+    let hidden = hidden(row, max_width, all.len());
     if hidden > 0 {
         let text = more(hidden);
         let width = more_width(hidden);
         let changed = all[..hidden].iter().any(CellDiff::changed);
-        let at = Point::new(x, left.y + 13.0);
+        let at = Point::new(x, top_left.y + 13.0);
         let class = if changed { "cells-more changed" } else { "cells-more" };
         shapes.push(Shape::text(at, Anchor::Start, text, class));
         x += width;
     }
     for one in &all[hidden..] {
         let Some(is) = one.is else { continue };
-        shapes.push(Shape::Group(cell(row, Point::new(x, left.y), is, one)));
+        shapes.push(Shape::Group(cell(row, Point::new(x, top_left.y), is, one)));
         x += cell_width + CELL_GAP;
     }
     shapes
 }
 
 /// Returns the number of cells to hide, allowing for the width of the "+N" label.
-fn hidden(row: Widths, room: f64, count: usize) -> usize {
-    let fitting = |room: f64| row.fitting_count(room).max(1);
-    if count <= fitting(room) {
+fn hidden(row: Widths, max_width: f64, count: usize) -> usize {
+    let fitting = |max_width: f64| row.fitting_count(max_width).max(1);
+    if count <= fitting(max_width) {
         return 0;
     }
-    count - fitting(room - more_width(count)).min(count)
+    count - fitting(max_width - more_width(count)).min(count)
 }
 
 fn more(hidden: usize) -> String {

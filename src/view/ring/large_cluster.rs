@@ -1,10 +1,5 @@
-//! Sets the number of nodes at which the ring view treats a cluster as large. Chooses which nodes
-//! of a large cluster get a name label. Also draws the card in the center of a large cluster's
-//! ring.
-//!
-//! The nodes of a large cluster are drawn as discs that are too small for text, so only a few nodes
-//! get a name label. These nodes include the current event's node, the selected node and the
-//! hovered node.
+//! The ring view of a large cluster, whose nodes are discs too small for text. Only a few nodes get
+//! a name label, and one gets a card in the center. `LABELED_DISCS_MAX` defines "large".
 //!
 //! The center of the ring shows the card of the selected node. If no node is selected, it shows the
 //! card of the current event's node. A line leads from the card toward that node's disc.
@@ -76,11 +71,16 @@ pub fn focused_card(
     status: Status,
 ) -> Option<Shape> {
     let row = cards::row(stage.trace);
-    let (wide, high) =
+    let (card_width, card_height) =
         (CARD_WIDTHS.1, row.map_or(CARD_HEIGHT, |row| row.card_size(CARD_WIDTHS.1).y));
-    let ring = Ring { form: Form::Card, width: wide, height: high, ..stage.ring.clone() };
-    let room = BoundingBox::around(ring.center, wide + stage.ring.width, high + stage.ring.width);
-    let covers = |center: &Point| BoundingBox::around(*center, 1.0, 1.0).overlaps(&room);
+    let ring =
+        Ring { form: Form::Card, width: card_width, height: card_height, ..stage.ring.clone() };
+    let clearance = BoundingBox::around(
+        ring.center,
+        card_width + stage.ring.width,
+        card_height + stage.ring.width,
+    );
+    let covers = |center: &Point| BoundingBox::around(*center, 1.0, 1.0).overlaps(&clearance);
     if ring.centers.iter().any(covers) {
         return None;
     }
@@ -118,18 +118,19 @@ pub fn name_labels(stage: &Stage<'_>, placer: &mut Placer) -> Vec<Shape> {
         let (center, r) = (stage.ring.centers[node.index()], stage.ring.width / 2.0 + 4.0);
         let name = stage.trace.name(node);
         let width = text_width(name, NAME_SIZE, Face::Sans);
-        let at = |out: f64| {
+        let at = |distance_factor: f64| {
             let middle = stage.ring.center;
             let inward = middle.x - center.x;
-            let x = center.x + out * inward.signum() * (r + width / 2.0);
+            let x = center.x + distance_factor * inward.signum() * (r + width / 2.0);
             let y = if inward.abs() > stage.ring.center.x * 0.5 {
                 center.y
             } else {
-                center.y + out * (middle.y - center.y).signum() * (r + 8.0)
+                center.y + distance_factor * (middle.y - center.y).signum() * (r + 8.0)
             };
             Point::new(x.clamp(width / 2.0, stage.options.width - width / 2.0), y)
         };
-        let boxes = [1.0, 1.6, 2.4].map(|out| BoundingBox::around(at(out), width, 14.0));
+        let boxes = [1.0, 1.6, 2.4]
+            .map(|distance_factor| BoundingBox::around(at(distance_factor), width, 14.0));
         let bounds = boxes[placer.place(boxes).unwrap_or(0)];
         let text = Point::new((bounds.left + bounds.right) / 2.0, bounds.bottom - 3.0);
         shapes.push(Shape::text(text, Anchor::Middle, name, "near-name"));

@@ -1,7 +1,6 @@
-//! Places the nodes of the ring view on an ellipse, grouped by kind. If there are very many nodes,
-//! they alternate between two rings. This file sets the sizes of the cards and the gaps between
-//! cards. It also chooses the largest form in which all nodes fit: a full card, a small box (tag)
-//! or a disc.
+//! The positions, sizes and spacing of the nodes in the ring view. Nodes sit on an ellipse, grouped
+//! by kind, or alternate between two ellipses if there are very many. They take the largest form in
+//! which all fit: a full card, a small box (tag) or a disc.
 //!
 //! The layout does not depend on the current event, so no node moves during playback.
 
@@ -17,7 +16,7 @@ const LOW_HEIGHT: f64 = 360.0;
 /// The form in which a node is drawn, from small to large.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Form {
-    /// A disc, with its code when there is room.
+    /// A disc, with the node's code (its short name) when there is room.
     Disc,
     /// Code and badge.
     Tag,
@@ -110,17 +109,17 @@ impl Curve {
 impl Ring {
     /// Lays out `cast` on a stage of this size, in the largest form that fits. Cards shrink to tags
     /// only as a last resort. Before that, the layout tries to drop the gaps between kinds of
-    /// nodes, and to drop the row of cells from the cards.
+    /// nodes, then to use compact cards, and then to drop the row of cells.
     pub fn new(cast: &[Actor], stage: Point, requirements: Requirements<'_>) -> Ring {
         let margin = Point::new(MARGIN, if requirements.loops { LOOP_MARGIN } else { MARGIN });
         let (card, tag) = (card_width(cast, &requirements), tag_width(cast, requirements.badges));
-        let Point { x: wide, y: high } =
+        let Point { x: full_width, y: full_height } =
             requirements.cells.unwrap_or(Point::new(card, CARD_HEIGHT));
-        let wide = card.max(wide).min(CARD_WIDTHS.1);
-        let compact = requirements.compact_card.unwrap_or(Point::new(wide, high));
+        let full_width = card.max(full_width).min(CARD_WIDTHS.1);
+        let compact = requirements.compact_card.unwrap_or(Point::new(full_width, full_height));
         let compact = Point::new(card.max(compact.x).min(CARD_WIDTHS.1), compact.y);
         for (form, cells, w, h, spacing) in [
-            (Form::Card, true, wide, high, NODE_GAP),
+            (Form::Card, true, full_width, full_height, NODE_GAP),
             (Form::Card, true, compact.x, compact.y, NODE_GAP),
             (Form::Card, false, card, CARD_HEIGHT, CARD_GAP),
             (
@@ -195,7 +194,7 @@ impl Ring {
     /// neighbors end up closer than horizontal ones.
     fn spread(&mut self, angles: &[f64], curve: Curve, spacing: f64) {
         const STEPS: usize = 720;
-        let (wide, high) = (self.width + spacing, self.height + spacing);
+        let (unit_x, unit_y) = (self.width + spacing, self.height + spacing);
         let at = |step: usize| {
             let angle = TAU * step as f64 / STEPS as f64 - PI / 2.0;
             let (x, y) = curve.at(angle);
@@ -205,7 +204,7 @@ impl Ring {
         let mut along = vec![0.0];
         for two in curve.windows(2) {
             let (dx, dy) = (two[1].x - two[0].x, two[1].y - two[0].y);
-            along.push(along[along.len() - 1] + (dx.abs() / wide).max(dy.abs() / high));
+            along.push(along[along.len() - 1] + (dx.abs() / unit_x).max(dy.abs() / unit_y));
         }
         let whole = along[STEPS];
         let center = |angle: &f64| {
@@ -276,15 +275,15 @@ impl Ring {
         let others = self.centers.iter().enumerate();
         let mut others = others.filter(|(at, _)| *at != from && *at != to);
         others.any(|(_, center)| {
-            let (half_wide, half_high) = (self.width / 2.0, self.height / 2.0);
+            let (half_width, half_height) = (self.width / 2.0, self.height / 2.0);
             // Clip the line against the four sides of that node's box (Liang & Barsky 1984).
             let (dx, dy) = (b.x - a.x, b.y - a.y);
             let (mut enter, mut leave) = (0.0_f64, 1.0_f64);
             for (step, gap) in [
-                (-dx, a.x - (center.x - half_wide)),
-                (dx, center.x + half_wide - a.x),
-                (-dy, a.y - (center.y - half_high)),
-                (dy, center.y + half_high - a.y),
+                (-dx, a.x - (center.x - half_width)),
+                (dx, center.x + half_width - a.x),
+                (-dy, a.y - (center.y - half_height)),
+                (dy, center.y + half_height - a.y),
             ] {
                 if step.abs() < 1e-9 {
                     if gap < 0.0 {
@@ -339,12 +338,12 @@ fn angles(cast: &[Actor], gap: f64) -> Vec<f64> {
 }
 
 fn card_width(cast: &[Actor], requirements: &Requirements<'_>) -> f64 {
-    let room = |at: usize| {
-        let of = |all: &[f64]| all.get(at).copied().unwrap_or(0.0);
-        of(requirements.badges).max(32.0) + of(requirements.dials)
+    let badge_and_dial = |at: usize| {
+        let width_in = |all: &[f64]| all.get(at).copied().unwrap_or(0.0);
+        width_in(requirements.badges).max(32.0) + width_in(requirements.dials)
     };
     let name = |actor: &Actor| text_width(&actor.name, 13.0, Face::Sans);
-    let widths = cast.iter().enumerate().map(|(at, actor)| name(actor) + room(at));
+    let widths = cast.iter().enumerate().map(|(at, actor)| name(actor) + badge_and_dial(at));
     let widest = widths.fold(0.0, f64::max);
     (widest + 34.0).clamp(CARD_WIDTHS.0, CARD_WIDTHS.1)
 }

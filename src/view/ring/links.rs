@@ -1,5 +1,5 @@
-//! Draws the network links between the nodes in the ring view, and crosses out each link that is
-//! cut by a partition. Also limits the number of links that are drawn.
+//! The network links between the nodes of the ring view. A link that a partition cuts is crossed
+//! out. The number of links drawn is limited.
 
 use super::Stage;
 use super::layout::Form;

@@ -12,7 +12,8 @@
 //! ────────────                 the node has applied the entries up to here
 //! ```
 //!
-//! `BC` is above the last entry that peers B and C have. `›D` is above the next entry for peer D.
+//! `BC` is above the last entry that peers B and C have (Raft's matchIndex). `›D` is above the next
+//! entry to send to peer D (nextIndex).
 
 use super::cells::cell_label;
 use crate::lesson::inspect::{CellDiff, diff_cells, mark_names};
@@ -66,10 +67,9 @@ pub fn cell_width(text: &str) -> f64 {
     text_width(text, TEXT_SIZE, Face::Mono) + 2.0 * PAD
 }
 
-/// Returns the width of a fold (the cell that stands for all older entries) followed by `entries`
-/// entries of width `entry`.
-pub fn folded_width(entry: f64, entries: u32) -> f64 {
-    cell_width(&fold_text(99)) + f64::from(entries) * (entry + GAP)
+/// Returns the width of a fold (the cell that stands for all older entries) plus `count` entries.
+pub fn folded_width(entry_width: f64, count: u32) -> f64 {
+    cell_width(&fold_text(99)) + f64::from(count) * (entry_width + GAP)
 }
 
 /// Returns a cell's text: its group number, or its label if it has no group.
@@ -94,7 +94,7 @@ struct Layout {
 
 /// Lays out the cells from the left: first those without a group (a snapshot), then a fold if not
 /// all entries fit, then the last entries.
-fn layout(cells: &[CellDiff<'_>], entry: f64, room: f64) -> Layout {
+fn layout(cells: &[CellDiff<'_>], entry_width: f64, max_width: f64) -> Layout {
     let text = |diff: &CellDiff<'_>| diff.is.or(diff.was).map(cell_text).unwrap_or_default();
     let group = |diff: &CellDiff<'_>| diff.is.or(diff.was).and_then(|cell| cell.group);
     let head = cells.iter().take_while(|diff| group(diff).is_none()).count();
@@ -108,19 +108,19 @@ fn layout(cells: &[CellDiff<'_>], entry: f64, room: f64) -> Layout {
         put(cell_width(&text(diff)), &mut x);
     }
     let entries = cells.len() - head;
-    let fitting = |room: f64| ((room + GAP) / (entry + GAP)).max(0.0) as usize;
+    let fitting = |max_width: f64| ((max_width + GAP) / (entry_width + GAP)).max(0.0) as usize;
     let mut folded = head..head;
-    if entries > fitting(room - x) {
+    if entries > fitting(max_width - x) {
         let fold = cell_width(&fold_text(entries));
-        let last = fitting(room - x - fold - GAP).max(1).min(entries);
-        folded = head..cells.len() - last;
+        let shown_count = fitting(max_width - x - fold - GAP).max(1).min(entries);
+        folded = head..cells.len() - shown_count;
         let extent = (x, x + fold);
         x += fold + GAP;
         extents.extend(folded.clone().map(|_| extent));
     }
     for k in 0..cells.len() - folded.end {
-        let left = x + k as f64 * (entry + GAP);
-        extents.push((left, left + entry));
+        let left = x + k as f64 * (entry_width + GAP);
+        extents.push((left, left + entry_width));
     }
     Layout { extents, folded }
 }
@@ -129,9 +129,9 @@ fn fold_text(count: usize) -> String {
     format!("…{count}")
 }
 
-/// Draws the strip from the top left corner `left`. `entry` is the width of one entry.
-pub fn strip(strip: &StripContent<'_>, entry: f64, room: f64, left: Point) -> Vec<Shape> {
-    let layout = layout(&strip.cells, entry, room);
+/// Draws the strip from the top left corner `left`. `room` is the available width.
+pub fn strip(strip: &StripContent<'_>, entry_width: f64, room: f64, left: Point) -> Vec<Shape> {
+    let layout = layout(&strip.cells, entry_width, room);
     let mut shapes = Vec::new();
     let folded = layout.folded.clone();
     let at = |k: usize| Point::new(left.x + layout.extents[k].0, left.y);
@@ -282,12 +282,13 @@ impl MarkLayout<'_> {
             let whole = tag.text();
             let short = tag.short();
             let width = |text: &str| text_width(text, TEXT_SIZE, Face::Sans);
-            let room = |text: &str| {
+            let fitting_x = |text: &str| {
                 let half = width(text) / 2.0;
                 let x = middle.min(end - half);
                 (x - half >= -2.0 && (middle - x) <= half + 4.0).then_some(x)
             };
-            let fits = room(&whole).map(|x| (x, whole)).or(room(&short).map(|x| (x, short)));
+            let fits =
+                fitting_x(&whole).map(|x| (x, whole)).or(fitting_x(&short).map(|x| (x, short)));
             let Some((x, text)) = fits else { continue };
             end = x - width(&text) / 2.0 - 2.0;
             shapes.push(tag.shape(Point::new(self.left.x + x, self.left.y - 2.2), text, strip));
@@ -335,7 +336,7 @@ impl Tag<'_> {
     }
 }
 
-/// Returns a strip's accessible label: its length, its last entry and its marks.
+/// Returns a strip's accessible label: its number of cells, its last entry and its marks.
 pub fn accessible_label(cells: &[Cell], marks: &[Mark]) -> String {
     let last = cells
         .last()

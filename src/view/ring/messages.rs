@@ -1,6 +1,5 @@
-//! Draws messages in the ring view. A message is drawn while it is in flight, and just after it
-//! arrives or is lost. This file also places the messages' labels, and limits the number of
-//! messages and labels that are drawn.
+//! The messages in the ring view, with their labels. A message is drawn while it is in flight, and
+//! just after it arrives or is lost. The numbers of messages and labels drawn are limited.
 //!
 //! The drawing does not reveal the future. A message that will be lost looks like any other message
 //! until the moment of the loss. Its animation simply ends at that point.
@@ -20,7 +19,7 @@ use crate::view::symbols;
 
 /// Maximum number of in-flight messages drawn at once.
 const MESSAGES_MAX: usize = 400;
-/// Maximum number of messages that get labels. More labels would hide the movement.
+/// With more messages than this, none gets a label, because the labels would hide the movement.
 const LABELS_MAX: usize = 24;
 const LABEL_SIZE: f64 = SMALL;
 const LABEL_WIDTH_MAX: f64 = 166.0;
@@ -131,8 +130,8 @@ fn endpoints(stage: &Stage<'_>, message: &Message) -> (Point, Point) {
     }
     let center = ring.centers[from];
     let y = center.y + outward(ring, from) * (ring.height / 2.0 + LOOP_DISTANCE);
-    let wide = LOOP_HALF_WIDTH.min(ring.width * 0.6);
-    (Point::new(center.x - wide, y), Point::new(center.x + wide, y))
+    let half_width = LOOP_HALF_WIDTH.min(ring.width * 0.6);
+    (Point::new(center.x - half_width, y), Point::new(center.x + half_width, y))
 }
 
 /// Returns the point where a message ends: at the receiver's border, or where it is lost.
@@ -155,8 +154,8 @@ fn outward(ring: &Ring, node: usize) -> f64 {
 fn loop_path(ring: &Ring, node: usize) -> Shape {
     let (center, out) = (ring.centers[node], outward(ring, node));
     let border = center.y + out * ring.height / 2.0;
-    let wide = LOOP_HALF_WIDTH.min(ring.width * 0.6);
-    let (left, right) = (center.x - wide, center.x + wide);
+    let half_width = LOOP_HALF_WIDTH.min(ring.width * 0.6);
+    let (left, right) = (center.x - half_width, center.x + half_width);
     let top = border + out * LOOP_DISTANCE;
     let path = PathData::default().move_to(left, border).line_to(left, top).line_to(right, top);
     Shape::path(path.line_to(right, border), "loop")
@@ -224,8 +223,8 @@ fn group(stage: &Stage<'_>, marker: &Marker<'_>, label: Option<Shape>) -> Group 
     }
 }
 
-/// Labels each message where there is room. Identical labels at the same position are merged into
-/// one, with "×2".
+/// Labels each message where there is room, except routine messages. Identical labels at the same
+/// position are merged into one, with "×2".
 fn labels(stage: &Stage<'_>, markers: &[Marker<'_>], placer: &mut Placer) -> Vec<Option<Shape>> {
     let mut labels = vec![None; markers.len()];
     if stage.ring.form == Form::Disc || markers.len() > LABELS_MAX {
@@ -240,8 +239,8 @@ fn labels(stage: &Stage<'_>, markers: &[Marker<'_>], placer: &mut Placer) -> Vec
     let mut alike: SortedMap<(u16, u16, i64, &str), Vec<usize>> = SortedMap::new();
     for (number, marker) in markers.iter().enumerate().filter(|(_, it)| !it.message.is_routine) {
         let name = marker.message.name;
-        let start = marker.motion.from.distance(marker.at);
-        let distance_bucket = (start / 24.0).floor() as i64;
+        let traveled = marker.motion.from.distance(marker.at);
+        let distance_bucket = (traveled / 24.0).floor() as i64;
         let label = stage.trace.message_title(marker.message);
         let key = (name.from.0, name.to.0, distance_bucket, label);
         alike.entry(key).or_default().push(number);

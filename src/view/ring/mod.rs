@@ -1,7 +1,6 @@
-//! Draws the ring of cards (the ring view), which shows the nodes and messages of a run. The ring
-//! is used if a run has no scene or is too large for its scene. This file stacks the layers, and
-//! has the text of the summary for screen readers. When the user draws a line to split the ring,
-//! this file finds the nodes on each side.
+//! The ring view, which shows a run's nodes as a ring of cards with messages between them. It is
+//! used if a run has no scene or is too large for it. This file stacks the layers, words the
+//! summary for screen readers, and splits the nodes along a line that the user draws.
 //!
 //! In this module, "stage" means the area in which the ring is drawn.
 
@@ -120,7 +119,7 @@ impl Stage<'_> {
     /// events, so an event that is selected or hovered in another view highlights its node and its
     /// message here.
     pub fn mark(&self, class: &mut String, target: Target) {
-        let shows = |of: Option<Target>| match of {
+        let shows = |picked: Option<Target>| match picked {
             Some(Target::Event(at)) if at <= self.trace.last() => {
                 let record = self.trace.record(at);
                 let (node, message) = (record.node, record.message);

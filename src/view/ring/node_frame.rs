@@ -1,6 +1,6 @@
-//! Draws a node's border in the ring view, and the halo around the node of the current event. Sets
-//! the CSS classes for the node's state, and decides which nodes screen readers announce. The
-//! content inside the border comes from `cards.rs` or `tags_and_discs.rs`.
+//! The frame of a node in the ring view: its border, its halo during its own events, the CSS
+//! classes for its state, and whether screen readers announce it. The content comes from `cards.rs`
+//! or `tags_and_discs.rs`.
 
 use super::layout::{Form, Ring};
 use super::{Stage, cards, tags_and_discs};
@@ -26,9 +26,9 @@ pub(super) fn node(
         Status::Down => class.push_str(" down"),
     }
     let record = trace.record(stage.cursor);
-    let now = record.node == Some(id);
+    let is_current = record.node == Some(id);
     let mut shapes = Vec::new();
-    if now {
+    if is_current {
         class.push_str(" now");
         let grow = if ring.form == Form::Disc { 2.0 } else { 4.0 };
         shapes.push(border(ring, grow, "node-now"));
@@ -68,12 +68,12 @@ pub fn border(ring: &Ring, grow: f64, class: &'static str) -> Shape {
     if ring.form == Form::Disc {
         return symbols::disc(ring.width / 2.0 + grow, class);
     }
-    let (half_wide, half_high) = (ring.width / 2.0 + grow, ring.height / 2.0 + grow);
+    let (half_width, half_height) = (ring.width / 2.0 + grow, ring.height / 2.0 + grow);
     let r = if ring.form == Form::Card { 12.0 } else { 9.0 };
     Shape::Rect {
-        at: Point::new(-half_wide, -half_high),
-        width: 2.0 * half_wide,
-        height: 2.0 * half_high,
+        at: Point::new(-half_width, -half_height),
+        width: 2.0 * half_width,
+        height: 2.0 * half_height,
         r: r + grow,
         class: class.into(),
     }

@@ -47,7 +47,7 @@ pub struct Outlines {
     pub description: String,
 }
 
-/// Draws the groups at the current event.
+/// Draws the groups at the current event. Only the first two get an outline.
 pub fn outlines(stage: &Stage<'_>, placer: &mut Placer) -> Outlines {
     let all = stage.trace.outlines(stage.cursor);
     let mut drawn = Outlines::default();
@@ -98,7 +98,7 @@ fn intersection(stage: &Stage<'_>, one: &Outline, other: &Outline) -> (String, V
 /// Returns the outline of `nodes`: the convex hull of their rounded boxes.
 fn hull_around(stage: &Stage<'_>, nodes: &[NodeId], pad: f64) -> Vec<Point> {
     const STEPS: u32 = 4;
-    let (half_wide, half_high) =
+    let (half_width, half_height) =
         (stage.ring.width / 2.0 + pad - CORNER, stage.ring.height / 2.0 + pad - CORNER);
     let mut points = Vec::with_capacity(nodes.len() * 4 * (STEPS as usize + 1));
     for node in nodes {
@@ -108,8 +108,8 @@ fn hull_around(stage: &Stage<'_>, nodes: &[NodeId], pad: f64) -> Vec<Point> {
                 let angle = std::f64::consts::FRAC_PI_2 * f64::from(step) / f64::from(STEPS);
                 let (x, y) = (libm::cos(angle) * CORNER, libm::sin(angle) * CORNER);
                 points.push(Point::new(
-                    (center.x + right * (half_wide + x)).clamp(1.5, stage.options.width - 1.5),
-                    (center.y + down * (half_high + y)).clamp(1.5, stage.options.height - 1.5),
+                    (center.x + right * (half_width + x)).clamp(1.5, stage.options.width - 1.5),
+                    (center.y + down * (half_height + y)).clamp(1.5, stage.options.height - 1.5),
                 ));
             }
         }

@@ -1,6 +1,5 @@
-//! Places the menu of a selected node or message over the ring view. The menu can go beside the
-//! node, in a corner or at an edge. This file picks the position at which the menu overlaps the
-//! nodes as little as possible.
+//! Places the menu (panel) of a selected node or message over the ring view, where it covers the
+//! nodes least: beside the node, in a corner, at an edge or in the center.
 
 use super::layout::Ring;
 use super::{TopologyOptions, ring, with_valid_size};
@@ -94,31 +93,31 @@ pub fn best_side(trace: &Trace, options: &TopologyOptions, panel: (f64, f64)) ->
 /// Returns the top left corner for a panel of this size that is near `node` and covers the nodes as
 /// little as possible.
 pub fn beside(trace: &Trace, options: &TopologyOptions, node: NodeId, panel: (f64, f64)) -> Point {
-    const APART: f64 = 10.0;
+    const GAP: f64 = 10.0;
     /// The weight of distance in the cost: being one unit farther from the node is as bad as
     /// covering this much node area.
-    const FAR: f64 = 8.0;
+    const DISTANCE_WEIGHT: f64 = 8.0;
     let options = &with_valid_size(options);
     let ring = ring(trace, options);
     let at = ring.centers.get(node.index()).copied().unwrap_or(ring.center);
     let (width, height) = panel;
-    let (aside, above) = ((ring.width + width) / 2.0 + APART, (ring.height + height) / 2.0 + APART);
+    let (aside, above) = ((ring.width + width) / 2.0 + GAP, (ring.height + height) / 2.0 + GAP);
     let offsets = [(0.0, above), (0.0, -above), (aside, 0.0), (-aside, 0.0)];
     let near = offsets.map(|(x, y)| Point::new(at.x + x, at.y + y));
     let stage = Point::new(options.width, options.height);
-    let corners = Side::ALL.map(|side| {
+    let fixed_positions = Side::ALL.map(|side| {
         let space = side.space(stage, panel);
         Point::new((space.left + space.right) / 2.0, (space.top + space.bottom) / 2.0)
     });
     let inside = |half: f64, most: f64, x: f64| x.min(most - half - 4.0).max(half + 4.0);
     let mut best = (Point::default(), f64::INFINITY);
-    for candidate in near.into_iter().chain(corners) {
+    for candidate in near.into_iter().chain(fixed_positions) {
         let middle = Point::new(
             inside(width / 2.0, stage.x, candidate.x),
             inside(height / 2.0, stage.y, candidate.y),
         );
         let cost = covered_area(&ring, &BoundingBox::around(middle, width, height))
-            + FAR * middle.distance(at);
+            + DISTANCE_WEIGHT * middle.distance(at);
         if cost < best.1 {
             best = (Point::new(middle.x - width / 2.0, middle.y - height / 2.0), cost);
         }
@@ -130,9 +129,9 @@ pub fn beside(trace: &Trace, options: &TopologyOptions, node: NodeId, panel: (f6
 fn covered_area(ring: &Ring, bounds: &BoundingBox) -> f64 {
     let under = |center: &Point| {
         let card = BoundingBox::around(*center, ring.width, ring.height);
-        let wide = card.right.min(bounds.right) - card.left.max(bounds.left);
-        let high = card.bottom.min(bounds.bottom) - card.top.max(bounds.top);
-        wide.max(0.0) * high.max(0.0)
+        let width = card.right.min(bounds.right) - card.left.max(bounds.left);
+        let height = card.bottom.min(bounds.bottom) - card.top.max(bounds.top);
+        width.max(0.0) * height.max(0.0)
     };
     ring.centers.iter().map(under).sum()
 }

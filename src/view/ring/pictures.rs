@@ -1,6 +1,5 @@
-//! Lays out the cards that have an illustration in the ring view. Sets their sizes, which range
-//! from a full card to a small box (a tag). The illustrations themselves are in
-//! `pictures/illustrations.rs`.
+//! The layout and sizes of the illustrated cards in the ring view, from a full card down to a small
+//! box (tag). The illustrations themselves are in `pictures/illustrations.rs`.
 //!
 //! A crashed or paused node shows its status instead of the illustration.
 
@@ -45,10 +44,10 @@ pub fn card(
     // A price has its own countdown bar, so it needs no dial.
     let dial = if is_timed { 0.0 } else { dial_width(stage.trace, id) };
     let roomy = stage.ring.height >= CARD.y;
-    let (first, below) = if roomy { (27.0, PAD) } else { (21.0, 8.0) };
+    let (name_offset, bottom_pad) = if roomy { (27.0, PAD) } else { (21.0, 8.0) };
     let is_chart = matches!(picture, Picture::Chart { .. });
     let name_left = if is_chart { 24.0 } else { 0.0 };
-    let (name_at, end) = (Point::new(name_left - half, top + first), half - dial);
+    let (name_at, end) = (Point::new(name_left - half, top + name_offset), half - dial);
     // The badge gets the width that the name leaves free, and at least half of the card.
     let name_width = text_width(stage.trace.name(id), NAME_SIZE, Face::Sans);
     let spare = (end - name_at.x - name_width - 8.0).max(half);
@@ -62,7 +61,7 @@ pub fn card(
     let mut shapes = Vec::new();
     if is_chart {
         shapes.extend(illustrations::clip(top, 17.0));
-        shapes.extend(illustrations::person(Point::new(9.0 - half, top + first - 9.0)));
+        shapes.extend(illustrations::person(Point::new(9.0 - half, top + name_offset - 9.0)));
     }
     shapes.push(Shape::text(name_at, Anchor::Start, name, "node-name"));
     if !is_timed {
@@ -81,7 +80,7 @@ pub fn card(
     let area = Area {
         at: Point::new(-half, picture_top),
         width: 2.0 * half,
-        height: -top - below - picture_top,
+        height: -top - bottom_pad - picture_top,
     };
     let word = match status {
         Status::Up => {
@@ -111,24 +110,25 @@ pub fn tag(
     if matches!(picture, Picture::Chart { .. }) {
         shapes.extend(illustrations::clip(top, 12.0));
     }
-    let room = 2.0 * half - text_width(&code, NAME_SIZE, Face::Sans) - 6.0;
+    let max_badge_width = 2.0 * half - text_width(&code, NAME_SIZE, Face::Sans) - 6.0;
     shapes.push(Shape::text(Point::new(-half, baseline), Anchor::Start, code, "node-name"));
     let icon_position = Point::new(half - 5.0, baseline - 4.5);
     shapes.push(match status {
         Status::Up => {
             // Omit the badge if it repeats the amount or does not fit. A truncated badge would be
             // meaningless.
-            let fits = text_width(&card.badge, BADGE_SIZE, Face::Mono) <= room;
-            let is_new = !matches!(picture, Picture::Money { amount, .. } if *amount == card.badge);
-            let badge = if fits && is_new { card.badge.as_str() } else { "" };
+            let fits = text_width(&card.badge, BADGE_SIZE, Face::Mono) <= max_badge_width;
+            let is_distinct =
+                !matches!(picture, Picture::Money { amount, .. } if *amount == card.badge);
+            let badge = if fits && is_distinct { card.badge.as_str() } else { "" };
             Shape::text(Point::new(half, baseline), Anchor::End, badge, badge_class(card))
         }
         Status::Paused => symbols::pause(icon_position, 4.5, "pause"),
         Status::Down => symbols::cross(icon_position, 4.5, "cross"),
     });
     if status == Status::Up {
-        let room = Area { at: Point::new(-half, top + 25.0), width: 2.0 * half, height: 26.0 };
-        shapes.extend(illustrations::draw(stage, id, picture, room));
+        let area = Area { at: Point::new(-half, top + 25.0), width: 2.0 * half, height: 26.0 };
+        shapes.extend(illustrations::draw(stage, id, picture, area));
     }
     shapes
 }

@@ -2,9 +2,9 @@
 //! forms. A tag is a small box with the node's code (its short name) and its badge (its state in
 //! brief). A disc is a circle that shows at most the code.
 //!
-//! A full card shows labeled values in boxes called cells. A tag draws these cells without text,
-//! and shows only whether each value is durable. Log entries are the exception: a tag draws them as
-//! a strip, with their text.
+//! A full card shows labeled values in boxes called cells. With `options.compact`, a tag draws
+//! these cells without text, to show whether each value is durable. Log entries are the exception:
+//! a tag draws them as a strip, with their text.
 //!
 //! Below, the left tag has the code `S1` and the badge `v2`. The right tag has a strip, so the
 //! tag's code `N1` and badge `T3` share the top line. The strip shows two entries of term 3, and
@@ -43,44 +43,52 @@ pub fn tag(
     if let (Some(Row::Picture), Some(picture)) = (stage.row, &card.picture) {
         return pictures::tag(stage, id, (card, picture), status);
     }
-    let room = stage.ring.width - 12.0;
-    let code = fit(&stage.trace.cast[id.index()].code, room, NAME_SIZE, Face::Sans);
+    let inner_width = stage.ring.width - 12.0;
+    let code = fit(&stage.trace.cast[id.index()].code, inner_width, NAME_SIZE, Face::Sans);
     if let Some(Row::Strip(entry)) = stage.row
         && !(card.cells.is_empty() && card.marks.is_empty())
     {
-        let left = Point::new(-room / 2.0, -2.0);
+        let left = Point::new(-inner_width / 2.0, -2.0);
         let taken = text_width(&code, NAME_SIZE, Face::Sans) + 3.0;
         let dial = if stage.trace.has_countdown(id) { 2.0 * DIAL_RADIUS + 4.0 } else { 0.0 };
         // A long badge needs the whole line, so the dial goes beside the strip.
-        let is_dial_below = text_width(&card.badge, BADGE_SIZE, Face::Mono) > room - taken - dial;
+        let is_dial_below =
+            text_width(&card.badge, BADGE_SIZE, Face::Mono) > inner_width - taken - dial;
         let (dial, below) = if is_dial_below { (0.0, dial) } else { (dial, 0.0) };
-        let end = Point::new(room / 2.0 - dial, -7.5);
+        let end = Point::new(inner_width / 2.0 - dial, -7.5);
         let mut shapes =
             vec![Shape::text(Point::new(left.x, end.y), Anchor::Start, code, "node-name")];
         let icon_position = Point::new(end.x - 4.5, end.y - 4.5);
         shapes.push(badge_or_status(
             card,
             status,
-            room - taken - dial,
+            inner_width - taken - dial,
             (icon_position, end, Anchor::End),
         ));
         let dial_position = Point::new(
-            room / 2.0 - DIAL_RADIUS,
+            inner_width / 2.0 - DIAL_RADIUS,
             if is_dial_below { left.y + HEIGHT / 2.0 } else { icon_position.y },
         );
         shapes.extend(symbols::dial(stage.trace, id, stage.cursor, dial_position, DIAL_RADIUS));
         // The marks of other nodes would overlap the badge.
-        shapes.extend(strip_of(&with_own_marks(card), old, status, (entry, room - below), left));
+        shapes.extend(strip_of(
+            &with_own_marks(card),
+            old,
+            status,
+            (entry, inner_width - below),
+            left,
+        ));
         return shapes;
     }
-    let strip = if stage.options.compact { mini_cells(card, status, room) } else { Vec::new() };
-    let top = Point::new(0.0, if strip.is_empty() { -4.0 } else { -6.0 });
-    let low = Point::new(0.0, if strip.is_empty() { 8.0 } else { 4.0 });
+    let miniatures =
+        if stage.options.compact { mini_cells(card, status, inner_width) } else { Vec::new() };
+    let top = Point::new(0.0, if miniatures.is_empty() { -4.0 } else { -6.0 });
+    let low = Point::new(0.0, if miniatures.is_empty() { 8.0 } else { 4.0 });
     let mut shapes = vec![Shape::text(top, Anchor::Middle, code, "node-name")];
     // The badge goes above the cells, if there are any.
-    let at = Point::new(0.0, if strip.is_empty() { 12.0 } else { 8.5 });
-    shapes.push(badge_or_status(card, status, room, (low, at, Anchor::Middle)));
-    shapes.extend(strip);
+    let at = Point::new(0.0, if miniatures.is_empty() { 12.0 } else { 8.5 });
+    shapes.push(badge_or_status(card, status, inner_width, (low, at, Anchor::Middle)));
+    shapes.extend(miniatures);
     let corner = Point::new(stage.ring.width / 2.0 - 8.0, -stage.ring.height / 2.0 + 8.0);
     shapes.extend(symbols::dial(stage.trace, id, stage.cursor, corner, DIAL_RADIUS));
     shapes
@@ -90,26 +98,26 @@ pub fn tag(
 fn badge_or_status(
     card: &Card,
     status: Status,
-    room: f64,
+    max_width: f64,
     (icon_position, at, anchor): (Point, Point, Anchor),
 ) -> Shape {
     match status {
         Status::Down => symbols::cross(icon_position, 4.5, "cross"),
         Status::Paused => symbols::pause(icon_position, 4.5, "pause"),
         Status::Up => {
-            let badge = fit(&card.badge, room, BADGE_SIZE, Face::Mono);
+            let badge = fit(&card.badge, max_width, BADGE_SIZE, Face::Mono);
             Shape::text(at, anchor, badge, badge_class(card))
         }
     }
 }
 
 /// Draws a card's last cells in miniature at the bottom of a tag, showing which are durable.
-fn mini_cells(card: &Card, status: Status, room: f64) -> Vec<Shape> {
+fn mini_cells(card: &Card, status: Status, max_width: f64) -> Vec<Shape> {
     const CELL: (f64, f64) = (9.0, 5.0);
     const APART: f64 = CELL.0 + 2.0;
     let all: Vec<&Cell> =
         visible_cells(card, &card.cells, status).iter().filter_map(|it| it.is).collect();
-    let fits = ((room + 2.0) / APART) as usize;
+    let fits = ((max_width + 2.0) / APART) as usize;
     let last = &all[all.len().saturating_sub(fits)..];
     let left = -(last.len() as f64 * APART - 2.0) / 2.0;
     let cell = |(at, cell): (usize, &&Cell)| {

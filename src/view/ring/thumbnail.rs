@@ -1,6 +1,5 @@
-//! Draws the thumbnail of a run that has no scene. The thumbnail is a row of node cards, and this
-//! file limits the number of cards. The guide's pages and the end of a story show the thumbnail in
-//! place of a scene.
+//! The thumbnail of a run that has no scene: a row of at most five node cards. It appears on the
+//! guide's pages and at the end of a story.
 //!
 //! An outline encloses adjacent members of a group. This thumbnail shows five nodes, of which A, B
 //! and C form a group with a caption:
@@ -82,8 +81,8 @@ pub fn thumbnail(trace: &Trace, cursor: u32, codes: &[&str], (width, height): (f
     Scene { width, height, label: trace.record(cursor).text.clone(), shapes }
 }
 
-/// Returns the first `MOST` nodes that have a picture or cells, in order of id. If there are fewer
-/// than two such nodes, returns the first `MOST` nodes that the story has introduced.
+/// Picks up to `MOST` of the nodes that the story has introduced, in order of id. If at least two
+/// of them have a picture or cells, only such nodes are picked.
 fn stateful_nodes(trace: &Trace, cursor: u32) -> Vec<NodeId> {
     let cards = trace.stage().glances(cursor);
     let all = || (0..).map(NodeId).zip(&cards).filter(|(node, _)| trace.is_needed(*node, cursor));
@@ -98,11 +97,11 @@ fn stateful_nodes(trace: &Trace, cursor: u32) -> Vec<NodeId> {
 /// Lays out `line` as a row, as large as fits. All other nodes are placed far off the canvas.
 fn side_by_side(trace: &Trace, line: &[NodeId], size: Point) -> Ring {
     let count = line.len().max(1) as f64;
-    let room = (size.x - 2.0 * MARGIN - GAP * (count - 1.0)) / count;
-    let is_card = room >= CARD_WIDTHS.0 && size.y >= pictures::COMPACT_CARD.y + 2.0 * GAP;
+    let max_width = (size.x - 2.0 * MARGIN - GAP * (count - 1.0)) / count;
+    let is_card = max_width >= CARD_WIDTHS.0 && size.y >= pictures::COMPACT_CARD.y + 2.0 * GAP;
     let (form, largest) =
         if is_card { (Form::Card, pictures::COMPACT_CARD) } else { (Form::Tag, pictures::TAG) };
-    let width = room.min(largest.x);
+    let width = max_width.min(largest.x);
     // Spare width goes between the nodes, so that messages are visible there.
     let free = size.x - 2.0 * MARGIN - width * count;
     let step = width + (free / (count - 1.0).max(1.0)).min(if count < 4.0 { 110.0 } else { 14.0 });
@@ -136,7 +135,7 @@ fn links(stage: &Stage<'_>) -> Shape {
 
 /// Draws a box around each sequence of adjacent group members, with the caption at the first box.
 fn outline(stage: &Stage<'_>, group: &Outline, pad: f64, is_above: bool) -> Vec<Shape> {
-    let (half_wide, half_high) = (stage.ring.width / 2.0 + pad, stage.ring.height / 2.0 + pad);
+    let (half_width, half_height) = (stage.ring.width / 2.0 + pad, stage.ring.height / 2.0 + pad);
     let look = look_class(group.look);
     let is_in = |node: &NodeId| group.nodes.contains(node);
     let runs = stage.line.chunk_by(|one, other| is_in(one) == is_in(other));
@@ -146,9 +145,9 @@ fn outline(stage: &Stage<'_>, group: &Outline, pad: f64, is_above: bool) -> Vec<
     });
     let ends: Vec<(Point, Point)> = ends.collect();
     let boxed = |(first, last): &(Point, Point)| Shape::Rect {
-        at: Point::new(first.x - half_wide, first.y - half_high),
-        width: last.x - first.x + 2.0 * half_wide,
-        height: 2.0 * half_high,
+        at: Point::new(first.x - half_width, first.y - half_height),
+        width: last.x - first.x + 2.0 * half_width,
+        height: 2.0 * half_height,
         r: 12.0,
         class: "outline-area".into(),
     };
@@ -159,11 +158,11 @@ fn outline(stage: &Stage<'_>, group: &Outline, pad: f64, is_above: bool) -> Vec<
         ..Group::default()
     })];
     let Some((first, _)) = ends.first() else { return shapes };
-    let room = stage.options.width - 8.0;
-    let text = fit(&group.words, room, CAPTION_SIZE, Face::Sans);
-    let wide = text_width(&text, CAPTION_SIZE, Face::Sans);
-    let x = (first.x - half_wide).clamp(4.0, (room - wide).max(4.0));
-    let y = if is_above { first.y - half_high - 5.0 } else { first.y + half_high + 13.0 };
+    let max_width = stage.options.width - 8.0;
+    let text = fit(&group.words, max_width, CAPTION_SIZE, Face::Sans);
+    let caption_width = text_width(&text, CAPTION_SIZE, Face::Sans);
+    let x = (first.x - half_width).clamp(4.0, (max_width - caption_width).max(4.0));
+    let y = if is_above { first.y - half_height - 5.0 } else { first.y + half_height + 13.0 };
     let class = format!("outline-words small {look}");
     shapes.push(Shape::text(Point::new(x, y), Anchor::Start, text, class));
     shapes
@@ -175,8 +174,8 @@ mod tests {
     use crate::link::Link;
     use crate::patterns::catalog;
 
-    /// At every event of every pattern's story, the thumbnail has a few nodes and all are inside
-    /// it.
+    /// Up to event 300 of every pattern's story, the thumbnail has 2 to `MOST` nodes, and their
+    /// centers are well inside it.
     #[test]
     fn every_moment_of_every_story_fits_into_a_small_picture() {
         let catalog = catalog();

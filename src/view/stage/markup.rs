@@ -1,8 +1,5 @@
-//! Converts the shapes of a pattern's scene to SVG elements, and sets their dash patterns. When a
-//! scene is saved as SVG, this module also writes the complete file, including the fonts and the
-//! background.
-//!
-//! The same conversion is used for the page and for standalone files.
+//! Converts a pattern's scene to SVG: single elements for the page, or a complete file with fonts
+//! and a background for saving. Both use the same conversion, including its dash patterns.
 
 use crate::draw::{Color, Dash, Geometry, Item, Point, Scene, Shape};
 use crate::view::number;

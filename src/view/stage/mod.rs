@@ -1,7 +1,6 @@
-//! Displays a pattern's scene, which is the pattern's own picture of a run at one event. This file
-//! highlights the items that the story names. If the story names none, the event's node is
-//! highlighted. This file also picks the moment to show in a pattern's poster (its picture on the
-//! home page).
+//! Displays a pattern's scene, its own picture of a run at one event. This file highlights the
+//! items that the story names, or else the event's node, and picks the moment for the pattern's
+//! poster on the home page.
 //!
 //! Each pattern draws its scenes. This module adds what all patterns share: highlighting, message
 //! placement, animation and SVG output.
@@ -40,6 +39,7 @@ pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Op
 }
 
 /// Returns the pattern's [poster](crate::lesson::Lesson::poster), which is empty if it has none.
+/// The poster shows the run at the last part of the first chapter.
 pub fn poster(lesson: &dyn AnyLesson) -> Vec<Item> {
     let first = lesson.storyboard().and_then(|storyboard| storyboard.chapters.first());
     let Some((chapter, part)) = first.and_then(|it| Some((it, it.parts.last()?))) else {

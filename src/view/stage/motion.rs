@@ -1,6 +1,5 @@
-//! Computes the frames of the animation between two scenes. Sets the animation's easing and the
-//! timing of its phases. During the animation, messages travel, and numbers count up or down. Items
-//! move, fade in or fade out. The caller sets the total duration.
+//! The animation between two scenes: messages travel, numbers count up or down, and items move or
+//! fade. The easing and the relative timing are set here, and the total duration by the caller.
 //!
 //! Each item of a scene has a key that identifies it. If a key occurs in both scenes, its item is
 //! interpolated.
@@ -14,7 +13,7 @@ use crate::draw::{Capsule, Geometry, Item, Scene, Shape};
 const DROP: f64 = 8.0;
 
 /// Returns the picture at a point in the transition. `time` runs from 0, which gives `from`, to 1,
-/// which gives `to`.
+/// which gives `to`. If the scenes are laid out for different rooms, the result is always `to`.
 ///
 /// `from` may itself be a frame, so a transition can be interrupted without a jump.
 pub fn frame(from: &Scene, to: &Scene, time: f64) -> Scene {
@@ -53,8 +52,8 @@ pub fn frame(from: &Scene, to: &Scene, time: f64) -> Scene {
 
 /// Returns the eased progress of a movement that lasts from `start` to `end`.
 fn phase(time: f64, start: f64, end: f64) -> f64 {
-    let left = 1.0 - ((time - start) / (end - start)).clamp(0.0, 1.0);
-    1.0 - left * left
+    let remaining = 1.0 - ((time - start) / (end - start)).clamp(0.0, 1.0);
+    1.0 - remaining * remaining
 }
 
 fn lerp(from: f64, to: f64, fraction: f64) -> f64 {

@@ -1,16 +1,16 @@
-//! Places the menu of a clicked node or message so that the menu hides as little of the scene as
-//! possible. When the user draws a line across a scene to split the network, this file finds the
-//! nodes on each side.
+//! Geometry for the user's clicks and drags on a scene: where the menu of a clicked node or message
+//! hides the least, and which nodes are on each side of a line drawn to split the network.
 
 use crate::draw::{Capsule, Item, Point, Rect, Scene, Subject};
 use crate::sim::NodeId;
 use crate::sim::sorted::sort_by_key;
 
-/// The gap between a menu and its subject.
+/// The gap between a menu and its subject, the node or message that was clicked.
 const GAP: f64 = 8.0;
 /// A menu is tried beside the nodes and messages within this distance of its subject.
 const REACH: f64 = 200.0;
-/// Maximum number of those. The number of positions to try grows with its square.
+/// Maximum number of nodes and messages beside which a menu is tried. The number of positions to
+/// try grows with its square.
 const OBSTACLES_MAX: usize = 12;
 
 /// Returns the nodes on the left and on the right of the infinite line from `a` to `b`, as seen
@@ -31,8 +31,8 @@ pub fn sides_of_line(scene: &Scene, a: Point, b: Point) -> (Vec<NodeId>, Vec<Nod
 /// Chooses a size and a position for the context menu of `subject`. Returns the index into `sizes`
 /// and the top left corner.
 ///
-/// The menu is inside `frame`. In order of priority, it stays off the subject, stays off the other
-/// nodes, and is near the subject, covers little else and has few rows.
+/// The menu is inside `frame`. Above all, it avoids covering the subject, and next the other nodes.
+/// After that, it should be near the subject, cover little else and have few rows.
 pub fn menu_position(
     scene: &Scene,
     subject: Rect,

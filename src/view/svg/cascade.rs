@@ -1,9 +1,9 @@
-//! Turns the rules of `static/drawing.css` into SVG attributes for exported pictures. Decides which
-//! CSS properties and selectors are supported in an export. Also decides which font weights count
-//! as bold, and which texts get a halo (an outline in the background color).
+//! A minimal CSS cascade, which turns the rules of `static/drawing.css` into SVG attributes for
+//! exported pictures. It determines which properties and selectors work in an export, and which
+//! texts are bold or get a halo (an outline in the background color).
 //!
-//! This minimal CSS cascade is needed because a picture must look the same in viewers that do not
-//! support style sheets, variables or selectors. For example:
+//! With attributes, a picture looks the same in viewers that do not support style sheets, variables
+//! or selectors. For example:
 //!
 //! ```text
 //! rule     .letter.lost > .arrow { opacity: .55 }

@@ -1,5 +1,5 @@
-//! Writes the shapes of an exported diagram or ring view. Each shape becomes an SVG element with
-//! its computed style. Hidden shapes are left out. This file also escapes text for XML.
+//! Writes each visible shape of an exported diagram or ring view as an SVG element, with its
+//! computed style as attributes and its text escaped for XML.
 
 use super::cascade::Cascade;
 use super::path::number;

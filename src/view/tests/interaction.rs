@@ -1,6 +1,5 @@
-//! Tests how selections and direct manipulation are drawn. The tests cover compared events, drag
-//! handles, cuts and ghosts. A cut is a line that divides the events into past and future. A ghost
-//! is a second run, drawn behind the current one.
+//! Tests how selections and direct manipulation are drawn: compared events, drag handles, ghosts,
+//! and cuts (lines that divide the events into past and future).
 
 use super::invariants::{check, class_of, groups, texts};
 use super::runs;

@@ -1,6 +1,5 @@
-//! Tests how the space-time diagram draws clocks and leases. The tests cover the ticks of a skewed
-//! clock, and periods in which two nodes hold the same lease. They also cover the expected end of a
-//! lease, as seen by the node that holds the lease and by the node that granted it.
+//! Tests how the space-time diagram draws clocks and leases: the ticks of a skewed clock, periods
+//! in which two nodes hold the same lease, and when a lease's holder and grantor expect it to end.
 
 use super::invariants::{check, class_of, groups};
 use crate::link::Link;

@@ -1,7 +1,5 @@
-//! `compress FOLDER`: writes a Brotli (`.br`) and a gzip (`.gz`) copy of each file of a built page.
-//! This file sets the compression levels, and lists the file types to skip.
-//!
-//! The copies are for hosts that send precompressed files.
+//! `compress FOLDER`: writes a Brotli (`.br`) and a gzip (`.gz`) copy of each file of a built page,
+//! for hosts that send precompressed files. The compression levels and skipped file types are here.
 
 use std::cmp::Reverse;
 use std::io::{self, Write};

@@ -1,8 +1,8 @@
 //! `split <program.wasm> <folder>`: splits a wasm binary into lazily loaded modules (chunks).
-//! Decides whether shared code goes into the common chunk or is copied into each pattern's chunk.
+//! Shared code either goes into a common chunk or is copied into each chunk that needs it.
 //!
-//! The command writes these files to `<folder>`, where `<name>` is the name of a split point (see
-//! below):
+//! A split point marks a function whose code can be loaded later. The command writes these files to
+//! `<folder>`, where `<name>` is the name of a split point:
 //!
 //! ```text
 //! main.wasm           code needed at startup; the input for wasm-bindgen
@@ -12,11 +12,10 @@
 //! <name>_checks.wasm  code that only a pattern's model checks need; loaded after <name>.wasm
 //! ```
 //!
-//! A split point marks a function whose code can be loaded later. src/split.rs declares each split
-//! point as an import and an export, under names that `wasm_split_cli_support` recognizes. The
-//! linker keeps relocations (`--emit-relocs`). The splitter follows these relocations to find the
-//! functions and data that each split point needs. All modules share the memory and the function
-//! table, and call each other through that table.
+//! src/split.rs declares each split point as an import and an export, under names that
+//! `wasm_split_cli_support` recognizes. The linker keeps relocations (`--emit-relocs`). The
+//! splitter follows these relocations to find the functions and data that each split point needs.
+//! All modules share the memory and the function table, and call each other through that table.
 
 mod merge;
 

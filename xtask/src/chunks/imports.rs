@@ -31,14 +31,14 @@ pub(super) fn renumber(script: &mut [u8], module: &mut [u8]) {
 
 /// Returns the positions of the names that start with [`PREFIX`] and end with `_` and a hash.
 fn hashed_names(bytes: &[u8]) -> Vec<Range<usize>> {
-    let is_letter = |byte: &&u8| byte.is_ascii_alphanumeric() || **byte == b'_';
+    let is_name_byte = |byte: &&u8| byte.is_ascii_alphanumeric() || **byte == b'_';
     let (mut names, mut at) = (Vec::new(), 0);
     while at < bytes.len() {
         if !bytes[at..].starts_with(PREFIX) {
             at += 1;
             continue;
         }
-        let end = at + bytes[at..].iter().take_while(is_letter).count();
+        let end = at + bytes[at..].iter().take_while(is_name_byte).count();
         let last_word = bytes[at..end].rsplit(|byte| *byte == b'_').next().unwrap_or_default();
         if last_word.len() == DIGITS && last_word.iter().all(u8::is_ascii_hexdigit) {
             names.push(at..end);

@@ -1,12 +1,9 @@
-//! Joins the page's scripts into one file, and joins its style sheets into a second file.
-//! `drawing.css` stays separate. Each joined file is named after its hash. This step also adds a
-//! preload for the styles, which speeds up the first load.
-//!
-//! The preload makes the browser request both joined files at the same time.
+//! Speeds up the first load by joining the page's scripts into one file and its style sheets,
+//! except `drawing.css`, into another. Each is named after its hash, and the styles are preloaded.
 //!
 //! Chrome does not scan ahead for files to load if a page has a Content Security Policy in a
-//! `<meta>` tag, as this page does. Without this step, each script would therefore cost a round
-//! trip before the browser finds the style sheets.
+//! `<meta>` tag, as this page does. Each separate script would therefore cost a round trip before
+//! the browser finds the style sheets. With the preload, it requests both joined files at once.
 
 use std::fs;
 use std::hash::{DefaultHasher, Hasher};

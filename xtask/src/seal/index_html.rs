@@ -1,6 +1,6 @@
-//! Edits the built `index.html`. Inserts the content security policy, the list of wasm chunks, and
-//! the size of the main wasm file (the engine). Also keeps the browser from preloading the script
-//! and the engine until `static/boot.js` asks for these files.
+//! The final edits to the built `index.html`. They insert the Content Security Policy, the list of
+//! wasm chunks and the size of the main wasm file (the engine), and defer the preloads of the
+//! engine and its script until `static/boot.js` asks for them.
 
 use serde_json::{Value, json};
 

@@ -1,5 +1,5 @@
-//! Minifies the scripts and the style sheet that a browser downloads on its first visit. Sets the
-//! options of esbuild, including the target JavaScript version.
+//! Minifies the scripts and the style sheet that a browser downloads on its first visit, using
+//! esbuild. Its options, including the target JavaScript version, are here.
 
 use std::path::Path;
 

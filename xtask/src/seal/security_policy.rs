@@ -1,6 +1,5 @@
-//! Defines the page's Content Security Policy, which blocks inline scripts. Also checks that the
-//! page has no inline script. The only exception is trunk's auto-reload script, which is allowed
-//! under `trunk serve`.
+//! The page's Content Security Policy. It blocks inline scripts, so the build fails if the page has
+//! one. The only exception is trunk's auto-reload script under `trunk serve`.
 
 use super::files::File;
 use super::index_html::{page_with, replace_one};

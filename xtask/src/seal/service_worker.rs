@@ -1,6 +1,5 @@
-//! Computes the version of a build, and lists the files to cache for offline use. The images for
-//! link previews are not cached. Writes the version and the list into the service worker, whose
-//! code is in `static/service-worker.js`.
+//! Generates a build's service worker: `static/service-worker.js`, preceded by the build's version
+//! and the list of files to cache for offline use. The images for link previews are not cached.
 
 use std::hash::{DefaultHasher, Hasher};
 

@@ -1,6 +1,5 @@
-//! Draws the illustrations on the cards of the ring view. Five illustrations belong to scenarios: a
-//! patient's chart, a heart with likes, money with a padlock, crates, and a price. The others are a
-//! gauge, a database, and a heartbeat line with a bar that shows suspicion.
+//! The illustrations on the cards of the ring view: a patient's chart, a heart with likes, money
+//! with a padlock, crates, a price, a gauge, a database, and a heartbeat line with a suspicion bar.
 //!
 //! Each illustration shows a node's state, and is scaled to the space available on the node's card.
 
@@ -52,12 +51,12 @@ impl Area {
 pub fn draw(stage: &Stage<'_>, node: NodeId, picture: &Picture, area: Area) -> Vec<Shape> {
     match picture {
         Picture::Chart { note: text, is_blank } => {
-            let high = if area.has_two_lines() { 30.0 } else { area.height.min(26.0) };
+            let height = if area.has_two_lines() { 30.0 } else { area.height.min(26.0) };
             vec![note(
                 (text, *is_blank),
-                Point::new(area.at.x, area.bottom() - high),
+                Point::new(area.at.x, area.bottom() - height),
                 area.width,
-                high,
+                height,
             )]
         }
         Picture::Likes { count } => likes(*count, area),
@@ -81,15 +80,15 @@ enum MaxSize {
     Medium,
 }
 
-/// Draws a number in the largest of `SIZES`, up to `max`, at which it fits into the width `room`.
-fn numeral(text: &str, at: Point, room: f64, max: MaxSize, anchor: Anchor) -> Shape {
+/// Draws a number in the largest font that `max` allows and that fits into `max_width`.
+fn numeral(text: &str, at: Point, max_width: f64, max: MaxSize, anchor: Anchor) -> Shape {
     let sizes = match max {
         MaxSize::Large => &SIZES[..],
         MaxSize::Medium => &SIZES[1..],
     };
-    let fits = |(size, _): &&(f64, &str)| text_width(text, *size, Face::Sans) * 1.06 <= room;
+    let fits = |(size, _): &&(f64, &str)| text_width(text, *size, Face::Sans) * 1.06 <= max_width;
     let (size, class) = sizes.iter().find(fits).unwrap_or(&SIZES[2]);
-    let text = fit(text, room, *size, Face::Sans);
+    let text = fit(text, max_width, *size, Face::Sans);
     Shape::text(Point::new(at.x, at.y + size * 0.36), anchor, text, *class)
 }
 
@@ -122,17 +121,17 @@ pub fn person(at: Point) -> Vec<Shape> {
 fn note((note, is_blank): (&str, bool), at: Point, width: f64, height: f64) -> Shape {
     const SIGN: f64 = 24.0;
     let size = if width > 100.0 { NOTE_SIZE } else { SMALL };
-    let room = width - 12.0;
+    let max_width = width - 12.0;
     let text_length = text_width(note, size, Face::Sans);
-    let text = if is_blank && text_length > room {
+    let text = if is_blank && text_length > max_width {
         // Shorten "allergies: none" to "none" if it does not fit.
         note.rsplit(": ").next().unwrap_or(note).to_string()
     } else {
-        fit(note, room, size, Face::Sans)
+        fit(note, max_width, size, Face::Sans)
     };
     // If a note that is not blank does not fit, show only the warning sign.
-    let is_icon_only = !is_blank && text_length > room;
-    let has_icon = is_icon_only || !is_blank && text_length + SIGN <= room;
+    let is_icon_only = !is_blank && text_length > max_width;
+    let has_icon = is_icon_only || !is_blank && text_length + SIGN <= max_width;
     let text = if is_icon_only { String::new() } else { text };
     let (middle, baseline) = (width / 2.0, height / 2.0 + size * 0.36);
     let frame =
@@ -156,11 +155,12 @@ fn note((note, is_blank): (&str, bool), at: Point, width: f64, height: f64) -> S
 
 /// Draws a heart with the number of likes beside it.
 fn likes(count: i64, area: Area) -> Vec<Shape> {
-    let (middle, high) = (area.middle(), (area.height * 0.78).clamp(22.0, 30.0));
+    let (middle, heart_size) = (area.middle(), (area.height * 0.78).clamp(22.0, 30.0));
     let number = count.to_string().replace('-', "−");
-    let (size, large) = if high > 24.0 { (28.0, "node-number") } else { (20.0, "node-number low") };
-    let wide = high + 8.0 + text_width(&number, size, Face::Sans);
-    let (heart, scale) = (middle.x - wide / 2.0 + high / 2.0, high / 13.0);
+    let (size, number_class) =
+        if heart_size > 24.0 { (28.0, "node-number") } else { (20.0, "node-number low") };
+    let total_width = heart_size + 8.0 + text_width(&number, size, Face::Sans);
+    let (heart, scale) = (middle.x - total_width / 2.0 + heart_size / 2.0, heart_size / 13.0);
     let at = |x: f64, y: f64| Point::new(heart + x * scale, middle.y + (y + 1.0) * scale);
     let (tip, dent) = (at(0.0, 5.0), at(0.0, -4.5));
     let path = PathData::default()
@@ -169,8 +169,8 @@ fn likes(count: i64, area: Area) -> Vec<Shape> {
         .curve(at(5.0, -9.0), at(9.0, -2.0), tip)
         .closed();
     let class = if count > 0 { "heart liked" } else { "heart" };
-    let beside = Point::new(middle.x + wide / 2.0, middle.y + size * 0.36);
-    vec![Shape::path(path, class), Shape::text(beside, Anchor::End, number, large)]
+    let beside = Point::new(middle.x + total_width / 2.0, middle.y + size * 0.36);
+    vec![Shape::path(path, class), Shape::text(beside, Anchor::End, number, number_class)]
 }
 
 /// Draws an amount of money, its pending change, and a padlock while it is locked.
@@ -180,11 +180,16 @@ fn money((amount, change): (&str, Option<&str>), is_locked: bool, area: Area) ->
     let middle = area.middle().y - if change.is_some() { 8.0 } else { 0.0 };
     // On a tag, the padlock is above the amount, at the end of the line with the node's code.
     let is_above = area.is_tag();
-    let wide = area.width - if is_locked && !is_above { LOCK + 4.0 } else { 0.0 };
-    let mut shapes =
-        vec![numeral(amount, Point::new(area.at.x, middle), wide, MaxSize::Medium, Anchor::Start)];
+    let max_width = area.width - if is_locked && !is_above { LOCK + 4.0 } else { 0.0 };
+    let mut shapes = vec![numeral(
+        amount,
+        Point::new(area.at.x, middle),
+        max_width,
+        MaxSize::Medium,
+        Anchor::Start,
+    )];
     if let Some(change) = change {
-        let text = fit(change, wide, SMALL, Face::Mono);
+        let text = fit(change, max_width, SMALL, Face::Mono);
         let at = Point::new(area.at.x, area.bottom() - 4.0);
         shapes.push(Shape::text(at, Anchor::Start, text, "thing-note"));
     }
@@ -266,16 +271,17 @@ fn crates(piles: &[i64], area: Area) -> Vec<Shape> {
     let taken = if is_single { text_width(&number, size, Face::Sans) * 1.06 + 8.0 } else { 0.0 };
     let gap = if is_single { 0.0 } else { 12.0 };
     let count = piles.len().max(1) as f64;
-    let wide = (area.width - taken - gap * (count - 1.0)) / count;
-    let (across, up) = ((wide / STEP).floor().max(1.0), (area.height / STEP).floor().max(1.0));
+    let pile_width = (area.width - taken - gap * (count - 1.0)) / count;
+    let (max_columns, max_rows) =
+        ((pile_width / STEP).floor().max(1.0), (area.height / STEP).floor().max(1.0));
     let max_stock = piles.iter().copied().max().unwrap_or(0).max(0);
     let mut per_crate = 10;
-    while (max_stock + per_crate - 1) / per_crate > (across * up) as i64 {
+    while (max_stock + per_crate - 1) / per_crate > (max_columns * max_rows) as i64 {
         per_crate *= 10;
     }
     let mut shapes = Vec::new();
     for (pile, stock) in piles.iter().enumerate() {
-        let left = area.at.x + pile as f64 * (wide + gap);
+        let left = area.at.x + pile as f64 * (pile_width + gap);
         if pile > 0 {
             let x = left - gap / 2.0;
             let (from, to) = (Point::new(x, area.at.y), Point::new(x, area.bottom()));
@@ -283,10 +289,10 @@ fn crates(piles: &[i64], area: Area) -> Vec<Shape> {
         }
         // Fill the rows from the bottom up.
         let crates = (stock.max(&0) + per_crate - 1) / per_crate;
-        let row = across.min(7.0) as i64;
-        let row = if crates > row * up as i64 { across as i64 } else { row };
+        let per_row = max_columns.min(7.0) as i64;
+        let per_row = if crates > per_row * max_rows as i64 { max_columns as i64 } else { per_row };
         for index in 0..crates {
-            let (x, y) = ((index % row) as f64 * STEP, (index / row + 1) as f64 * STEP);
+            let (x, y) = ((index % per_row) as f64 * STEP, (index / per_row + 1) as f64 * STEP);
             let at = Point::new(left + x, area.bottom() - y);
             let class = "crate".into();
             shapes.push(Shape::Rect { at, width: SIDE, height: SIDE, r: 1.5, class });
@@ -311,9 +317,9 @@ fn price_tag(
     let is_thin = area.is_tag() || !area.has_two_lines();
     let bar = if is_thin { 6.0 } else { 13.0 };
     let with_bar = time.is_some();
-    let high = if with_bar { area.height - bar - 1.0 } else { area.height };
-    let at = Point::new(area.at.x, area.at.y + high / 2.0);
-    let max_size = if high > 36.0 { MaxSize::Large } else { MaxSize::Medium };
+    let price_height = if with_bar { area.height - bar - 1.0 } else { area.height };
+    let at = Point::new(area.at.x, area.at.y + price_height / 2.0);
+    let max_size = if price_height > 36.0 { MaxSize::Large } else { MaxSize::Medium };
     let mut shapes = vec![numeral(price, at, area.width, max_size, Anchor::Start)];
     let Some(time) = time else { return shapes };
     let at = Point::new(area.at.x, area.bottom() - bar);
@@ -321,7 +327,7 @@ fn price_tag(
     shapes.push(Shape::Rect { at, width: area.width, height: bar, r: 2.0, class: track });
     if let Some(wait) = stage.trace.countdown(node, stage.cursor) {
         let now = stage.now();
-        let left = Dial {
+        let countdown = Dial {
             track: Track::Line,
             at: Point::new(at.x, at.y + bar / 2.0),
             r: area.width / TAU,
@@ -332,7 +338,7 @@ fn price_tag(
         };
         shapes.push(Shape::Group(Group {
             label: Some(wait.describe(now)),
-            shapes: vec![Shape::Dial(left)],
+            shapes: vec![Shape::Dial(countdown)],
             ..Group::default()
         }));
     }
@@ -377,7 +383,7 @@ fn data((value, about): (&str, &str), area: Area) -> Vec<Shape> {
     let r = (area.height * 0.42).clamp(10.0, 17.0);
     let at = Point::new(area.at.x + r, area.middle().y);
     let left = area.at.x + 2.0 * r + 8.0;
-    let wide = area.right() - left;
+    let max_width = area.right() - left;
     let mut shapes = cylinder(at, r);
     let both = !value.is_empty() && !about.is_empty() && area.height >= 30.0;
     let lines = match (both, value.is_empty()) {
@@ -386,7 +392,7 @@ fn data((value, about): (&str, &str), area: Area) -> Vec<Shape> {
         (false, false) => vec![(value, "thing-value", 4.0)],
     };
     for (text, class, down) in lines {
-        let text = fit(text, wide, SMALL, Face::Mono);
+        let text = fit(text, max_width, SMALL, Face::Mono);
         shapes.push(Shape::text(Point::new(left, at.y + down), Anchor::Start, text, class));
     }
     shapes
@@ -394,23 +400,23 @@ fn data((value, about): (&str, &str), area: Area) -> Vec<Shape> {
 
 /// Draws a cylinder of height `2 * r`.
 fn cylinder(at: Point, r: f64) -> Vec<Shape> {
-    let (wide, rim) = (r * 0.92, r * 0.36);
+    let (half_width, rim) = (r * 0.92, r * 0.36);
     let (top, low) = (at.y - r + rim, at.y + r - rim);
-    let point_at = |x: f64, y: f64| Point::new(at.x + x * wide, y);
+    let point_at = |x: f64, y: f64| Point::new(at.x + x * half_width, y);
     // Returns the two Bézier control points for a half ellipse that starts at the left (`from` =
     // −1) or right (`from` = 1) side at height `y`. `by` is their vertical offset.
     let over = |from: f64, y: f64, by: f64| (point_at(from, y + by), point_at(-from, y + by));
     let by = rim * 4.0 / 3.0;
     let (up, down, foot) = (over(-1.0, top, -by), over(1.0, top, by), over(1.0, low, by));
     let lid = PathData::default()
-        .move_to(at.x - wide, top)
+        .move_to(at.x - half_width, top)
         .curve(up.0, up.1, point_at(1.0, top))
         .curve(down.0, down.1, point_at(-1.0, top));
     let side = PathData::default()
-        .move_to(at.x + wide, top)
-        .line_to(at.x + wide, low)
+        .move_to(at.x + half_width, top)
+        .line_to(at.x + half_width, low)
         .curve(foot.0, foot.1, point_at(-1.0, low))
-        .line_to(at.x - wide, top);
+        .line_to(at.x - half_width, top);
     vec![Shape::path(lid.and(side), "drum")]
 }
 

@@ -1,6 +1,5 @@
-//! Plain-language sentences that tell the learner how a run went, for both the monitor and SWIM.
-//! The sentences report the outcome of each guarantee and the values of some metrics. They appear
-//! in exercises and in the summary of a run (its verdict).
+//! The sentences that report each guarantee's outcome and some metrics, for both the monitor and
+//! SWIM. They appear in exercises and in the summary of a run (its verdict).
 
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

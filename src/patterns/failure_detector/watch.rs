@@ -1,6 +1,5 @@
-//! A standalone φ accrual failure detector for one service. It decides how each heartbeat changes
-//! the statistics of the gaps between heartbeats. It ignores a duplicate heartbeat, and it leaves
-//! out a gap that contains an outage.
+//! A standalone φ accrual failure detector for one service. It learns the usual time between
+//! heartbeats, ignoring duplicate heartbeats and outages.
 //!
 //! On the timeline below, each ♥ is the arrival of a heartbeat. A *gap* is the time between two
 //! heartbeats, and the *silence* is the time since the last heartbeat. The detector keeps a window
@@ -11,12 +10,12 @@
 //! ├── gap ─┼── gap ─┼─── silence ────┤
 //! ```
 //!
-//! Each heartbeat adds a gap to the window. φ is −log10 of the probability that a gap is longer
-//! than the current silence. For example, φ = 3 means a probability of 1 in 1,000.
+//! φ is −log10 of the probability that a gap is longer than the current silence. For example, φ = 3
+//! means a probability of 1 in 1,000.
 //!
-//! In the lab, a monitor keeps one detector per service. That monitor also sets timers, and asks
-//! for failovers and restarts. The monitor takes care not to mistake its own pauses for silence.
-//! Used on its own, the detector needs only two calls, `heartbeat` and `suspicion`:
+//! In the lab, a monitor keeps one detector per service. The monitor adds timers, failovers,
+//! restarts and a guard against mistaking its own pauses for silence. Used on its own, the detector
+//! needs only two calls, `heartbeat` and `suspicion`:
 //!
 //! ```
 //! use patternscope::patterns::failure_detector::watch::Watch;
@@ -95,7 +94,8 @@ impl Watch {
         self.newest != (0, 0)
     }
 
-    /// Returns the length of the silence at `now`, or `None` before the first heartbeat is due.
+    /// Returns the length of the silence at `now`, or `None` if no heartbeat has arrived and none
+    /// is due yet.
     pub fn silence(&self, now: LocalTime) -> Option<Span> {
         let last = self.last.filter(|last| self.is_heard() || *last <= now)?;
         Some(now.since(last))
@@ -119,8 +119,8 @@ impl FailureDetector {
             .expect("the heartbeat is the newest")
     }
 
-    /// Returns the suspicion level at `now`: φ, or the elapsed fraction of a timeout. It is 0
-    /// before the first heartbeat is due.
+    /// Returns the suspicion level at `now`: φ, or the elapsed fraction of a timeout. It is 0 if no
+    /// heartbeat has arrived and none is due yet.
     pub fn suspicion(&self, watch: &Watch, now: LocalTime) -> f64 {
         watch.silence(now).map_or(0.0, |silence| self.level(&watch.gaps, silence))
     }
@@ -136,17 +136,17 @@ impl FailureDetector {
     }
 
     /// Processes a heartbeat with the instance and sequence numbers in `newest`: clears the
-    /// suspicion, and records the gap unless it contains an outage. Returns `None` for a duplicate
-    /// or outdated heartbeat. `rule` marks a pseudocode line as executed and returns whether it is
-    /// switched on.
+    /// suspicion, and records the gap unless it contains an outage or was corrected for a pause or
+    /// clock jump of the monitor. Returns `None` for a duplicate or outdated heartbeat. `run_line`
+    /// marks a pseudocode line as executed and returns whether it is switched on.
     pub(super) fn process_heartbeat(
         &self,
         watch: &mut Watch,
         newest: (u32, u32),
         now: LocalTime,
-        mut rule: impl FnMut(Line) -> bool,
+        mut run_line: impl FnMut(Line) -> bool,
     ) -> Option<HeartbeatOutcome> {
-        if newest <= watch.newest && rule(Line::NewerOnly) {
+        if newest <= watch.newest && run_line(Line::NewerOnly) {
             return None;
         }
         let silence = watch.silence(now).filter(|_| watch.is_heard());
@@ -154,14 +154,14 @@ impl FailureDetector {
         let learning = match silence {
             None => GapHandling::Invents,
             Some(_) if watch.mended == Corrected::Yes => GapHandling::Asleep,
-            Some(_) if outage && rule(Line::SkipOutage) => GapHandling::Outage,
+            Some(_) if outage && run_line(Line::SkipOutage) => GapHandling::Outage,
             Some(_) => GapHandling::Learns,
         };
         let gap = silence.unwrap_or(Span(0));
         match learning {
             GapHandling::Invents => watch.gaps = Gaps::around(self.heartbeat),
             GapHandling::Learns => {
-                rule(Line::LearnGap);
+                run_line(Line::LearnGap);
                 watch.gaps.push(gap, self.window);
             }
             GapHandling::Outage | GapHandling::Asleep => {}

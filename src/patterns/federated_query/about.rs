@@ -1,5 +1,5 @@
-//! Holds the text of the **About** section. The text gives the pattern's title, idea and
-//! trade-offs. It also says what the model leaves out, and cites papers.
+//! The text of the **About** section: the pattern's title, idea and trade-offs, what the model
+//! leaves out, and the cited papers.
 
 use crate::lesson::{About, TradeOff};
 use crate::patterns::kit::tables::{bad, cited, good};

@@ -1,7 +1,6 @@
-//! Defines the ids of the pseudocode lines, and the rules, which are the lines that a learner can
-//! switch off. Each rule names an example run and the guarantee that the rule protects. This file
-//! also says which rule each value of the setting `mistake` breaks. The reasons for the rules are
-//! in `text/rules.rs`.
+//! The ids of the pseudocode lines, and the rules that `off` and `mistake` can switch off. Each
+//! rule names the guarantee that it protects and an example run. The reasons for the rules are in
+//! `text/rules.rs`.
 
 use super::guarantees::{
     BOUND, EQUAL, FORWARD, FRESH, MISSING_REPORTED, MOMENT, ONCE, ORDER, TRACED, TRIED,

@@ -1,7 +1,6 @@
-//! Builds a query's result from the rows of the sub-queries. Decides which sources the result
-//! reports as missing, and which sources it reports as stale (older than the freshness bound).
-//! Computes the result's age. Also decides whether all prices in the result are from the same
-//! moment.
+//! A query's result, built from the rows of its sub-queries. It reports its age, the sources that
+//! are missing or stale (older than the freshness bound), and whether all its prices are from the
+//! same moment.
 //!
 //! A result also holds the provenance of its rows: a record of where the rows came from.
 
@@ -40,9 +39,9 @@ pub struct Read {
 pub enum Consistency {
     /// All prices were current at one common moment.
     Consistent,
-    /// There is no moment at which all prices were current. Holds the skew, which is the latest
-    /// `since` minus the earliest `as_of`. For that long, one price may already have been outdated
-    /// while another was not current yet.
+    /// There is no moment at which all prices are known to have been current. Holds the skew, which
+    /// is the latest `since` minus the earliest `as_of`. For that long, one price may already have
+    /// been outdated while another was not current yet.
     Skewed(Span),
 }
 

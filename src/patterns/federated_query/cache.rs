@@ -1,6 +1,5 @@
-//! Implements the setting `cache`, which lets the query engine reuse the rows of a sub-query.
-//! Decides when cached rows expire. Also limits the number of sub-queries in the cache, and chooses
-//! which sub-query to evict.
+//! The query engine's cache of sub-query results (the setting `cache`): when its rows expire, how
+//! many entries it holds, and which entry is evicted.
 //!
 //! A cache key consists of the source, the version of the source's data, and the SQL of the
 //! sub-query.
@@ -13,7 +12,8 @@ use crate::lesson::Switch;
 use crate::sim::{Context, LocalTime, Span};
 use std::rc::Rc;
 
-/// Maximum number of cached sub-queries.
+/// Maximum number of cached sub-queries. Beyond it, the entry with the smallest key is evicted,
+/// regardless of its age.
 const CACHE_CAPACITY: usize = 64;
 
 impl Federation {
@@ -41,6 +41,7 @@ impl Federation {
     }
 
     /// Returns usable rows for a sub-query from the cache or the central copy, if there are any.
+    /// Query number 0 refreshes the central copy, so it reads from neither.
     pub(super) fn cached_rows(
         &self,
         node: &Engine,
@@ -55,11 +56,11 @@ impl Federation {
         // Look up only the highest version seen so far, so that rows of older versions never match.
         let version = node.versions.get(&query.source).copied().unwrap_or(0);
         let key = (query.source, version, query.text.clone());
-        let it = node.cache.get(&key)?;
+        let entry = node.cache.get(&key)?;
         let bound = node.running.get(&number).map(|running| running.bound).unwrap_or_default();
         let fresh =
-            self.freshness.is_none_or(|max_age| self.age_of(&it.reply, io.now()) <= max_age);
-        let is_within_ttl = io.monotonic_now().since(it.inserted_at) <= ttl;
-        (is_within_ttl && fresh && bound.at.is_none()).then(|| it.reply.clone())
+            self.freshness.is_none_or(|max_age| self.age_of(&entry.reply, io.now()) <= max_age);
+        let is_within_ttl = io.monotonic_now().since(entry.inserted_at) <= ttl;
+        (is_within_ttl && fresh && bound.at.is_none()).then(|| entry.reply.clone())
     }
 }

@@ -1,8 +1,6 @@
-//! Chooses the contents of each node's badge and of its card in the inspector. Decides when a
-//! replica's card says "stale". Also lists a node's ongoing states, such as a running query. The
-//! labels are in `text/cards.rs`.
-//!
-//! A badge is a short summary of a node's state.
+//! Each node's state, prepared for display: its badge (a short summary), its card in the inspector,
+//! and its bars, such as a running query. Decides when a replica's card says "stale". The labels
+//! are in `text/cards.rs`.
 
 use super::cast::Node;
 use super::engine::{Engine, RunningQuery, Stage, SubQueryRun};
@@ -62,8 +60,8 @@ fn is_stale(it: &Federation, world: &Cluster, id: NodeId) -> bool {
     updates_behind(it, world, id) > 1
 }
 
-/// Returns a node's ongoing states: an open or running query, a sub-query in service, or a
-/// slowdown.
+/// Returns a node's ongoing states: up to 4 open queries for the manager, up to 8 running queries
+/// for the engine, and the current sub-query and any slowdown for a source.
 pub(super) fn lasting(world: &Cluster, id: NodeId) -> Vec<Lasting> {
     match world.node(id) {
         Node::Manager(manager) => {

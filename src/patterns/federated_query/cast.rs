@@ -1,9 +1,6 @@
-//! Defines the nodes, each with an id and a code (such as `FB1`) that identifies the node in a
-//! link. The display names of the nodes are in `text/mod.rs`. The names of the sources are in
-//! `data.rs`.
-//!
-//! The nodes are a portfolio manager, the query engine, and the data sources. Each source has a
-//! primary and may have replicas.
+//! The nodes of a run, with their ids and their codes in links (such as `FB1`): a portfolio
+//! manager, the query engine, and each data source's primary and replicas. The nodes' display names
+//! are in `text/mod.rs`, and the sources' names are in `data.rs`.
 
 use super::algorithm::{Line, switched_off};
 use super::engine::Engine;
@@ -100,7 +97,7 @@ impl Federation {
     }
 
     /// Returns a source's code: `P` (or `PA`, `PB`, … if there are several) for portfolios, `FA`
-    /// and `FB` for feeds, and `R` for risk.
+    /// and `FB` for feeds, and `R` (risk) for Analytics.
     pub(super) fn code(&self, source: u8) -> String {
         let index_in = |all: &[u8]| all.iter().position(|it| *it == source).map(|at| at as u16);
         let portfolios = self.portfolios();

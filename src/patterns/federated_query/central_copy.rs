@@ -1,6 +1,6 @@
-//! Keeps a central copy of the tables of all sources. Sets how often the copy is refreshed. Also
-//! limits the total number of copied rows: at that limit, the refreshes stop. If the setting
-//! `centralised` is on, the query engine reads this copy instead of the sources.
+//! The central copy of all sources' tables, which the query engine reads instead of the sources if
+//! `centralised` is on. It is refreshed at a fixed interval, until the total number of copied rows
+//! reaches a limit.
 
 use super::Federation;
 use super::algorithm::Line;
@@ -20,7 +20,8 @@ const COPIED_ROWS_MAX: u64 = 1_000_000;
 pub(super) const COPY_EVERY: Span = Span::ms(10_000);
 
 impl Federation {
-    /// Starts a refresh of the central copy, unless one is still running.
+    /// Starts a refresh of the central copy, unless one is still running or `COPIED_ROWS_MAX` is
+    /// reached. The refresh runs as query number 0.
     pub(super) fn start_copy(&self, node: &mut Engine, io: &mut Context<'_, Self>) {
         if node.copied >= COPIED_ROWS_MAX {
             return io.note(Note::CopyLimitReached);
@@ -58,9 +59,9 @@ impl Federation {
         io.note(Note::Copied { bytes, missing });
     }
 
-    /// Evaluates a sub-query on the central copy, or returns `None` if a table has not been copied.
-    /// The result takes its metadata (serving node, version and timestamps) from the oldest copied
-    /// table that it reads.
+    /// Evaluates a sub-query on the central copy, or returns `None` if a table has not been copied
+    /// or the evaluation fails. The result takes its metadata (serving node, version and
+    /// timestamps) from the oldest copied table that it reads.
     pub(super) fn read_copies(&self, node: &Engine, query: &Request) -> Option<Reply> {
         let mut tables = Snapshot::new();
         let mut oldest: Option<&Reply> = None;

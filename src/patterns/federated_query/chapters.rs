@@ -1,7 +1,5 @@
-//! Defines the story's three chapters, with their runs, text and prediction questions. The chapters
-//! cover an outdated central copy, a federated query, and a stale or missing source. This file also
-//! lists the words that are colored in the text, the settings that the story offers, and the
-//! suggested experiments.
+//! The story's three chapters, with their runs, text, prediction questions and colored words, and
+//! the settings and experiments that the story suggests.
 //!
 //! Chapter 1 shows the problem: queries read a central copy of several sources' data, and the copy
 //! is out of date. In chapter 2, a federated query reads the sources directly. In chapter 3, a

@@ -1,6 +1,6 @@
-//! Lists and parses the commands that a user can give to a node, such as the command to send the
-//! query. The commands that move prices or change a source's speed take a percentage. This file
-//! sets the range and the default of each percentage. The labels are in `text/events.rs`.
+//! The commands that a user can give to a node: send the query, sell, move prices, or change a
+//! source's speed. The last two take a percentage, whose range and default are set here. The labels
+//! are in `text/events.rs`.
 
 use super::message::Command;
 use super::text;

@@ -1,7 +1,6 @@
-//! Generates the sources' tables from a seed. The tables hold clients, holdings, initial prices,
-//! risk profiles and sectors. This file names the sources, clients and stock symbols, and decides
-//! how many of the sources are price feeds. It also fills the catalog, which says which rows each
-//! source holds and which operations each source supports.
+//! The sample data, generated from a seed: clients, holdings, initial prices, risk profiles and
+//! sectors. Includes the names of sources, clients and stock symbols, the number of price feeds,
+//! and the catalog, which lists each source's rows and supported operations.
 //!
 //! The overview below lists each source's tables. "Split by" names the key by which a table is
 //! partitioned across sources of the same kind.
@@ -50,7 +49,7 @@ pub struct Setup {
     /// portfolio database also holds profiles and sectors. With 5 or more, the portfolio database
     /// is sharded.
     pub sources: u32,
-    /// Number of replicas per source, 1 to 3.
+    /// Number of replicas per source, including the primary, 1 to 3.
     pub replicas: u32,
     /// Lag of each replica behind the previous one, in microseconds.
     pub lag_us: u64,
@@ -324,7 +323,7 @@ impl Generator {
         let mut draw = |sides: u64| below(&mut rng, sides) as i64;
         let mut prices: Vec<i64> = feed_symbols.iter().map(|_| 20 + draw(1_980)).collect();
         // Ticks of the last minute, oldest first. Every symbol has at least one.
-        let span = 60_000_000 / i64::from(rows);
+        let tick_interval_us = 60_000_000 / i64::from(rows);
         let mut as_of = vec![0; feed_symbols.len()];
         let mut ticks: Vec<Row> = Vec::new();
         for at in 0..rows as usize {
@@ -332,7 +331,7 @@ impl Generator {
                 if at < feed_symbols.len() { at } else { draw(feed_symbols.len() as u64) as usize };
             let step = prices[which] / 50 + 1;
             prices[which] = (prices[which] + draw(2 * step as u64 + 1) - step).max(1);
-            as_of[which] = self.setup.now_us - (i64::from(rows) - 1 - at as i64) * span;
+            as_of[which] = self.setup.now_us - (i64::from(rows) - 1 - at as i64) * tick_interval_us;
             ticks.push(tick(&feed_symbols[which], prices[which], as_of[which]));
         }
         let quote = |at: usize| tick(&feed_symbols[at], prices[at], as_of[at]);

@@ -1,11 +1,8 @@
-//! Implements the query engine. The engine keeps a queue of queries for its workers, and runs
-//! sub-queries either in parallel or one by one. It ignores late and duplicate replies (the rule
-//! `count-once`), and it forgets everything in a crash. This file also chooses the moment from
-//! which the age of rows is measured. With `moment=common`, a query reads the data as of an earlier
-//! time, and this file decides how much earlier.
+//! The query engine, which answers a query from several sources: its queue and workers, parallel or
+//! sequential sub-queries, late and duplicate replies (`count-once`), the age of rows, and how far
+//! back `moment=common` reads. It forgets everything in a crash.
 //!
-//! The engine answers a query from data that is held by several sources. A query goes through these
-//! steps:
+//! A query goes through these steps:
 //!
 //! 1. It waits in a queue until a worker takes it.
 //! 2. The worker splits the query into sub-queries for the sources.
@@ -92,7 +89,8 @@ pub enum Stage {
     Done(Reply),
     /// No replica returned rows.
     Missing,
-    /// Skipped, because the bind join has no keys to send.
+    /// Skipped, because a bind join has no keys to send. A bind join asks a source only for the
+    /// keys that earlier sub-queries returned.
     Skipped,
 }
 
@@ -224,7 +222,8 @@ impl Federation {
         }
     }
 
-    /// Assigns queued queries to idle workers.
+    /// Assigns queued queries to idle workers. With `centralised` on, queries wait until the first
+    /// copy has been made.
     fn dispatch_queued(&self, node: &mut Engine, io: &mut Context<'_, Self>) {
         let ready = self.centralised == Switch::Off || !node.copies.is_empty();
         let busy = |node: &Engine| node.running.keys().filter(|number| **number > 0).count();
@@ -349,20 +348,18 @@ impl Federation {
         let now = io.monotonic_now();
         let once = io.line(Line::CountOnce);
         let Some(running) = node.running.get_mut(&id.query) else {
-            let had_rows = node
-                .finished
-                .get(&id.query)
-                .is_some_and(|had_rows| had_rows >> id.sub_query & 1 == 1);
+            let had_rows =
+                node.finished.get(&id.query).is_some_and(|mask| mask >> id.sub_query & 1 == 1);
             return io.note(Note::Ignored { id, from: reply.from, had_rows });
         };
         let Some(sub) = running.sub_queries.get_mut(id.sub_query as usize) else { return };
         let Some(attempt) = sub.attempts.get_mut(id.attempt_index()) else { return };
-        let is_duplicate = std::mem::replace(&mut attempt.is_closed, true);
+        let was_closed = std::mem::replace(&mut attempt.is_closed, true);
         let latency = now.since(attempt.sent);
         if sub.stage != Stage::Sent {
-            // With `count-once` off, a reply to another attempt is counted too. A duplicate of the
-            // same reply is always ignored.
-            if !once && !is_duplicate && sub.reply().is_some() {
+            // With `count-once` off, a reply to another attempt is counted too. A reply to an
+            // attempt that was already answered or abandoned is always ignored.
+            if !once && !was_closed && sub.reply().is_some() {
                 io.note(Note::CountedTwice { id, from: reply.from });
                 sub.extra_replies.push(reply);
             } else {

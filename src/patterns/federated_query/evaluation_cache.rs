@@ -1,12 +1,10 @@
-//! Keeps the page responsive by evaluating query plans in slices and caching their results. Sets
-//! the number of rows per slice, and limits the number of cached plans and rows. The simulated
-//! query engine has a separate cache (the setting `cache`), which is in `cache.rs`.
+//! Keeps the page responsive by evaluating query plans [in slices](in_slices) and caching their
+//! results. The slice size and the limits on cached plans and rows are here. The simulated query
+//! engine's own cache (the setting `cache`) is in `cache.rs`.
 //!
 //! The same plan is often evaluated again, for example when the page replays the run or shows an
-//! operator's output. The cache in this file avoids that repeated work. The cache never changes a
-//! result, because an evaluation's progress and result depend only on the plan and its tables.
-//!
-//! A large query is evaluated [in slices](in_slices), which keeps the page responsive.
+//! operator's output. Caching never changes a result, because an evaluation's progress and result
+//! depend only on the plan and its tables.
 
 use super::plan::{Cursor, Plan, Progress};
 use super::relation::{Error, Relation, Row, Schema, Snapshot};

@@ -1,6 +1,5 @@
-//! Defines the experiments, the parameter sweeps and the study. An experiment is a prepared run
-//! that demonstrates one behavior. The study is the set of defaults for the **Compare settings**
-//! and **Many runs** panels. The titles and hints are in `text/experiments.rs`.
+//! The experiments, the parameter sweeps, and the defaults of the **Compare settings** and
+//! **Many runs** panels. The titles and hints are in `text/experiments.rs`.
 
 use super::text::{self, EXPERIMENTS};
 use crate::lesson::phrase::phrase_by_id;
@@ -9,7 +8,7 @@ use crate::patterns::kit::tables::Experiments;
 
 const WORDS: Experiments = Experiments(EXPERIMENTS);
 
-/// The experiments for every claim and every broken rule, in the order of the claims.
+/// The experiments for each claim in order, followed by one for each rule that `mistake` can break.
 ///
 /// Timing, for reading the links below: with constant delays of 10 ms and a service time of 10 ms,
 /// parallel sub-queries take 30 ms. Each primary sends an update every 2 s, the first at 0.4 s
@@ -177,5 +176,6 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
 ];
 
-/// The setting that a study compares by default, and the workload that it measures.
+/// The defaults of **Compare settings** and **Many runs**: the setting to compare, and the workload
+/// to measure.
 pub(super) const STUDY: Study = Study { compare: Some("execution"), measure: "workload=probe" };

@@ -1,7 +1,6 @@
-//! Chooses the order in which a sub-query tries the nodes of a source (the replicas and the
-//! primary). The query engine fails over to the next node after a timeout. It also fails over when
-//! a replica rejects the sub-query because the replica's data is too old. When no node is left, the
-//! engine marks the source as missing.
+//! Failover between the nodes of a source: the query engine tries the replicas in turn, and the
+//! primary last. It moves on after a timeout, or when a replica rejects the sub-query because its
+//! data is too old. When no node is left, the source is marked as missing.
 //!
 //! If a replica is merely slow, the engine can hedge instead: it asks a second replica too (see
 //! `hedging.rs`).

@@ -1,6 +1,5 @@
-//! Lists the fields of node state that go into a run's digest. The digest is a hash of the run. A
-//! shared link carries the digest, so that the lab can verify that the link still produces the same
-//! run.
+//! The fields of node state that go into a run's digest. A shared link carries the digest, so that
+//! the lab can verify that the link still produces the same run.
 //!
 //! The digests in stored links must not change. So do not add a new field to these lists, and add a
 //! new enum variant only at the end of its list.

@@ -1,6 +1,6 @@
-//! Checks the guarantees of a federated query. Decides when a guarantee does not apply, for example
-//! after a node's clock has changed. The code that compares a result with the result of a single
-//! database is in `oracle.rs`. The wording is in `text/guarantees.rs`.
+//! The checks of the guarantees, and the cases in which one does not apply, such as after a node's
+//! clock has changed. The comparison of a result with that of a single database is in `oracle.rs`.
+//! The wording is in `text/guarantees.rs`.
 
 use super::algorithm::Line;
 use super::answer::{Answer, Consistency, Read};
@@ -93,8 +93,8 @@ pub(super) fn current_violation(it: &Federation, world: &Cluster) -> Option<Stri
     all().iter().filter(|one| applies(one)).find_map(|one| (one.holds)(it, world).err())
 }
 
-/// Returns the results of the last step. There can be several, because a step may finish one query
-/// and serve the next from the cache.
+/// Returns the query results of the most recent step that emitted a note. There can be several,
+/// because a step may finish one query and serve the next from the cache.
 fn results(world: &Cluster) -> impl Iterator<Item = &Answer> {
     world.history().events.iter().filter_map(|event| match event {
         Event::Answered(answer) => Some(&**answer),
@@ -118,7 +118,8 @@ fn has_fresh_catalog(it: &Federation) -> CheckResult {
 // Checks of a result.
 
 /// Checks that every row comes from a sub-query. Also checks the version that each sub-query read:
-/// the source must really have had it, and it must have been current at the reported moment.
+/// the source must really have had it, and it must not have been replaced before the reported
+/// `as_of`.
 fn check_provenance(it: &Federation, world: &Cluster, result: &Answer) -> CheckResult {
     let history = world.history();
     for read in &result.reads {
@@ -211,7 +212,7 @@ fn check_pruning(it: &Federation, world: &Cluster) -> CheckResult {
     Ok(())
 }
 
-/// Checks that every replica of a missing source was tried.
+/// Checks that a missing sub-query was sent to every replica that is eligible for it.
 fn check_failover(it: &Federation, world: &Cluster) -> CheckResult {
     let Some(engine) = world.node(ENGINE).engine() else { return Ok(()) };
     let last = engine.last.iter().map(|last| &last.running);

@@ -1,7 +1,6 @@
-//! Hedges a slow sub-query: the query engine sends the sub-query to a second replica, and keeps
-//! waiting for the first replica too. This file sets the delay before hedging. That delay is a
-//! percentile of the source's recent latencies. The file also sets the number of latency samples
-//! that are kept, and the delay that is used until there are enough samples.
+//! Hedged requests: if a sub-query is slow, the query engine sends it to another replica too and
+//! takes the first rows that arrive. The delay before hedging is the 95th percentile of the
+//! source's recent latencies, or an estimate until there are enough samples.
 
 use super::Federation;
 use super::engine::{Engine, Stage};

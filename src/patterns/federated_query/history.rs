@@ -1,6 +1,5 @@
-//! Records what happens on all nodes in a run: price updates, sub-queries and query results. Also
-//! counts failovers, cache hits, lost money and other totals for the metrics. The code in
-//! `guarantees.rs` and `measures.rs` reads this record.
+//! The record of a run that `guarantees.rs` and `measures.rs` read: price updates, sub-queries and
+//! query results, and totals such as failovers, cache hits and lost money.
 
 use super::answer::{Answer, Consistency};
 use super::message::{Note, SubId, Tick, Why};
@@ -9,7 +8,8 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::{LocalTime, NodeId, Span, Time};
 use std::rc::Rc;
 
-/// The entry that stands for a feed's initial prices. Every feed's list of updates starts with it.
+/// The entry that stands for a feed's initial prices. It comes first in a feed's own list of
+/// updates, but `History::ticks` leaves it out.
 pub const INITIAL_TICK: Tick = Tick { at: LocalTime(0), jump: 0 };
 
 /// The global history that the guarantees and metrics are computed from.

@@ -1,10 +1,9 @@
-//! The status of a SWIM member in another member's list: alive, suspect, dead or left. This file
-//! also defines an order on the updates about a member. When two updates conflict, that order
-//! decides which update wins.
+//! A SWIM member's status in another member's list (alive, suspect, dead or left), and which of two
+//! conflicting updates to that status wins.
 //!
-//! Each update carries the *incarnation number* of the member that it describes. That member is
-//! called the update's *owner*. The owner increments the number to refute a suspicion. After a
-//! member restarts or is declared dead, it continues as a new *instance*.
+//! Each update describes one member and carries that member's *incarnation number*. The member
+//! increments the number to refute a suspicion. After it restarts or is declared dead, it continues
+//! as a new *instance*.
 //!
 //! Below, `a < b` means that update `b` overrides update `a`, and the incarnation number is in
 //! parentheses. The updates about one instance are ordered like this:
@@ -14,7 +13,7 @@
 //! ```
 //!
 //! The next instance follows after `dead`, and starts again at `alive(0)`. Any member may issue
-//! `suspect` and `dead`, but only the owner may issue `alive`.
+//! `suspect` and `dead`, but only the member itself may issue `alive`.
 //!
 //! The order is total, so a merge keeps the greater of two updates. Duplicated, delayed or
 //! reordered updates therefore do no harm.
@@ -209,8 +208,8 @@ mod tests {
                 assert_eq!(a == b, a.cmp(b) == Ordering::Equal, "{a} {b}");
                 for c in &all {
                     let merged = |updates: [&MemberStatus; 3]| {
-                        updates.iter().fold(None, |known: Option<MemberStatus>, updates| {
-                            if updates.overrides(known) { Some(**updates) } else { known }
+                        updates.iter().fold(None, |known: Option<MemberStatus>, update| {
+                            if update.overrides(known) { Some(**update) } else { known }
                         })
                     };
                     assert_eq!(merged([a, b, c]), merged([c, a, b]));

@@ -1,9 +1,8 @@
-//! Applies updates to a SWIM member's membership list.
+//! How a SWIM member updates its membership list when it learns that another member is alive,
+//! suspect or dead, or has left. Updates about the member itself are handled in `refutation.rs`.
 //!
-//! An update says that a member is alive, suspect or dead, or that it has left. The receiver stores
-//! and gossips an update about another member if the update overrides the current entry in the
-//! list. Suspicions are handled in `suspicion.rs`. Updates about the receiver itself are handled in
-//! `refutation.rs`.
+//! An update that overrides the current entry is stored and gossiped. An update that repeats a
+//! known suspicion may confirm it (see `suspicion.rs`).
 
 use super::gossip::Update;
 use super::member::Phase;
@@ -92,8 +91,8 @@ impl Handler<'_, '_> {
             State::Dead | State::Left => self.stop_probing(about),
         }
         if status.is_living() && !was.is_some_and(MemberStatus::is_living) {
-            let now = self.member.periods;
-            Rc::make_mut(&mut self.member.attended).insert(about, now);
+            let current_period = self.member.periods;
+            Rc::make_mut(&mut self.member.attended).insert(about, current_period);
             let io = &mut *self.io;
             self.member.round.join(about, |sides| io.roll(sides));
         }

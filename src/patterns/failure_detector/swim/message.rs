@@ -1,6 +1,5 @@
-//! Defines the messages, timers and notes of SWIM members. Also sets the size of each message in
-//! bytes. A note is something that a member reports during a step. The text that learners see is in
-//! `text/events.rs`.
+//! The messages, timers and notes of SWIM members, and each message's size in bytes. Their wording
+//! is in `text/events.rs`.
 
 use super::gossip::Update;
 use super::member_status::{Incarnation, MemberStatus};
@@ -74,7 +73,8 @@ pub enum Source {
 /// The outcome of a probe at the end of its period.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ProbeOutcome {
-    /// There was no probe, or the prober was paused and cannot know the outcome.
+    /// There was no probe, the probe was canceled, or the prober was paused and cannot know the
+    /// outcome.
     Unknown,
     /// A direct or indirect ack arrived.
     Answered,
@@ -116,8 +116,8 @@ pub enum Note {
     Joined { known: u32 },
     /// No seed answered, so the member starts a new group.
     Founds,
-    /// A timer fired late, by the duration `late`, which shows that the member was paused. The
-    /// member therefore blames no other member for a missing answer.
+    /// A timer fired late, so the member concludes that it was paused and blames no other member
+    /// for a missing answer. `late` is the timer's delay.
     Asleep { late: Span },
     /// The member ignores its late timer and blames other members, because a rule is broken.
     Overlooks { late: Span },

@@ -1,4 +1,4 @@
-//! SWIM, a failure detector without a central monitor. The members of a group probe (ping) each
+//! SWIM, a failure detector without a central monitor: the members of a group probe (ping) each
 //! other, and piggyback membership updates on the probes. This file sets how long a run continues
 //! after the last intervention.
 //!
@@ -15,9 +15,9 @@
 //! with the group. For any group size, a crashed member is first probed within e/(e − 1) ≈ 1.58
 //! periods on average (Das, Gupta and Motivala 2002).
 //!
-//! A member that does not answer is suspected. It must refute the suspicion before the suspicion
-//! timeout expires. This timeout comes from Lifeguard, an extension of SWIM (Dadgar, Phillips and
-//! Currey 2017). The timeout is computed as in HashiCorp's memberlist library.
+//! The time allowed for a refutation is the *suspicion timeout*. Its formula comes from Lifeguard,
+//! an extension of SWIM (Dadgar, Phillips and Currey 2017), and its constants come from HashiCorp's
+//! memberlist library.
 //!
 //! The lab does not model Lifeguard's "local health aware probing" or Lifeguard's negative
 //! acknowledgments. Dead members stay in the membership list forever, so that they can be pinged
@@ -76,9 +76,9 @@ use crate::lesson::Moment;
 use crate::patterns::kit::faults::fault;
 use crate::sim::{Fault, Span};
 
-/// Returns whether released versions handled this step differently. A member concludes that it was
-/// paused when a timer fires late. In released versions, a member also concluded this, wrongly, in
-/// two other cases:
+/// Returns whether released versions may have handled this step differently. A member concludes
+/// that it was paused when a timer fires late. In released versions, a member also concluded this,
+/// wrongly, in two other cases:
 ///
 /// - Its clock jumped.
 /// - Another member's confirmation shortened a suspicion timeout so much that the deadline had

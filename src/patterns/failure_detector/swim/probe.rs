@@ -1,7 +1,6 @@
-//! Implements one SWIM protocol period. A member pings a target, which is chosen in turn or at
-//! random. If no ack arrives, the member asks other members to ping the target. This file also
-//! decides how often a dead member is pinged again. Those pings let the two sides of a healed
-//! partition reconnect. The ping timeout and the tolerance for a late timer are in `settings.rs`.
+//! How a SWIM member probes the others: it pings one target per period, in turn or at random, and
+//! asks other members to try if no ack arrives. Now and then it also pings a dead member, so that a
+//! healed partition reconnects. The ping timeout and the late-timer tolerance are in `settings.rs`.
 //!
 //! At the start of a period, a member evaluates its previous probe and pings the next target. If
 //! the target has not answered after a third of the period, the member sends a ping-req to k other
@@ -63,8 +62,8 @@ impl Handler<'_, '_> {
         if self.config().probe == Order::Everybody {
             return self.send_heartbeats(was_paused);
         }
-        let now = self.member.periods;
-        self.member.errands.retain(|_, request| request.period + 1 >= now);
+        let current_period = self.member.periods;
+        self.member.errands.retain(|_, request| request.period + 1 >= current_period);
         self.ping_next(last);
         self.ping_dead_member();
     }
@@ -83,11 +82,13 @@ impl Handler<'_, '_> {
     /// Returns the outcome of the last probe. `unanswered` is that probe if it is still
     /// outstanding.
     fn probe_outcome(&self, unanswered: Option<Probe>) -> ProbeOutcome {
-        let now = self.member.periods;
+        let current_period = self.member.periods;
         match unanswered {
-            _ if now == 0 => ProbeOutcome::Unknown,
+            _ if current_period == 0 => ProbeOutcome::Unknown,
             Some(probe) => ProbeOutcome::Silent(probe.target),
-            None if self.member.attended.values().any(|at| *at == now) => ProbeOutcome::Answered,
+            None if self.member.attended.values().any(|at| *at == current_period) => {
+                ProbeOutcome::Answered
+            }
             // The target was marked as dead or as having left in the meantime, which canceled the
             // probe.
             None => ProbeOutcome::Unknown,
@@ -149,7 +150,8 @@ impl Handler<'_, '_> {
         number
     }
 
-    /// Sends ping-reqs to `k` other members after the direct ping has timed out.
+    /// Handles the timeout of the direct ping: sends ping-reqs to up to `k` other members that are
+    /// listed as alive.
     pub(super) fn on_ping_timeout(&mut self) {
         let Some(probe) = self.member.probe else { return };
         self.line(Line::NoAck);

@@ -1,6 +1,5 @@
-//! Selects probe targets in round-robin order. In each round, a member probes every other member
-//! once. The order is reshuffled for every round. With `probe=random`, the target is picked in
-//! `probe.rs` instead.
+//! The round-robin order in which a SWIM member probes the others: each one once per round,
+//! reshuffled for every round. With `probe=random`, `probe.rs` picks the target instead.
 //!
 //! Let n be the number of members, including the prober. Two consecutive probes of the same member
 //! are at most 2(n − 1) − 1 periods apart. The worst case is a member that comes first in one round

@@ -1,5 +1,5 @@
-//! Creates the SWIM members, and passes each input to the method that handles it. Those methods
-//! belong to `Handler`. Each method is in the file for its topic, such as `probe.rs`.
+//! SWIM's entry points for the simulator: they create the members and pass each input to a method
+//! of `Handler`. Those methods are in one file per topic, such as `probe.rs`.
 
 use super::member::{Member, Phase};
 use super::message::{Message, Note, Timer};
@@ -32,7 +32,7 @@ pub(super) struct Handler<'t, 'i> {
     pub(super) io: &'t mut Context<'i, FailureDetector>,
 }
 
-/// Returns one role for each member.
+/// Returns the code and name of each member.
 pub fn cast(protocol: &FailureDetector) -> Vec<Role> {
     let role = |id| Role { code: text::code(id), name: text::member(id), kind: "member" };
     (0..protocol.swim.members).map(NodeId).map(role).collect()

@@ -1,9 +1,8 @@
-//! Handles the updates that a SWIM member receives about itself, and lets the member refute a
-//! suspicion.
+//! How a SWIM member reacts when it hears that it is suspected or was declared dead.
 //!
-//! Each update describes one member and carries that member's *incarnation number*. Only the member
-//! itself may increment this number. When a member hears that it is suspected, it increments the
-//! number to refute the suspicion.
+//! Every update about a member carries that member's *incarnation number*, which only the member
+//! itself may increment. To refute a suspicion, it increments the number and gossips that it is
+//! alive.
 //!
 //! Death cannot be refuted. When a member hears that it was declared dead, it starts over as a new
 //! *instance*, as it would after a restart.
@@ -47,8 +46,8 @@ impl Handler<'_, '_> {
         }
     }
 
-    fn refute(&mut self, number: u32) {
-        let number = number.max(self.member.incarnation.number) + 1;
+    fn refute(&mut self, accused_number: u32) {
+        let number = accused_number.max(self.member.incarnation.number) + 1;
         self.member.incarnation.number = number;
         let incarnation = self.member.incarnation;
         self.note(Note::Refutes { of: incarnation });

@@ -51,7 +51,7 @@ pub fn script(protocol: &FailureDetector) -> Vec<Cue<FailureDetector>> {
     ]
 }
 
-/// Returns whether a member stopped listing `who` as alive in this step.
+/// Returns whether a member marked `who` as suspect, dead or left in this step.
 fn is_newly_suspected(now: &Now, who: NodeId) -> bool {
     notes(now).any(|(_, note)| match note {
         Note::Learns { about, is, .. } => *about == who && is.state != State::Alive,

@@ -1,7 +1,6 @@
-//! Declares the SWIM settings, such as the number of members, with their ranges and defaults.
-//! Derives the ping timeout from the settings. Also derives the tolerance for a late timer. If a
-//! timer is late by more than this tolerance, the member concludes that it was paused. The labels
-//! and help texts are in `text/settings.rs`.
+//! The SWIM settings, such as the number of members, with their ranges and defaults. Two values are
+//! derived from the period: the ping timeout, and how late a timer may fire before a member
+//! concludes that it was paused. Labels and help texts are in `text/settings.rs`.
 
 use super::text::{PROBE, SETTINGS};
 use crate::lesson::algorithm::off;

@@ -1,10 +1,8 @@
-//! The SWIM story: a member crashes, the group detects the crash, and the member rejoins. Then
-//! another member is merely slow. The story is told in parts, and each part appears when its
-//! condition is met. This file defines the condition of each part, and the questions for the
-//! learner.
+//! The SWIM story: a member crashes, is declared dead and rejoins, and then another is merely slow.
+//! This file has the condition on which each part appears, and finds the correct answer to each
+//! question. The wording is in `text/story.rs`.
 //!
-//! The conditions depend only on observed events, so the parts can narrate any run. The wording is
-//! in `text/story.rs`.
+//! The conditions depend only on observed events, so the parts can narrate any run.
 
 use super::member::Phase;
 use super::member_status::{MemberStatus, State};
@@ -106,7 +104,7 @@ fn members<'m>(now: &Now<'m>) -> impl Iterator<Item = (NodeId, &'m Member)> + us
     })
 }
 
-/// Returns whether all other members consider `who` dead.
+/// Returns whether each of the other running members lists `who` as dead or does not list it.
 pub(super) fn is_dead_to_all(now: &Now, who: NodeId) -> bool {
     members(now).filter(|(id, _)| *id != who).all(|(_, member)| {
         member.roster.get(&who).is_none_or(|entry: &MemberStatus| entry.state == State::Dead)
@@ -294,7 +292,7 @@ fn suspect_outcome_answer(now: &Now) -> Option<usize> {
     })
 }
 
-/// Returns whether this step pauses a member that all others still list as alive.
+/// Returns whether this step pauses a member that no running member lists as suspect, dead or left.
 fn seems_alive(now: &Now) -> bool {
     let Some(Fault::Pause(who)) = fault(now) else { return false };
     now.world.nodes().all(|(id, node)| match node {

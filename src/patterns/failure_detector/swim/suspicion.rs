@@ -1,12 +1,10 @@
-//! Computes the suspicion timeout. A suspected SWIM member must refute the suspicion within this
-//! time, or the member is declared dead. This file sets the minimum and maximum timeouts. It also
-//! decides how the timeout shrinks as other members confirm the suspicion. The idea comes from
-//! Lifeguard, an extension of SWIM.
+//! How long a suspected SWIM member has to refute the suspicion before it is declared dead. This
+//! suspicion timeout starts at a maximum, and shrinks to a minimum as other members confirm the
+//! suspicion. The handlers that start, confirm and time out a suspicion are here too.
 //!
 //! Below, m is the suspicion multiplier (the `suspicion` setting), n is the group size, and
 //! `period` is the protocol period. C is the number of confirmations so far. K is the number of
-//! confirmations that reduces the timeout to its minimum. `min` and `max` are the minimum and
-//! maximum timeouts.
+//! confirmations that reduces the timeout to its minimum.
 //!
 //! ```text
 //! min     = m · max(1, log10 n) · period
@@ -17,14 +15,12 @@
 //! The timeout is thus `max` with no confirmations, and reaches `min` with K confirmations. The
 //! first confirmation shortens the timeout the most.
 //!
-//! The formula is Lifeguard's (Dadgar, Phillips and Currey 2017). The constants are those of
-//! HashiCorp's memberlist library: the maximum is six times the minimum, and K = m − 2. If the
-//! group is too small to provide K confirmations, the timeout starts at the minimum. Rounding also
-//! follows memberlist, in two ways. First, log10 n is truncated to three decimal places. Second, a
-//! timeout between the minimum and the maximum is truncated to whole milliseconds.
-//!
-//! This file also has the handlers that start a suspicion and confirm a suspicion. Another handler
-//! declares the suspect dead when the timeout expires.
+//! The formula comes from Lifeguard, an extension of SWIM (Dadgar, Phillips and Currey 2017). The
+//! constants are those of HashiCorp's memberlist library: the maximum is six times the minimum, and
+//! K = m − 2. If the group is too small to provide K confirmations, the timeout starts at the
+//! minimum. Rounding also follows memberlist, in two ways. First, log10 n is truncated to three
+//! decimal places. Second, a timeout between the minimum and the maximum is truncated to whole
+//! milliseconds.
 
 use super::gossip::Update;
 use super::member::Suspicion;
@@ -65,8 +61,8 @@ pub fn confirmations(multiplier: u32, members: u32) -> u32 {
     if members.saturating_sub(2) < wanted { 0 } else { wanted }
 }
 
-/// Returns the timeout, measured from the first suspicion, after `confirmed` of `wanted`
-/// confirmations. Subtracting the elapsed time gives memberlist's `remainingSuspicionTime`.
+/// Returns the timeout, measured from the first suspicion. `confirmed` and `wanted` are C and K in
+/// the module's formula. Subtracting the elapsed time gives memberlist's `remainingSuspicionTime`.
 pub fn timeout(confirmed: u32, wanted: u32, min: Span, max: Span) -> Span {
     if confirmed >= wanted {
         return min;
@@ -77,7 +73,7 @@ pub fn timeout(confirmed: u32, wanted: u32, min: Span, max: Span) -> Span {
 }
 
 impl Handler<'_, '_> {
-    /// Handles a failed probe of instance `life` of `target`.
+    /// Handles a failed probe of `target`. `life` is the number of the instance that was probed.
     pub(super) fn on_probe_failed(&mut self, target: NodeId, life: u32) {
         let Some(known) = self.member.roster.get(&target).copied() else { return };
         let (incarnation, by) = (known.incarnation, self.io.me());
@@ -126,7 +122,8 @@ impl Handler<'_, '_> {
         }
         // The confirmation can move the deadline far into the past. `on_suspicion_timeout` would
         // then see a late timer and wrongly conclude that this member was paused. To prevent that,
-        // add to `forgiven` so that the deadline becomes the earlier of now and the old deadline.
+        // extend the timeout through `forgiven`, so that the deadline becomes the earlier of now
+        // and the old deadline.
         let timeout = suspicion.timeout();
         if now.since(suspicion.began).0 > timeout.0.saturating_add(tolerance.0) {
             suspicion.forgiven.0 += due.0.saturating_sub(timeout.0);

@@ -1,5 +1,5 @@
-//! Closed-form results for SWIM (Das, Gupta and Motivala 2002, section 3.1). One result is the time
-//! from a member's crash to the first probe of that member. The other is the false positive rate.
+//! Formulas that predict how soon SWIM first probes a crashed member, and how often it suspects a
+//! live one (Das, Gupta and Motivala 2002, section 3.1).
 //!
 //! In a group of n members, n − 1 survive the crash. Each survivor picks one probe target per
 //! period, either at random or in round-robin order. E is the expected number of whole periods
@@ -52,7 +52,8 @@ pub fn first_probe_among(up: f64) -> f64 {
 
 /// Returns the probability that a probe of a live member fails: (1 − d²)(1 − up·d⁴)^k. Each message
 /// independently arrives in time with probability d = `delivered`. A direct probe needs two
-/// messages. Each of the `k` indirect probes needs four messages and a live relay.
+/// messages. Each of the `k` indirect probes needs four messages and a live relay. `up` is the
+/// fraction of members that are alive.
 pub fn unanswered(delivered: f64, up: f64, k: u32) -> f64 {
     let direct = delivered * delivered;
     (1.0 - direct) * libm::pow(1.0 - up * direct * direct, f64::from(k))
@@ -65,8 +66,8 @@ pub fn false_detection(delivered: f64, up: f64, k: u32) -> f64 {
 }
 
 /// Returns the probability that one prober does not probe a given member within the next `j`
-/// periods. The prober is `elapsed` periods into a round of `others` periods, in which the member's
-/// position is uniformly random.
+/// periods. `others` is the length of a round in periods, and `elapsed` is how many of them have
+/// passed. The member's position in each round is uniformly random.
 fn miss_probability(others: u32, elapsed: u32, j: u32) -> f64 {
     let m = f64::from(others);
     let left = others - elapsed;

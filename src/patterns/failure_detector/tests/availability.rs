@@ -1,5 +1,5 @@
-//! Tests the pattern's claim 13, which says that failover lowers downtime. The tests compare the
-//! downtime that clients see in a year of faults, with and without failover.
+//! Tests that failover lowers downtime (claim 13), by comparing the downtime that clients see in a
+//! year of faults with and without it.
 //!
 //! A run is limited to 20,000 events, which is a few hours of heartbeats, so the year is
 //! extrapolated. Each kind of fault is run with several seeds, and its mean downtime is multiplied
@@ -22,11 +22,11 @@ const FAULTS: &[(&str, f64, &str)] = &[
 
 /// Returns the downtime per year, in seconds.
 fn downtime_s(settings: &str) -> f64 {
-    let year = FAULTS.iter().map(|(_, times, script)| {
+    let by_fault = FAULTS.iter().map(|(_, times, script)| {
         let query = format!("services=1&workload=empty&jitter=300ms&{settings}&do={script}");
         times * mean(&query, "downtime_ms", 8) / 1e3
     });
-    year.sum()
+    by_fault.sum()
 }
 
 fn yearly_nines(downtime_s: f64) -> f64 {
@@ -68,14 +68,14 @@ fn without_failover_a_false_alarm_is_an_outage() {
 #[test]
 fn claim_13_each_detector_has_its_nines() {
     let settings = ["normal", "logistic", "exponential", "timeout", "adaptive"];
-    let years: Vec<f64> = settings
+    let downtimes: Vec<f64> = settings
         .iter()
         .map(|model| downtime_s(&format!("action=failover&start=30s&model={model}")))
         .collect();
     // The exponential model takes 18 s to detect a crash, and clients wait that long every time.
-    assert!(years[2] > years[3] && years[3] > years[0], "{years:?}");
-    assert!(years[2] - years[0] > 30.0 * 12.0, "{years:?}");
-    assert!((4.65..4.75).contains(&yearly_nines(years[2])), "{years:?}");
+    assert!(downtimes[2] > downtimes[3] && downtimes[3] > downtimes[0], "{downtimes:?}");
+    assert!(downtimes[2] - downtimes[0] > 30.0 * 12.0, "{downtimes:?}");
+    assert!((4.65..4.75).contains(&yearly_nines(downtimes[2])), "{downtimes:?}");
 }
 
 #[test]

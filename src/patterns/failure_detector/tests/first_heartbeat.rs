@@ -46,8 +46,9 @@ fn a_service_that_is_never_heard_is_suspected() {
 }
 
 /// The first heartbeat is due after 1.02 s: one interval plus the network delay. The suspicion
-/// follows 2.403 s later. This silence is computed from the two initial estimated gaps, 0.75 s and
-/// 1.25 s. Their mean is 1 s and their σ is 0.25 s, so the silence is 1 s + 5.612 · 0.25 s.
+/// follows 2.403 s later. The monitor starts with two assumed gaps, 0.75 s and 1.25 s, whose mean
+/// is 1 s and whose σ is 0.25 s. φ reaches 8 at 5.612 σ above the mean, which is 1 s + 5.612 · 0.25
+/// s.
 #[test]
 fn silence_begins_when_the_first_heartbeat_is_due() {
     let trace = run("services=1&latency=constant&workload=empty&do=100ms.stop.S1");

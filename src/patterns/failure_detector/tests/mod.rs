@@ -1,7 +1,5 @@
-//! Tests of the φ accrual detector. The pattern makes numbered claims, and each claim has an
-//! experiment (a preset run) that demonstrates the claim. For each claim, a test runs the
-//! experiment and asserts its outcome. Statistical claims are checked over many seeds. Claims 9 to
-//! 12 are about SWIM and are tested in `swim/tests/`.
+//! Tests of the φ accrual detector. They run each claim's experiments, and check statistical claims
+//! over many seeds. Claims 9 to 12 are about SWIM and are tested in `swim/tests/`.
 
 mod algorithm;
 mod clock_jumps;

@@ -1,7 +1,7 @@
-//! Measures how often each detector raises a false alarm, and how soon it detects a crash. The
-//! detectors are compared over many seeds. The comparison tests two of the pattern's numbered
-//! claims. Claim 4: a lower threshold detects a crash sooner, but raises more false alarms.
-//! Claim 5: if the services' connections differ, an adaptive detector beats a fixed timeout.
+//! Tests that compare the detectors' false alarms and detection times over many seeds.
+//!
+//! Claim 4: a lower threshold detects a crash sooner, but raises more false alarms. Claim 5: if the
+//! services' connections differ, an adaptive detector beats a fixed timeout.
 //!
 //! With `action=alert`, no service is restarted, so for a given seed every detector sees the same
 //! heartbeats. The `detectors` benchmark prints the full comparison, and these tests check a few of
@@ -87,15 +87,18 @@ fn interpolate(points: impl Iterator<Item = (f64, f64)>, at: f64) -> f64 {
 #[test]
 fn claim_5_learning_helps_where_links_differ() {
     let fixed = timeouts(mixed_links);
-    for (model, fewer, faster) in
+    for (model, max_alarm_ratio, max_time_ratio) in
         [("model=normal&phi=4", 0.3, 0.85), ("model=adaptive&margin=30", 0.6, 0.95)]
     {
         let (alarms, detection) = quality(model, mixed_links, 24);
         let baseline = interpolate(fixed.iter().map(|(alarms, took)| (*took, *alarms)), detection);
-        assert!(alarms < fewer * baseline, "{model}: {alarms} of {baseline} at {detection} ms");
+        assert!(
+            alarms < max_alarm_ratio * baseline,
+            "{model}: {alarms} of {baseline} at {detection} ms"
+        );
         let baseline = interpolate(fixed.iter().copied(), alarms);
         assert!(
-            detection < faster * baseline,
+            detection < max_time_ratio * baseline,
             "{model}: {detection} ms, not {baseline}, at {alarms}"
         );
     }

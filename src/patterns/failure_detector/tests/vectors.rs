@@ -1,6 +1,5 @@
-//! Checks the detector against test vectors from two other φ accrual detectors. The vectors come
-//! from Pekko's `AccrualFailureDetectorSpec` and Cassandra's `ArrivalWindow`. The tests here are
-//! newly written, but use the same numbers.
+//! Checks the φ accrual detector against test vectors from Pekko's `AccrualFailureDetectorSpec` and
+//! Cassandra's `ArrivalWindow`. The tests are newly written, but use the same numbers.
 
 use crate::lesson::Lesson;
 use crate::patterns::failure_detector::gaps::Gaps;

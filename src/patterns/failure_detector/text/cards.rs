@@ -1,6 +1,5 @@
-//! The text on a node's card, on its badge and on its bars in the diagram. Also has the text for
-//! the chart of the suspicion level φ. While that level is low, a badge shows only "φ < 1", and
-//! this file decides what counts as low.
+//! The text on the nodes' cards, badges and bars, and on the chart of the suspicion level φ.
+//! Includes the level below which a badge shows only "φ < 1".
 
 // The chart of φ over time.
 

@@ -1,6 +1,5 @@
-//! The text that learners see for the events of a run with a monitor: messages, timers, and the
-//! notes that nodes report. Also has the short labels (flags) that mark events in the diagram. The
-//! labels of the commands, such as "Slow its connection", are here too.
+//! The wording of commands (such as "Slow its connection"), messages, timers and notes in a run
+//! with a monitor, and of the short labels (flags) that mark events in the diagram.
 
 use super::card;
 use super::story::silent;

@@ -1,6 +1,5 @@
-//! The titles of the monitor's experiments, with hints on what to watch. Also has the titles and
-//! hints of all sweeps, and the headings that group the experiments. These sweeps and headings
-//! cover both the monitor and SWIM.
+//! The titles and hints of the monitor's experiments. The text of the sweeps and the headings that
+//! group the experiments are here too, for both the monitor and SWIM.
 
 use crate::lesson::{Phrase, phrase};
 

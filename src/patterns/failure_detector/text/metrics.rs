@@ -1,5 +1,4 @@
-//! The labels of the metrics, and the formulas that predict the metrics' values. Each formula is
-//! shown beside the value that it predicts.
+//! The labels of the monitor's metrics, and the formula shown beside the predicted detection time.
 
 /// The metrics of a run, each as its name in exports and its label on the page.
 pub const METRICS: &[(&str, &str)] = &[

@@ -1,5 +1,5 @@
-//! The learner-facing text about the φ accrual detector. That detector consists of a monitor and
-//! the services that the monitor watches.
+//! The learner-facing text about the φ accrual detector, in which one monitor watches several
+//! services.
 //!
 //! Fixed text is in tables keyed by id. The ids are stable, but the wording may change. Text that
 //! depends on a run comes from functions that format their arguments. The callers decide when that

@@ -1,5 +1,5 @@
-//! Explains why each rule of the monitor and the gateway exists. A rule is a line of the pseudocode
-//! that a learner can switch off.
+//! The explanations, shown to learners, of why the monitor and the gateway need each of their
+//! rules.
 
 pub const RULES: &[(&str, &str)] = &[
     (

@@ -1,6 +1,5 @@
-//! The text of the monitor's story and of the story's questions. This text narrates every run that
-//! is not a chapter. The chapters have their own text in `../chapters.rs`. This file also formats φ
-//! and the odds that φ stands for, as in "1 gap in 1,000".
+//! The story text and questions for runs with a monitor, and the formatting of φ and its odds ("1
+//! gap in 1,000"). The chapters have their own text in `../chapters.rs`.
 
 use crate::lesson::{Phrase, phrase};
 use crate::patterns::failure_detector::algorithm::Line;
@@ -231,13 +230,13 @@ pub fn suspected(
     is_wrong: bool,
 ) -> String {
     let limit = detector.crossing(gaps, detector.threshold());
-    let of = match since {
+    let timeout_origin = match since {
         SilenceStart::Heard => "learned from its gaps",
         SilenceStart::Due => "for the assumed gaps",
     };
     let why = match detector.model {
         Model::Timeout => format!(". The timeout is {limit}, so the"),
-        Model::Adaptive => format!(". The timeout {of} is {limit}, so the"),
+        Model::Adaptive => format!(". The timeout {timeout_origin} is {limit}, so the"),
         _ => format!(", and {}. The", reaches(detector.threshold())),
     };
     let wrong = if is_wrong { " But the service is alive, so this is a false alarm." } else { "" };

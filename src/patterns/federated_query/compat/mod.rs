@@ -1,6 +1,5 @@
-//! Keeps old paths and names working for items that were moved or renamed. These aliases exist
-//! because the old paths and names were part of a release. The project itself does not use the
-//! aliases.
+//! Aliases that keep the released paths and names of moved or renamed items working. The project
+//! itself does not use them.
 
 mod methods;
 

@@ -1,6 +1,5 @@
-//! Declares the pattern's entry in the catalog and the guide. The entry holds the name and aliases
-//! that select the pattern in a URL. It also holds the pattern's guide texts and the pattern's
-//! position in the suggested learning order.
+//! The pattern's entry in the catalog and the guide: its name and aliases in URLs, its guide texts,
+//! and its position in the suggested learning order.
 
 use crate::patterns::registry::Profile;
 

@@ -1,8 +1,5 @@
-//! Tests claims 9 to 12, which are about SWIM. A claim is a numbered statement about the pattern.
-//! Each claim has an experiment (a preset run) that demonstrates the claim. The tests run those
-//! experiments, and check statistical claims over many seeds.
-//!
-//! This file also tests what happens when one of SWIM's rules is switched off.
+//! Tests the claims about SWIM (9 to 12), joining and leaving, and the effect of switching off a
+//! rule. The tests run each claim's experiments, and check statistical claims over many seeds.
 
 use crate::lesson::Lesson;
 use crate::patterns::failure_detector::FailureDetector;
@@ -54,8 +51,8 @@ fn sample(query: &str, name: &str, seeds: u64) -> (f64, f64) {
     (mean, (variance / n).sqrt())
 }
 
-/// Claim 9: per member and period, SWIM sends two messages, whereas all-to-all heartbeats send n −
-/// 1 in a group of n.
+/// Claim 9: per member and period, SWIM sends two messages, whereas all-to-all heartbeats send
+/// n − 1 in a group of n.
 #[test]
 fn swim_costs_the_same_per_member_whatever_the_size() {
     assert_eq!(metric(&run_claim("constant-load"), "messages"), Some(2.0));
@@ -258,8 +255,8 @@ fn a_member_leaves_and_joins_again() {
     assert_eq!(count(&trace, "no-effect"), 2);
 }
 
-/// Each broken rule violates the guarantee that it protects, and does not violate those in
-/// `others`.
+/// Each broken rule violates the guarantee that it protects, and does not violate the other
+/// guarantees listed for it.
 #[test]
 fn every_mistake_breaks_its_property() {
     for (id, property, others) in [

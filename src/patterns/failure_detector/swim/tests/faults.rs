@@ -18,10 +18,10 @@ fn choose<'w>(rng: &mut Pcg32, options: &[&'w str]) -> &'w str {
 }
 
 /// Returns a link query and the size of its group. The query has random settings, and random faults
-/// in the first 40 s. Only some of the faults are repaired. `number` is the seed, and `loss` lists
-/// the loss rates to choose from.
-fn random_faults(number: u64, loss: &[&str]) -> (String, u64) {
-    let rng = &mut Random::stream(number, Tag::Test, [77, 0, 0]);
+/// in the first 40 s. Only some of the faults are repaired. `loss` lists the loss rates to choose
+/// from.
+fn random_faults(seed: u64, loss: &[&str]) -> (String, u64) {
+    let rng = &mut Random::stream(seed, Tag::Test, [77, 0, 0]);
     let members = 3 + below(rng, 8);
     let (k, suspicion) = (choose(rng, &["0", "1", "3"]), choose(rng, &["0", "1", "4", "5"]));
     let (gossip, probe) = (choose(rng, &["0", "1", "4"]), choose(rng, &["round-robin", "random"]));
@@ -48,7 +48,7 @@ fn random_faults(number: u64, loss: &[&str]) -> (String, u64) {
     }
     let query = format!(
         "detector=swim&members={members}&k={k}&suspicion={suspicion}&gossip={gossip}\
-         &probe={probe}&latency={latency}&delay={delay}&loss={loss}&dup={dup}&seed={number}\
+         &probe={probe}&latency={latency}&delay={delay}&loss={loss}&dup={dup}&seed={seed}\
          &skip=all&do={}",
         faults.join("~")
     );

@@ -1,5 +1,5 @@
-//! Tests the claims about SWIM, and tests that SWIM tolerates faults. Also tests what happens when
-//! SWIM's rules are switched off.
+//! Tests of SWIM: its claims, its handlers, and its behavior under faults and with rules switched
+//! off.
 
 mod confirmations;
 mod claims;

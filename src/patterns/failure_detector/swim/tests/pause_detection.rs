@@ -1,7 +1,8 @@
-//! Tests how a SWIM member detects its own pauses. A member concludes that it was paused when one
-//! of its timers fires late. A timer can also seem late in two other cases, which must not count as
-//! pauses. In the first case, the member's clock changes. In the second case, another member
-//! confirms a suspicion, and the confirmation moves the suspicion's deadline into the past.
+//! Tests that a SWIM member does not wrongly conclude that it was paused.
+//!
+//! A member infers a pause from a timer that fires late. But a timer can also seem late because the
+//! member's clock was changed, or because a confirmation moved a suspicion's deadline into the
+//! past.
 
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::message::Note::Swim;

@@ -1,5 +1,5 @@
-//! The text that learners see for the events of a SWIM run: commands, messages, timers, and the
-//! notes that members report. Also has the short labels (flags) that mark events in the diagram.
+//! The wording of SWIM's commands, messages, timers and notes, and of the short labels (flags) that
+//! mark events in the diagram.
 
 use super::{code, member, members};
 use crate::patterns::failure_detector::message::Command;
@@ -110,14 +110,14 @@ pub fn message_title(message: &Message) -> String {
 
 /// Returns a member's state in words, followed by its instance or incarnation number. The number is
 /// omitted for the first incarnation of the first instance.
-fn describe_status(is: MemberStatus) -> String {
-    let state = match is.state {
+fn describe_status(status: MemberStatus) -> String {
+    let state = match status.state {
         State::Alive => "alive",
         State::Suspect => "a suspect",
         State::Dead => "dead",
         State::Left => "gone",
     };
-    match is.incarnation {
+    match status.incarnation {
         Incarnation::FIRST => state.to_string(),
         Incarnation { life, number: 0 } => format!("{state} (instance {life})"),
         incarnation => format!("{state} (incarnation {incarnation})"),

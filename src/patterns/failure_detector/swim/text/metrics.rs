@@ -1,5 +1,4 @@
-//! The labels of SWIM's metrics. Also has the formulas that are shown beside the theoretical values
-//! of the metrics.
+//! The labels of SWIM's metrics, and the formulas shown beside their theoretical values.
 
 /// The metrics of a run: the name of each in exports, and its label.
 pub const METRICS: &[(&str, &str)] = &[

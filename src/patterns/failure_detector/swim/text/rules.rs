@@ -1,5 +1,4 @@
-//! Explains why each rule of SWIM exists. A rule is a line of the pseudocode that a learner can
-//! switch off.
+//! The explanations, shown to learners, of why SWIM needs each of its rules.
 
 pub const RULES: &[(&str, &str)] = &[
     (

@@ -1,5 +1,5 @@
-//! The text of the SWIM story. It includes the title and sentences of each part, and the questions
-//! with their answer options.
+//! The text of the SWIM story: each part's title and sentences, and the questions with their answer
+//! options.
 
 use super::{member, members};
 use crate::lesson::{Phrase, phrase};

@@ -1,7 +1,6 @@
-//! Implements the portfolio manager, who sends queries to the engine and chooses which holding to
-//! sell. This file sets her timeout, her number of retries, and the maximum number of queries in a
-//! run. It also generates the queries of the `probe` and `burst` workloads, and sets the pause
-//! between queries.
+//! The portfolio manager: the node that sends queries to the engine and chooses a holding to sell.
+//! Her timeout and retries are here, as are the `probe` and `burst` workloads, the pause between
+//! queries, and the maximum number of queries in a run.
 
 use super::answer::Answer;
 use super::cast::ENGINE;
@@ -130,10 +129,10 @@ impl Federation {
         }
     }
 
-    /// Sends a sell order to the feed that node `at` belongs to. The order is for the most valuable
+    /// Sends a sell order to the feed of `feed_node`. The order is for the most valuable
     /// holding in the last result, among those priced by this feed.
-    fn sell(&self, node: &mut Manager, at: NodeId, io: &mut Context<'_, Self>) {
-        let source = self.source_of(at);
+    fn sell(&self, node: &mut Manager, feed_node: NodeId, io: &mut Context<'_, Self>) {
+        let source = self.source_of(feed_node);
         let holding =
             |answer: &Rc<Answer>| Some((self.largest_holding(answer, source)?, answer.clone()));
         let Some(((symbol, shares, expected), answer)) = node.last.as_ref().and_then(holding)
@@ -164,8 +163,8 @@ impl Federation {
 }
 
 impl Federation {
-    /// Returns how long the manager waits for a result before it sends the query again. A query can
-    /// need two rounds of sub-queries. In each round, the wait allows for every node of every
+    /// Returns how long the manager waits for a result before she sends the query again. A query
+    /// can need two rounds of sub-queries. In each round, the wait allows for every node of every
     /// source to time out, one after another.
     pub(super) fn manager_timeout(&self) -> Span {
         let rounds = u64::from(self.replicas) * u64::from(self.sources) * 2;

@@ -1,6 +1,5 @@
-//! Computes the metrics of a run, such as mean latency, tail latency, bytes per result and results
-//! per second. Also computes the theoretical latency, and decides under which settings that value
-//! is shown. The labels are in `text/metrics.rs`.
+//! The metrics of a run, such as mean and tail latency, bytes per result and results per second,
+//! and the theoretical latency for the settings that have one. The labels are in `text/metrics.rs`.
 
 use super::message::Message;
 use super::{Execution, Federation, Hedge, Join, Mistake, Service, Workload, text};
@@ -21,16 +20,17 @@ pub(super) fn metrics(run: &Run<'_, Federation>) -> Vec<Metric> {
     let duration_ms = stats.first.zip(stats.last).map(|(first, last)| last.since(first).as_ms());
     let count = |count: u32| Some(f64::from(count));
     let originals = run.flights.iter().filter(|envelope| envelope.copy_of.is_none());
-    let rows = originals.filter_map(|envelope| match &envelope.message {
+    let reply_sizes = originals.filter_map(|envelope| match &envelope.message {
         Message::Rows { id, rows, .. } if id.query > 0 => Some(rows.bytes()),
         _ => None,
     });
-    let (sent, replies) = rows.fold((0, 0), |(bytes, count), more| (bytes + more, count + 1));
+    let (reply_bytes, replies) =
+        reply_sizes.fold((0, 0), |(bytes, count), more| (bytes + more, count + 1));
     let finished = stats.latencies.len() as f64;
     let values = [
         mean(&stats.latencies),
         p99,
-        (finished > 0.0).then(|| sent as f64 / finished),
+        (finished > 0.0).then(|| reply_bytes as f64 / finished),
         mean(&stats.ages),
         duration_ms
             .filter(|duration_ms| *duration_ms > 0.0)

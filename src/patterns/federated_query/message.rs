@@ -1,9 +1,6 @@
-//! Defines the protocol's messages, timers, commands and notes. Sets each message's size in bytes.
-//! Decides whether a message is drawn as a question, a request or an answer. Also gives each note
-//! its stable id.
-//!
-//! A note is something that a node reports during a step. The text that learners see for these
-//! types is in the `text` module.
+//! The protocol's messages, timers, commands and notes, with each message's size in bytes and
+//! drawing style (question, request or answer), and each note's stable id. Their wording is in the
+//! `text` module.
 
 use super::answer::Answer;
 use super::relation::Relation;
@@ -151,7 +148,7 @@ pub enum Note {
     Answered { answer: Rc<Answer> },
     /// The manager has received the result.
     Received { op: OpId, answer: Rc<Answer> },
-    /// A source rejects a sub-query, because its data of this `age` does not meet the `bound`.
+    /// A source rejects a sub-query, because its data is too old for the freshness bound.
     TooOld { id: SubId, age: Span, bound: Bound },
     /// A primary has a new version of its prices.
     Ticked { source: u8, version: u32, jump: i32, at: LocalTime },

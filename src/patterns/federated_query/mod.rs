@@ -1,7 +1,6 @@
-//! Federated queries: a query engine answers questions about stock portfolios. The data stays in
-//! several autonomous systems, which are called the sources. This file implements `Lesson`. It
-//! decides which nodes are connected, and how long a run continues after the last intervention. It
-//! also sets the number of rows per source at which a run counts as slow to compute.
+//! Federated queries: a query engine answers questions about stock portfolios from data that stays
+//! in several autonomous systems, the sources. The `Lesson` here sets which nodes are connected,
+//! how long a run continues after the last intervention, and how many rows make a run slow.
 //!
 //! A portfolio manager sends a query (ASK) to the engine. The engine sends sub-queries (QUERY) to
 //! the sources, which reply with rows (ROWS). The engine combines the rows and returns the result

@@ -1,6 +1,7 @@
-//! Defines the model checks of **All orderings**, with their bounds. They use discrete time with
-//! 100 ms ticks. A sub-query takes one tick, the timeout is two ticks, and messages arrive
-//! instantly in any order. Prices do not change during a check, and the tables are small.
+//! The model checks that **All orderings** offers, with their bounds.
+//!
+//! Time advances in ticks of 100 ms. A sub-query takes one tick, the timeout is two ticks, and
+//! messages arrive instantly in any order. Prices do not change, and the tables are small.
 
 use super::guarantees::{EQUAL, MISSING_REPORTED, ONCE};
 use super::text::check;

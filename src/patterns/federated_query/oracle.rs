@@ -1,10 +1,9 @@
-//! Checks that a query's result equals the result that a single database would return (the
-//! guarantee `equal`). If the results differ, this file finds the first value that differs. It also
-//! computes the total value that a result would have at current prices.
+//! The check that a federated query returns the same result as a single database (the guarantee
+//! `equal`). This file also finds the first value that differs, and a result's total at current
+//! prices.
 //!
-//! The single database serves as the test oracle. It holds each source's data in the version that
-//! the query engine read. The query is evaluated again on that database, and the two results are
-//! compared.
+//! The single database is the test oracle. It holds each source's data in the version that the
+//! query engine read, and the query is evaluated again on that data.
 
 use super::Federation;
 use super::answer::Answer;

@@ -1,6 +1,6 @@
-//! Decides how far the stock prices move in each random update, and applies sudden price jumps.
-//! Computes the tables that a source has after a given number of updates, and evaluates sub-queries
-//! on those tables. Also computes the total value of a query's result.
+//! Stock prices over time: how far they move in each random update or sudden jump. Sub-queries are
+//! evaluated here, on a source's tables as of a given update. This file also sums up a result's
+//! total value.
 //!
 //! Tables are not part of a node's state. A source stores only its price updates. On every read,
 //! the source's tables are derived from those updates and the run's random seed.
@@ -34,7 +34,7 @@ struct Feed {
 }
 
 thread_local! {
-    static LAST: RefCell<PriceCache> = RefCell::default();
+    static PRICE_CACHE: RefCell<PriceCache> = RefCell::default();
 }
 
 /// One cent in the units of `Decimal`, which are millionths of a dollar.
@@ -67,7 +67,7 @@ impl Federation {
         tables
     }
 
-    /// Returns the latest prices of a feed.
+    /// Returns a feed's prices after all updates in `ticks`.
     fn quotes(&self, source: u8, base: &Relation, ticks: &[Tick]) -> Relation {
         self.versions(source, base, ticks, |all| all[all.len() - 1].clone())
     }
@@ -97,12 +97,12 @@ impl Federation {
     ) -> T {
         // Skip the first tick. It changes no price, and only gives the initial prices a timestamp.
         let updates = ticks.get(1..).unwrap_or_default();
-        LAST.with_borrow_mut(|last| {
-            let is_cached = last.data.as_ref().is_some_and(|data| Rc::ptr_eq(data, &self.data));
+        PRICE_CACHE.with_borrow_mut(|cache| {
+            let is_cached = cache.data.as_ref().is_some_and(|data| Rc::ptr_eq(data, &self.data));
             if !is_cached {
-                *last = PriceCache { data: Some(self.data.clone()), feeds: SortedMap::new() };
+                *cache = PriceCache { data: Some(self.data.clone()), feeds: SortedMap::new() };
             }
-            let feed = last.feeds.entry(source).or_default();
+            let feed = cache.feeds.entry(source).or_default();
             let same = feed.ticks.iter().zip(updates).take_while(|(a, b)| a == b).count();
             if same < updates.len() || feed.versions.is_empty() {
                 feed.ticks.truncate(same);

@@ -1,6 +1,6 @@
-//! Implements `Protocol`, which passes each input to the handler of the node that receives it.
-//! Creates the nodes. Decides which messages are delayed by the replication lag, and which messages
-//! count as background activity.
+//! Connects the pattern to the simulator: this `Protocol` creates the nodes and passes each input
+//! to its node's handler. It also says which messages take the replication lag, and what counts as
+//! background activity.
 
 use super::algorithm::switched_off;
 use super::cast::{self, Node};

@@ -1,6 +1,6 @@
-//! Determines which sources can contribute to the selected query. Decides whether the query's
-//! result lists a holding that the manager can sell. Also chooses the price feed that the story
-//! follows, and the stock symbol that each feed displays.
+//! Finds what matters to the selected query: the sources that can contribute rows, the price feed
+//! that the story follows, the stock symbol that each feed displays, and whether the result lists
+//! holdings that the manager can sell.
 
 use super::Federation;
 use super::prices::cents;
@@ -28,7 +28,8 @@ impl Federation {
         }
     }
 
-    /// Returns the feed that the story follows: the last one that is relevant to the query.
+    /// Returns the feed that the story follows: the last one that is relevant to the query, or
+    /// source 1 if none is.
     pub(super) fn last_feed(&self) -> u8 {
         let mut feeds = self.feeds();
         feeds.retain(|feed| self.is_relevant(*feed));

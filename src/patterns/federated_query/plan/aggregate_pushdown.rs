@@ -1,9 +1,8 @@
-//! Pushes aggregates, DISTINCT and limits down to the sources, so that the sources send fewer rows.
-//! Plans how the query engine merges averages (the rule `sum-and-count`). Also makes the engine
-//! apply a limit again to the combined rows (the rule `limit-again`).
+//! Pushes aggregates, DISTINCT and limits down to the sources, so that they send fewer rows. The
+//! query engine then merges their results, which includes combining averages (the rule
+//! `sum-and-count`) and reapplying a limit (the rule `limit-again`).
 //!
-//! After a pushdown, the query engine merges the sources' results. For an aggregate, the merge
-//! depends on whether the rows of one group can be spread over several sources:
+//! How an aggregate is merged depends on whether a group can be spread over several sources:
 //!
 //! - If the sources are partitioned by a grouping key, each source computes whole groups. The
 //!   engine only has to collect those groups.
@@ -54,7 +53,7 @@ impl Placer<'_> {
             }
             return Ok(Placement::Remote(branches, plan.schema()?));
         }
-        if aggregates.iter().any(|aggregates| aggregates.function == Function::Different) {
+        if aggregates.iter().any(|aggregate| aggregate.function == Function::Different) {
             self.record_decision(Rule::Aggregate, words::COUNT_DISTINCT.to_string());
             return self.place_in_engine(plan, vec![Placement::Remote(branches, schema)]);
         }
@@ -78,14 +77,14 @@ impl Placer<'_> {
             Branch { plan, ..branch }
         };
         let partial_branches: Vec<Branch> = branches.iter().cloned().map(partial).collect();
-        let (sent, fetched) =
+        let (partial_bytes, raw_bytes) =
             (self.estimate_bytes(&partial_branches)?, self.estimate_bytes(&branches)?);
-        if sent >= fetched {
-            self.record_decision(Rule::Aggregate, words::engine_groups(sent, fetched));
+        if partial_bytes >= raw_bytes {
+            self.record_decision(Rule::Aggregate, words::engine_groups(partial_bytes, raw_bytes));
             return self.place_in_engine(plan, vec![Placement::Remote(branches, schema)]);
         }
         let has_average =
-            aggregates.iter().any(|aggregates| aggregates.function == Function::Average);
+            aggregates.iter().any(|aggregate| aggregate.function == Function::Average);
         self.explain_aggregation(&branches, if has_average { Some(is_rule_off) } else { None });
         let branches = partial_branches;
         let schema = branches.first().ok_or(Error::Empty)?.plan.schema()?;
@@ -168,8 +167,8 @@ impl Placer<'_> {
                 return Ok(Placement::Local(plan.with_inputs(vec![ordered(below)])));
             }
         };
-        let all = window.take == Window::ALL;
-        if branches.is_empty() || all || !self.can_push(&branches, Operation::Limit) {
+        let is_unlimited = window.take == Window::ALL;
+        if branches.is_empty() || is_unlimited || !self.can_push(&branches, Operation::Limit) {
             let below = self.make_local(Placement::Remote(branches, schema))?;
             return Ok(Placement::Local(plan.with_inputs(vec![ordered(below)])));
         }
@@ -223,7 +222,7 @@ impl TwoPhase {
         let names = keys
             .iter()
             .map(|key| &key.name)
-            .chain(aggregates.iter().map(|aggregates| &aggregates.name));
+            .chain(aggregates.iter().map(|aggregate| &aggregate.name));
         let taken: Vec<&Name> = names.collect();
         let columns = keys.iter().map(|key| key.reference().named(&key.name)).collect();
         let mut all = TwoPhase { partials: Vec::new(), finals: Vec::new(), columns };

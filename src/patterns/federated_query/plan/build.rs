@@ -1,6 +1,5 @@
-//! Defines `Query`, a fluent builder for query plans. The builder reports errors only at the end,
-//! when the plan is built. It also gives default names, such as `sum_sal`, to unnamed columns and
-//! aggregates.
+//! `Query`, a fluent builder for query plans. It gives unnamed columns and aggregates default
+//! names, such as `sum_sal`, and holds back errors until the plan is built.
 //!
 //! The documentation of [`plan`](super) lists the builder method for each SQL clause.
 
@@ -67,12 +66,12 @@ impl Query {
         self.step(|input, schema| Ok(Plan::Project(input, resolve_columns(columns, schema)?)))
     }
 
-    /// `JOIN other ON on`: the pairs of rows for which `on` is TRUE.
+    /// An inner `JOIN`: the pairs of rows for which the condition `on` is TRUE.
     pub fn join(self, other: Query, on: Expr) -> Query {
         self.joined(JoinKind::Inner, other, on)
     }
 
-    /// `LEFT JOIN other ON on`: unmatched left rows are kept and padded with NULLs.
+    /// `LEFT JOIN`: unmatched left rows are kept and padded with NULLs.
     pub fn left_join(self, other: Query, on: Expr) -> Query {
         self.joined(JoinKind::Left, other, on)
     }
@@ -90,8 +89,8 @@ impl Query {
         })
     }
 
-    /// `GROUP BY by`, with these aggregates after the keys. An unnamed aggregate gets a default
-    /// name: `sum_sal` for `SUM(sal)`, `count` for `COUNT(*)`.
+    /// `GROUP BY`. The output has the grouping keys, followed by the aggregates. An unnamed
+    /// aggregate gets a default name: `sum_sal` for `SUM(sal)`, `count` for `COUNT(*)`.
     pub fn group_by<K: Into<Named>>(
         self,
         by: impl IntoIterator<Item = K>,
@@ -111,8 +110,8 @@ impl Query {
         self.group_by([] as [&str; 0], aggregates)
     }
 
-    /// `ORDER BY by`, given as names, expressions, or `col("x").desc()`. The sort is stable. NULL
-    /// is smaller than every value, unless a key specifies otherwise.
+    /// `ORDER BY`. The sort keys are names, expressions, or `col("x").desc()`. The sort is stable.
+    /// NULL is smaller than every value, unless a key specifies otherwise.
     pub fn order_by<T: Into<SortKey>>(self, by: impl IntoIterator<Item = T>) -> Query {
         let by: Vec<SortKey> = by.into_iter().map(Into::into).collect();
         self.step(|input, schema| {

@@ -1,21 +1,11 @@
-//! Estimates the number of rows that a filter, a join or a grouping returns. Uses default guesses
-//! where statistics are missing. Also defines the units of a plan's cost, and the tolerance within
+//! Estimates how many rows a filter, a join or a grouping returns, with default guesses where
+//! statistics are missing. The units of a plan's cost are also here, with the tolerance within
 //! which two costs count as equal.
-//!
-//! A *part* is one sub-query to a source. Its time is estimated as:
-//!
-//! ```text
-//! latency + (rows read × time per row) + (bytes / bandwidth)
-//! ```
-//!
-//! Parts that run in parallel take as long as the slowest one. In a *bind join*, the engine fetches
-//! one side of the join first, and then ships that side's join keys to the other side's source. The
-//! second side therefore has to wait for the first.
 //!
 //! The *selectivity* of a predicate is the fraction of rows that satisfy the predicate. It is
 //! estimated as in System R (Selinger et al. 1979). For `=`, the selectivity is 1 divided by the
-//! number of distinct values. For `<`, it is the fraction of the column's value range that lies
-//! below the constant. Without statistics, the selectivity of `<` is 1/3.
+//! number of distinct values, unless the frequency of each value is recorded. For `<`, it is the
+//! fraction of the column's value range that lies below the constant, or 1/3 without statistics.
 //!
 //! Estimates are used only to choose between equivalent plans, so a wrong estimate cannot change a
 //! result.
@@ -148,7 +138,7 @@ fn default_statistics(distinct: u64, kind: Type) -> ColumnStatistics {
 }
 
 /// Adds up the number of occurrences of each value. Returns an empty list if any input is empty,
-/// which means that its frequencies were not recorded.
+/// because an empty input stands for unknown frequencies.
 fn merge_frequencies<'s>(parts: impl Iterator<Item = &'s [(Value, u64)]>) -> Vec<(Value, u64)> {
     let mut all: Vec<(Value, u64)> = Vec::new();
     for part in parts {
@@ -378,7 +368,7 @@ fn frequency(common: &[(Value, u64)], value: &Value) -> Option<Selectivity> {
     (all > 0).then(|| ratio(occurrences, all))
 }
 
-/// Returns `some / all` in millionths.
+/// Returns `some / all` in millionths, capped at `ALL_ROWS`.
 fn ratio(some: u64, all: u64) -> Selectivity {
     if all > u64::MAX / ALL_ROWS { some / (all / ALL_ROWS) } else { some * ALL_ROWS / all.max(1) }
         .min(ALL_ROWS)

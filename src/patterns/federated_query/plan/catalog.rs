@@ -1,10 +1,9 @@
-//! Defines the query engine's catalog, which says which rows each source holds and which operations
-//! each source can perform. Computes the column statistics. The statistics record the frequency of
-//! each value, but only for columns with few distinct values. This file sets the limit on those
-//! distinct values. The code that fills this pattern's catalog is in `data.rs`.
+//! The query engine's catalog: which rows each source holds, which operations it supports, and
+//! statistics about its columns. Value frequencies are recorded only up to a limit on distinct
+//! values. `data.rs` fills in this pattern's catalog.
 //!
-//! A table is split into fragments. Each fragment has a key range and is held by a source. For
-//! example, the table `positions` might have these two fragments:
+//! A table is split into fragments. Each fragment is held by one source and may have a key range.
+//! For example, the table `positions` might have these two fragments:
 //!
 //! ```text
 //! Fragment   Range of client_id   Source

@@ -1,8 +1,15 @@
-//! The cost model of a federated query. It estimates the rows, bytes and time of each sub-query to
-//! a source. It makes the same estimates for the whole plan, which combines the results of the
-//! sub-queries.
+//! The planner's cost model: the estimated rows, bytes and time of each sub-query and of the whole
+//! plan. `join_strategy.rs` compares these costs to choose how to join.
 //!
-//! `join_strategy.rs` compares these costs to choose how to join.
+//! The time of a sub-query (a *part* in the code) is estimated as:
+//!
+//! ```text
+//! latency + (rows read × time per row) + (bytes / bandwidth)
+//! ```
+//!
+//! Sub-queries that run in parallel take as long as the slowest one. In a *bind join*, the engine
+//! fetches one side first and ships its join keys to the other side's source, so the two times add
+//! up.
 
 use super::cardinality::{Estimate, Estimator, RelationStats};
 use super::catalog::{Catalog, Filters, Fragment};
@@ -48,9 +55,9 @@ impl CostModel<'_> {
         let chosen = |(number, _): &(u32, &Fragment)| {
             fragments.is_empty() || fragments.contains(&(scan.table.clone(), *number))
         };
-        let fragment: Vec<&Fragment> =
+        let scanned: Vec<&Fragment> =
             (0..).zip(all).filter(chosen).map(|(_, fragment)| fragment).collect();
-        RelationStats::of(&scan.schema, &fragment)
+        RelationStats::of(&scan.schema, &scanned)
     }
 
     /// Estimates the result of a sub-query.

@@ -1,6 +1,5 @@
-//! Rewrites some SQL operations in terms of the basic plan operators, because these operations have
-//! no operator of their own. The operations are right joins, full joins, `IN` subqueries, `EXISTS`
-//! subqueries, `UNION`, `INTERSECT` and `EXCEPT`.
+//! SQL operations that have no plan operator of their own and are built from the basic ones: right
+//! and full joins, `IN` and `EXISTS` subqueries, `UNION`, `INTERSECT` and `EXCEPT`.
 //!
 //! In this list, `a` and `b` are the two input queries, and `x` is an expression over a row of `a`:
 //!
@@ -75,7 +74,7 @@ impl Query {
         Query::checked(Operands::of(self, other).and_then(build).and_then(Query::build))
     }
 
-    /// `RIGHT JOIN other ON on`: unmatched rows of `other` are kept.
+    /// `RIGHT JOIN`: unmatched rows of `other` are kept.
     pub fn right_join(self, other: Query, on: Expr) -> Query {
         self.combine(other, |sides| {
             let columns = [all_columns(&sides.a), all_columns(&sides.b)].concat();
@@ -84,7 +83,7 @@ impl Query {
         })
     }
 
-    /// `FULL JOIN other ON on`: unmatched rows of both sides are kept.
+    /// `FULL JOIN`: unmatched rows of both sides are kept.
     pub fn full_join(self, other: Query, on: Expr) -> Query {
         self.combine(other, |sides| {
             let mark = sides.fresh_label("matched");

@@ -1,13 +1,11 @@
 //! Evaluates a plan over local tables, either all at once or incrementally.
 //!
-//! A plan is a tree of operators. The operators run in post-order, so each operator runs after its
-//! inputs. For example, a plan might run two scans, then a join, a filter and a sort. The plan's
-//! evaluation can be suspended in the middle of the join, say after 4,200 of 10,000 rows. The scans
-//! are then done, and the filter and the sort have not started.
+//! A plan is a tree of operators. A [`Cursor`] runs them one at a time, each after its inputs. It
+//! keeps every operator's complete output, which the page shows when the user clicks the operator.
 //!
-//! A [`Cursor`] runs one operator at a time and stores that operator's complete output. The page
-//! shows this output when the user clicks the operator. [`Cursor::advance`] returns after it has
-//! processed a given number of rows (its budget), so that a long query does not block a frame.
+//! A long query must not block a frame, so [`Cursor::advance`] returns after about a given number
+//! of rows (its budget). For example, it can pause a join after 4,200 of 10,000 rows. The scans
+//! that feed the join are then done, and a sort of its output has not started.
 
 use super::logical::Plan;
 use super::operator::{Operator, Rows};
@@ -71,8 +69,8 @@ impl Cursor {
         Ok(self.step_indices[number])
     }
 
-    /// Runs until the result is ready or about `budget` rows have been processed. A row counts once
-    /// for every operator that it passes through.
+    /// Runs until the result is ready or about `budget` rows have been processed. A row counts
+    /// again at each operator, and in each pass of a sort. Scans and limits are free.
     pub fn advance(&mut self, budget: u64) -> Result<Progress, Error> {
         let mut remaining = budget;
         while self.at < self.steps.len() {
@@ -100,7 +98,7 @@ impl Cursor {
         index.map_or(&[], |at| self.steps[*at].rows.all())
     }
 
-    /// Returns the number of finished operators and the total number.
+    /// Returns how many operators have finished, and how many there are.
     pub fn finished(&self) -> (u32, u32) {
         (self.at as u32, self.steps.len() as u32)
     }

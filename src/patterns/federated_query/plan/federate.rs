@@ -1,7 +1,6 @@
-//! The planner's entry point. It turns a logical plan into sub-queries, plus a plan that combines
-//! the results of the sub-queries. This file sets the order of the planner's passes. The planner
-//! first pushes as much work as possible down to the sources. If that plan is estimated to cost
-//! more than fetching whole tables, the planner pushes down less work or fetches whole tables.
+//! The planner's entry point, which runs its passes in order to turn a logical plan into
+//! sub-queries and a plan that combines their results. If pushing work down to the sources costs
+//! more than fetching whole tables, it falls back to less pushdown or none.
 
 use super::cardinality::exceeds;
 use super::catalog::Catalog;
@@ -50,9 +49,9 @@ pub fn federate(query: &Plan, catalog: &Catalog, options: &Options) -> Result<Fe
     Ok(selective)
 }
 
-/// Returns whether `plan` is estimated to take longer or to transfer more bytes than `than`.
-fn costs_more(plan: &Federated, than: &Federated) -> bool {
-    let (a, b) = (&plan.estimate, &than.estimate);
+/// Returns whether `plan` is estimated to take longer or to transfer more bytes than `baseline`.
+fn costs_more(plan: &Federated, baseline: &Federated) -> bool {
+    let (a, b) = (&plan.estimate, &baseline.estimate);
     exceeds(a.time_us, b.time_us) || exceeds(a.bytes, b.bytes)
 }
 

@@ -1,8 +1,5 @@
-//! Chooses one of three join strategies: a join at a source, a bind join or a hash join. Implements
-//! the setting `join`, and decides how the option `cheapest` compares costs. For a bind join, this
-//! file also chooses which side sends its keys.
-//!
-//! The three strategies apply to inputs whose rows are held by data sources:
+//! Chooses how to run a join: at a source, as a bind join or as a hash join (the setting `join`).
+//! This includes how `cheapest` compares costs, and which side of a bind join sends its keys.
 //!
 //! - A *co-located join* runs at a source. It requires that matching rows are at the same source.
 //! - A *bind join* runs in the query engine. It fetches one side, and ships that side's join keys
@@ -52,7 +49,7 @@ impl Placer<'_> {
     /// between the hash join and the cheapest possible bind join. Costs are compared by time, then
     /// by bytes. If no bind join is possible, the hash join is used.
     ///
-    /// The bind join always wins if a side refuses full scans. Otherwise, the `join` option
+    /// A possible bind join always wins if a side refuses full scans. Otherwise, the `join` option
     /// decides:
     ///
     /// - `Hash`: the hash join wins.
@@ -89,16 +86,16 @@ impl Placer<'_> {
             }
         }
         let hash = self.hash_cost(&left, &right)?;
-        let needed = needs_keys(&left) || needs_keys(&right);
+        let must_bind = needs_keys(&left) || needs_keys(&right);
         let chosen = best.filter(|(_, bind)| match self.options.join {
             JoinChoice::Bind => {
                 let saves = bind.bytes < hash.bytes || !exceeds(bind.time_us, hash.time_us);
-                needed || self.mode == PushdownMode::Everything || saves
+                must_bind || self.mode == PushdownMode::Everything || saves
             }
-            JoinChoice::Hash => needed,
+            JoinChoice::Hash => must_bind,
             JoinChoice::Cheapest => {
                 let cheaper = (bind.time_us, bind.bytes) < (hash.time_us, hash.bytes);
-                needed || cheaper && self.options.pushdown == Switch::On
+                must_bind || cheaper && self.options.pushdown == Switch::On
             }
         });
         match chosen {
@@ -111,7 +108,8 @@ impl Placer<'_> {
         }
     }
 
-    /// Returns whether matching rows are always at the same source, and that source can join them.
+    /// Returns whether matching rows are always at the same source, and the join may be pushed down
+    /// to that source.
     fn is_colocated(
         &self,
         a: &[Branch],
@@ -119,9 +117,9 @@ impl Placer<'_> {
         join: &Join,
         sides: (&Schema, &Schema),
     ) -> bool {
-        let joins = self.can_push(a, Operation::Join) && self.can_push(b, Operation::Join);
+        let can_join = self.can_push(a, Operation::Join) && self.can_push(b, Operation::Join);
         let same = a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.source == b.source);
-        if !joins || !same || a.is_empty() || self.mode == PushdownMode::ShrinkingOnly {
+        if !can_join || !same || a.is_empty() || self.mode == PushdownMode::ShrinkingOnly {
             return false;
         }
         if a.len() == 1 {

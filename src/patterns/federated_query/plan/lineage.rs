@@ -59,8 +59,8 @@ impl Lineage {
         &self.plan
     }
 
-    /// Splits the result of [`Lineage::plan`] into rows and markers, as [`Lineage::evaluate`]
-    /// returns them.
+    /// Splits the result of [`Lineage::plan`] into rows and markers, in the form that
+    /// [`Lineage::evaluate`] returns.
     pub fn read(&self, all: &Relation) -> (Relation, Vec<Vec<bool>>) {
         let width = self.schema.len();
         let rows = all.rows().iter().map(|row| row[..width].into()).collect();

@@ -1,6 +1,6 @@
-//! Defines and validates logical plans. A logical plan is a tree of operators that describes a
-//! query, regardless of where the query runs. This file sets the default position of NULLs in a
-//! sort order. It also formats an operator as one line, such as `Filter sal > 2000`.
+//! Logical plans: trees of operators that say what a query computes, regardless of where it runs.
+//! Covers their validation, the default position of NULLs in a sort, and an operator's one-line
+//! text, such as `Filter sal > 2000`.
 //!
 //! The example plan below finds the three clients with the most valuable portfolios. Each
 //! operator's inputs are indented below that operator, so rows flow from the bottom to the top:
@@ -8,7 +8,7 @@
 //! ```text
 //! Limit 3
 //! └ Sort value DESC
-//!   └ Aggregate by client_id: SUM(quantity * price) AS value
+//!   └ Aggregate SUM(quantity * price) AS value BY client_id
 //!     └ Join ON p.symbol = q.symbol
 //!       ├ Scan positions AS p
 //!       └ Scan quotes AS q

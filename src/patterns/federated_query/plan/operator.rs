@@ -1,8 +1,8 @@
-//! Executes scans, filters, projections, limits and unions. Also removes duplicates for DISTINCT.
-//! Joins, grouping and sorting have their own files. Each operator can pause and resume.
+//! Executes a single operator of a plan. Scans, filters, projections, limits, unions and DISTINCT
+//! are implemented here. Joins, grouping and sorting have their own files.
 //!
-//! An operator reads the complete output of its inputs, and pauses after it has processed a given
-//! number of rows (its budget).
+//! An operator reads the complete output of its inputs. It pauses after about a given number of
+//! rows (its budget), and can resume later. Scans and limits always finish in one call.
 
 use super::hash_aggregate::HashAggregate;
 use super::hash_join::HashJoin;

@@ -1,6 +1,5 @@
-//! Defines the planner's options. They control pushdown, the join strategy and deliberate mistakes.
-//! They also say whether sub-queries run in parallel or sequentially. The defaults that the lab
-//! uses are in the pattern's `settings.rs`.
+//! The planner's options: pushdown, join strategy, parallel or sequential sub-queries, maximum
+//! replica lag and deliberate mistakes. The lab's defaults are in the pattern's `settings.rs`.
 
 use crate::lesson::Switch;
 
@@ -11,7 +10,7 @@ pub struct Options {
     pub pushdown: Switch,
     /// The join strategy.
     pub join: JoinChoice,
-    /// Whether parts run in parallel. Used for cost estimates.
+    /// Whether sub-queries run in parallel. Used for cost estimates.
     pub execution: Execution,
     /// Maximum lag of an eligible replica, in microseconds; `None` for no limit.
     pub lag_us: Option<u64>,
@@ -34,20 +33,21 @@ impl Default for Options {
 /// The strategy for joins across sources.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum JoinChoice {
-    /// The strategy with the lower estimated time.
+    /// The strategy with the lower estimated time, or with fewer bytes on a tie. With pushdown off,
+    /// the same as `Hash`.
     Cheapest,
     /// Bind join: ship the keys of one side to the other, where possible.
     Bind,
-    /// Hash join: fetch both sides in full.
+    /// Hash join: fetch both sides in full, unless a source refuses full scans.
     Hash,
 }
 
-/// The scheduling of parts.
+/// The scheduling of sub-queries.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Execution {
-    /// Each part is sent as soon as its dependencies have replied.
+    /// Each sub-query is sent as soon as its dependencies have replied.
     Parallel,
-    /// One part at a time.
+    /// One sub-query at a time.
     Sequential,
 }
 

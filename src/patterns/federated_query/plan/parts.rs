@@ -1,6 +1,5 @@
-//! Creates the *parts* of a federated plan, which are its numbered sub-queries. Also lists the
-//! replicas that may serve each part. The order in which the query engine tries those replicas is
-//! in `failover.rs`.
+//! Creates the numbered sub-queries (*parts*) of a federated plan, each with the replicas that may
+//! serve it. The order in which the query engine tries the replicas is in `failover.rs`.
 //!
 //! A part holds the piece of the plan that one source will run. The rest of the plan runs in the
 //! query engine. The engine reads each part's result as a table, such as `part_0`.
@@ -40,7 +39,7 @@ impl Placer<'_> {
     ) -> Result<Plan, Error> {
         let mut scans = Vec::new();
         let projection = branches.first().and_then(|branch| branch.deferred_projection.clone());
-        let sent = match (&projection, branches.first()) {
+        let reply_schema = match (&projection, branches.first()) {
             (Some(_), Some(branch)) => branch.plan.schema()?,
             _ => schema.clone(),
         };
@@ -64,7 +63,11 @@ impl Placer<'_> {
             };
             part.estimate = self.part_estimate(&part)?;
             self.parts.push(part);
-            scans.push(Plan::Scan(Scan { alias: table.clone(), table, schema: sent.clone() }));
+            scans.push(Plan::Scan(Scan {
+                alias: table.clone(),
+                table,
+                schema: reply_schema.clone(),
+            }));
         }
         let rows = match scans.len() {
             0 => Plan::Nothing(schema),

@@ -1,6 +1,5 @@
-//! Defines physical plans, which say where each piece of a query runs. Also defines the record of
-//! the decisions that the planner made. This file can execute a physical plan directly, without
-//! simulated messages.
+//! Physical plans, which say where each piece of a query runs and record the planner's decisions.
+//! Such a plan can also be executed directly, without simulated messages.
 //!
 //! A physical plan has sub-queries for the sources, called *parts*. It also has a plan called
 //! `finish`, which the query engine runs to combine the results of the parts.
@@ -68,7 +67,8 @@ pub struct SubQuery {
     pub replicas: Vec<u32>,
     /// The catalog version that was used for planning.
     pub catalog: u32,
-    /// The estimated cost. `rows` and `bytes` refer to the reply.
+    /// The estimated cost. `rows` refers to the reply, and `bytes` to the reply plus any shipped
+    /// keys.
     pub estimate: Estimate,
 }
 

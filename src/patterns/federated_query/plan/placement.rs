@@ -1,7 +1,6 @@
-//! Decides whether each operator runs at the sources or in the query engine. For example, a filter
-//! runs in the engine if the source cannot evaluate that filter. This file also skips sources that
-//! hold none of the rows that the query needs. If the catalog is stale, those sources are not
-//! skipped (the rule `prove-first`).
+//! Decides whether each operator of a query, such as a filter, runs at the sources or in the query
+//! engine. Sources that cannot hold a matching row are skipped, unless the catalog is stale (the
+//! rule `prove-first`).
 //!
 //! An operator is pushed down to the data sources if they support it and the result stays correct.
 //! All other operators run in the query engine.
@@ -46,8 +45,8 @@ pub(super) struct Placer<'c> {
 pub(super) enum PushdownMode {
     /// Push down everything that the sources support.
     Everything,
-    /// Push down only operations that shrink a reply. Sources do not join. Keys are shipped for a
-    /// bind join only if the saving exceeds the cost of shipping them.
+    /// Push down only operations that shrink a reply. Sources do not join. An optional bind join is
+    /// not used if it is slower than a hash join and saves no bytes.
     ShrinkingOnly,
 }
 

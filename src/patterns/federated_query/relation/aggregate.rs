@@ -1,5 +1,5 @@
-//! Computes COUNT, SUM, AVG, MIN and MAX over the rows of a group. Decides the result type of each
-//! aggregate. Also decides how each aggregate treats NULL and empty input.
+//! The aggregate functions COUNT, SUM, AVG, MIN and MAX, with their result types and their
+//! treatment of NULL and empty input.
 //!
 //! All aggregates except `COUNT(*)` ignore NULL. If there are no values, a count is 0 and every
 //! other aggregate is NULL.

@@ -1,7 +1,6 @@
-//! Defines fixed-point decimals, which are stored as an integer number of millionths. Decides how a
-//! decimal is rounded and parsed, and how many decimal places are printed.
+//! Fixed-point decimals with six places, and how they are rounded, parsed and printed.
 //!
-//! For example, 2073.214286 is stored as the integer 2,073,214,286.
+//! A decimal is stored as an integer number of millionths: 2073.214286 is 2,073,214,286.
 //!
 //! All decimals have the same scale, so addition and comparison are integer operations. Inexact
 //! products, quotients and averages are rounded to the nearest millionth. Ties are rounded away

@@ -5,7 +5,8 @@ use super::expr::{Arithmetic, Comparison, Expr, Nullable};
 use super::value::Value;
 use std::fmt;
 
-/// Operator precedence. A subexpression with lower precedence is parenthesized.
+/// Operator precedence. Listed from lowest to highest. An operand is parenthesized if its
+/// precedence is lower than its position requires.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Precedence {
     Or,
@@ -57,12 +58,12 @@ impl Expr {
                 let precedence = self.precedence();
                 a.write_operand(precedence, text, column);
                 text.push_str(operation.symbol());
-                let after = if precedence == Precedence::Sum {
+                let right_precedence = if precedence == Precedence::Sum {
                     Precedence::Product
                 } else {
                     Precedence::Atom
                 };
-                b.write_operand(after, text, column);
+                b.write_operand(right_precedence, text, column);
             }
             Expr::And(parts) => write_joined(parts, " AND ", Precedence::Not, text, column),
             Expr::Or(parts) => write_joined(parts, " OR ", Precedence::And, text, column),
@@ -104,10 +105,10 @@ impl Expr {
         text: &mut String,
         column: &dyn Fn(&str) -> String,
     ) {
-        let open = self.precedence() < min_precedence;
-        text.push_str(if open { "(" } else { "" });
+        let needs_parens = self.precedence() < min_precedence;
+        text.push_str(if needs_parens { "(" } else { "" });
         self.write(text, column);
-        text.push_str(if open { ")" } else { "" });
+        text.push_str(if needs_parens { ")" } else { "" });
     }
 
     fn write_in(&self, keyword: &str, text: &mut String, column: &dyn Fn(&str) -> String) {

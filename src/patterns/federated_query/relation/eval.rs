@@ -1,8 +1,7 @@
-//! Evaluates an expression for one row. Implements comparisons, arithmetic, casts and three-valued
-//! logic. Also decides the result of an operation that has a NULL operand, overflows, or divides by
-//! zero.
+//! Evaluates an expression for one row: comparisons, arithmetic, casts and three-valued logic,
+//! including NULL operands, overflow and division by zero.
 //!
-//! The truth tables are in [`relation`](super).
+//! The rules for NULL are listed in [`relation`](super).
 
 use super::decimal::Decimal;
 use super::error::Error;

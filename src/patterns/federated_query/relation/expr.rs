@@ -1,5 +1,4 @@
-//! Defines scalar expressions, which compute one value from a row. Also has the Rust API for
-//! building these expressions.
+//! Scalar expressions, which compute one value from a row, and the Rust API for building them.
 //!
 //! ```
 //! use patternscope::patterns::federated_query::relation::{col, lit};
@@ -39,7 +38,7 @@ pub enum Expr {
     /// `IS NULL`: TRUE or FALSE, never NULL.
     IsNull(Rc<Expr>),
     /// `IN`: TRUE if a member equals the operand, else NULL if the operand or a member is NULL,
-    /// else FALSE.
+    /// else FALSE. An empty list always gives FALSE.
     In(Rc<Expr>, Rc<[Expr]>),
     /// An `IN` over constants, prepared for binary search: the operand, the sorted non-NULL
     /// members, and whether NULL is a member.

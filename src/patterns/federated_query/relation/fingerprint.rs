@@ -1,11 +1,8 @@
-//! Lists the fields of relations and expressions that go into a run's digest. Relations and
-//! expressions are included because they are part of node state.
+//! The fields of relations and expressions that go into a run's digest, as part of node state.
 //!
-//! The digest is a hash of the run. A shared link carries the digest, so that the lab can verify
-//! that the link still produces the same run.
-//!
-//! The digests in stored links must not change. So do not add a new field to these lists, and add a
-//! new enum variant only at the end of its list.
+//! Shared links carry the digest, so that the lab can verify that they still produce the same run.
+//! To keep these digests valid, add no field to the lists below, and add an enum variant only at
+//! the end of its list.
 
 use super::aggregate::{Aggregate, Function};
 use super::decimal::Decimal;

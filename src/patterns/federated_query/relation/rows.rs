@@ -1,5 +1,5 @@
-//! Defines rows, relations, and collections of named tables. A relation is a schema with its rows.
-//! Checks that each row of a new relation has one value of the right type for each column.
+//! Rows, relations (a schema with its rows) and collections of named tables. The rows of a new
+//! relation are checked for one value of the right type per column.
 
 use super::error::Error;
 use super::eval::cast;

@@ -1,5 +1,5 @@
-//! Defines schemas, which hold the names and types of a result's columns. Looks up a column by
-//! name, and detects names that are unknown, ambiguous or duplicated.
+//! Schemas: the names and types of a table's or a result's columns. Unknown, ambiguous and
+//! duplicate column names are detected here.
 //!
 //! A column's label is either a plain name (`ename`) or a name that is qualified by its table
 //! (`e.ename`). The reference `ename` matches both forms, as long as only one column matches.

@@ -1,6 +1,5 @@
-//! Shorthand methods for expressions. Some of the methods build SQL functions such as `ABS` and
-//! `NULLIF` from the basic expressions. Others evaluate an expression directly, without a query
-//! plan.
+//! Convenience methods on expressions: SQL functions such as `ABS` and `NULLIF`, which are built
+//! from the basic expressions, and evaluation without a query plan.
 
 use super::error::Error;
 use super::expr::{Expr, lit, null, when};

@@ -1,5 +1,5 @@
-//! Defines SQL values and their types. Sets the sort order of values, and the size of each value in
-//! bytes. Also formats a value, such as a time or NULL, for the tables in the **Plan** panel.
+//! SQL values and their types, with their sort order, their size in bytes, and how a value such as
+//! a time or NULL is written in the tables of the **Plan** panel.
 
 use super::decimal::Decimal;
 use std::fmt;

@@ -1,10 +1,9 @@
-//! Draws the query engine. The engine contains one box for each source's scan or central copy. It
-//! also contains a box for the join or union, and a box for the result. This file has the text for
-//! the states of these boxes, such as "waiting" or "skipped". It also draws the small labels (tags)
-//! for the freshness bound, the cache and the queue.
+//! Draws the query engine, with a simplified query plan inside. This includes the state of each
+//! step, such as "waiting" or "skipped", and the small labels (tags) for the freshness bound, the
+//! cache and the queue.
 //!
-//! The boxes form a simplified query plan. A source's box normally shows a scan of that source. If
-//! the engine keeps a central copy of the source's tables, the box shows that copy instead.
+//! The plan has a box for each source's scan, one for the join or union, and one for the result. If
+//! the engine keeps a central copy of the sources' tables, a cylinder replaces each scan.
 
 use super::shapes::{self, CylinderStyle, Line};
 use super::{SceneContext, format, sources};
@@ -186,8 +185,10 @@ fn step(key: &str, frame: Rect, title: Vec<String>, state: StepState) -> Item {
 fn copy_cylinder(ctx: &SceneContext<'_>, source: u8) -> Item {
     let (key, frame) = (format!("copy-{source}"), ctx.layout.scan(source));
     let copies = ctx.engine().into_iter().flat_map(|engine| engine.copies.iter());
-    let oldest =
-        copies.filter(|((of, _), _)| *of == source).map(|(_, it)| it).min_by_key(|it| it.as_of);
+    let oldest = copies
+        .filter(|((origin, _), _)| *origin == source)
+        .map(|(_, it)| it)
+        .min_by_key(|it| it.as_of);
     let Some(copy) = oldest else {
         let empty = Line::plain(vec!["no copy yet".into(), "no copy".into()], Color::Soft);
         return shapes::cylinder(&key, frame, 0.0, CylinderStyle::dashed(Color::Edge), &[empty]);

@@ -99,8 +99,8 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     sources.dedup_by_key(|source| ctx.color(*source));
     let mut lanes = vec![Rect::default(); lesson.split.parts.len()];
     for (row, source) in (0_u8..).zip(sources) {
-        let (own, y) = (ctx.color(source), area.y + pitch * f64::from(row));
-        let parts: Vec<usize> = (0..lanes.len()).filter(|part| color(*part) == own).collect();
+        let (row_color, y) = (ctx.color(source), area.y + pitch * f64::from(row));
+        let parts: Vec<usize> = (0..lanes.len()).filter(|part| color(*part) == row_color).collect();
         let height = (pitch * 0.5 + 6.0) / parts.len().max(1) as f64;
         for (index, part) in (0_u8..).zip(&parts) {
             lanes[*part] = Rect::new(area.x, y + height * f64::from(index), 0.0, height);
@@ -108,7 +108,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
         let name = lesson.source_name(source);
         let name = if lesson.portfolios().contains(&source) { PORTFOLIO } else { &name };
         let at = Point::new(area.x - 7.0, y + pitch * 0.25 + 3.0);
-        let ink = if parts.is_empty() { Color::Soft } else { own };
+        let ink = if parts.is_empty() { Color::Soft } else { row_color };
         inset = inset.shape(plain(at, name, Anchor::End, ink).bold());
     }
     let Some(timeline) = &ctx.timeline else { return inset };
@@ -164,10 +164,11 @@ fn time_markers(ctx: &SceneContext<'_>, timeline: &Timeline<'_>, plot: Plot) -> 
     let (frame, area) = (ctx.layout.inset, plot.area);
     let y = (area.bottom() + frame.bottom()) / 2.0;
     let mut end = frame.right() - 8.0;
-    let now = time_label(ctx, timeline);
+    let now_label = time_label(ctx, timeline);
     // Labels are placed from right to left. Reserve room on the left for the current-time label, so
     // that the label of the sequential total cannot crowd it out.
-    let reserved = sequential_total(timeline).map_or(0.0, |_| 8.0 + text::width(&now.0, MIN_SIZE));
+    let reserved =
+        sequential_total(timeline).map_or(0.0, |_| 8.0 + text::width(&now_label.0, MIN_SIZE));
     let mut start = frame.x + 8.0 + reserved;
     let mut item = |key: &str, time: Span, (label_text, color): (String, Color)| {
         let (x, width) = (plot.x(time), text::width(&label_text, MIN_SIZE));
@@ -181,5 +182,5 @@ fn time_markers(ctx: &SceneContext<'_>, timeline: &Timeline<'_>, plot: Plot) -> 
     let sequential = sequential_total(timeline).map(|total| {
         item("one-by-one", total, (format!("one by one: {}", short_duration(total)), Color::Soft))
     });
-    sequential.into_iter().chain([item("now", timeline.elapsed, now)]).collect()
+    sequential.into_iter().chain([item("now", timeline.elapsed, now_label)]).collect()
 }

@@ -1,6 +1,5 @@
-//! Computes the position and size of everything in the scene. Also computes the routes of the
-//! messages. The canvas has one of three sizes (`Room`): wide, presenting or narrow. This file sets
-//! the maximum number of sources that fit in each size.
+//! The position and size of everything in the scene, including the routes of messages. Each canvas
+//! size (wide, presenting or narrow) has its own layout and its own maximum number of sources.
 //!
 //! The layout depends only on the settings and the canvas size.
 //!

@@ -1,14 +1,14 @@
-//! Draws the explanatory labels that a chapter can show along the top edge of the scene. There are
-//! two kinds of label: a heading for the sub-queries, and a legend. The legend explains that a dot
-//! stands for an update to a replica, and that a cross marks a broken connection.
+//! Draws the labels that a chapter can show along the top edge of the scene: the heading
+//! "Sub-queries", or a legend for the dot (an update to a replica) and the cross (a cut
+//! connection).
 
 use super::shapes::plain;
 use super::{SceneContext, cue};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
 use crate::patterns::federated_query::message::Message;
 
-/// Returns the heading or the legend. Both are omitted in the narrow layout, which has no space for
-/// them, and during a sale, because the sell order travels along the top edge.
+/// Returns the heading or the legend. Both are omitted if the sources have no replicas, and if the
+/// top edge has no space: in the narrow layout, or while a sale's messages travel along it.
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let (lesson, layout) = (ctx.lesson, &ctx.layout);
     let messages = || ctx.deliveries.iter().map(|(_, sent)| sent.message);

@@ -1,7 +1,6 @@
-//! Draws the messages in their colors, and decides which paths (tracks) between nodes are visible.
-//! Also draws the countdown to the next central copy, which is the engine's own copy of the
-//! sources' tables. Adds the outcome labels "too old", "no reply" and "fresh". The text on the
-//! messages is in `text/messages.rs`.
+//! Draws the traffic between nodes: the colored messages, their paths (tracks), the outcome labels
+//! "too old", "no reply" and "fresh", and the countdown to the central database's next copy. The
+//! text on the messages is in `text/messages.rs`.
 //!
 //! The outcome labels stay until the next query.
 
@@ -58,9 +57,9 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     }
 }
 
-/// Adds labels for rejections, timeouts and successful retries, newest first. Then adds the
-/// countdown until the central database next copies the tables. Skips any label that would overlap
-/// another item.
+/// Adds labels for rejections, timeouts and successful retries after a rejection, newest first.
+/// Then adds the countdown until the central database next copies the tables. Skips any label that
+/// would overlap another item or leave the canvas.
 pub(super) fn add_outcomes(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let attempts = ctx.timeline.as_ref().map_or(&[][..], |timeline| &timeline.attempts);
     let outcomes = attempts.iter().rev().filter_map(|attempt| outcome(ctx, attempt));
@@ -98,8 +97,9 @@ fn next_copy(ctx: &SceneContext<'_>) -> Option<Item> {
         _ => matches!(note, Note::CopyLimitReached),
     })?;
     let waited = ctx.shot.now().since(ctx.shot.trace.record(*event).time);
-    let left = COPY_EVERY.0.checked_sub(waited.0).filter(|_| *note != Note::CopyLimitReached)?;
-    let label = format!("next copy in {}", format::seconds(Span(left)));
+    let remaining_us =
+        COPY_EVERY.0.checked_sub(waited.0).filter(|_| *note != Note::CopyLimitReached)?;
+    let label = format!("next copy in {}", format::seconds(Span(remaining_us)));
     let lane = ctx.layout.label_position(ctx.lesson.last_feed(), ctx.lesson.replicas.min(2) - 1);
     let center = lane.offset(0.0, ctx.layout.pick([-16.0, -14.0, 8.0]));
     Some(Item::of_text("next-copy", plain(center, &label, Anchor::Middle, Color::Soft)))

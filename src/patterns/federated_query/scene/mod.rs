@@ -1,6 +1,6 @@
-//! Assembles the scene of a federated query. The scene shows the portfolio manager, her screen, the
-//! query engine and the data sources. This file assigns a color to each source. It also defines the
-//! cues, which are flags that a chapter sets to change the scene.
+//! The scene of a federated query: the portfolio manager, her screen, the query engine and the data
+//! sources. This file assembles them, and holds the sources' colors and the flags (cues) with which
+//! a chapter changes the scene.
 //!
 //! The engine is drawn with its plan, and the sources are drawn with their replicas. The scene also
 //! has a small chart, called the inset. This chart either shows the latency of each sub-query, or
@@ -134,8 +134,8 @@ impl<'s> SceneContext<'s> {
         })
     }
 
-    /// Returns the stock symbol that is displayed for a feed, and its price in cents after the
-    /// feed's first `version` updates.
+    /// Returns the stock symbol that is displayed for a feed, and its price in cents in the given
+    /// version of the feed's data. Version 1 has the initial prices.
     fn quote(&self, feed: u8, version: usize) -> Option<(&'s str, i64)> {
         let symbol = self.lesson.shown.get(usize::from(feed))?.as_deref()?;
         let ticks = &self.source(self.lesson.replica(feed, 0))?.ticks;
@@ -148,8 +148,9 @@ impl<'s> SceneContext<'s> {
         ticks.is_some_and(|all| all.iter().skip(version as usize).any(|tick| tick.jump != 0))
     }
 
-    /// Returns the inset. In the narrow layout it is a single line of text. That line describes the
-    /// sale if there is one, and otherwise summarizes the price chart or the latency bars.
+    /// Returns the inset. In the narrow layout it is a single line of text. That line describes a
+    /// sale or the manager's outage if there is one, and otherwise summarizes the price chart or
+    /// the latency bars.
     fn inset(&self, speech: Option<&manager::Speech>) -> Item {
         let frame = self.layout.inset;
         let chart = price_chart::PriceChart::of(self);

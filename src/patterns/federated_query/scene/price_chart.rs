@@ -1,8 +1,6 @@
-//! Draws the chart that compares a stock's live price with an older copy of that price. The chart
-//! appears in the scene's detail panel (the inset). This file decides when the chart replaces the
-//! latency bars, and limits the number of price changes in the chart.
-//!
-//! A replica or the central database holds the copy.
+//! Draws the chart that compares a stock's live price with the older price in a replica or the
+//! central database. The chart shows a limited number of price changes. This file also decides when
+//! it replaces the latency bars in the scene's detail panel (the inset).
 
 use super::format::{price, seconds};
 use super::shapes::plain;
@@ -132,8 +130,8 @@ impl<'s> PriceChart<'s> {
     }
 }
 
-/// Returns an inset that shows only the live price. It is used until the central database has made
-/// its first copy.
+/// Returns an inset that shows only the live price. It is used while the central database is down
+/// or has no copy of the prices.
 pub(super) fn before_copy(ctx: &SceneContext<'_>) -> Option<Item> {
     let (lesson, frame, feed) = (ctx.lesson, ctx.layout.inset, ctx.lesson.last_feed());
     let primary = ctx

@@ -1,5 +1,5 @@
-//! Chooses which result rows appear on the portfolio manager's screen. Sets the values and the
-//! highlight color of each row. Also decides whether the result counts as wrong or out of date.
+//! The query result as the portfolio manager's screen shows it: which rows appear, their values and
+//! highlight colors, and whether the result counts as wrong or out of date.
 
 use super::SceneContext;
 use super::format::price;

@@ -1,6 +1,5 @@
-//! Decides whether a predicate rejects NULLs in a given set of columns. A predicate rejects NULLs
-//! if it is never TRUE when all those columns are NULL. The planner uses this test to replace a
-//! left join with an inner join.
+//! Tests whether a predicate *rejects NULLs*, which means that it is never TRUE when certain
+//! columns are all NULL. The planner uses this test to turn a left join into an inner join.
 //!
 //! A left join pads its unmatched rows with NULLs. If a filter above the join is never TRUE for
 //! such a row, the join is equivalent to an inner join (Galindo-Legaria and Rosenthal 1997). For
@@ -8,12 +7,14 @@
 
 use crate::patterns::federated_query::relation::{Expr, Schema, Value};
 
-/// Returns whether `predicate` is never TRUE when all these columns are NULL.
+/// Returns whether `predicate` is never TRUE when all these columns are NULL. Returns false when in
+/// doubt.
 pub(in super::super) fn rejects_nulls(predicate: &Expr, columns: &Schema) -> bool {
     !may_be(predicate, true, columns)
 }
 
-/// Returns whether `expr` is always NULL when all these columns are NULL.
+/// Returns whether `expr` is always NULL when all these columns are NULL. Returns false when in
+/// doubt.
 fn is_null(expr: &Expr, columns: &Schema) -> bool {
     let null = |part: &Expr| is_null(part, columns);
     match expr {

@@ -1,20 +1,20 @@
-//! Moves each filter as close to the table scans as possible without changing the result. Handles
-//! filters above a left join (the rule `filter-above-left-join`). Also copies a filter from one
-//! side of a join to the other side. The code in `plan/placement.rs` decides whether a source runs
-//! the filter.
+//! Moves each filter as close to the table scans as possible without changing the result. This
+//! covers filters above a left join (the rule `filter-above-left-join`) and copying a filter to the
+//! other side of a join. `plan/placement.rs` decides whether a source runs the filter.
 //!
 //! Whether a filter can move below an operator depends on the operator:
 //!
 //! - Projection, sort or DISTINCT: the filter always moves.
 //! - Aggregation: the filter moves only if its predicate references nothing but grouping keys.
-//! - Union: the filter moves into every branch.
-//! - Inner join: the filter moves to the side that its predicate references.
+//! - Union: the filter moves into every branch, if its columns have the same types in all of them.
+//! - Inner join: the filter moves to one side if its predicate references only that side. Otherwise
+//!   it becomes part of the join condition.
 //! - Left join: a WHERE predicate moves to the left input if it references only that input. An ON
 //!   predicate moves to the right input if it references only that input.
 //! - Limit: the filter never moves.
 //!
 //! A left join becomes an inner join if a WHERE predicate rejects the rows that the join pads with
-//! NULLs. The rule for inner joins then applies.
+//! NULLs. Filters then move as for any inner join.
 //!
 //! New predicates are also inferred across equi-joins. For example, with `ON a.id = b.id`, the
 //! predicate `a.id = 7` gives `b.id = 7`.

@@ -46,7 +46,7 @@ pub(in super::super) fn prune_columns(plan: &Plan, needed: &[Name]) -> Result<Pl
         Plan::Aggregate(input, keys, aggregates) => {
             let mut kept: Vec<Aggregate> = aggregates
                 .iter()
-                .filter(|aggregates| needed.contains(&aggregates.name))
+                .filter(|aggregate| needed.contains(&aggregate.name))
                 .cloned()
                 .collect();
             if kept.is_empty() && keys.is_empty() {
@@ -55,7 +55,7 @@ pub(in super::super) fn prune_columns(plan: &Plan, needed: &[Name]) -> Result<Pl
             let exprs = keys.iter().map(|key| &key.expr);
             let below = with_referenced(
                 &[],
-                exprs.chain(kept.iter().filter_map(|aggregates| aggregates.argument.as_ref())),
+                exprs.chain(kept.iter().filter_map(|aggregate| aggregate.argument.as_ref())),
             );
             Plan::Aggregate(Rc::new(prune_columns(input, &below)?), keys.clone(), kept.into())
         }

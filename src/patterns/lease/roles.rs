@@ -1,8 +1,8 @@
-//! Defines the roles of the nodes (client, coordinator, store and trader) and their ids. Sets the
-//! stock's initial price, the first fencing token, the number of coordinators, and the size of a
+//! The kinds of node in a lease run (client, coordinator, store and trader) and their ids. Also
+//! sets the stock's initial price, the first fencing token, the number of coordinators and their
 //! majority.
 //!
-//! A run has two traders, and either one or three coordinators.
+//! A run has two traders. It has one or three coordinators, or none if leases are off.
 
 use super::client::Client;
 use super::coordinator::Coordinator;

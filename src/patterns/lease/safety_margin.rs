@@ -1,16 +1,10 @@
-//! Computes the safety margin between the lease's end at the holder and its end at the coordinator,
-//! and the amount of clock drift that is safe. The ranges and defaults of the durations are in
-//! `settings.rs`. The coordinator's wait after a crash is in `coordinator.rs`.
+//! The timing of a lease: when it ends at the holder and at the coordinator, the safety margin
+//! between those ends, and how much clock drift is safe. The durations' ranges and defaults are in
+//! `settings.rs`, and the coordinator's wait after a crash is in `coordinator.rs`.
 //!
-//! A coordinator grants a lease to a node, which is then called the holder. Each side measures the
-//! lease on its own clock, so each side has its own window (time interval). The holder uses the
-//! lease during the holder's window. The coordinator reserves the lease during the coordinator's
-//! window. The functions in this file compute both windows, and how much clock drift the lease
-//! tolerates.
-//!
-//! In the diagram, time runs to the right, and each bar is one side's window. The settings
-//! `deadline` and `lease` are the lengths of the two windows. The safety margin is the time from
-//! the end of the holder's window to the end of the coordinator's.
+//! A coordinator grants a lease to a node, the holder. Each side times the lease on its own clock,
+//! so each has its own interval, called a window. The holder uses the lease for the duration
+//! `deadline`, and the coordinator reserves it for the duration `lease`:
 //!
 //! ```text
 //! holder       asks ├──────── deadline ────────┤                on its own clock

@@ -1,8 +1,6 @@
-//! Defines the script of each workload. The default script decides when each price is set, what
-//! that price is, when the traders buy, and when Node A crashes. For the random crash,
-//! `client/acquire_and_renew.rs` picks the moment.
-//!
-//! A script lists the commands and faults that happen without user input.
+//! The commands and faults that happen without user input: which prices are set and when, when the
+//! traders buy, and when Node A crashes. With `workload=crash`, `client/acquire_and_renew.rs` picks
+//! the random moment of the crash.
 
 use super::message::{Command, Note};
 use super::roles::{A, B};

@@ -1,7 +1,6 @@
-//! Declares the settings, with their ranges, defaults and options. The defaults of the settings
-//! "Renew", "Deadline" and "Retry" are derived from the lease duration. This file also computes the
-//! timeout that applies to a node's write and to a trader's read. The labels and help texts are in
-//! `text/settings.rs`.
+//! The lease pattern's settings, with their ranges, defaults and options, and the timeout for
+//! writes and reads. The defaults of "Renew", "Deadline" and "Retry" follow the lease duration.
+//! Labels and help texts are in `text/settings.rs`.
 
 use super::algorithm::{self, Line};
 use super::text::{COORDINATION, COORDINATOR, MISTAKE, SETTINGS, WORKLOAD};
@@ -86,10 +85,10 @@ fn is_applicable(values: &Values, mistake: &str) -> bool {
     }
 }
 
-/// Returns `percent` percent of the duration setting named `of`. That setting must be declared
-/// before any setting that is computed from it.
-fn percent_of(values: &Values, of: &str, percent: u64) -> Span {
-    Span((values.span(of).0 * percent / 100).max(1))
+/// Returns a percentage of the duration setting `id`, which must be declared before any setting
+/// that is computed from it.
+fn percent_of(values: &Values, id: &str, percent: u64) -> Span {
+    Span((values.span(id).0 * percent / 100).max(1))
 }
 
 fn within_the_lease(values: &Values) -> (i64, i64) {

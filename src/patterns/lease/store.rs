@@ -1,6 +1,5 @@
-//! Implements the store, which keeps the stock price. The store does the fencing check: it rejects
-//! a write whose token is lower than the highest token that the store has seen. The store also
-//! skips a write that is a duplicate.
+//! The store, which keeps the stock price. It skips duplicate writes and does the fencing check: it
+//! rejects a write whose token is lower than the highest one seen.
 //!
 //! Each lease has a number, called its fencing token. A newer lease always has a higher token.
 //! Before a new holder uses the price, it sends its token to the store in a `Load` message. The
@@ -96,7 +95,8 @@ impl Lease {
         }
     }
 
-    /// Applies a write, unless the store has seen a higher token.
+    /// Applies a write, unless fencing rejects its token, or the same or a later update from its
+    /// sender has already been applied.
     fn apply_write(
         &self,
         store: &mut Store,

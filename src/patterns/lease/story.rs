@@ -1,10 +1,9 @@
-//! Defines the story that is shown outside the chapters. Decides which event triggers each part of
-//! that story, and which question each part asks. The wording is in `text/story.rs`.
+//! The story that narrates a run outside the chapters: which event triggers each part, and which
+//! question the part asks. The wording is in `text/story.rs`, and the answers are in
+//! `story_questions.rs`.
 //!
-//! The story narrates a run as short captions, called story parts.
-//!
-//! A part depends only on what happens in the run, not on the script (`script.rs`). A part can
-//! therefore narrate any run. The answers to the story's questions are in `story_questions.rs`.
+//! A part is a short caption. It depends only on what happens in the run, not on the script, so it
+//! can narrate any run.
 
 use super::cards::harmful_write;
 use super::guarantees::holders;

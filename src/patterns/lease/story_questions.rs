@@ -1,10 +1,8 @@
-//! Decides when the story asks each question, and which answer is correct. These questions appear
-//! only outside the chapters. After a wrong answer, the page can offer another run in which the
-//! learner's answer is right. This file also lists those runs.
+//! The questions that the story asks outside the chapters: when each is asked, and which answer is
+//! correct. Also lists the runs offered after a wrong answer, in which that answer is right.
 //!
-//! Each question has a precondition, which must hold before the question is asked. Each question
-//! also has a function that returns the correct answer once the run has revealed that answer. An
-//! answer is an index into the question's options in `text/story.rs`.
+//! Each `*_answer` function returns `None` until an event reveals the answer. It then returns an
+//! index into the question's options in `text/story.rs`.
 
 use super::Lease;
 use super::guarantees::holders;

@@ -1,13 +1,12 @@
-//! Has the plain-language sentences that tell the learner how a run turned out, such as "a trader
-//! bought at an outdated price". There are sentences for every guarantee and for some metrics. The
-//! sentences appear in a run's verdict and in the exercises.
+//! The sentences that tell the learner how a run or an exercise turned out, such as "a trader
+//! bought at an outdated price". They cover every guarantee and some metrics.
 
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
 pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
-/// Statements for violated guarantees, ordered by how directly a user would notice the violation.
+/// Statements for the guarantees, ordered by how directly a user would notice a violation.
 const GUARANTEES: &[Statement] = &[
     statement(
         "fresh",

@@ -1,9 +1,6 @@
-//! Defines the rules, which are the lines of pseudocode that the learner can switch off. Each rule
-//! names the guarantee that it protects, and an example run in which that guarantee breaks. This
-//! file also decides which lines are turned off by a setting such as "Broken rule". The pseudocode
-//! itself is in `pseudocode.rs`.
-//!
-//! The ids of all lines are defined here too.
+//! The ids of the pseudocode's lines, and the rules: the lines that the learner can switch off,
+//! directly or through a setting such as "Broken rule". Each rule names the guarantee that it
+//! protects and a run that breaks without it. The pseudocode itself is in `pseudocode.rs`.
 
 use super::guarantees::{ANSWERED, CONVERGED, DURABLE, FRESH, LINEARIZABLE};
 use super::{Handoff, Mistake, Quorum, text};

@@ -1,7 +1,5 @@
-//! Implements anti-entropy: each replica periodically sends its copy to another replica, so that
-//! the copies converge without any reads. This file picks the other replica at random, and adds
-//! jitter to the interval. A `Sync` message carries the copy, and `replica.rs` handles that
-//! message.
+//! Anti-entropy: at jittered intervals, each replica sends its copy to a random other replica, so
+//! that the copies converge without any reads. `replica.rs` handles the receiving side (`Sync`).
 
 use super::Quorum;
 use super::algorithm::Line;

@@ -1,6 +1,6 @@
-//! Decides what a clinic's badge and card show in the inspector and in the ring view. Decides when
-//! a stale copy gets the warning color. Also picks the two groups of clinics that get an outline:
-//! those that have the write, and those that answered the read. The wording is in `text/cards.rs`.
+//! A clinic's card and badge in the inspector and the ring view, with a warning color for a stale
+//! copy. Also outlines the clinics that have the write and those that answered the read. The
+//! wording is in `text/cards.rs`.
 
 use super::coordinator::{Op, Phase};
 use super::guarantees::required_versions;

@@ -1,7 +1,6 @@
-//! Defines the three chapters of the quorum story, with their runs, texts and quiz questions. The
-//! first chapter shows a stale read, and the second shows overlapping quorums. In the third, a read
-//! returns older data than the previous read did. This file also picks the suggested experiments,
-//! and the settings that appear above the scene.
+//! The three chapters of the quorum story, with their runs, texts and quizzes: a stale read,
+//! overlapping quorums, and a read that returns older data than the one before. Also picks the
+//! suggested experiments and the settings above the scene.
 
 use super::scene::cue::{
     CHOICES, NO_OVERLAP, NO_QUORUMS, NO_REPAIR, REPAIR, SETUP, TWO_WRITERS, WRITE_BACK,

@@ -1,10 +1,9 @@
-//! Implements the coordinator of a request. The coordinator picks which clinics to contact and
-//! counts their replies. It then answers the doctor, or the request times out. The coordinator also
-//! gives each write a version number and a timestamp, and performs write-back. It remembers a
-//! limited number of finished requests, so that it can handle late replies.
+//! A clinic's role as the coordinator of a doctor's request: it picks the replicas to contact,
+//! counts their replies, and answers or times out. Also covers version numbers and timestamps,
+//! write-back, and the limit on finished requests that are remembered for late replies.
 //!
-//! The coordinator is the clinic (node) that receives a client's request. It also starts read
-//! repair (`read_repair.rs`) and hinted handoff (`hinted_handoff.rs`).
+//! The coordinator is whichever clinic receives the request. It also starts read repair
+//! (`read_repair.rs`) and hinted handoff (`hinted_handoff.rs`).
 
 use super::algorithm::Line;
 use super::message::{Message, Note, OpKind, Timer};
@@ -87,7 +86,7 @@ impl Quorum {
     /// Creates a version of the record that holds `value` and supersedes `base`.
     ///
     /// Whatever the clocks read, the version is newer than every version that this coordinator
-    /// holds or has issued.
+    /// holds and, unless the `NumberOnce` rule is off, every version that it has issued.
     ///
     /// With timestamps from accurate clocks, it is also newer than every write confirmed earlier,
     /// even though no other replica was queried.
@@ -183,8 +182,8 @@ impl Quorum {
         }
     }
 
-    /// Returns the replicas to contact: all of them, or `needs` random ones if only a quorum is
-    /// contacted.
+    /// Returns the replicas to contact: all of them or, with `contact=quorum`, a random set of size
+    /// `needs`.
     fn choose_replicas(&self, needs: u16, io: &mut Context<'_, Self>) -> SortedSet<NodeId> {
         let mut remaining: Vec<NodeId> = self.replicas().collect();
         if self.contact == Contact::All {

@@ -1,9 +1,8 @@
-//! Defines the link of each experiment. For each sweep, defines the setting's values, the plots and
-//! the number of seeds. Also holds the study, which is the set of defaults for **Compare settings**
-//! and **Many runs**. The titles and hints are in `text/experiments.rs`.
+//! The experiments (prepared runs) and sweeps, with their links, values, plots and numbers of
+//! seeds. Also the defaults for **Compare settings** and **Many runs**. Titles and hints are in
+//! `text/experiments.rs`.
 //!
-//! An experiment is a prepared run that demonstrates one behavior. A sweep varies one setting over
-//! many seeds.
+//! An experiment demonstrates one behavior. A sweep varies one setting over many seeds.
 
 use super::text::{self, EXPERIMENTS};
 use crate::lesson::phrase::phrase_by_id;
@@ -158,5 +157,6 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
 ];
 
-/// The setting that a study compares, and the settings under which it measures, by default.
+/// The defaults for **Compare settings** and **Many runs**: compare values of W, and measure with
+/// the probe workload.
 pub(super) const STUDY: Study = Study { compare: Some("w"), measure: "workload=probe" };

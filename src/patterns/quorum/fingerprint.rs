@@ -1,5 +1,4 @@
-//! Lists which fields of a clinic's state go into a run's digest. The digest is the hash of the
-//! run's events and node states.
+//! The fields of a clinic's state that are hashed into a run's digest.
 //!
 //! Shared links contain a digest. If the field lists below changed, the digests in existing links
 //! would no longer match. So do not list a new struct field here. Put a new enum variant at the end

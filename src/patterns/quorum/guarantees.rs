@@ -68,8 +68,8 @@ fn has_anti_entropy(quorum: &Quorum) -> Result<(), String> {
     quorum.anti_entropy.map(|_| ()).ok_or_else(|| unless::NO_ANTI_ENTROPY.to_string())
 }
 
-/// If some write got its timestamp from a skewed clock, returns that as the reason why freshness is
-/// not guaranteed in this run.
+/// Returns the reason why freshness is not guaranteed in this run, if a write got its timestamp
+/// from a skewed clock. Returns `None` for all other guarantees.
 ///
 /// Two writes are ordered only by their timestamps, unless writes first query a read quorum. So a
 /// skewed clock can make the later write lose.

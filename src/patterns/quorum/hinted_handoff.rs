@@ -1,10 +1,9 @@
-//! Implements hinted handoff. If a replica has not acknowledged a write, another node keeps the
-//! write as a hint and delivers the hint later. This file uses the timeout to compute how soon a
-//! hint is created and how often its delivery is retried. In a sloppy quorum, this file also picks
-//! the fallback node (stand-in) that keeps each hint.
+//! Hinted handoff: if a replica does not acknowledge a write, another node keeps the write as a
+//! hint and delivers it later. Decides how soon a hint is created, how often delivery is retried,
+//! and which fallback node (stand-in) keeps it in a sloppy quorum.
 //!
-//! Normally, the write's coordinator keeps the hint. With the "sloppy quorum" setting, the hint
-//! goes to a fallback node instead, which is an extra node outside the set of replicas.
+//! Normally, the write's coordinator keeps the hint. In a sloppy quorum, it goes to a fallback
+//! node, which is not one of the replicas.
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer};

@@ -1,6 +1,5 @@
-//! Records the doctors' requests and the results of those requests. The guarantees are checked
-//! against this history. This file decides which confirmed writes a read has missed. A read that
-//! has missed such a write is stale. This file also decides when two writes count as concurrent.
+//! The record of the doctors' requests and their results, against which the guarantees are checked.
+//! Decides when a read is stale (it missed a confirmed write) and when two writes are concurrent.
 //! The linearizability check is in `linearizability.rs`.
 
 use super::Conflict;
@@ -208,7 +207,8 @@ impl History {
     /// the read began, and it is later than the write that the read returned.
     ///
     /// "Later" follows real time where possible: a write is later than another if it began after
-    /// the other was confirmed. Only concurrent writes are compared by version.
+    /// the other was confirmed. Only concurrent writes are compared by version. With siblings, real
+    /// time plays no part in this: a write is later unless `copy` holds or supersedes it.
     pub fn missed(&self, copy: &Copy, position: u32, conflict: Conflict) -> Vec<Version> {
         let returned = match conflict {
             Conflict::LastWriterWins => self.write_of(copy.newest()),

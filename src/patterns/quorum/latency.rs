@@ -1,7 +1,6 @@
-//! Defines the options of the "Latency" setting. Each option has its own distribution of message
-//! delays. With some options, the delays vary around a given mean. The other options (LinkedIn,
-//! Yammer and WAN) are fitted to published measurements. The time that a clinic takes to write to
-//! disk counts as part of the write message's delay.
+//! The options of the "Latency" setting, each a distribution of message delays. Some are based on a
+//! given mean, while LinkedIn, Yammer and WAN are fitted to published measurements. A clinic's disk
+//! write counts as part of the write message's delay.
 
 use super::text::LATENCY;
 use crate::lesson::choice;
@@ -26,7 +25,7 @@ choice! {
 /// - Indexes 0–3 are write, acknowledgment, read and response, in that order.
 /// - Indexes 4–7 are the same four legs for messages to or from the nearby clinic.
 ///
-/// Only `latency=wan` has a nearby clinic. The other settings use only indexes 0–3.
+/// Only `latency=wan` has a nearby clinic. The other options use only indexes 0–3.
 ///
 /// The fits to measurements are from table 3 of Probabilistically Bounded Staleness (PBS, Bailis
 /// and others 2012), with its rates per millisecond converted to means in microseconds.

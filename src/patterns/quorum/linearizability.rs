@@ -1,6 +1,6 @@
-//! Checks whether a run's history is linearizable, which means that the store behaved like a single
-//! copy. Decides how the check treats failed requests and unfinished requests. Skips the check if
-//! the history is too long. The maximum length is in `kit/history.rs`.
+//! Checks whether a run is linearizable: whether the store behaved like a single copy, allowing for
+//! failed and unfinished requests. A history that exceeds the maximum length in `kit/history.rs` is
+//! not checked.
 
 use super::history::{Entry, History, Outcome};
 use super::message::OpKind;
@@ -18,9 +18,9 @@ type RegisterOp = Operation<RegisterCall<u32>, Option<u32>>;
 const INITIAL_VALUE_ID: u32 = 0;
 
 impl History {
-    /// Checks that the history is linearizable. The error describes the smallest set of operations
-    /// that has no valid order. If the history is too large to check, this returns `Ok`, and
-    /// [`within_limits`](History::within_limits) reports the limit.
+    /// Checks that the history is linearizable. The error describes a set of operations that has no
+    /// valid order, reduced as far as the checker can. If the history is too large to check, this
+    /// returns `Ok`, and [`within_limits`](History::within_limits) reports the limit.
     pub fn linearizable(&self) -> Result<(), String> {
         // Skip the check unless an operation just completed, because an invocation cannot break
         // linearizability. Also skip a history that is too long: its prefix was checked earlier.
@@ -58,7 +58,7 @@ impl History {
         // integers, which compare quickly.
         let mut interned = vec![vec![INITIAL_VERSION.id()]];
         let mut intern = |versions: Vec<(u32, u16)>| {
-            let known = interned.iter().position(|intern| *intern == versions);
+            let known = interned.iter().position(|set| *set == versions);
             known.unwrap_or_else(|| {
                 interned.push(versions);
                 interned.len() - 1

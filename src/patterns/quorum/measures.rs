@@ -1,7 +1,5 @@
-//! Computes the metrics of a run, such as read latency, write latency and the number of stale
-//! reads. The theoretical values of the metrics are in `predictions.rs`.
-//!
-//! This module re-exports the models from `predictions.rs`.
+//! The metrics of a run, such as read latency, write latency and the number of stale reads. The
+//! models that predict them are in `predictions.rs`, and are re-exported here.
 
 use super::history::Outcome;
 use super::message::OpKind;

@@ -1,6 +1,6 @@
 //! Quorum reads and writes, illustrated by a patient record that is replicated at five clinics.
-//! This file connects the pattern to the lab. It also decides how long a run waits at its end, to
-//! leave time for anti-entropy and for the delivery of hints.
+//! Also sets how long a run continues at its end, so that stale copies can catch up through
+//! anti-entropy and hint delivery.
 //!
 //! The record has N replicas, one at each clinic. The clinic that receives a doctor's request
 //! coordinates it and sends it to all N replicas. A write then waits for only W replies (a write

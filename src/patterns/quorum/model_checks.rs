@@ -1,7 +1,6 @@
-//! Defines the model checks that **All orderings** offers. Each check has its settings, its bounds
-//! and an expected number of states. The titles of the checks are in `text/guarantees.rs`.
-//!
-//! A model check tests a guarantee in every order of events that the check's bounds allow.
+//! The model checks that **All orderings** offers, each with its settings, its bounds, and the
+//! expected number of states or length of the counterexample. Their titles are in
+//! `text/guarantees.rs`.
 
 use super::guarantees::{DURABLE, FRESH, LINEARIZABLE};
 use super::text::check;

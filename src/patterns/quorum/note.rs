@@ -1,6 +1,5 @@
-//! Defines the notes and their stable ids. A note is a fact that a node reports during a step. This
-//! file also decides which notes mark the start and the completion of a request. The wording of the
-//! notes is in `text/events.rs`.
+//! The notes that a clinic reports, such as "a write is confirmed", with their stable ids. Decides
+//! which ones mark the start and the completion of a request. The wording is in `text/events.rs`.
 
 use super::message::OpKind;
 use super::record::{Copy, Version};
@@ -31,8 +30,8 @@ pub enum Note {
         /// The replies received so far, with their senders.
         heard: Vec<(NodeId, Copy)>,
     },
-    /// Timeout: an operation received only `had` replies. `sent` is true if it had already sent a
-    /// copy to the replicas, which may therefore have stored it.
+    /// Timeout: an operation received too few replies, and `had` is their number. `sent` is true if
+    /// it had already sent a copy to the replicas, which may therefore have stored it.
     Refused { op: OpId, ask: OpKind, had: u16, needs: u16, sent: bool },
     /// Read repair found that the replica `owner` replied with the stale copy `had`. The
     /// coordinator sends `newest` to that replica.

@@ -1,10 +1,9 @@
-//! Computes the theoretical values that **Many runs** shows: the latencies and the chance of a
-//! fresh read. Decides under which settings these predictions apply. Also sets the number of random
-//! samples in the WARS model, which is explained below.
+//! The theoretical values that **Many runs** shows: the latencies and the chance of a fresh read.
+//! Decides under which settings they apply, and from how many random samples they are estimated.
 //!
-//! The predictions apply only to `workload=probe` with a single write. Such a run waits for a fixed
-//! delay after the write is confirmed, and then makes one read. The read is fresh if it sees the
-//! write.
+//! The predictions apply only to `workload=probe` with a single write, and without broken rules,
+//! write-back, anti-entropy or hints. Such a run waits for a fixed delay after the write is
+//! confirmed, and then makes one read. The read is fresh if it sees the write.
 //!
 //! The predictions come from two models, and neither runs the protocol. If a request goes to a
 //! randomly chosen quorum (`contact=quorum`), a closed formula applies. If a request goes to all
@@ -142,7 +141,7 @@ fn simulate_wars(quorum: &Quorum, after: Span, runs: u32, mut each: impl FnMut(u
     f64::from(fresh) / f64::from(runs)
 }
 
-const RUNS: u32 = 5_000;
+const WARS_SAMPLES: u32 = 5_000;
 
 /// Returns the predicted metrics, or none if neither model applies.
 pub(super) fn expected(quorum: &Quorum) -> Vec<Theory> {
@@ -164,7 +163,7 @@ pub(super) fn expected(quorum: &Quorum) -> Vec<Theory> {
             vec![theory("fresh", fresh, text::RANDOM_QUORUMS)]
         }
         Contact::All => {
-            let Means { fresh, read_ms, write_ms } = wars_means(quorum, after, RUNS);
+            let Means { fresh, read_ms, write_ms } = wars_means(quorum, after, WARS_SAMPLES);
             let source = text::WARS;
             vec![
                 theory("fresh", fresh, source),

@@ -1,7 +1,6 @@
-//! Implements `Protocol`, which connects the pattern to the simulator. Creates the clinics and the
-//! fallback nodes (stand-ins). Decides what a clinic keeps after a crash, and which delay
-//! distribution applies to each message. Also decides which messages and timers are background
-//! traffic. A run can end while background traffic is still pending.
+//! Connects the quorum pattern to the simulator (`Protocol`). Creates the clinics and fallback
+//! nodes (stand-ins), and decides what survives a crash, which delay distribution each message
+//! uses, and which background messages and timers do not keep a run from ending.
 //!
 //! A clinic (node) acts both as a replica and as a coordinator, so each input is dispatched to the
 //! handler for one of these roles.

@@ -1,6 +1,6 @@
-//! Defines the patient record, including its initial value, its size in bytes, and the order of its
-//! versions. Resolves the conflict when two copies are merged: either the last writer wins, or both
-//! versions are kept as siblings. Also builds a clinic's name, such as "Clinic A".
+//! The patient record: its initial value, its size in bytes, the order of its versions, and how two
+//! copies merge (the last writer wins, or both versions are kept as siblings). Also builds names
+//! such as "Clinic A".
 
 use super::Conflict;
 pub use crate::patterns::kit::names::letter;

@@ -1,9 +1,6 @@
-//! Implements a clinic's role as a replica. Defines the clinic's state, how the clinic stores an
-//! incoming copy, and how it replies to each message. Also sets the number of fallback nodes
-//! (stand-ins) in a sloppy quorum. `record.rs` merges two copies, and `protocol.rs` decides whether
-//! a copy survives a crash.
-//!
-//! A clinic is a node that stores a copy of the patient record.
+//! A clinic's role as a replica of the patient record: its state, how it stores an incoming copy,
+//! and how it replies to each message. Also sets the number of fallback nodes (stand-ins) in a
+//! sloppy quorum. `record.rs` merges copies, and `protocol.rs` decides what survives a crash.
 //!
 //! Every clinic can also coordinate requests (`coordinator.rs`), and its own copy is one of the N
 //! replicas. The clinic accesses that copy by sending itself a message, because the model counts

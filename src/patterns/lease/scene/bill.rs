@@ -1,5 +1,5 @@
-//! Draws the bill, a panel with bars that compare what the traders paid for their shares. Also
-//! decides when the bill appears.
+//! Draws the bill, a panel with bars that compare what the traders paid for their shares. With
+//! leases, it appears only after a trade at an outdated price.
 
 use super::SceneContext;
 use super::labels::{amount, bold};
@@ -16,8 +16,8 @@ pub(super) fn bill(ctx: &SceneContext<'_>) -> Option<Item> {
     let frame = ctx.layout.panel.filter(|_| stale.is_some() || !ctx.lease.is_leased())?;
     let border = if stale.is_some() { Color::Bad } else { Color::Edge };
     let mut inset = things::inset("bill", frame, &format!("What {SHARES} shares cost"), border);
-    let is_low = frame.height < 100.0;
-    let (top, pitch, height) = if is_low { (29.0, 23.0, 19.0) } else { (36.0, 31.0, 24.0) };
+    let is_short = frame.height < 100.0;
+    let (top, pitch, height) = if is_short { (29.0, 23.0, 19.0) } else { (36.0, 31.0, 24.0) };
     let prices = ctx.trades.iter().flatten().flat_map(|trade| [trade.paid, trade.correct]);
     let max_price =
         prices.chain(ctx.lease.clients().filter_map(|id| Some(ctx.client(id).copied?.price)));
@@ -29,7 +29,7 @@ pub(super) fn bill(ctx: &SceneContext<'_>) -> Option<Item> {
     Some(inset.children(stale.map(|trade| {
         let (error, direction) = trade.error();
         let text = format!("{} {direction}", amount(error, 70.0));
-        if is_low {
+        if is_short {
             let end = frame.at(frame.width - 12.0, 22.0);
             return Item::of_text("result", bold(end, &text, Color::Bad, Anchor::End));
         }

@@ -1,6 +1,5 @@
-//! Draws the callout, and has the callout's text. The callout is a panel that states the main point
-//! of a story part, such as "Lease: a lock with a time limit". On small screens, the callout is a
-//! single line.
+//! Draws and words the callout, a panel that states the main point of a story part, such as "Lease:
+//! a lock with a time limit". On small screens, it is a single line.
 
 use super::labels::seconds;
 use super::{SceneContext, cue};

@@ -1,7 +1,6 @@
-//! Draws a coordinator, the server that grants the lease. Has the text that describes the
-//! coordinator's record of the lease, such as "The lease is free" or "Waits out old leases". Also
-//! has the text of the label about the coordinator's disk. A bar shows the lease's remaining time,
-//! as measured on the coordinator's own clock.
+//! Draws a coordinator, the server that grants the lease. It shows the lease's state ("The lease is
+//! free", "Waits out old leases"), a bar for the time left on its own clock, and a label about its
+//! disk.
 
 use super::key::Key;
 use super::labels::{Remark, bold, fitting, seconds};

@@ -1,5 +1,5 @@
-//! Defines the scene's cues. A cue is a flag that a part of the story can set. A cue either adds an
-//! explanation to the scene, or hides something that would distract from that part.
+//! Flags, called cues, with which a story part adjusts the scene. Each one adds an explanation or
+//! hides a distraction.
 
 /// Hides two elements until the story introduces them. The timeline panel appears once the store
 /// has seen a token, and the store's gate appears once the store has accepted a write.

@@ -1,5 +1,5 @@
-//! Rounds the durations and dollar amounts in the scene. For each label, picks the longest wording
-//! that fits. Also has the text of the label for an inaccurate clock, such as "Clock runs at 60%".
+//! Helpers for the scene's labels: rounding durations and dollar amounts, and picking the longest
+//! wording that fits. Also words the label for an inaccurate clock, such as "Clock runs at 60%".
 
 use crate::draw::text::{MIN_SIZE, first_fitting, width};
 use crate::draw::{Anchor, Color, Item, Point, Shape, Sign, things};

@@ -1,6 +1,6 @@
-//! Draws the messages, with their short labels, colors and fencing tokens. Decides which messages
-//! are hidden and which paths (tracks) are shown. Highlights the path that a trade's price took, or
-//! the path of a late write. The messages' full names are in `text/names.rs`.
+//! Draws the messages with their short labels, colors and fencing tokens, and the tracks that they
+//! travel on. Hides distracting messages and unused tracks, and highlights the path of a trade's
+//! price or a late write. The messages' full names are in `text/names.rs`.
 
 use super::{SceneContext, cue};
 use crate::draw::{CapsuleContent, Color, Progress, Room, Scene};

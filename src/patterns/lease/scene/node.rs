@@ -1,7 +1,6 @@
-//! Draws one of the nodes that compete for the lease. The node is drawn with its copy of the price,
-//! and with the key that stands for its lease. This file has the text of the state inside the
-//! node's box, such as "no lease", "expired" or "thinks it is valid". It also draws a red outline
-//! around a node whose late write did harm.
+//! Draws a node that competes for the lease: its copy of the price, the key that stands for its
+//! lease, and a state such as "no lease", "expired" or "thinks it is valid". A node whose late
+//! write did harm gets a red outline.
 
 use super::key::Key;
 use super::labels::{amount, bold, fitting, seconds};

@@ -1,5 +1,4 @@
-//! Draws the poster, which is the picture on the pattern's card on the home page. The poster shows
-//! a sad trader who asks "Why do I pay $100?".
+//! Draws the picture on the pattern's home page card: a sad trader who asks "Why do I pay $100?".
 
 use super::trader::appearance;
 use super::trades::Trade;

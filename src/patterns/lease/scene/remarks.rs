@@ -1,6 +1,6 @@
-//! Chooses the small label below a node, and has the text of each label, such as "Lease renewed",
-//! "Two holders" or "Never told". Also sets how long the label "Resumed" stays visible after a
-//! pause. The text of the label for an inaccurate clock is in `labels.rs`.
+//! The small label below a node, such as "Lease renewed", "Two holders" or "Never told". Decides
+//! which one is shown, and how long "Resumed" stays after a pause. The label for an inaccurate
+//! clock is worded in `labels.rs`.
 
 use super::labels::{Remark, seconds};
 use super::{SceneContext, cue};

@@ -1,6 +1,6 @@
-//! Draws the store with its price. Also draws a gate in front of the store. The gate stands for the
-//! check of fencing tokens. This file has the text of the gate's sign ("highest token seen"), the
-//! "No fencing" warning, and the label for an accepted or rejected write.
+//! Draws the store with its price, and the gate in front of it that stands for the fencing token
+//! check. Includes the gate's sign ("highest token seen"), the "No fencing" warning, and the label
+//! for an accepted or rejected write.
 
 use super::labels::{Remark, amount, bold, fitting};
 use super::{SceneContext, cue};

@@ -1,10 +1,8 @@
-//! Computes the start and end of each term. A term is one bar in the timeline panel,
-//! "The lease over time". This file also finds the periods in which two holders overlap, and limits
-//! how far back it looks for terms. The drawing code is in `timeline.rs`.
+//! Computes the bars of the panel "The lease over time": when each starts and ends, where two
+//! holders overlap, and how far back to look. `timeline.rs` draws them.
 //!
-//! For a lease holder, a term is the period in which it uses the lease. For a coordinator, a term
-//! is the period in which it reserves the lease. Each node measures its terms on its own clock, and
-//! this module converts the terms to true (simulated) time.
+//! Each bar is a term: a period in which a holder uses the lease, or a coordinator reserves it.
+//! Nodes measure terms on their own clocks, and this module converts them to true (simulated) time.
 //!
 //! The terms are rebuilt from the notes that the nodes have reported up to the current event. The
 //! trace also has lease intervals, which the diagram shows as bars. Those intervals cannot be used

@@ -1,7 +1,6 @@
-//! Draws the timeline panel, "The lease over time". Its bars show when the lease is used and when
-//! it is reserved. The panel also marks pauses, crashes and the safety margin. This file sets the
-//! visible time range, the ticks on the time axis, and the maximum number of bars. It also has the
-//! text of the conclusion below the bars, such as "The pause outlasted the lease".
+//! Draws the panel "The lease over time", with its time range and ticks, a limited number of bars,
+//! and marks for pauses, crashes and the safety margin. Also words the conclusion below the bars,
+//! such as "The pause outlasted the lease".
 //!
 //! The panel has two rows of bars on one time axis. The upper row shows when each holder uses the
 //! lease. The lower row shows when the coordinators reserve the lease. The period that a bar
@@ -49,15 +48,15 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     terms.iter_mut().filter(|term| term.from < from).for_each(|term| term.start_event = 0);
     let terms = &terms[terms.len().saturating_sub(TERMS_MAX)..];
 
-    let is_low = frame.height < 100.0;
-    let top = if is_low { 3.0 } else { frame.height / 2.0 - 22.0 };
+    let is_short = frame.height < 100.0;
+    let top = if is_short { 3.0 } else { frame.height / 2.0 - 22.0 };
     let row = frame.part(96.0, top, frame.width - 108.0, 20.0);
     let held = terms.iter().filter(|it| it.is_holder_side()).collect();
     let timeline = Timeline { ctx, terms, held, row, from, to };
     let (result, ink) = timeline.conclusion();
     let border = if timeline.overlaps().is_empty() { Color::Edge } else { Color::Bad };
     let mut inset = things::inset("inset", frame, "The lease over time", border);
-    if is_low {
+    if is_short {
         inset.shapes.truncate(1);
     }
     let name = |text: &str, dy: f64| Shape::text(frame.at(12.0, top + 15.0 + dy), text, MIN_SIZE);
@@ -65,7 +64,7 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let bars = timeline.bars();
     let needs_legend = bars.iter().any(|it| it.key.starts_with("margin") && it.texts().is_empty());
     inset = inset.shapes([name("Used by", 0.0), name(coordinators, PITCH)]).children(bars);
-    if !is_low {
+    if !is_short {
         let line = Shape::text(frame.at(12.0, frame.height - 11.0), result, 15.5).bold().fill(ink);
         inset = inset
             .children(timeline.axis())
@@ -168,10 +167,10 @@ impl Timeline<'_> {
     fn ticks(&self) -> Vec<Item> {
         // Use fewer ticks when their labels are long: late in a run, or with a short lease, whose
         // labels have decimals.
-        let is_brief = self.to.0 < 100_000_000 && self.ctx.lease.lease.0 >= 3_000_000;
-        let max_ticks = if is_brief && self.row.width > 200.0 {
+        let has_short_labels = self.to.0 < 100_000_000 && self.ctx.lease.lease.0 >= 3_000_000;
+        let max_ticks = if has_short_labels && self.row.width > 200.0 {
             7
-        } else if is_brief {
+        } else if has_short_labels {
             6
         } else {
             3
@@ -198,8 +197,8 @@ impl Timeline<'_> {
         ticks
     }
 
-    /// Finds the most recent term during which its holder was paused. Returns the node, the start
-    /// of the pause, its end (or the current time if it is not over), and the term.
+    /// Finds the most recent term in which its holder's latest pause began. Returns the node, the
+    /// start of the pause, its end (or the current time if it is not over), and the term.
     fn pause(&self) -> Option<(NodeId, Time, Time, &Term)> {
         self.held.iter().rev().find_map(|held| {
             let (from, to) = self.ctx.pause(held.by)?;

@@ -1,6 +1,5 @@
-//! Finds a trader's last trade, so that the scene can show it. Works out whether the trader paid
-//! "too much" or "too little", and by what amount. `history.rs` decides whether a trade counts as
-//! stale when the guarantees are checked.
+//! A trader's last trade as the scene shows it: whether the trader paid "too much" or "too little",
+//! and by what amount. For the guarantees, `history.rs` decides which trades are stale.
 
 use crate::lesson::Shot;
 use crate::patterns::lease::Lease;

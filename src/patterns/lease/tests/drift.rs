@@ -138,8 +138,8 @@ fn only_the_ratio_of_clock_rates_matters() {
 
 #[test]
 fn a_clock_that_was_set_back_within_the_bound_keeps_its_promise() {
-    // The coordinator's clock runs 1.3 times as fast as the holder's. The default lease tolerates 5
-    // s / 3.3 s = 1.515, so the guarantee still applies.
+    // The coordinator's clock runs 1.3 times as fast as the holder's. The default lease tolerates a
+    // ratio of 5 s / 3.3 s = 1.515, so the guarantee still applies.
     let trace = run("latency=constant&skip=all&do=0.clock.L.0,130%~1s.cut.A-L");
     assert_eq!(promised(&trace, ONE), Ok(()));
     assert_eq!(*property_status(&trace, ONE), PropertyStatus::Held);

@@ -46,7 +46,7 @@ fn a_resent_write_is_applied_once() {
     assert_eq!(metric(&lost, "accepted"), Some(1.0));
     first!(lost, "A", Note::Updated { price: 95, .. });
     assert_eq!(metric(&lost, "stale_trades"), Some(0.0));
-    // A duplicate of an earlier update of the same holder does not undo a later one.
+    // A late duplicate of the holder's first update does not undo its second.
     let old = "do=1s.update.A.95~1.01s.dup.A-S.2~0.hold.A-S.2~2s.update.A.96~3s.deliver.A-S.2";
     let observed = observe(&format!("latency=constant&skip=all&{old}"));
     assert_eq!(metric(&observed, "price"), Some(96.0));

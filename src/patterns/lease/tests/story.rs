@@ -79,8 +79,8 @@ fn every_part_occurs_in_some_run_and_no_text_is_too_long() {
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
-    let idle = phrases.parts.iter().map(|part| part.id).filter(|id| !occurred.contains(id));
-    assert_eq!(idle.collect::<Vec<&str>>(), [""; 0], "never told");
+    let untold = phrases.parts.iter().map(|part| part.id).filter(|id| !occurred.contains(id));
+    assert_eq!(untold.collect::<Vec<&str>>(), [""; 0], "never told");
 }
 
 /// A learner who picked another answer can open a run in which that answer is correct.

@@ -1,5 +1,5 @@
-//! Has the text of the rows on each node's card in the inspector. Also has the text of the nodes'
-//! badges ("#33") and of the lease bars in the diagram ("holds, token 33").
+//! The text of the nodes' cards in the inspector, of their badges ("#33"), and of the lease bars in
+//! the diagram ("holds, token 33").
 
 use super::names::{comparison, node, price};
 use crate::patterns::kit::names::letter;

@@ -1,6 +1,5 @@
-//! Has the labels of the commands in a node's menu, such as "Set the price", and the captions that
-//! describe those commands. Also has the caption that appears when a trader receives a price that a
-//! node fetched from the store.
+//! The labels and captions of the commands in a node's menu, such as "Set the price". Also the
+//! caption for a trader who receives a price that was fetched from the store.
 
 use super::names::{node, price, role};
 use crate::patterns::lease::message::{Command, SHARES};

@@ -1,7 +1,6 @@
-//! Has the captions of timers and notes, such as "It grants the lease to Node A". Also has the text
-//! of the flags beside events in the diagram. Formats commands as text, and formats messages with
-//! the uppercase names that exports use. The message names that the page shows are in
-//! `text/names.rs`.
+//! The text of a run's events: timers, commands, notes ("It grants the lease to Node A") and the
+//! flags in the diagram. Messages get their uppercase export names here; the names on the page are
+//! in `text/names.rs`.
 
 use super::cards;
 use super::names::{comparison, node, price};

@@ -1,5 +1,5 @@
-//! Has the text of each guarantee: what it states, why it may not apply, and how it was violated.
-//! Also has the titles of the model checks.
+//! The text of each guarantee: what it states, why it may not apply, and how it was violated. Also
+//! the titles of the model checks.
 
 use super::names::{node, price};
 use super::story::{Holder, grantor};

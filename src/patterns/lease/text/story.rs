@@ -1,6 +1,5 @@
-//! Has the text of the story that is shown outside the chapters. Each part of the story has a title
-//! and a text, and each question has its options. This file also has the hints that tell the
-//! learner how to trigger a part that did not occur.
+//! The text of the story outside the chapters: each part's title and caption, the questions with
+//! their options, and the hints on how to trigger a part that did not occur.
 
 use super::names::{node, price};
 use crate::lesson::{Phrase, phrase};
@@ -195,8 +194,8 @@ pub(crate) fn update(who: NodeId, to: i64, token: u32, token_policy: TokenPolicy
 
 pub(crate) fn trade(at: NodeId, paid: i64, current: i64) -> String {
     // Do not mention an outdated price here, because a separate story part narrates it.
-    let now = if paid == current { " That is still the current price." } else { "" };
-    format!("A trader buys at {}, the price shown by {}.{now}", price(paid), node(at))
+    let remark = if paid == current { " That is still the current price." } else { "" };
+    format!("A trader buys at {}, the price shown by {}.{remark}", price(paid), node(at))
 }
 
 pub(crate) fn no_lease(who: NodeId, to: i64) -> String {
@@ -276,8 +275,8 @@ pub(crate) fn step_down(who: NodeId, token: u32, why: Loss, dropped: &[i64]) -> 
     format!("{who} stops using token {token}, because {why}.{prepared}")
 }
 
-/// Narrates a lease's expiry at the coordinator. `notified` lists the nodes that the coordinator
-/// now tells that the lease is free. These are the nodes whose requests it rejected earlier.
+/// Narrates a lease's expiry at the coordinator. `notified` lists the nodes that were rejected
+/// earlier and are now told that the lease is free.
 pub(crate) fn expiry(of: NodeId, keeping: Keeping, notified: &[NodeId]) -> String {
     let of = node(of);
     let names: Vec<String> = notified.iter().copied().map(node).collect();

@@ -1,7 +1,6 @@
-//! Assembles a pattern's page from its regions. `static/scene.css` sizes, places and hides those
-//! regions. This file decides which panel and which tab are open. It also decides whether to show
-//! the whole algorithm or only the handler that is running. It has the diagram's "Enlarge" and
-//! "Hide" buttons. For phones, it adds tabs and shows the line of code that is running.
+//! A pattern's page, assembled from regions that `static/scene.css` sizes, places and hides. It
+//! tracks the open panel, whether the whole algorithm or only the running handler is shown, and the
+//! diagram's size ("Enlarge", "Hide"). Phones also get tabs and the running line of code.
 //!
 //! On a wide screen, the regions are arranged like this:
 //!
@@ -50,7 +49,7 @@ pub fn Page(props: &Props) -> Html {
     let is_editing = use_state(|| false);
     let diagram = use_state(|| "auto");
     // Whether the user chose to see the whole algorithm (`true`) or only the running handler. Until
-    // they choose, the whole algorithm is shown only in free play and while a rule is off.
+    // they choose, the whole algorithm is shown only in free play or while a rule is off.
     let chosen_code = use_state(|| None::<bool>);
     let session = &props.session;
     let panel = props.panel();
@@ -134,12 +133,12 @@ pub fn Page(props: &Props) -> Html {
     );
     let has_question = session.question().is_some() && !*is_editing;
     let tab = |(name, label): (&'static str, &'static str)| {
-        let (is_active, active_tab, open, now) =
+        let (is_active, active_tab, open, open_tool) =
             (*active_tab == name, active_tab.setter(), open.setter(), *open);
         let onclick = move |_: MouseEvent| {
             active_tab.set(name);
             open.set(match name {
-                "more" => now.filter(|it| *it != Tool::Algorithm).or(Some(Tool::Settings)),
+                "more" => open_tool.filter(|it| *it != Tool::Algorithm).or(Some(Tool::Settings)),
                 _ => None,
             });
         };

@@ -1,9 +1,6 @@
-//! Defines `Panel`, the Yew properties that every panel receives. Also has three shared helpers.
-//! The first highlights an item on hover. The second is a button, such as "event 12", that jumps to
-//! an event. The third is `Memo`, which avoids redrawing a view on every step.
-//!
-//! The properties hold the session, which is the open run and the user's position in it. The
-//! properties also hold a callback that dispatches the user's actions.
+//! `Panel`, the Yew properties that every panel receives, and the helpers that panels share:
+//! highlighting on hover, the "event 12" button that jumps to an event, and `Memo`, which avoids
+//! redrawing a view on every step.
 
 use patternscope::session::{Action, Emphasis, Session};
 use patternscope::view::Target;
@@ -13,7 +10,7 @@ use yew::prelude::*;
 /// The properties of a panel.
 #[derive(Properties, Clone, PartialEq)]
 pub struct Panel {
-    /// The current session.
+    /// The open run and the user's position in it.
     pub session: Rc<Session>,
     /// Dispatches an action.
     pub send: Callback<Action>,

@@ -1,7 +1,6 @@
-//! The playback bar, which has the play button, the step buttons, the speed menu, the event counter
-//! and the scrubber. The scrubber has marks for faults, violations and story parts. This file
-//! chooses those marks and limits their number. In an embedded run, the bar also has "Open in
-//! patternscope". The available speeds are in `src/session/playback.rs`.
+//! The playback bar: play and step buttons, speed menu, event counter, and a scrubber with a
+//! limited number of marks for faults, violations and story parts. An embedded run also gets "Open
+//! in patternscope". The available speeds are in `src/session/playback.rs`.
 
 use crate::browser::href;
 use crate::panel::Panel;
@@ -17,8 +16,7 @@ use patternscope::view::number;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// In a short run, every event gets a mark on the scrubber. A run is short if the index of its last
-/// event does not exceed this limit.
+/// Every event gets a mark on the scrubber if the index of the last event is at most this.
 const MARK_ALL: u32 = 80;
 /// Maximum number of marks that stay legible.
 const MARKS_MAX: usize = 240;
@@ -77,14 +75,14 @@ fn speed(panel: &Panel) -> Html {
         let select: HtmlSelectElement = event.target_unchecked_into();
         Action::Speed(select.value().parse().unwrap_or(100))
     });
-    let now = panel.session.speed;
+    let current = panel.session.speed;
     let option = |speed: u16| {
         let text = match speed {
             25 => "¼×".to_string(),
             50 => "½×".to_string(),
             _ => format!("{}×", speed / 100),
         };
-        html! { <option value={speed.to_string()} selected={speed == now}>{ text }</option> }
+        html! { <option value={speed.to_string()} selected={speed == current}>{ text }</option> }
     };
     html! {
         <select class="speed mono" aria-label="Speed" data-test="speed" {onchange}>

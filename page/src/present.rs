@@ -1,14 +1,12 @@
-//! Presentation mode, which is meant for a projector. This file has the mode's buttons, and handles
-//! keys such as Page Up, Page Down and D. It sets the minimum size of the scene's text, and shrinks
-//! the story's text to fit. The layout and the other text sizes are in `static/scene.css`. If the
-//! window is small or the pattern has no scene, those styles come from `static/style.css` instead.
+//! Presentation mode, for a projector, with its buttons and keys (Page Up, Page Down, D). The
+//! scene's text has a minimum size, and the story's text shrinks to fit. Other sizes and the layout
+//! are in `static/scene.css`, or in `static/style.css` if the window is small or has no scene.
 //!
-//! The title is at the top. The scene (the pattern's own picture of the run) takes the full width,
-//! and the story's text is below the scene.
+//! The title is at the top, the scene takes the full width, and the story's text is below it.
 //!
 //! Space and PageDown act like the Next button, and PageUp goes back. Digit keys answer the story's
-//! question. `D` switches between three views: the scene, the diagram, or both together. Escape
-//! leaves the mode.
+//! question. `D` switches between three views: the scene, the diagram, or both together. Escape or
+//! `F` leaves the mode.
 //!
 //! A pattern without a scene has a different layout. The picture of the nodes and the diagram are
 //! on the left, and the text is on the right.
@@ -104,11 +102,11 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
         };
     }
     let crowded = session.trace.cast.len() > 7 || !session.trace.charts.is_empty();
-    let is_wide = session.storyboard().is_some();
-    let class = if is_wide { Some("wide") } else { crowded.then_some("crowded") };
-    let text_px = if is_wide { SCENE_TEXT_PX } else { run.text_px };
+    let has_scene = session.storyboard().is_some();
+    let class = if has_scene { Some("wide") } else { crowded.then_some("crowded") };
+    let text_px = if has_scene { SCENE_TEXT_PX } else { run.text_px };
     // In free play, the caption of the current event replaces the story text.
-    let is_free = is_wide && session.story.is_some() && session.notes_now().is_empty();
+    let is_free = has_scene && session.story.is_some() && session.notes_now().is_empty();
     let title = session.experiment().filter(|_| !session.hides_story()).map(|it| it.title);
     let title = title.or(is_free.then_some(session.declared.about.title));
     html! {
@@ -138,7 +136,7 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
                     if has_next {
                         { next_button(&panel, "next-stop") }
                     }
-                    if is_wide {
+                    if has_scene {
                         <button class="button" data-test="lecture-view" aria-keyshortcuts="D"
                             onclick={switch.reform(|_: MouseEvent| ())}>{ VIEWS[*view].1 }</button>
                     }

@@ -1,7 +1,6 @@
-//! Binds the keys for playback, selection, the cut (a snapshot line), the clocks, undo and redo.
-//! Decides when a key press goes to the focused field or button instead. Describes every key for
-//! the help dialog. The diagram's keys (+, −, 0 and T) are in `diagram/shortcuts.rs`, and the keys
-//! for presentation mode are in `present.rs`.
+//! The keyboard shortcuts for playback, selection, the cut (a snapshot line), clocks, undo and
+//! redo, and the help dialog's list of all keys. A focused field or button can take a key instead.
+//! The diagram's keys (+, −, 0, T) are in `diagram/shortcuts.rs`, the presenter's in `present.rs`.
 //!
 //! Every action can be reached by keyboard, either through a shortcut or with the Tab key.
 //!

@@ -1,6 +1,6 @@
-//! Renders a short list of links to a log's events, and limits the length of that list. The list
-//! appears in a comparison of two executions, and in an event's causal past and future. A different
-//! list, the scrollable one beside the diagram, is in `event_list.rs`.
+//! A list of links to a log's events, cut off at a maximum length. It appears in the comparison of
+//! two executions, and in an event's causal past and future. The scrollable list beside the diagram
+//! is in `event_list.rs`.
 
 use super::msg::Msg;
 use patternscope::lesson::pluralize;

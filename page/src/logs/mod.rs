@@ -1,10 +1,8 @@
-//! The log viewer, "Your own log". This file holds the viewer's state, lays out the viewer and
-//! handles its Yew messages. It passes key presses to the most recently used pane, and ignores
-//! actions that would change the run. The viewer's heading and introduction are in
-//! `src/guide/page_list.rs`.
+//! The log viewer, "Your own log", which shows the user's logs in the space-time diagram. Key
+//! presses go to the pane that was used last, and actions that would change the run are ignored.
+//! The heading and the introduction are in `src/guide/page_list.rs`.
 //!
-//! The viewer shows the user's own logs in the space-time diagram. In a release build it is a
-//! separate wasm chunk, loaded when its page is opened.
+//! In a release build, the viewer is a separate wasm chunk, loaded when its page is opened.
 //!
 //! A log contains one or more executions (recorded runs of the user's system). The viewer shows one
 //! execution in a pane, or two in adjacent panes for comparison.

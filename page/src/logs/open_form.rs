@@ -1,7 +1,6 @@
-//! The form for opening a log from chosen files, dropped files or pasted text. This file contains
-//! the sample log that "Show an example" opens. It also has the "How to read it" section, with its
-//! help text and its fields for regular expressions. It limits how much of the pasted text is
-//! searched for the preview.
+//! The form for opening a log from chosen files, dropped files or pasted text. Includes the log
+//! behind "Show an example", and the "How to read it" section with its help text and regular
+//! expression fields. The preview gets only the start of a pasted text.
 
 use super::msg::{Msg, RegexField};
 use super::regex_preview::Preview;

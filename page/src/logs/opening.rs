@@ -1,6 +1,6 @@
-//! Opens logs in the log viewer. Loads the chosen files, starts the parser, and shows either the
-//! log or an error. Gives each log a name, and limits how many logs stay open. The limit on file
-//! size is in `src/logs/limits.rs`.
+//! The steps from choosing files to seeing the log, or an error, in the log viewer. Each log gets a
+//! unique name, and only the most recent logs stay open. The limit on file size is in
+//! `src/logs/limits.rs`.
 
 use super::msg::Msg;
 use super::sliced_parsing::Loader;
@@ -27,8 +27,8 @@ pub struct Selection {
 pub struct Job {
     pub loader: Loader,
     name: String,
-    /// The (log index, execution index) that was shown, if an open log is being parsed again with a
-    /// different column mapping. The result then replaces that log.
+    /// Set when an open log is parsed again with a different column mapping. Holds the index of the
+    /// log to replace, and the index of the execution that was shown.
     replaces: Option<(usize, usize)>,
 }
 

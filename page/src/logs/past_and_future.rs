@@ -1,5 +1,5 @@
-//! Lists an event's causal past and future. The past consists of the events that may have
-//! influenced this event. The future consists of the events that this event may have influenced.
+//! Lists an event's causal past and future: the events that may have influenced it, and those that
+//! it may have influenced.
 
 use super::event_links::{events, list};
 use super::msg::Msg;

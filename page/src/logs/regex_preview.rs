@@ -1,6 +1,5 @@
-//! The live preview under "How to read it". It shows a log's first lines, and the text that the
-//! user's regular expression matches. This file sets the delay between typing and updating the
-//! preview. It also limits how many lines and characters are shown.
+//! The live preview under "How to read it": a log's first few lines, and what the user's regular
+//! expression matches. It updates after a pause in typing, and cuts off long lines.
 
 use super::regex_search::RegexSearch;
 use gloo_timers::callback::Timeout;

@@ -1,6 +1,5 @@
-//! Runs the user's regular expression over a log, using a web worker (`static/expressions.js`).
-//! Sets the time limit after which the search is stopped. Has the error messages for a slow or
-//! invalid expression.
+//! Runs the user's regular expression over a log in a web worker (`static/expressions.js`). An
+//! expression that is invalid or exceeds the time limit gets an error message.
 
 use gloo_timers::callback::Timeout;
 use patternscope::logs::{Answer, Found, Search};

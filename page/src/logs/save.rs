@@ -1,11 +1,11 @@
-//! The log viewer's buttons that save a picture (SVG, PNG) or all events (ShiViz, JSON, table).
-//! This file sets the caption and the lane height of the picture. It also tells the user what is
-//! missing from a saved file. `src/logs/export.rs` writes the text formats.
+//! The log viewer's buttons that save a picture (SVG, PNG) or all events (ShiViz, JSON, table). A
+//! picture gets a caption and a fixed lane height. A status message says what a file leaves out.
+//! `src/logs/export.rs` writes the text formats.
 //!
 //! Each file holds one execution, which is one recorded run in the user's log.
 //!
-//! A release build is split into wasm chunks that load on demand. This code is in the chunk that
-//! holds the other export code, not in the log viewer's chunk.
+//! In a release build, this code is in the same wasm chunk as the other exports, not in the log
+//! viewer's chunk.
 
 use crate::save::{save_drawing, save_text, whole_run_options};
 use patternscope::logs::{Execution, export};

@@ -1,10 +1,9 @@
-//! The "Compare settings" tool in the Measure panel, with its selector, table and "Enlarge" dialog.
-//! This file limits the number of broken guarantees in the summary, and folds away rows that are
-//! equal in all runs. It hides the results while the story asks a question.
-//! `src/session/variants/values.rs` chooses the values to compare.
+//! The "Compare settings" tool in the Measure panel: the current run, repeated with the same seed
+//! for each value of one parameter. A summary names the first few broken guarantees, and a table
+//! ("Enlarge" opens it in a dialog) folds away the rows that are equal in all runs.
 //!
-//! The tool repeats the current run once for each value of one parameter, always with the same
-//! seed. It shows the outcomes side by side.
+//! Results that the user has not seen yet stay hidden while the story asks a question.
+//! `src/session/variants/values.rs` chooses the values to compare.
 
 use crate::browser::href;
 use crate::panel::Panel;
@@ -300,7 +299,7 @@ impl Compare {
                                 </button>
                             </th></tr>
                             if self.shows_same {
-                                { for same.iter().map(|line| constant(line, all)) }
+                                { for same.iter().map(|line| same_in_all_row(line, all)) }
                             }
                         </tbody>
                     }
@@ -368,7 +367,7 @@ fn content(variant: &Variant, cell: Option<&Cell>) -> Html {
     }
 }
 
-fn constant(line: &Line, all: usize) -> Html {
+fn same_in_all_row(line: &Line, all: usize) -> Html {
     let cell = line.cells.first().and_then(Option::as_ref);
     html! {
         <tr>

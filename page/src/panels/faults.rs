@@ -1,6 +1,6 @@
-//! Lays out the "Act" section of the Settings panel. In this section, the user injects a fault or
-//! sends a command at the current moment. This file also chooses the node to act on. Buttons such
-//! as "Crash" are in `stage/selection_menu.rs`.
+//! The "Act" section of the Settings panel, where the user injects a fault or sends a command at
+//! the current moment. Buttons such as "Crash" act on the selected node, or else on the first node.
+//! They come from `stage/selection_menu.rs`.
 
 use crate::panel::Panel;
 use crate::panels::interventions::Interventions;

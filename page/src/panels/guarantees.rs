@@ -1,9 +1,6 @@
-//! The Guarantees panel, which lists each guarantee. An icon shows the guarantee's status at the
-//! current event. The panel expands the broken guarantees. It adds the tag "not guaranteed here" if
-//! the settings do not promise a guarantee. `src/session/verdict.rs` computes the status.
-//!
-//! A guarantee has one of three statuses: it holds so far, it is broken, or it does not apply. For
-//! a broken guarantee, the panel shows where the guarantee broke.
+//! The Guarantees panel, which lists each guarantee with an icon for its status at the current
+//! event. A broken one is expanded and shows where it broke. One that the settings do not promise
+//! is tagged "not guaranteed here". `src/session/verdict.rs` computes the status.
 
 use crate::panel::{Highlight, Panel, event_button};
 use crate::text;

@@ -1,6 +1,6 @@
-//! Shows a node's state in the Inspect panel, and highlights the values that the current event
-//! changed. Adds rows for the node's timer, status, clock and disk. Marks each durable value with
-//! "survives a crash". Also chooses which node to show, and has the "Compare with" selector.
+//! A node's state in the Inspect panel, including its timer, status, clock and disk. Values that
+//! the current event changed are highlighted, and durable ones are marked "survives a crash".
+//! Selectors choose the node, and another node to "Compare with".
 
 use crate::panel::{Highlight, Panel};
 use crate::panels::message_card::message_card;
@@ -96,8 +96,8 @@ fn rows(panel: &Panel, node: NodeId, card: &Card, old: Option<&Card>) -> Html {
     let new = old.map(|old| changed(old, card)).unwrap_or_default();
     let row = |row: &Row| {
         let old_row = old.and_then(|old| old.rows.iter().find(|old_row| old_row.name == row.name));
-        let is_new = new.contains(&row.name.as_str());
-        state_row(panel, node, row, old_row, is_new)
+        let has_changed = new.contains(&row.name.as_str());
+        state_row(panel, node, row, old_row, has_changed)
     };
     html! {
         <>
@@ -171,14 +171,20 @@ fn comparison(panel: &Panel, node: NodeId) -> Html {
     }
 }
 
-fn state_row(panel: &Panel, node: NodeId, row: &Row, old_row: Option<&Row>, is_new: bool) -> Html {
+fn state_row(
+    panel: &Panel,
+    node: NodeId,
+    row: &Row,
+    old_row: Option<&Row>,
+    has_changed: bool,
+) -> Html {
     let (keep, meaning) = match row.keep {
         Durability::Durable => ("keep durable", "survives a crash"),
         Durability::Volatile => ("keep volatile", "lost in a crash"),
     };
     let value = match row.cells.as_slice() {
         [] => {
-            let old_row = old_row.filter(|old_row| is_new && old_row.value != row.value);
+            let old_row = old_row.filter(|old_row| has_changed && old_row.value != row.value);
             html! {
                 <>
                     if let Some(old_row) = old_row {
@@ -198,13 +204,13 @@ fn state_row(panel: &Panel, node: NodeId, row: &Row, old_row: Option<&Row>, is_n
         }
     };
     html! {
-        <tr class={is_new.then_some("changed")} data-test={is_new.then_some("changed")}>
+        <tr class={has_changed.then_some("changed")} data-test={has_changed.then_some("changed")}>
             <th scope="row">
                 <i class={keep} role="img" aria-label={meaning} title={meaning}></i>{ &row.name }
             </th>
             <td class={tone(row.tone)}>
                 { value }
-                if is_new {
+                if has_changed {
                     <span class="hidden">{ " (changed in this step)" }</span>
                 }
             </td>

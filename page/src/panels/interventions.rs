@@ -1,7 +1,6 @@
-//! The "What is done" list in the Settings panel. It shows the interventions (commands and faults)
-//! of both the story and the user. Its buttons take back, leave out or put back an intervention,
-//! and a form lets the user edit an intervention. The list also flags interventions that had no
-//! effect or could not be parsed.
+//! The "What is done" list in the Settings panel. The user can edit or take back their own commands
+//! and faults, and leave out or put back the story's. Those that had no effect or could not be
+//! parsed are flagged.
 
 use crate::panel::{Highlight, Panel};
 use crate::text;

@@ -1,6 +1,6 @@
-//! Defines the names of the panels beside the run, such as Settings, Guarantees, Inspect and
-//! Measure. Shows the open panel with its close button. Keeps the Measure panel's results while
-//! that panel is closed. The buttons that open the panels are in `tool_menu.rs`.
+//! The panels beside the run, such as Settings, Guarantees, Inspect and Measure: their names, and
+//! the frame with the close button. Measure keeps its results while it is closed. The buttons that
+//! open the panels are in `tool_menu.rs`.
 //!
 //! Some patterns add a panel for an operator tree, such as a query plan.
 

@@ -1,7 +1,6 @@
-//! The "All orderings" tool in the Measure panel. The tool starts and stops the pattern's model
-//! checks. This file has the text that describes each check's bounds ("What is tried") and result.
-//! It also lists the moves of a counterexample. The search itself tries every order of events, and
-//! is in `src/check/`.
+//! The "All orderings" tool in the Measure panel, which starts and stops the pattern's model
+//! checks. It describes each check's bounds ("What is tried") and result, and lists the moves of a
+//! counterexample. The search through every order of events is in `src/check/`.
 
 use crate::browser::href;
 use crate::text::{capitalize, prose};

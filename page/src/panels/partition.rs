@@ -1,5 +1,5 @@
-//! The "Partition" form in the Settings panel. The user picks the nodes on one side of the
-//! partition. The user can then split the network, cut it in one direction only, or heal it.
+//! The "Partition" form in the Settings panel. The user picks the nodes on one side, and then
+//! splits the network or cuts it in one direction only. "Heal" reconnects it.
 
 use crate::panel::Panel;
 use crate::widgets::node_picker::{has_many_nodes, node_field, nodes};

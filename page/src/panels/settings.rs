@@ -1,6 +1,6 @@
-//! The "Parameters" section of the Settings panel. It has the "Reset everything" button, and
-//! collapsed groups such as "Network and seed". This file decides which of the pattern's parameters
-//! are listed. `widgets/field.rs` draws each field.
+//! The "Parameters" section of the Settings panel, with "Reset everything" and collapsed groups
+//! such as "Network and seed". A parameter is listed if it applies to the current settings or the
+//! link sets it. `widgets/field.rs` draws each field.
 //!
 //! The fields are generated from the pattern's parameter declarations.
 

@@ -1,5 +1,5 @@
-//! Shows the row of buttons that open and close the panels, such as Settings and Measure. Sets the
-//! order of those buttons. Puts a check mark or a cross on the Guarantees button.
+//! The row of buttons that open and close the panels, such as Settings and Measure, in display
+//! order. The Guarantees button carries a check mark or a cross.
 
 use super::{DefaultView, Props, Tool};
 use crate::widgets::icon::icon;

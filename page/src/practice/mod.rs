@@ -1,7 +1,6 @@
-//! The page "Practice for an interview". The reader answers a question, compares that answer with
-//! the guide's answer, and rates the attempt. The page shows the questions of one topic, or
-//! interleaves all topics. This file also provides the "Back to your question" link.
-//! `src/session/progress.rs` decides when a question comes up again.
+//! The page "Practice for an interview", and the "Back to your question" link that returns to it.
+//! The reader answers a question from one topic or from all, compares with the guide's answer, and
+//! rates the attempt. `src/session/progress.rs` decides when a question comes up again.
 
 pub mod open_answers;
 
@@ -86,16 +85,16 @@ impl Question {
     }
 }
 
-/// Returns the questions of one topic. Any other `chosen` text, such as the empty one, selects all
-/// topics, interleaved.
+/// Returns the questions of the topic `chosen`. If there is no such topic, as for the empty string,
+/// returns the questions of all topics, interleaved.
 fn questions(chosen: &str) -> Vec<Question> {
-    let of = |topic: &'static str| {
+    let questions_of = |topic: &'static str| {
         let all = if topic == designs::TOPIC { designs::questions() } else { closing(topic) };
         let all = all.into_iter().filter(|section| section.kind == "ask");
         all.map(move |section| Question { topic, section }).collect::<Vec<_>>()
     };
     let topics = entries().into_iter().map(|it| it.pattern).chain([designs::TOPIC]);
-    let mut topics: Vec<_> = topics.map(of).collect();
+    let mut topics: Vec<_> = topics.map(questions_of).collect();
     let own = |all: &Vec<Question>| all.first().is_some_and(|first| first.topic == chosen);
     if let Some(at) = topics.iter().position(own) {
         return topics.swap_remove(at);
@@ -117,8 +116,7 @@ fn title(catalog: &Catalog, topic: &str) -> &'static str {
     listed.map_or(designs::TITLE, |listed| listed.about.title)
 }
 
-/// Renders links to the patterns that `answer` combines. `answer` belongs to a question about the
-/// design of a whole system.
+/// Renders links to the patterns that the answer to a system design question combines.
 fn patterns_used(catalog: &Catalog, answer: &Section<'static>) -> Html {
     let link = |(at, name): (usize, &str)| {
         html! { <>

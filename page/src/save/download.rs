@@ -1,5 +1,4 @@
-//! Hands a file to the browser as a download. Also has the text of the status message, which either
-//! says "Saved as …" or reports that the browser refused.
+//! Hands a file to the browser as a download, and reports "Saved as …" or that the browser refused.
 
 use crate::browser::window;
 use gloo_timers::callback::Timeout;

@@ -1,6 +1,5 @@
-//! Lists the formats in which the share dialog saves a run: SVG, PNG, JSON, Mermaid and ShiViz.
-//! Sets each format's label and file name, and calls its exporter. The code in `src/export/` writes
-//! the text formats.
+//! Saves a run from the share dialog as SVG, PNG, JSON, Mermaid or ShiViz. Each format's label and
+//! file name are here. `src/export/` writes the text formats.
 
 mod download;
 mod pictures;
@@ -80,8 +79,8 @@ pub fn save(session: &Session, format: Format, notify: Callback<String>) {
             return save_drawing(name, &scene(session, sheet), sheet, notify);
         }
         Format::Json => {
-            // In a chapter, export a fresh run of the link that has no chapter attached. The JSON
-            // then equals the command line's output.
+            // A chapter's trace has the chapter attached. Run the link again without it, so that
+            // the JSON equals the command line's output.
             let plain = session.chapter().and_then(|_| catalog().run(link));
             let text = serde_json::to_string(&Document::new(link, plain.as_ref().unwrap_or(trace)));
             ("application/json", text.unwrap_or_default())

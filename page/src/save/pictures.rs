@@ -1,7 +1,6 @@
-//! Saves the stage or the diagram as an SVG or PNG picture. Applies the light theme to all exported
-//! pictures and films. Sets the width of a saved diagram. Makes that diagram show the whole run,
-//! including the selection and the clocks. Tells the user if a PNG had to be scaled down. The PNG's
-//! resolution is set in `src/view/svg/raster.rs`.
+//! Saves the stage or the diagram as an SVG or PNG picture, in the light theme that films also use.
+//! A saved diagram shows the whole run with the selection and the clocks, up to a maximum width.
+//! The user is told if a PNG was scaled down. `src/view/svg/raster.rs` sets its resolution.
 
 use super::{blob, download, save_text, status_message};
 use crate::browser::window;

@@ -1,6 +1,5 @@
-//! Lists the share dialog's buttons, and handles clicks on them. The dialog has copy buttons, and
-//! three rows of save buttons: "Diagram", "Stage" and "Run". This file also has the text of the
-//! message that says whether a link was copied.
+//! The share dialog's buttons: those that copy a link or the embed code and report whether that
+//! worked, and the three rows of save buttons, "Diagram", "Stage" and "Run".
 
 use super::DialogState;
 use super::links::{CopyKind, select};

@@ -1,6 +1,6 @@
-//! Shows the share dialog's links and embed code in read-only fields. Adds the page's address to
-//! each link. Decides what is left out of "Link to the start". `src/session/mod.rs` decides what is
-//! included in "Link to this moment".
+//! The share dialog's read-only fields, which hold a full URL or the embed code. "Link to this
+//! moment" comes from `src/session/mod.rs`. "Link to the start" is the same link without the
+//! position and the selection.
 
 use super::DialogState;
 use super::embed::embed;

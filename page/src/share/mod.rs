@@ -1,6 +1,6 @@
-//! The "Share" button and its dialog. This file sets the order of the dialog's sections, and has
-//! the button "Prepare this run for others". It blocks the page's keyboard shortcuts while the
-//! dialog is open. The buttons for copying and saving are in `buttons.rs`.
+//! The "Share" button and the layout of its dialog, including "Prepare this run for others". The
+//! page's keyboard shortcuts are blocked while the dialog is open. The buttons for copying and
+//! saving are in `buttons.rs`.
 //!
 //! The dialog is a native modal dialog, so the browser keeps the focus inside it. Pressing Escape
 //! or clicking outside closes the dialog, and the browser then restores the focus. Links and

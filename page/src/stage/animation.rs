@@ -1,9 +1,6 @@
-//! Plays the transition from one scene to the next. The transition plays in reverse when the user
-//! steps back, and is skipped if the user prefers reduced motion. This file also orders the layers
-//! so that messages are on top. The transition's duration is in `scene.rs`, and its easing is in
-//! `src/view/stage/motion.rs`.
-//!
-//! A scene is a pattern's picture of one moment of a run.
+//! Plays the transition from one scene to the next, with messages in the top layer. It plays in
+//! reverse on a step back, and is skipped if the user prefers reduced motion. Its duration is in
+//! `scene.rs`, and its easing in `src/view/stage/motion.rs`.
 
 use super::scene_patch::{Group, Handle, sync};
 use crate::browser::window;

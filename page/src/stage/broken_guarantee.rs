@@ -1,7 +1,6 @@
-//! Reports a broken guarantee in a banner above the stage. The banner has the button "Switch the
-//! rule back on". This file hides the banner in an embedded run. It also starts background runs to
-//! find out which switched-off rule is to blame. `src/session/verdict.rs` picks the guarantee to
-//! report.
+//! The banner above the stage that reports a broken guarantee, except in an embedded run.
+//! Background runs find out which switched-off rule is to blame, so that the banner can offer
+//! "Switch the rule back on". `src/session/verdict.rs` picks the guarantee to report.
 
 use crate::algorithm::disabled_lines;
 use crate::panel::{Panel, event_button};
@@ -78,7 +77,8 @@ impl Component for VerdictBanner {
 
 impl VerdictBanner {
     /// Starts background runs to find out which switched-off rule causes the violation. Does
-    /// nothing if they were already started for the current run.
+    /// nothing if they were already started for the current run. None are started in an embedded
+    /// run, an exercise or a chapter.
     ///
     /// They start before the cursor reaches the violation, so that the button "Switch the rule back
     /// on" appears together with the banner.

@@ -1,7 +1,6 @@
-//! The caption below the stage. It shows the current event's time, kind (such as "arrival") and
-//! description. It also names any cut connections and a broken guarantee. At the start of a run, it
-//! shows a tip. This file shrinks the font of a long caption. It also writes the text that screen
-//! readers announce at each event.
+//! The caption below the stage: the current event's time, kind (such as "arrival") and description,
+//! any cut connections or broken guarantee, and a tip at the start of a run. A long caption gets a
+//! smaller font. Screen readers also hear the story and the running line of code.
 
 use crate::panel::Panel;
 use crate::text;

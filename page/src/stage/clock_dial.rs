@@ -1,6 +1,5 @@
-//! Draws the dial that sets a node's clock. The dial's hand sets the clock's offset, and the dial's
-//! ring sets the clock's rate. This file handles drags and key presses on the dial, and sets the
-//! delay before a key press takes effect. The range of rates and the hand's step size are in
+//! The dial that sets a node's clock, by dragging or with keys. Its hand sets the offset, and its
+//! ring sets the rate. The range of rates and the hand's step size are in
 //! `src/view/diagram/dial.rs`.
 //!
 //! While the user turns the dial, the new setting is only previewed. It is applied when the pointer
@@ -132,9 +131,9 @@ pub fn ClockDial(props: &Props) -> Html {
     let [hand_end, true_end] = [point_at(hand, HAND), point_at(true_angle, TRUE_HAND)];
     let knob = point_at(rate_angle(rate), RING);
     let percent = f64::from(rate) / 10_000.0;
-    let middle = format!("{} {} {} {}", -HALF, -HALF, 2.0 * HALF, 2.0 * HALF);
+    let view_box = format!("{} {} {} {}", -HALF, -HALF, 2.0 * HALF, 2.0 * HALF);
     html! {
-        <svg ref={root} class="clock-dial" viewBox={middle} role="group" data-test="dial"
+        <svg ref={root} class="clock-dial" viewBox={view_box} role="group" data-test="dial"
             aria-label={format!("Clock of {}", props.name)}
             {onpointerdown} {onpointermove} {onpointerup} {onpointercancel}>
             <path class="dial-ring" d={arc(RING, rate_angle(100_000), rate_angle(10_000_000))} />

@@ -1,7 +1,6 @@
-//! The form in which the user sends a command, such as a write, to a node. This file limits the
-//! length of typed text, and preselects the arguments that are words or nodes. It also decides
-//! which fields fit into a node's menu. The suggested values for number arguments are in
-//! `src/session/exercise.rs`.
+//! The form in which the user sends a command, such as a write, to a node. It has a short version
+//! for a node's menu. Typed text has a maximum length, and word and node arguments are prefilled.
+//! The suggested numbers come from `src/session/exercise.rs`.
 //!
 //! The fields are generated from the command's declaration (`CommandSpec`).
 
@@ -139,10 +138,10 @@ struct RowOption {
 /// Returns the rows on the card of node `to` that `arg` may name at the current event. Empty unless
 /// `arg` is an `ArgKind::Row`.
 fn row_options(session: &Session, to: NodeId, arg: &ArgSpec) -> Vec<RowOption> {
-    let ArgKind::Row(first, _) = arg.kind else { return Vec::new() };
+    let ArgKind::Row(prefix, _) = arg.kind else { return Vec::new() };
     let rows = session.trace.stage().card(session.cursor, to).rows.into_iter();
     let option = |row: Row| {
-        let name = row.name.strip_prefix(first)?.trim_start().to_string();
+        let name = row.name.strip_prefix(prefix)?.trim_start().to_string();
         Some(RowOption { name, value: row.value })
     };
     rows.filter_map(option).collect()

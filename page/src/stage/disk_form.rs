@@ -1,5 +1,5 @@
-//! The form that slows a node's disk, with the buttons "Set disk" and "As usual". The form suggests
-//! a duration for a forced write (fsync), and this file sets that duration.
+//! The form that slows a node's disk: a field with a suggested duration for a forced write (fsync),
+//! and the buttons "Set disk" and "As usual".
 
 use crate::stage::clock_form::Props;
 use patternscope::session::Action;

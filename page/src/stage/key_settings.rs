@@ -1,10 +1,6 @@
-//! Shows the row of settings above the scene, and hides that row during an exercise. Decides which
-//! control a number gets: a pair of − and + buttons, a slider or a text field. Also shows the
-//! pattern's live verdict on the settings, with an icon. Splits the verdict's text, so that a
-//! narrow window can show only the first part.
-//!
-//! The row has the pattern's most important settings. The verdict is a short text that sums up
-//! their effect. The verdict updates whenever a setting changes.
+//! The row above the scene with the pattern's most important settings, and a live verdict that sums
+//! up their effect. A number gets − and + buttons, a slider or a text field, depending on its
+//! range. An exercise hides the settings, and a narrow window shortens the verdict.
 
 use crate::panel::Panel;
 use crate::widgets::field::{Editor, STOPS_MAX, choice, off_switch, slider, switch};

@@ -1,7 +1,6 @@
-//! The box that holds the menu of the selected node or message. This file lists the widths at which
-//! the menu may wrap. It keeps the menu in place for as long as the menu fits there. The menu's
-//! buttons are in `selection_menu.rs`. `src/view/stage/placement.rs` chooses the menu's position
-//! in a scene.
+//! The box around the menu of the selected node or message. It wraps at one of a few widths, and
+//! stays in place while it fits. The buttons are in `selection_menu.rs`, and
+//! `src/view/stage/placement.rs` chooses the position in a scene.
 //!
 //! The size of a menu depends on its buttons and on the font, so the box measures itself before it
 //! chooses a position. The menu wraps into more rows if it would otherwise cover other nodes.

@@ -1,7 +1,6 @@
-//! The stage, which shows the nodes and messages either as a scene or as a ring of cards. This file
-//! sets the minimum size of a scene's text and the maximum zoom of the ring. It decides when the
-//! ring is compact. It also decides what is selected by a click, a second click or a Shift-click.
-//! `partition_gesture.rs` handles drags.
+//! The stage, which shows the nodes and messages as a scene or as a ring of cards. A click selects,
+//! a second click deselects, and a Shift-click compares two nodes. The scene's minimum text size
+//! and the ring's maximum zoom and compact mode are set here. Drags go to `partition_gesture.rs`.
 
 mod animation;
 mod broken_guarantee;

@@ -1,6 +1,6 @@
-//! Turns a drag across the stage into a line that partitions the network, and draws that line.
-//! Decides where the line may start. Also decides when to discard the line. After the drag, this
-//! file shows a menu ("Split", "Cut only →"), and limits the number of node names in that menu.
+//! Partitioning the network by dragging a line across the stage. If the line has nodes on both
+//! sides, a menu names the first few and offers "Split" and "Cut only →". Otherwise the line is
+//! discarded. On the ring of cards, it must start on the background.
 
 use super::ring::Ring;
 use super::scene::Fitted;

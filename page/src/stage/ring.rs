@@ -1,10 +1,9 @@
 //! Gives access to the lazily loaded code for the ring of cards. The drawing itself is in
 //! `src/view/ring/`.
 //!
-//! Most runs do not need the ring, because they are shown as a scene (the pattern's own picture).
-//! The ring's code is therefore in a separate wasm chunk. The chunk is loaded only if the pattern
-//! has no scene, or if the run has too many nodes for a scene. The limit on nodes is lower on a
-//! small screen.
+//! Most runs do not need the ring, because they are shown as a scene. The ring's code is therefore
+//! in a separate wasm chunk. The chunk is loaded only if the pattern has no scene, or if the run
+//! has too many nodes for a scene. The limit on nodes is lower on a small screen.
 
 use crate::chunks::is_loaded;
 use crate::lazy::RING;

@@ -1,10 +1,8 @@
-//! Scales a scene to fit the stage, and limits how far the scene is enlarged. Sets the duration of
-//! the animation between two scenes, both for a single step and for playback. Also marks the
-//! scene's nodes and messages as selected or hovered, and attaches their tooltips.
+//! Shows a scene on the stage, scaled to fit up to a maximum enlargement. Nodes and messages get
+//! tooltips, and are marked when selected or hovered. The duration of the animation, for a single
+//! step and for playback, is set here.
 //!
-//! A scene is a pattern's own picture of one moment, and the stage is the area of the page that
-//! shows the nodes. This file passes each click on the scene to `mod.rs`, and each drag to
-//! `partition_gesture.rs`.
+//! Clicks go to `mod.rs`, and drags to `partition_gesture.rs`.
 
 use super::animation::Animation;
 use super::scene_patch::Handle;

@@ -1,6 +1,5 @@
-//! Updates the SVG elements in the DOM to match a scene, which is a pattern's picture of one
-//! moment. Also sizes the outline around a selected node or message, and makes nodes reachable with
-//! Tab.
+//! Updates the SVG elements in the DOM to match a scene. Nodes and messages get a halo (the outline
+//! that shows a selection), and nodes can be reached with Tab.
 //!
 //! The update bypasses Yew's virtual DOM. Each frame of an animation changes only a few attributes
 //! of a few shapes. Writing just those attributes is several times cheaper than building and

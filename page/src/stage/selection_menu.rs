@@ -1,8 +1,6 @@
-//! The menu of a clicked node or message. A node has "Crash", "Pause" and "Cut off", and a message
-//! has "Hold", "Drop" and "Duplicate". This file sets how many commands come before "More". It
-//! decides when the forms for the clock and the disk appear. It also has the text of the hints for
-//! an exercise. These hints say that the exercise allows nothing here, or that no interventions are
-//! left.
+//! The menu of a clicked node ("Crash", "Pause", "Cut off") or message ("Hold", "Drop",
+//! "Duplicate"). A node's first commands are shown directly, and the rest are under "More" with its
+//! clock and disk. In an exercise, a hint says if nothing is allowed or no interventions are left.
 
 use super::clock_form::Clock;
 use super::command_form::{Command, Fields};
@@ -168,7 +166,8 @@ fn status_faults(session: &Session, node: NodeId) -> impl Iterator<Item = Fault>
 }
 
 /// Returns the fault that cuts all connections of `node`. If any of them is cut already, returns
-/// the repair of the whole network instead.
+/// the repair of the whole network instead. Returns `None` if there is no other node, or if the
+/// session does not accept the intervention.
 fn cut_off(session: &Session, node: NodeId) -> Option<Fault> {
     let trace = &session.trace;
     let cuts = trace.stage().cuts(session.cursor);
@@ -193,9 +192,9 @@ pub fn message_buttons(panel: &Panel, at: u32, message: &Message) -> Html {
     let is_in_flight = trace.in_flight(session.cursor).any(|(other, _)| other == at);
     let name = message_name(trace, message);
     let accepts = |verb: &str| session.accepts(&format!("{verb}.{name}"));
-    let delayed = session.exercise.is_some() && accepts("delay");
+    let can_delay = session.exercise.is_some() && accepts("delay");
     let has_buttons = ["hold", "drop", "dup"].into_iter().any(accepts);
-    if !(has_buttons || delayed || is_in_flight && accepts("deliver")) {
+    if !(has_buttons || can_delay || is_in_flight && accepts("deliver")) {
         return nothing_allowed(session);
     }
     let button = |label: &'static str, verb: &'static str| {
@@ -230,7 +229,7 @@ pub fn message_buttons(panel: &Panel, at: u32, message: &Message) -> Html {
             { button("Hold", "hold") }
             { button("Drop", "drop") }
             { button("Duplicate", "dup") }
-            if delayed {
+            if can_delay {
                 <span class="hint">{ "Drag its arrow to delay it" }</span>
             }
         </>

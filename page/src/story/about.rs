@@ -1,6 +1,5 @@
-//! Lays out a pattern's "About" section. The section gives the pattern's idea, advantages and
-//! limits. It also says what the model leaves out, and lists the sources. The texts are in each
-//! pattern's own `about.rs`.
+//! A pattern's "About" section: its idea, advantages and limits, what the model leaves out, and the
+//! sources. The texts are in each pattern's own `about.rs`.
 
 use crate::browser::href;
 use crate::panel::Panel;

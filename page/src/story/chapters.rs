@@ -1,6 +1,5 @@
-//! Shows the links to a story's chapters above the story's text. Each chapter has a progress bar.
-//! For a chapter that is not open, this file colors the bar if the reader has finished that
-//! chapter. The chapter titles are in each pattern's own `chapters.rs`.
+//! The links to a story's chapters above the story's text, each with a progress bar. The bar of a
+//! finished chapter stays colored. The chapter titles are in each pattern's own `chapters.rs`.
 
 use crate::browser::href;
 use crate::saved_progress::saved_text;

@@ -1,6 +1,5 @@
-//! Lays out a story's closing page, "What you have seen". The page shows how many of the reader's
-//! predictions were right, and offers "See it again". After a run that is not a chapter, this file
-//! picks the story parts to recap. `src/guide/closing.rs` renders the interview questions and the
+//! A story's closing page, "What you have seen": a recap of key parts, the number of right
+//! predictions, and "See it again". `src/guide/closing.rs` renders the interview questions and the
 //! advice.
 
 use crate::browser::href;
@@ -24,9 +23,8 @@ use yew::prelude::*;
 /// Number of story parts in the recap.
 const RECAP_PARTS: usize = 3;
 
-/// Returns the story parts to recap after a run that is not a chapter. If all of the pattern's key
-/// parts occurred in this run, those are returned. Otherwise the run's last few parts are. Their
-/// texts are worded as in this run.
+/// Returns the story parts to recap after a run that is not a chapter: the pattern's key parts if
+/// they all occurred, or else the run's last few parts. Their texts are worded as in this run.
 fn recap_parts(session: &Session) -> Vec<KeyMoment> {
     let parts = key_moments(session.declared.about.name);
     let to_moment = |part: &patternscope::run::trace::NarratedPart| {

@@ -1,5 +1,5 @@
-//! Shows the current part of the story. A part can have text, a "More detail" section, links to
-//! other runs, and a question. This file also shows an experiment's "Result" line.
+//! The current part of the story: its text, "More detail", links to other runs and question, and an
+//! experiment's "Result" line.
 
 use super::paragraph::Paragraph;
 use super::{announcement, notes, question};

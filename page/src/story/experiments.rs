@@ -1,7 +1,6 @@
-//! Lists a pattern's experiments. An experiment is a prepared run that demonstrates one thing. This
-//! file sets how many experiments are suggested under "Try these first", and groups the full list
-//! by topic. It also shows "Back to the story" and the open experiment's title, both above the
-//! story.
+//! The list of a pattern's experiments, which are prepared runs that each demonstrate one thing: a
+//! few under "Try these first", then all by topic. While one is open, its title and "Back to the
+//! story" appear above the story.
 
 use super::about::about;
 use crate::browser::href;

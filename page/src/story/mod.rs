@@ -1,6 +1,5 @@
-//! Assembles the story column. Chooses which sections the column shows during the story, during
-//! free play and during an exercise. Scrolls to each new part, answer, note or notice. The Back and
-//! Next buttons are in `step_buttons.rs`.
+//! The story column, whose sections differ between the story, free play and an exercise. It scrolls
+//! to each new part, answer, note or notice. The Back and Next buttons are in `step_buttons.rs`.
 
 pub mod about;
 mod chapters;

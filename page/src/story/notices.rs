@@ -1,7 +1,6 @@
-//! Has the text of the notices above the story. The notices list a link's invalid parts ("Not used
-//! as typed"), and say whether a shared run was reproduced. They point out where a changed run
-//! differs from the previous run. They also explain why a run ended early, for example because it
-//! hit a limit.
+//! The notices above the story: a link's invalid parts ("Not used as typed"), whether a shared run
+//! was reproduced, where a changed run differs from the previous one, and why a run ended early,
+//! such as at a limit.
 
 use crate::browser::href;
 use crate::panel::{Panel, event_button};

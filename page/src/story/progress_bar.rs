@@ -1,5 +1,4 @@
-//! Shows the story's progress bar. Also shows the "Part 2 of 5" counter, which has a list of the
-//! story's parts.
+//! The story's progress bar, and the "Part 2 of 5" counter that lists the parts reached so far.
 
 use super::chapters;
 use crate::panel::{Highlight, Panel};

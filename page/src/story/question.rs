@@ -1,7 +1,6 @@
-//! Shows the story's prediction questions, and lets the reader answer with the digit keys. Once the
-//! run reveals the outcome, this file shows whether the reader was right. A wrong answer can come
-//! with a link to a run in which that answer would be right. This file also lists the "Earlier
-//! answers".
+//! The story's prediction questions, answered by click or digit key, and the list of "Earlier
+//! answers". An answer is graded once the run reveals the outcome. A wrong answer can link to a run
+//! in which it would be right.
 
 use crate::browser::href;
 use crate::panel::{Panel, event_button};

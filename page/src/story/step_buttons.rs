@@ -23,11 +23,11 @@ pub fn step_buttons(panel: &Panel) -> Html {
 pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let session = &panel.session;
     let last = session.trace.last();
-    let (has_question, is_at_end) = (session.question(), session.cursor == last);
+    let (question, is_at_end) = (session.question(), session.cursor == last);
     let next = session.next_stop();
     let is_note = session.notes().iter().any(|note| note.at == next && note.stops);
     let more = !session.hides_story() && session.stops().iter().any(|stop| stop.at == next);
-    let label = match has_question {
+    let label = match question {
         Some(_) => "Skip question",
         None if session.playing => "Skip the wait",
         None if session.next_chapter().is_some() => "Next chapter",
@@ -40,14 +40,14 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
         None if next == last => "Play to the end",
         None => "See the answer",
     };
-    let action = match has_question {
+    let action = match question {
         Some((part, _)) if !session.playing => Action::Guess(part.name, Guess::Skipped),
         _ if is_at_end && session.hides_story() => Action::TogglePlay,
         _ => Action::Onward,
     };
-    let class = classes!("button", "next", has_question.is_none().then_some("primary"));
+    let class = classes!("button", "next", question.is_none().then_some("primary"));
     html! {
         <button {class} data-test={test} onclick={panel.on(action)}>
-            { label }{ if has_question.is_none() { icon("right") } else { html! {} } }</button>
+            { label }{ if question.is_none() { icon("right") } else { html! {} } }</button>
     }
 }

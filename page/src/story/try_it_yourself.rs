@@ -1,7 +1,6 @@
-//! Shows the "Try it yourself" section at the end of a run. The section has the "Play the story
-//! again" button, and lists the story parts that did not happen in this run. The section appears
-//! only when no chapter is open. A story with chapters ends with its own closing page, which is in
-//! `closing.rs`.
+//! The "Try it yourself" section at the end of a run that is not a chapter: suggested experiments,
+//! "Play the story again", and the story parts that did not happen. The closing page, "What you
+//! have seen", is in `closing.rs`.
 
 use super::{about, experiments};
 use crate::panel::{Memo, Panel};

@@ -1,6 +1,5 @@
-//! Shows a list as a row of cells in the Inspect panel. The list is part of a node's state, such as
-//! a log or a vector clock. This file highlights the changed cells and scrolls to them. It also has
-//! the table that compares two vectors entry by entry.
+//! A node's log, vector clock or other list as a row of cells in the Inspect panel, and the table
+//! that compares two vectors entry by entry. Changed cells are highlighted and scrolled into view.
 //!
 //! Markers between the cells show positions in the list, such as a commit index.
 
@@ -81,7 +80,7 @@ pub fn Cells(props: &Props) -> Html {
 fn markers(marks: &[Mark], old: &[Mark], at: u32) -> Option<Html> {
     let here: Vec<&Mark> = marks.iter().filter(|mark| mark.at == at).collect();
     let names = mark_names(here.iter().copied());
-    let diff = |name: &&str| {
+    let label = |name: &&str| {
         let named: Vec<&Mark> = here.iter().filter(|mark| mark.name == *name).copied().collect();
         let whose: Vec<&str> = named.iter().map(|mark| mark.whose.as_str()).collect();
         html! { <span>{ name.to_string() }{ " " }<b>{ whose.join(" ") }</b></span> }
@@ -93,7 +92,7 @@ fn markers(marks: &[Mark], old: &[Mark], at: u32) -> Option<Html> {
         html! {
             <li class={classes!("post", moved.then_some("changed"))} title={titles.join(", ")}
                 data-test="post">
-                { for names.iter().map(diff) }
+                { for names.iter().map(label) }
                 if moved {
                     <span class="hidden">{ " (moved in this step)" }</span>
                 }

@@ -1,8 +1,5 @@
-//! Provides `use_experiment`, a Yew hook that lets memos and effects detect that the run has
-//! changed.
-//!
-//! The hook returns the parts of a link that determine the run. A memo or an effect can use those
-//! parts as a dependency. The hook copies them only when the run changes, not at every event.
+//! `use_experiment`, a Yew hook that returns the parts of a link that determine the run. Memos and
+//! effects use them as a dependency, to detect that the run has changed.
 
 use patternscope::link::Link;
 use std::rc::Rc;

@@ -1,6 +1,6 @@
-//! The form field that edits one setting. The field is a slider, a list, a switch or a text field,
-//! and has a button that restores the default. This file decides when a number gets a slider, and
-//! sets the step size of the plus and minus buttons. It also adds the hint "Does nothing here".
+//! The form field that edits one setting, with a button that restores the default and the hint
+//! "Does nothing here". A choice gets a list or a switch. A number gets a text field with a slider
+//! or, for durations and wide ranges, with plus and minus buttons, whose step size is set here.
 
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
@@ -147,7 +147,7 @@ pub fn choice(
         words.iter().map(|(word, _)| *word).filter(|word| offered(word)).collect();
     let option = |word: &'static str| {
         let selected = value == Value::Choice(word);
-        let name = names.iter().find(|(of, _)| *of == word);
+        let name = names.iter().find(|(known, _)| *known == word);
         let name = name.map_or_else(|| word.replace('-', " "), |(_, name)| name.to_string());
         html! { <option value={word} {selected}>{ name }</option> }
     };
@@ -251,16 +251,16 @@ enum Step {
 fn step_button(editor: &Editor, value: Value, step: Step) -> Html {
     let param = &editor.param;
     let (least, most) = param.range_for(editor.values());
-    let now = match value {
+    let current = match value {
         Value::Number(amount) => amount,
         Value::Span(span) => i64::try_from(span.0).unwrap_or(i64::MAX),
         _ => return html! {},
     };
     let next = match (param.kind, step) {
-        (Kind::Span, Step::Up) => next_round(now),
-        (Kind::Span, Step::Down) => round_down(now - 1),
-        (_, Step::Up) => now.saturating_add(1),
-        (_, Step::Down) => now.saturating_sub(1),
+        (Kind::Span, Step::Up) => next_round(current),
+        (Kind::Span, Step::Down) => round_down(current - 1),
+        (_, Step::Up) => current.saturating_add(1),
+        (_, Step::Down) => current.saturating_sub(1),
     };
     let next = next.clamp(least, most);
     let (icon_name, word) = match step {
@@ -271,7 +271,7 @@ fn step_button(editor: &Editor, value: Value, step: Step) -> Html {
     let editor = editor.clone();
     let onclick = Callback::from(move |_: MouseEvent| editor.set(editor.param.of(next)));
     html! {
-        <button class="button square small" aria-label={label} disabled={next == now} {onclick}>
+        <button class="button square small" aria-label={label} disabled={next == current} {onclick}>
             { icon(icon_name) }
         </button>
     }

@@ -1,6 +1,6 @@
-//! Shows a box above a log's diagram, with the title "About this log" or "This log contradicts
-//! itself". The box lists a limited number of contradictions, and folds away the rest. It also
-//! shows notes, for example about lines that could not be used. Those notes come from `src/logs/`.
+//! The box "About this log" or "This log contradicts itself" above a log's diagram. It lists the
+//! first few contradictions, folds away the rest, and adds remarks such as lines that could not be
+//! used. The texts come from `src/logs/`.
 
 use super::Pane;
 use crate::logs::msg::Msg;

@@ -1,6 +1,5 @@
-//! Lets the user choose which hosts of a log get a lane in the diagram. Each host has a toggle
-//! button, unless the number of hosts exceeds a limit. Above that limit, a text field filters the
-//! hosts by name.
+//! The filter that chooses which hosts of a log get a lane in the diagram: a toggle button per host
+//! or, if there are too many hosts, a text field that matches their names.
 
 use super::Pane;
 use crate::logs::msg::Msg;
@@ -25,7 +24,7 @@ impl Pane {
     }
 
     /// Shows only the hosts whose names contain any of the comma-separated `parts`, up to
-    /// `BUTTONS_MAX`. If no host matches, the filter has no effect.
+    /// `BUTTONS_MAX`. If no host matches, the filter is cleared.
     pub fn filter_hosts(&mut self, parts: &str) {
         let parts: Vec<String> = parts.split(',').map(|part| part.trim().to_lowercase()).collect();
         let fits = |node: &NodeId| {

@@ -1,10 +1,8 @@
-//! Lays out one pane of the log viewer, and sets the height of the pane's diagram. Shows how many
-//! hosts and events there are, and has the notice "No arrows are drawn". Also derives the base name
-//! of saved files.
+//! One pane of the log viewer: a recorded run (an execution) as a diagram and an event list, with a
+//! search field and a host filter. The diagram's height, the host and event counts, the notice "No
+//! arrows are drawn" and the base name of saved files are set here.
 //!
-//! A pane shows one execution (a recorded run in the user's log) as a diagram and an event list.
-//! The pane also has a search field and a host filter. The viewer has two panes while it compares
-//! executions.
+//! The viewer has two panes while it compares executions.
 
 mod contradictions;
 mod event_details;

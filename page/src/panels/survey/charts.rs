@@ -1,11 +1,8 @@
-//! Shows the results of "Many runs" as charts and tables. Sets the size of a chart, and gives each
-//! point its tooltip and link. Chooses the table's columns, such as the tail percentile.
-//! `src/view/chart/sweep.rs` draws the charts.
+//! The results of "Many runs" as charts and tables. The chart size, the tooltips and the table's
+//! columns, such as the tail percentile, are set here. `src/view/chart/sweep.rs` draws the charts.
 //!
-//! The results come from a survey, which repeats a run with many seeds.
-//!
-//! The charts show means with 95% confidence bands. They also show the values that theory predicts.
-//! Each point of a chart links to a run whose result is close to that point's mean.
+//! A chart shows means with 95% confidence bands, and the values that theory predicts. Each point
+//! links to a run whose result is close to that point's mean.
 
 use crate::browser::href;
 use crate::widgets::svg::{number, overlaid, picture};

@@ -1,6 +1,5 @@
-//! The three selectors of the "Many runs" tool, which repeats the current run with many seeds. One
-//! selector chooses the metric to measure, and another chooses the parameter to vary. The remaining
-//! selector chooses whether the runs include the story.
+//! The three selectors of the "Many runs" tool: the metric to measure, the parameter to vary, and
+//! whether the runs include the story.
 
 use super::{Msg, Surveys, select_value};
 use patternscope::session::Session;

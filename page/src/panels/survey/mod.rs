@@ -1,10 +1,9 @@
-//! The "Many runs" tool in the Measure panel. The tool starts, stops and resumes two kinds of job:
-//! the pattern's sweeps, and a survey of the current settings. It also says how each result was
-//! measured. This file sets the number of runs in the survey of the current settings. It also
-//! decides how often the results are redrawn.
+//! The "Many runs" tool in the Measure panel, which repeats a run with many seeds and summarizes
+//! the results. Starting, stopping and resuming are here, as are the number of runs, the redraw
+//! interval and "How this was measured".
 //!
-//! A survey repeats a run with many seeds and summarizes the results. A sweep is a survey that the
-//! pattern predefines.
+//! One such measurement is a survey. The tool offers the pattern's predefined surveys (sweeps), and
+//! a survey of the current settings.
 
 mod charts;
 mod form;
@@ -86,8 +85,8 @@ impl Component for Surveys {
     }
 
     /// Discards the surveys that no longer apply. A new pattern discards all of them. A new run
-    /// discards only the survey of the current settings, unless that survey covers the run. The
-    /// seed is ignored in that comparison.
+    /// discards only the survey of the current settings, unless the new run is one of that survey's
+    /// runs, apart from the seed.
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
         let link = ctx.props().session.link.experiment();
         if link == self.link {

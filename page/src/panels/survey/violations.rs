@@ -1,5 +1,5 @@
-//! Says which guarantees were broken in "Many runs". Shows how many runs broke each guarantee, and
-//! links to an example run. Limits the number of broken guarantees in the summary above the charts.
+//! The guarantees that broke in "Many runs", each with its number of runs and a link to an example.
+//! The summary above the charts shows only the most frequent ones.
 
 use super::Surveys;
 use crate::browser::href;

@@ -1,5 +1,5 @@
-//! Asks `static/boot.js` whether a chunk is loaded, and tells that script to fetch a chunk. A
-//! release build is split into several wasm files, which are called chunks.
+//! Loads chunks, the wasm files into which a release build is split. These are bindings to
+//! `static/boot.js`, which does the fetching.
 
 use wasm_bindgen::prelude::*;
 

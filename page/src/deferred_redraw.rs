@@ -1,6 +1,5 @@
-//! Spreads the redrawing of the page over several frames while a run plays. The scene is drawn
-//! first. This file sets the number of frames by which the diagram, the code and the story lag
-//! behind the scene.
+//! Keeps playback smooth by redrawing the diagram, the code and the story a few frames after the
+//! scene.
 //!
 //! A simulation event changes four regions of the page: the scene, the diagram, the code and the
 //! story. Drawing them all in one frame would make the animation stutter, and nobody notices if the

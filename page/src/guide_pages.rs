@@ -1,6 +1,5 @@
-//! Shows the top bar on the home page and on the guide's pages. The bar has links such as "Which
-//! pattern when?" and "Glossary". This file also chooses which page to show when the address names
-//! no pattern. It sets the browser tab's title for that page.
+//! Routes an address that names no pattern to the home page or a guide page. These pages get their
+//! browser tab title here, and a top bar with links such as "Which pattern when?" and "Glossary".
 
 use crate::browser::set_title;
 use crate::context::AppContext;

@@ -1,6 +1,6 @@
-//! The top bar of a pattern's page. It has the logo, the title and the tabs "Story", "Experiments",
-//! "Exercises" and "Free play". It also has "Skip to the stage" and the "Present" button, whose
-//! shortcut is the F key. This file also places the buttons for sharing, help and the theme.
+//! The top bar of a pattern's page: "Skip to the stage", the logo, the title, the tabs "Story",
+//! "Experiments", "Exercises" and "Free play", and the buttons for "Present" (the F key), sharing,
+//! help and the theme.
 
 use crate::browser::window;
 use crate::help::Help;

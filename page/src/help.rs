@@ -1,6 +1,5 @@
-//! The "Keyboard" help dialog, and the button that opens it. The `?` key also opens the dialog. The
-//! dialog ends with a hint about mouse gestures. The list of keys and their descriptions is in
-//! `shortcuts.rs`.
+//! The "Keyboard" help dialog, which opens with its button or the `?` key and ends with a hint
+//! about mouse gestures. The list of keys and their descriptions is in `shortcuts.rs`.
 
 use crate::lazy::{Lazy, LazyView};
 use crate::shortcuts::{SHORTCUTS, use_keys};

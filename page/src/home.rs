@@ -1,11 +1,11 @@
-//! Shows the home page in the lab, and caches the page's pictures. Passes the reader's saved
-//! progress to the page. The page's markup is in `src/guide/home.rs`, and its top bar is in
-//! `guide_pages.rs`. `src/session/progress.rs` decides where a story resumes.
+//! The home page once the engine has loaded, with the reader's progress and cached pictures. Its
+//! markup is in `src/guide/home.rs`, and its top bar is in `guide_pages.rs`.
+//! `src/session/progress.rs` decides where a story resumes.
 //!
 //! The home page contains pictures of real runs. A release build serves the page as static HTML
 //! before the engine loads. This module saves the pictures from that HTML, and reuses them when the
-//! reader returns to the home page. If any pictures were not saved, this module draws them one at a
-//! time.
+//! reader returns to the home page. Missing pictures are drawn one at a time, provided that their
+//! pattern is loaded.
 
 use crate::browser::window;
 use crate::context::AppContext;
@@ -68,9 +68,9 @@ fn draw(catalog: &Catalog, name: &'static str) {
     PICTURES.with_borrow_mut(|all| all.push((name, markup.into())));
 }
 
-fn cached_picture(pattern: &str) -> Option<Rc<str>> {
+fn cached_picture(wanted: &str) -> Option<Rc<str>> {
     let own = |all: &Vec<(&str, Rc<str>)>| {
-        all.iter().find(|(name, _)| *name == pattern).map(|(_, drawn)| drawn.clone())
+        all.iter().find(|(name, _)| *name == wanted).map(|(_, drawn)| drawn.clone())
     };
     PICTURES.with_borrow(own)
 }

@@ -1,13 +1,9 @@
-//! Lists the views that load on demand, and names the chunk (wasm file) that each view needs. Shows
-//! "Loading…" in place of a view while its chunk loads. If loading fails, it shows "This part of
-//! the page did not arrive". `static/boot.js` decides when to prefetch panels and menus.
+//! Views whose code is downloaded on demand. Until the code arrives, "Loading…" takes the view's
+//! place. A failed download shows "This part of the page did not arrive" and "Try again".
 //!
-//! In a release build, these views form a separate wasm file, or chunk (see xtask/split). The chunk
-//! is loaded when one of the views is first needed. static/boot.js loads it earlier if the browser
-//! is idle.
-//!
-//! `Lazy` draws its view at once if the chunk is already loaded. Otherwise it shows "Loading…"
-//! until the chunk arrives. If loading fails, it shows an error with "Try again".
+//! A release build moves these views into separate wasm files, or chunks (see xtask/split). Most of
+//! them share one chunk. It is loaded when first needed, unless `static/boot.js` has prefetched it
+//! while the browser was idle.
 
 use crate::chunks::{is_loaded, when_loaded};
 use crate::context::AppContext;

@@ -1,6 +1,5 @@
-//! Renders one line of the algorithm listing (the pseudocode). A line can have a number, a switch
-//! that turns it off, and fields that edit a setting inline. This file also decides whether the
-//! line is marked as running, already run or switched off.
+//! One line of the pseudocode listing, marked as running, already run or switched off. A line can
+//! have a number, a switch that turns it off, and fields that edit a setting inline.
 //!
 //! Each line is its own component, so that stepping to another event redraws only the lines whose
 //! appearance changes.

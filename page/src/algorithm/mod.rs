@@ -1,9 +1,7 @@
-//! Lays out the algorithm listing (the pseudocode), with its heading and the number of rules that
-//! are switched off. Has the "Whole algorithm" and "Show optional rules" buttons. Also shows the
-//! remark that explains the purpose of a line. `line.rs` draws each line and its switch.
+//! The pseudocode listing, with its heading, the "Whole algorithm" and "Show optional rules"
+//! buttons, the number of rules that are off, and a remark on what a line is for.
 //!
-//! A rule is a line that can be switched off. While a rule is off, `rule_off.rs` writes the remark
-//! below the listing.
+//! While a rule is off, the remark comes from `rule_off.rs` instead.
 
 mod line;
 pub mod operator_tree;
@@ -26,7 +24,8 @@ pub use optional_rules::disabled_lines;
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub panel: Panel,
-    /// Whether the listing is visible. A hidden element cannot be scrolled.
+    /// Whether the listing is visible. Never read, but a change triggers a render, so that a
+    /// listing that was hidden can scroll to the running line.
     pub shown: bool,
     /// Whether the whole algorithm is shown, or only the running handler.
     #[prop_or(true)]

@@ -1,9 +1,7 @@
-//! Decides which rules of the algorithm count as switched off. Also decides which rules are
-//! optional and therefore hidden. The button that shows the optional rules is in `mod.rs`.
+//! Tells apart the two ways in which a rule of the algorithm can be off: disabled or optional.
 //!
-//! A rule is a pseudocode line that can be switched off. A *disabled* rule is one that the user has
-//! switched off. An *optional* rule is off by default, and stays hidden until the user switches it
-//! on.
+//! A *disabled* rule is one that the user has switched off. An *optional* rule is off by default.
+//! It stays hidden until the user switches it on or clicks "Show optional rules" (see `mod.rs`).
 
 use patternscope::lesson::algorithm::Line;
 use patternscope::session::Session;

@@ -1,10 +1,8 @@
-//! Explains what changes when the user switches off a rule. The explanation appears below the
-//! algorithm, and names the guarantee that breaks. It shows a limited number of metrics, both
-//! "With" and "Without" the rule. It also has the buttons "See a run that needs it" and "Find the
-//! shortest run that breaks it".
+//! The remark below the pseudocode while a rule is switched off. It names the guarantee that
+//! breaks, compares a few metrics "With" and "Without" the rule, and offers "See a run that needs
+//! it" and "Find the shortest run that breaks it".
 //!
-//! A rule is a line of the pseudocode that has a switch. The explanation appears while any rule is
-//! off. It compares two runs: the current one, and a copy in which the rules are switched back on.
+//! The metrics come from two runs: the current one, and a copy with the rules switched back on.
 
 use super::optional_rules::{disabled_lines, is_explicitly_off};
 use crate::browser::href;
@@ -198,7 +196,7 @@ impl RuleOff {
                             { "Find the shortest run that breaks it" }</button>
                     }
                 </p>
-                if let Some((_, checked)) = self.found.as_ref().filter(|(of, _)| *of == rule) {
+                if let Some((_, checked)) = self.found.as_ref().filter(|(it, _)| *it == rule) {
                     { shortest(session.trace.pattern, rule, checked) }
                 }
             </div>

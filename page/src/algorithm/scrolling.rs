@@ -1,5 +1,5 @@
-//! Scrolls the pseudocode listing to the line that is running. Also shows a button for each role in
-//! the algorithm, such as the coordinator. The button scrolls to that role's code.
+//! Scrolls the pseudocode listing to the running line, or to the code of a role (such as the
+//! coordinator) when the user clicks that role's button.
 
 use super::{Code, Msg};
 use patternscope::lesson::algorithm::{Line, Row};
@@ -47,10 +47,10 @@ impl Code {
     }
 
     /// Scrolls to the running line, unless it is already in view or the list is hidden.
-    pub(super) fn reveal(&mut self, now: Option<&Line>) {
+    pub(super) fn reveal(&mut self, running: Option<&Line>) {
         let list = self.list.cast::<HtmlElement>().filter(|list| list.client_height() > 0);
         let Some(list) = list else { return };
-        self.revealed_line = now.map(|line| line.number.clone());
+        self.revealed_line = running.map(|line| line.number.clone());
         let line = list.query_selector(".line.now").ok().flatten();
         if let Some(line) = line.and_then(|line| line.dyn_into::<HtmlElement>().ok()) {
             let (top, height) = (line.offset_top() - list.offset_top(), list.client_height());

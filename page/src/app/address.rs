@@ -1,6 +1,6 @@
-//! Reads and writes the browser's address bar and history, and limits how often the address is
-//! updated. Merges quick changes to one setting, such as a slider drag, into one undo step. Keeps
-//! undo and redo within the current pattern.
+//! The browser's address bar and history, which provide undo and redo within a pattern. Address
+//! updates are throttled, and quick changes to one setting, such as a slider drag, are one undo
+//! step.
 //!
 //! The URL fragment holds the page's whole state.
 //!

@@ -1,6 +1,5 @@
-//! Computes long runs in time slices, and sets the length of a slice. During the computation, the
-//! page shows the previous run and the progress bar "Working out the run…". Further changes to the
-//! run wait in a queue.
+//! Computes a long run in short time slices, so that the page stays responsive. Meanwhile, the page
+//! shows the previous run and "Working out the run…", and queues further changes to the run.
 //!
 //! When an action leads to a different run, that run is computed first. If the computation finishes
 //! within one slice, the action is applied at once. Otherwise the progress bar appears, and the

@@ -1,6 +1,5 @@
-//! Applies an action, and decides whether the action gets its own entry in the browser's history.
-//! Each entry is one undo step. This file also turns off undo and redo in an embedded run.
-//! `address.rs` merges all changes from one slider drag into a single step.
+//! Applies an action, and decides whether it becomes an undo step: an entry in the browser's
+//! history. An embedded run has no undo or redo. `address.rs` merges a slider drag into one step.
 
 use super::App;
 use crate::browser::hash;

@@ -1,6 +1,5 @@
-//! The root component. It owns the session, which is the open run and the user's position in that
-//! run. It passes each action and each change of address to the file that handles it. On a
-//! pattern's page, the component also sets the browser tab's title.
+//! The root component. It owns the session (the open run and the user's position in it), dispatches
+//! actions and address changes, and sets the browser tab's title on a pattern's page.
 
 mod address;
 mod background_run;

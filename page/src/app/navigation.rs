@@ -1,13 +1,6 @@
-//! Opens a link by loading its pattern and computing its run. Meanwhile, the old view stays on
-//! screen. This file shows "Loading the pattern…" during the download. If the download fails, it
-//! shows an error with a "Try again" button.
-//!
-//! Opening a link takes three steps:
-//!
-//! 1. Load the link's pattern behind a progress bar, unless it is already loaded. If loading fails,
-//!    show an error with "Try again".
-//! 2. Compute the run in time slices.
-//! 3. Show the new view with `Route::open`.
+//! Opens a link: downloads its pattern if necessary, computes its run in time slices, and shows the
+//! result. Meanwhile, the old view stays on screen with "Loading the pattern…". A failed download
+//! shows an error with "Try again".
 
 use crate::app::background_run::derive;
 use crate::app::{App, Msg};

@@ -1,7 +1,6 @@
-//! Shows the chart below the space-time diagram. The user changes a threshold by dragging its
-//! handle, or by moving the handle with the keyboard. A tooltip shows the values under the pointer,
-//! and this file limits the number of lines in that tooltip. `src/view/chart/time_series.rs` draws
-//! the curves.
+//! The chart below the space-time diagram, with a tooltip for the values under the pointer, and
+//! thresholds that the user moves by dragging or with the keyboard. `src/view/chart/time_series.rs`
+//! draws the curves.
 //!
 //! The chart shares the diagram's time axis.
 

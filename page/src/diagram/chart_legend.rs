@@ -1,6 +1,5 @@
-//! Shows the legend beside the chart. The legend has the current value of each curve, and a list
-//! for switching between charts. This file also chooses which node's histogram is shown, and sets
-//! the histogram's size.
+//! The legend beside the chart: the current value of each curve, a list for switching between
+//! charts, and the histogram of one node.
 
 use super::chart::{focused_series, swatch};
 use crate::panel::Panel;
@@ -92,7 +91,7 @@ fn inset_series(session: &Session, chart: &Chart) -> Option<usize> {
 }
 
 /// Returns the series with the highest value, if that value has reached one of the chart's
-/// thresholds. Used when no node is hovered or selected.
+/// thresholds. Used when no node is hovered, selected or shown in the inset.
 fn highest_series(chart: &Chart, values: &[Option<f64>]) -> Option<usize> {
     let lowest_threshold =
         chart.levels.iter().map(|level| level.value).fold(f64::INFINITY, f64::min);

@@ -1,7 +1,6 @@
-//! Decides what clicks, drags and pinches do in the diagram. A click selects an item or moves the
-//! playback position. A Shift-click compares two events. A drag either pans the diagram or moves a
-//! handle: an arrowhead, a cut (a snapshot line) or the playhead. `widgets/wheel.rs` has the
-//! modifier keys and the zoom speed for the mouse wheel.
+//! Clicks, drags and pinches in the diagram. A click selects an item or moves the playhead, and a
+//! Shift-click compares two events. A drag pans, or moves an arrowhead, the playhead or a cut (a
+//! snapshot line). The mouse wheel's modifier keys and zoom speed are in `widgets/wheel.rs`.
 
 use super::Render;
 use crate::widgets::gesture::{Drag, Gestures, Phase, Pick, Pinch};

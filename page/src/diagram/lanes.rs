@@ -1,7 +1,6 @@
-//! Decides how many lanes fit in the diagram, based on the minimum lane height. Each node has one
-//! lane. This file also decides when to fold away the lanes that do not fit. It arranges the lanes,
-//! the chart and the toolbar on the page. `src/view/diagram/fold.rs` picks the nodes that keep
-//! their lanes.
+//! Lays out the space-time diagram with its chart and toolbar. Each node has a lane, but a large
+//! cluster shows only as many as fit at the minimum lane height. `src/view/diagram/fold.rs` picks
+//! the nodes that keep their lanes.
 
 use super::Render;
 use super::chart::RunChart;
@@ -103,7 +102,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
     use_keys(render.shortcuts());
     let shown = use_state(|| 0);
     let charts = trace.charts.len();
-    let (number, has_chart) = ((*shown).min(charts.max(1) - 1), charts > 0);
+    let (chart_index, has_chart) = ((*shown).min(charts.max(1) - 1), charts > 0);
     let shown = shown.setter();
     let part = session.part_range();
     let scene = || Rc::new(with_labels(trace, session.cursor, &render.options, part));
@@ -119,12 +118,12 @@ pub(super) fn Lanes(props: &Props) -> Html {
             <div class="chart" ref={chart_container.clone()}>
                 if has_chart && chart.1 > 0.0 {
                     <RunChart drawing={props.clone()} options={render.options.clone()}
-                        chart={number} container={chart_container} height={chart.1}
+                        chart={chart_index} container={chart_container} height={chart.1}
                         gestures={render.gestures()} />
                 }
             </div>
             if has_chart {
-                <ChartLegend panel={props.panel()} chart={number}
+                <ChartLegend panel={props.panel()} chart={chart_index}
                     show={move |chart| shown.set(chart)} />
             }
             { render.toolbar(can_fold.then_some(&show_all)) }

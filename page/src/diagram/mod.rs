@@ -1,9 +1,6 @@
-//! Declares the component that shows the space-time diagram. Also declares the state that the
-//! component's event handlers share. The shapes are drawn in `src/view/diagram/`. The "Enlarge" and
-//! "Hide" buttons are in `page.rs`.
-//!
-//! The diagram has a lane for each node and arrows for messages. The user can zoom, pan, and drag
-//! handles such as a message's arrowhead.
+//! The space-time diagram, which has a lane for each node and an arrow for each message. This
+//! folder makes it interactive, and `src/view/diagram/` draws its shapes. The "Enlarge" and "Hide"
+//! buttons are in `page.rs`.
 
 mod chart;
 mod chart_legend;

@@ -1,10 +1,9 @@
-//! Shows a box in the diagram's toolbar. The box explains the selected event or the cut ("Check a
-//! snapshot"). It lists the causal chain between two events, and this file limits the number of
-//! steps in that list. The box has the "Compare with event" button, and a menu for crashing a node
-//! in the middle of an event.
+//! The box in the diagram's toolbar that explains the selected event or the snapshot line ("Check a
+//! snapshot"). It has "Compare with event", and a menu for crashing a node in the middle of an
+//! event.
 //!
-//! For two events, the box says whether one happened before the other. For a cut, the box says
-//! whether the cut is consistent. A cut is a snapshot line across all lanes.
+//! For two events, the box says whether one happened before the other, and lists the first steps of
+//! the causal chain. For a snapshot line (a cut), it says whether the cut is consistent.
 
 use crate::panel::{Panel, event_button};
 use crate::widgets::cells::columns;

@@ -1,7 +1,6 @@
-//! Handles the diagram's keyboard shortcuts. The + and − keys zoom by one step, and the 0 key shows
-//! the whole run. The T key switches between spacing the events by time and spacing them evenly.
-//! This file also sets the size of a zoom step, for both the keys and the toolbar's buttons. The
-//! keys for the cut (a snapshot line) and for the logical clocks are in `page/src/shortcuts.rs`.
+//! The diagram's keyboard shortcuts: + and − zoom by one step (as the toolbar's buttons do), 0
+//! shows the whole run, and T spaces the events by time or evenly. The keys for the cut (a snapshot
+//! line) and the logical clocks are in `page/src/shortcuts.rs`.
 
 use super::Render;
 use super::viewport::Viewport;

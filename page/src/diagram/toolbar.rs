@@ -1,7 +1,6 @@
-//! Shows the diagram's toolbar, with the zoom buttons and their tooltips. The toolbar's other
-//! buttons are "Previous run", "All lanes", "Clocks", "Check a snapshot" and "Scale by time". The
-//! toolbar also shows a hint, whose text is in `src/session/hint.rs`. The "Enlarge" button is in
-//! `page.rs`. `static/scene.css` hides the toolbar in a short window.
+//! The diagram's toolbar: the zoom buttons, "Previous run", "All lanes", "Clocks", "Check a
+//! snapshot", "Scale by time" and a hint. The hint's text is in `src/session/hint.rs`, and
+//! "Enlarge" is in `page.rs`. `static/scene.css` hides the toolbar in a short window.
 
 use super::Render;
 use super::legend::legend;

@@ -1,8 +1,9 @@
-//! Decides which part of the diagram's time axis is visible. Sets how many events are visible at
-//! the default zoom. Decides whether events are initially spaced evenly or by time. Scrolls the
-//! diagram to follow the playhead, and zooms in on the current part of the story.
+//! The visible range of the diagram's time axis, including the default zoom and whether events
+//! start out spaced evenly or by time. The range scrolls to follow the playhead, and zooms in on
+//! the current part of the story.
 //!
-//! The visible range follows the playback position until the user pans or zooms.
+//! After the user pans or zooms, the range stops zooming to story parts until playback resumes. It
+//! still scrolls when the playhead moves out of view.
 
 use patternscope::exercise::assignment::{is_assignment, student_of};
 use patternscope::run::Trace;

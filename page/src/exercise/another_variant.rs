@@ -1,5 +1,5 @@
-//! The "Another one like this" button, which opens a new variant of a solved exercise. This file
-//! limits how many variants the button tries.
+//! The "Another one like this" button, which opens a new variant of a solved exercise, or gives up
+//! after `VARIANTS_MAX` tries.
 //!
 //! Not every variant can be solved, so the button tries numbered variants until the solver solves
 //! one of them. The button then opens that variant, and remembers how many interventions the solver

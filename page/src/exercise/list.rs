@@ -1,6 +1,6 @@
-//! Lists the exercises of one pattern. Also lists the exercises of all patterns, on the "Exercises"
-//! page. Tags exercises as solved or "practice only", and adds the links under the heading "For a
-//! course". Also picks the exercise to suggest on a story's closing page.
+//! The lists of exercises: one for each pattern, and the "Exercises" page for all patterns. They
+//! have the tags "solved" and "practice only", and the links "For a course". The card that suggests
+//! an exercise on a story's closing page is here too.
 
 use super::progress_file::ProgressFile;
 use crate::browser::href;
@@ -68,9 +68,9 @@ pub fn next_exercise(pattern: &str) -> Html {
     let (catalog, saved) = (catalog_with_exercises(), progress());
     let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
     let all = listed.map(|it| declared(pattern, it.exercises)).unwrap_or_default();
-    let is_new =
+    let is_unsolved =
         |exercise: &&Exercise| saved.exercise(&format!("{pattern}.{}", exercise.id)).is_none();
-    let Some(exercise) = all.iter().find(is_new).or(all.first()) else { return html! {} };
+    let Some(exercise) = all.iter().find(is_unsolved).or(all.first()) else { return html! {} };
     let link = Link { exercise: Some(exercise.id.clone()), ..Link::of(pattern) };
     html! {
         <section class="card next-exercise">

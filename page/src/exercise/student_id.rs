@@ -1,8 +1,6 @@
-//! Asks for the student ID in an assignment, and stores the ID in the browser. Has the "Show my
-//! task" button and the "Change ID" link. Also shows the verdict below an embedded assignment. The
-//! rules for a valid ID are in `src/exercise/assignment/student_id.rs`.
-//!
-//! The ID selects the student's own variant of the exercise.
+//! The student ID form ("Show my task", "Change ID"), which opens a student's own variant of an
+//! assignment and remembers the ID. In an embedded assignment, the verdict then takes its place.
+//! The rules for a valid ID are in `src/exercise/assignment/student_id.rs`.
 
 use super::copy_links::HandIn;
 use super::solve::{attempt_key, play_prompt};

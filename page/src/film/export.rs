@@ -1,6 +1,5 @@
-//! Exports a GIF or a video, names the file, and reports the file's size. Estimates a GIF's file
-//! size from a few sample frames. Also saves the current moment as a still PNG for a slide, and
-//! chooses that picture's caption.
+//! Saves a run as a GIF or a video, or the current moment as a captioned PNG for a slide, and names
+//! the file. A GIF's size is estimated in advance from a few sample frames.
 //!
 //! A film (a GIF or a video) is exported frame by frame. The export yields to the browser between
 //! frames. For a GIF, the sample frames also determine the palette.
@@ -20,8 +19,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Blob;
 use yew::Callback;
 
-/// Maximum number of samples in each of two groups. A sample is a pair of consecutive frames. One
-/// group has the pairs in which the event or the caption changes, and the other has the rest.
+/// Maximum number of frame pairs that `sample` takes from each of its two groups.
 const SAMPLES: usize = 5;
 
 /// A progress report of an export.

@@ -1,7 +1,5 @@
-//! Draws one frame of an exported GIF, video or still picture. Defines the two frame sizes, "Chat"
-//! and "Slide", with their labels, pixel dimensions and layouts. Sets the caption's fonts. Sets the
-//! zoom of both the stage and the diagram. Also decides how many lanes and events the diagram
-//! shows.
+//! Draws one frame of an exported GIF, video or still picture. The "Chat" and "Slide" sizes are set
+//! here, as are the fonts, the zoom, and how many lanes and events the diagram shows.
 //!
 //! A frame has a caption, the stage (the picture of the nodes) and the space-time diagram. These
 //! are combined into one SVG, which is then drawn on a canvas.

@@ -1,6 +1,7 @@
-//! Writes an animated GIF that loops forever. Sets the number of colors, and chooses the colors of
-//! the one palette that all frames share. Each frame stores only the rectangle that changed.
-//! Unchanged pixels inside that rectangle are transparent.
+//! Writes an animated GIF that loops forever, with one palette of up to 63 colors for all frames.
+//!
+//! Each frame stores only the rectangle that changed. Unchanged pixels inside that rectangle are
+//! normally transparent.
 
 use gif::{DisposalMethod, Encoder, EncodingError, Frame, Repeat};
 

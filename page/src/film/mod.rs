@@ -1,6 +1,6 @@
 //! The "Moving" and "Still" rows of the share dialog. "Moving" exports a film (an animated GIF or a
-//! video), and "Still" exports a PNG for a slide. This file sets the film's default range, size and
-//! format. It also starts and stops the export.
+//! video), by default a chat-sized GIF of the current story part. "Still" exports a PNG for a
+//! slide.
 
 pub mod encoder;
 mod encoder_client;

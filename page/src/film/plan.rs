@@ -1,6 +1,5 @@
-//! Plans the timeline of a film (an exported GIF or video). Sets the film's maximum length, frame
-//! rate and speed. Chooses the captions, and sets the time for reading each one. Also decides which
-//! events belong to the ranges "This part" and "This chapter".
+//! The timeline of a film (an exported GIF or video): its frame rate, speed and maximum length, its
+//! captions and their reading times, and the events that "This part" and "This chapter" cover.
 //!
 //! At an event with a caption, the film pauses long enough for the viewer to read the caption. Then
 //! a series of short frames, called motion frames, animates the transition to the next event.
@@ -16,9 +15,8 @@ pub const DURATION_MAX_MS: u32 = 90_000;
 const FRAME_MS: u32 = 100;
 /// Playback time for a message with the median latency. This sets the film's speed.
 const MESSAGE_MS: u32 = 1_600;
-/// In a film without messages, the playback time for the median gap between events. This sets that
-/// film's speed. In every film, it is also the maximum playback time for a gap with no message in
-/// flight.
+/// Maximum playback time between two events while no message is in flight. It also sets the speed
+/// of a film without messages, where the median gap between events plays for this long.
 const IDLE_MS: u32 = 600;
 /// Minimum and maximum playback time between two events, before `MOVING_MS` is applied. The minimum
 /// keeps each event visible.
@@ -123,9 +121,9 @@ pub fn part_range(session: &Session) -> (u32, u32) {
     let mut stops = vec![first];
     stops.extend(session.stops().iter().map(|stop| stop.at).filter(|at| *at > first));
     stops.dedup();
-    let now = stops.iter().rposition(|at| *at <= session.cursor).unwrap_or(0);
-    let until = |to: usize| Some((stops[to.checked_sub(1)?], *stops.get(to)?));
-    let both = || [until(now), until(now + 1)].into_iter().flatten();
+    let current_stop = stops.iter().rposition(|at| *at <= session.cursor).unwrap_or(0);
+    let range_to = |to: usize| Some((stops[to.checked_sub(1)?], *stops.get(to)?));
+    let both = || [range_to(current_stop), range_to(current_stop + 1)].into_iter().flatten();
     let has_message = |(from, to): &(u32, u32)| {
         (from + 1..=*to).any(|at| session.trace.record(at).message.is_some())
     };
@@ -164,12 +162,12 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
         }
         let next = captions.iter().map(|one| one.at).find(|next| *next > at).unwrap_or(to).min(to);
         // The event's last caption stays visible during the motion up to the next caption. The
-        // viewer can read on during that time (`later`), so the caption's pause is shorter by as
-        // much. This does not apply in a chapter, which hides its captions during motion.
-        let later: u32 = gaps[(at - from) as usize..(next - from) as usize].iter().sum();
+        // viewer can read on during that time, so the caption's pause is shorter by as much. This
+        // does not apply in a chapter, which hides its captions during motion.
+        let motion_ms: u32 = gaps[(at - from) as usize..(next - from) as usize].iter().sum();
         for (position, number) in (1..).zip(&here) {
-            let later = if position == here.len() && !is_chapter { later } else { 0 };
-            let ms = reading_ms(&captions[*number]).saturating_sub(later).max(READING_MS.0);
+            let motion_ms = if position == here.len() && !is_chapter { motion_ms } else { 0 };
+            let ms = reading_ms(&captions[*number]).saturating_sub(motion_ms).max(READING_MS.0);
             caption = *number;
             frames.push(Frame { event: at, time, percent: 0, caption, ms });
         }

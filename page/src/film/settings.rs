@@ -1,7 +1,8 @@
-//! Defines the settings of a GIF or video export: the range of events, the size and the format.
-//! Also has the error message for a failed export. The default settings are in `mod.rs`.
+//! The settings of a GIF or video export (range of events, size and format), and the error message
+//! for a failed export.
 //!
-//! The dimensions of each size are in `frame.rs`, and the limit on the duration is in `plan.rs`.
+//! The defaults are in `mod.rs`, the pixel sizes in `frame.rs`, and the duration limit in
+//! `plan.rs`.
 
 use super::frame::Size;
 use super::plan::{self, Plan};

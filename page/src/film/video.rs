@@ -1,6 +1,6 @@
-//! Records a run as a video by capturing a canvas in real time. Chooses the format (MP4 or WebM),
-//! the codec and the bit rate. The bit rate determines the maximum file size. The recording skips
-//! frames if the browser is slow, and pauses while the tab is hidden.
+//! Records a run as an MP4 or WebM video by capturing a canvas in real time. The codec and the bit
+//! rate, which bounds the file size, are set here. Recording skips frames if the browser is slow,
+//! and pauses while the tab is hidden.
 
 use super::frame::Renderer;
 use super::plan::Plan;

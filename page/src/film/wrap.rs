@@ -1,5 +1,5 @@
-//! Wraps the captions of an exported GIF or video into lines. If a caption is too long, this file
-//! cuts it off and adds "…". It keeps terms such as "Clinic A" on one line.
+//! Line wrapping for the captions of an exported GIF or video. Terms such as "Clinic A" stay on one
+//! line, and a caption that is too long is cut off with "…".
 //!
 //! Captions are drawn as SVG, which does not wrap text itself.
 

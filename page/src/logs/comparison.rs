@@ -1,6 +1,6 @@
-//! The log viewer's selectors "Shown" and "Compared with". Each selector chooses the execution (a
-//! recorded run) that one pane shows. This file also lists the events that occur in only one of the
-//! two executions, and jumps to the first difference. `src/logs/compare.rs` finds the differences.
+//! Compares two executions (recorded runs) in the log viewer. The user picks them with "Shown" and
+//! "Compared with". The viewer then lists the events that only one has, and jumps to the first
+//! difference. `src/logs/compare.rs` finds the differences.
 
 use super::LogViewer;
 use super::event_links::{events, list};

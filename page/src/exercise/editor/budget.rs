@@ -1,6 +1,5 @@
-//! The "Students may use" section of the exercise editor. This section sets the budget, which lists
-//! the interventions that students may use, such as crashing a node. The budget also says how often
-//! and on which nodes students may use each intervention.
+//! The "Students may use" section of the exercise editor. It sets the budget: which interventions
+//! students may use (such as crashing a node), how often, and on which nodes.
 
 use super::controls::{Select, problem, remove_button, suggestion, value};
 use super::drafts::Form;

@@ -1,6 +1,5 @@
-//! The controls that are shared by the sections of the exercise editor. They are drop-down lists,
-//! buttons for removing a row, error messages and the "Suggest from my run" button. This file also
-//! moves the keyboard focus when a button disappears.
+//! Controls that the sections of the exercise editor share: drop-down lists, error messages, remove
+//! buttons and "Suggest from my run". A button that disappears passes the keyboard focus on.
 
 use crate::browser::window;
 use crate::widgets::icon::icon;

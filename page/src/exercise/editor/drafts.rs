@@ -1,6 +1,5 @@
-//! Keeps the exercise editor's drafts in the browser tab's session storage, so that they survive a
-//! reload. Each pattern has its own drafts. This file also provides the callbacks that change the
-//! drafts. The "Start a new draft" button is in `mod.rs`.
+//! Stores the exercise editor's drafts, per pattern, in the browser tab's session storage, so that
+//! they survive a reload. The "Start a new draft" button is in `mod.rs`.
 
 use super::is_custom_exercise;
 use crate::browser::window;

@@ -57,14 +57,14 @@ pub(super) fn roles(form: &Form) -> Html {
     }
 }
 
-fn item(form: &Form, index: u32, planned: &PlannedIntervention, now: Role) -> Html {
+fn item(form: &Form, index: u32, planned: &PlannedIntervention, current_role: Role) -> Html {
     let text = capitalize(&planned.text);
     let button = |(role, label, test): (Role, &'static str, &'static str)| {
         let onclick = form.on(move |draft, session, _: MouseEvent| {
             draft.set_role(&session.link, index as usize, role);
         });
         html! {
-            <button class="chip" aria-pressed={(role == now).to_string()}
+            <button class="chip" aria-pressed={(role == current_role).to_string()}
                 data-test={format!("role-{test}-{index}")} {onclick}>{ label }</button>
         }
     };

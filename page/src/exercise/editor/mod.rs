@@ -1,6 +1,6 @@
-//! The editor "Prepare this run for others", in which an author adds notes to a run or turns the
-//! run into an exercise. This file has the editor's two tabs and the "Task" field. It also has the
-//! buttons for starting a new draft, restoring the earlier draft and editing a copy of an exercise.
+//! The editor "Prepare this run for others", in which an author adds notes to a run or turns it
+//! into an exercise. Has the two tabs, the "Task" field, "Start a new draft", "Restore the earlier
+//! draft" and "Edit a copy".
 //!
 //! The editor takes the place of the story column, so the author can play and change the run while
 //! editing.

@@ -1,6 +1,5 @@
-//! Shows the link that the exercise editor produces, or explains why there is no link yet. Shows a
-//! warning if the link is too long. Has the buttons "Copy link", "Preview" and "Add to my
-//! worksheet".
+//! The link that the exercise editor produces, with "Copy link", "Preview" and "Add to my
+//! worksheet". Warns if the link is too long, or explains why there is none yet.
 
 use super::controls::focus;
 use crate::browser::{href, window};

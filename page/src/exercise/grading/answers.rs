@@ -1,6 +1,5 @@
-//! The "Grade by hand" cards of the grading page. The cards group the students' written answers by
-//! question. Each group appears below the question's model answer. The field for entering points is
-//! in `manual_points.rs`.
+//! The "Grade by hand" cards of the grading page. Each card has one question, its model answer and
+//! the students' written answers. The field for entering points is in `manual_points.rs`.
 
 use super::Grading;
 use patternscope::exercise::gradebook::{Gradebook, Status};

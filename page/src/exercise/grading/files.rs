@@ -1,7 +1,6 @@
-//! Reads the files that the lecturer chooses on the grading page, and rejects them if their total
-//! size is too large. Also names and saves the files that the lecturer downloads, such as
-//! `grades.csv`. The code in `src/exercise/gradebook/` sets the size limit and writes the contents
-//! of the downloads.
+//! File input and output on the grading page: reads the chosen files unless they are too large, and
+//! saves downloads such as `grades.csv`. The size limit and the downloads' contents come from
+//! `src/exercise/gradebook/`.
 
 use super::{Grading, Msg, State};
 use crate::browser::read_file;
@@ -25,8 +24,8 @@ pub enum Export {
 impl Grading {
     pub(super) fn read(&mut self, ctx: &Context<Self>, files: Vec<File>) -> Result<(), String> {
         self.error = None;
-        let known: usize = self.inputs.files.iter().map(|file| file.text.len()).sum();
-        if known as f64 + files.iter().map(|file| file.size()).sum::<f64>() > BYTES_MAX as f64 {
+        let attached: usize = self.inputs.files.iter().map(|file| file.text.len()).sum();
+        if attached as f64 + files.iter().map(|file| file.size()).sum::<f64>() > BYTES_MAX as f64 {
             return Err(format!("the files are larger than {} MB together", BYTES_MAX >> 20));
         }
         for file in files {

@@ -1,7 +1,6 @@
-//! The form on the grading page. It has fields for the assigned exercises and for the hand-ins,
-//! with examples and buttons for choosing files. It also has the "Grade the class" button, which
-//! shows the grading progress, and the "Clear" button, which asks for confirmation. The form shows
-//! a warning if the browser cannot store everything.
+//! The form on the grading page, where the lecturer pastes or attaches the exercises and the
+//! hand-ins. It has "Grade the class" with a progress bar, "Clear" with a confirmation, and a
+//! warning if the browser cannot store everything.
 
 use super::results::summary;
 use super::{Attachment, Grading, Msg, State};

@@ -1,6 +1,5 @@
-//! Runs the grader in the browser. Loads the patterns that the grader needs, and then grades in
-//! time slices. Sets the length of a slice. Reports an error if the exercises or the hand-ins are
-//! missing. The grading rules are in `src/exercise/gradebook/`.
+//! Runs the grader in the browser: loads the patterns that it needs, then grades in time slices.
+//! Missing exercises or hand-ins are an error. The grading rules are in `src/exercise/gradebook/`.
 
 use super::results::Listing;
 use super::{Grading, Msg, State};

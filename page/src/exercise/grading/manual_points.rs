@@ -1,6 +1,6 @@
 //! The field in which the lecturer enters points by hand, to grade a written answer or to override
-//! the grader. This file decides which numbers are valid. For example, it accepts a decimal comma.
-//! It also keeps the entered points when the class is graded again.
+//! the grader. It accepts up to two decimals, after a point or a comma. The points are kept when
+//! the class is graded again.
 
 use super::{Grading, Msg};
 use patternscope::exercise::gradebook::{Grade, Gradebook, Status, points_text};

@@ -1,10 +1,8 @@
-//! The grading page, "Mark hand-ins". This file holds the page's state, lays out the page and
-//! handles its Yew messages. The page accepts dropped files, and recognizes a worksheet among them.
-//! If the lecturer came from an exercise, the page fills in that exercise. The page's title and
-//! introduction are in `src/guide/page_list.rs`.
+//! The grading page, "Mark hand-ins", which turns students' solutions into a gradebook. It accepts
+//! dropped files, including a worksheet, and prefills the exercise that the lecturer came from. Its
+//! title and introduction are in `src/guide/page_list.rs`.
 //!
-//! The page builds a gradebook from the solutions that students handed in. Grading runs in the
-//! browser, and nothing is uploaded.
+//! Grading runs in the browser, and nothing is uploaded.
 //!
 //! When the user submits the form, the page does three things:
 //!

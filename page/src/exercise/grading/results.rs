@@ -1,7 +1,6 @@
-//! The "Grades" table, which has one row per student. A row expands to show the reasons for the
-//! student's points. This file sets the number of students per page, and computes the class
-//! average. It also has the save buttons, filters such as "Flagged", and the selectors "Student
-//! IDs" and "Repeated hand-ins".
+//! The "Grades" table, in pages of `PAGE_SIZE` students. Each student's row expands to explain the
+//! points. With the table come the class average, the save buttons, filters such as "Flagged", and
+//! the selectors "Student IDs" and "Repeated hand-ins".
 
 use super::manual_points::ManualPoints;
 use super::{Export, Grading, Msg};
@@ -218,14 +217,14 @@ impl Grading {
         let onclick = link
             .callback(move |_| Msg::List(Listing { open: (!is_open).then_some(at), ..listing }));
         // The reasons normally appear only when the row is expanded. The row itself shows them if
-        // there is only one item. It also shows them if all items have the same reason and none of
-        // them is right.
-        let is_brief = book.items.len() == 1
+        // there is only one item. It also shows them if all items have the same reason and no
+        // answer is right.
+        let shows_reasons = book.items.len() == 1
             || student
                 .grades
                 .iter()
                 .all(|it| it.reason == student.grades[0].reason && it.status != Status::Right);
-        let notes = if is_brief { book.reasons(student) } else { student.remarks.clone() };
+        let notes = if shows_reasons { book.reasons(student) } else { student.remarks.clone() };
         let cell = |(grade, (number, _)): (&Grade, &(usize, Item))| points(grade, *number);
         html! {
             <>

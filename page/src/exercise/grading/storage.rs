@@ -1,6 +1,5 @@
-//! Keeps the grading form's inputs until the browser tab is closed. Also keeps the points that the
-//! lecturer entered by hand. A list of hand-ins survives a reload only up to a maximum size, which
-//! this file sets.
+//! Keeps the grading form's inputs and the lecturer's points until the browser tab is closed.
+//! Inputs that are larger than `STORED_MAX` do not survive a reload.
 //!
 //! The inputs and points stay in memory while the user visits other pages. To survive a reload,
 //! they are also written to `sessionStorage` if they fit. They are never written to `localStorage`,
@@ -21,7 +20,7 @@ const STORED_MAX: usize = 2 << 20;
 
 thread_local! {
     static INPUTS: RefCell<Option<Inputs>> = const { RefCell::new(None) };
-    static MARKS: RefCell<Option<ManualPoints>> = const { RefCell::new(None) };
+    static POINTS: RefCell<Option<ManualPoints>> = const { RefCell::new(None) };
 }
 
 /// A file of hand-ins.
@@ -102,7 +101,7 @@ impl Inputs {
 impl ManualPoints {
     /// Returns the points that this tab has kept.
     pub(super) fn load() -> ManualPoints {
-        MARKS.with_borrow(Clone::clone).unwrap_or_else(|| {
+        POINTS.with_borrow(Clone::clone).unwrap_or_else(|| {
             let (mut points, json) =
                 (ManualPoints::default(), read(POINTS_KEY).unwrap_or_default());
             for pair in json.as_array().into_iter().flatten() {
@@ -116,7 +115,7 @@ impl ManualPoints {
 
     /// Keeps the points, and returns whether they will survive a reload.
     pub(super) fn store(&self) -> bool {
-        MARKS.set(Some(self.clone()));
+        POINTS.set(Some(self.clone()));
         let pairs = || self.0.iter().map(|(key, typed)| json!([key, typed])).collect();
         write(POINTS_KEY, (!self.0.is_empty()).then(pairs)) || self.0.is_empty()
     }

@@ -1,7 +1,6 @@
-//! Explains a solved exercise. The explanation says why a guarantee broke ("See where it breaks"),
-//! and compares the solution with the shortest known solution. If the solution came with the link,
-//! the explanation says that this solution does not count as progress. This file also decides when
-//! to offer "Can it be done with N?", and chooses the exercise that "Next" opens.
+//! The explanation of a solved exercise: why a guarantee broke ("See where it breaks"), and whether
+//! a shorter solution is known. It offers "Can it be done with N?" and "Next", and points out that
+//! a solution that came with the link does not count as progress.
 
 use super::hints::par;
 use super::{exercises_source, siblings};
@@ -18,7 +17,8 @@ use patternscope::link::Link;
 use patternscope::session::Action;
 use yew::prelude::*;
 
-/// Why a solution with `used` interventions works, and a button for another variant.
+/// Explains why the solution works, and offers another variant. `used` is the solution's number of
+/// interventions.
 pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html {
     let pattern = panel.session.trace.pattern;
     html! {

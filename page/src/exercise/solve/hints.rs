@@ -1,7 +1,6 @@
-//! The "Give me a hint" button, which reveals an exercise's hints one at a time. This file also
-//! shows the par of an unsolved exercise ("It can be done with 2 interventions"). The par is the
-//! smallest number of interventions that is known to solve the exercise. The par stays hidden if
-//! the task is to find that number. The hints themselves are in the pattern's `exercises.txt`.
+//! Help with an unsolved exercise: the "Give me a hint" button, and the length of the shortest
+//! known solution, or par ("It can be done with 2 interventions"). The hints themselves are in the
+//! pattern's `exercises.txt`.
 
 use super::interventions;
 use crate::exercise::another_variant;

@@ -1,11 +1,9 @@
-//! Lays out the column that shows an exercise while the learner solves it. The column has a heading
-//! ("Exercise 2 of 5"), the task and the "Start again" button. It shows a warning if a change was
-//! refused, if a hand-in was altered, or if the exercise cannot be judged. This file also records a
-//! solved exercise in the learner's saved progress.
+//! The column that replaces the story during an exercise, with its heading ("Exercise 2 of 5"),
+//! task and "Start again". It warns of a refused change, an altered hand-in or an exercise that
+//! cannot be judged, and records a solution in the saved progress.
 //!
-//! Outside an exercise, this column holds the story. During an exercise, it also shows the verdict,
-//! the budget of allowed interventions (such as crashes), and the interventions that the learner
-//! has made. The column ends with the buttons for the hand-in and the next exercise.
+//! The submodules add the verdict, the budget, the learner's interventions, the hints and the
+//! explanation.
 
 mod budget;
 mod explanation;

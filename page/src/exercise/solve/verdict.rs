@@ -1,6 +1,6 @@
-//! Shows an exercise's verdict, such as "Solved with 2 interventions" or "Not solved". Hides the
-//! verdict until the learner's first attempt. Also has the prompt "Play on to see it happen." If an
-//! attempt fails, `src/exercise/attempt.rs` chooses the reason to show.
+//! An exercise's verdict after the first attempt, such as "Solved with 2 interventions" or "Not
+//! solved", and the prompt "Play on to see it happen." The reason for a failure comes from
+//! `src/exercise/attempt.rs`.
 
 use super::interventions;
 use crate::text::{capitalize, prose};

@@ -1,11 +1,9 @@
-//! Detects whether a student's link has changed the definition of its exercise. The definition has
-//! three parts: the goal, the budget of allowed interventions, and the interventions that the
-//! exercise starts with (`given`).
+//! Detects whether a student's link has changed the definition of its exercise: the goal, the
+//! budget of allowed interventions (`may`), or the interventions that it starts with (`given`).
 //!
-//! The lab always runs such a link with the original definition, but the lab must still be able to
-//! report the change. So before the run, the lab adds an entry to the link's `goal` parameter. The
-//! entry starts with `altered.` and lists the changed parts. In this example, the student has
-//! replaced the goal:
+//! The lab always runs such a link with the original definition. So that it can still report the
+//! change, it first adds an entry to the link's `goal` parameter. The entry starts with `altered.`
+//! and lists the changed parts. In this example, the student has replaced the goal:
 //!
 //! ```text
 //! as handed in:   quorum?exercise=stale-read&goal=least.reads.0

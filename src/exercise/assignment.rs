@@ -1,7 +1,6 @@
-//! Picks each student's variant of a built-in exercise, using a hash of the student ID. Parses
-//! `.assigned` and `.id.` in links. Has the text of the task that is shown until the student enters
-//! an ID. Also reads the `practice` line in `exercises.txt`, which marks an exercise as practice
-//! only. `tests/docs/copying.rs` decides which exercises need that line.
+//! Assignments, which give each student a variant of a built-in exercise, picked by a hash of the
+//! student ID. Covers `.assigned` and `.id.` in links, the task shown until an ID is entered, and
+//! the `practice` line that marks an exercise as unfit for grading.
 //!
 //! In a link, a suffix on the exercise's name marks an assignment:
 //!
@@ -65,8 +64,8 @@ pub fn student_of(id: &str) -> Option<&str> {
 }
 
 /// Whether the exercise `name` is marked as practice only. Such an exercise is unfit for grading,
-/// because one solution fits too many of its variants. `text` is the content of the pattern's
-/// `exercises.txt`.
+/// because one solution fits too many of its variants (`tests/docs/copying.rs` sets the limit).
+/// `text` is the content of the pattern's `exercises.txt`.
 #[doc(hidden)]
 pub fn is_practice_only(text: &str, name: &str) -> bool {
     practice_reason(text, name).is_some()

@@ -1,7 +1,6 @@
-//! Decides whether an attempt solves an exercise. If the attempt fails, this file chooses which
-//! reason to report first. A run is not judged if it hit a limit, or if its link has errors. The
-//! reasons for a missed goal are in `goal.rs`. The reasons for an exceeded budget are in
-//! `budget.rs`.
+//! Decides whether an attempt solves an exercise and, if not, which reason to report first. A run
+//! is not judged if it hit a limit or its link has errors. The messages for a missed goal and an
+//! exceeded budget are in `goal.rs` and `budget.rs`.
 
 use super::{Exercise, Spent, Vocabulary, budget};
 use crate::lesson::metric::Metric;

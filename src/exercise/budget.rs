@@ -1,9 +1,8 @@
-//! Parses an exercise's budget (`may=`). Counts the interventions and the changed settings in an
-//! attempt. Decides which repairs are free, and forbids undoing the exercise's own faults. Has the
-//! text of the messages about budget violations ("is locked", "is not allowed here"). Also formats
-//! counts, such as "2 lost messages".
+//! An exercise's budget (`may=`): the interventions and changes of settings that the learner may
+//! use. Counts what an attempt uses ("2 lost messages"), with free repairs, and reports violations
+//! ("is locked", "is not allowed here"), including undoing the exercise's own faults.
 //!
-//! The budget lists the interventions that the learner may use. Its entries look like this:
+//! A budget's entries look like this:
 //!
 //! ```text
 //! crash.2          up to 2 crashes
@@ -164,12 +163,12 @@ impl Allowed {
             "split" => {
                 let kind = |code: &str| cast.iter().find(|it| it.code == code).map(|it| it.kind);
                 let is_relevant = |code: &str| self.only.iter().any(|one| kind(one) == kind(code));
-                let is_side =
+                let has_disallowed_node =
                     |side: &str| side.split(',').any(|code| is_relevant(code) && !is_allowed(code));
                 let is_listed = |code: &str| args.split(['.', ',']).any(|one| one == code);
                 let mut rest = cast.iter().map(|it| it.code.as_str()).filter(|it| !is_listed(it));
-                let sides = args.split('.').filter(|side| is_side(side)).count();
-                self.only.is_empty() || sides + usize::from(rest.any(is_side)) <= 1
+                let sides = args.split('.').filter(|side| has_disallowed_node(side)).count();
+                self.only.is_empty() || sides + usize::from(rest.any(has_disallowed_node)) <= 1
             }
             // The first argument names the target. For a connection or a message, such as `A-B`,
             // only the sender has to be allowed.
@@ -189,7 +188,7 @@ impl Exercise {
         self.may.iter().any(|one| one.verb == verb || repaired.contains(&one.verb.as_str()))
     }
 
-    /// Returns the part of the budget that `link` uses, without running it.
+    /// Returns the part of the budget that `link` uses, without running the link.
     pub fn spent(&self, link: &Link, vocabulary: &Vocabulary<'_>) -> Spent {
         let mut spent = Spent { each: vec![0; self.may.len()], ..Spent::default() };
         let canonical =
@@ -253,12 +252,13 @@ impl Spent {
             }
             return;
         }
-        let repairs = REPAIRS.iter().find(|(repair, _)| *repair == verb).map(|(_, breaks)| *breaks);
+        let repairs =
+            REPAIRS.iter().find(|(repair, _)| *repair == verb).map(|(_, fault_verbs)| *fault_verbs);
         // A repair is free if the learner also caused a matching fault. Search all interventions,
         // not only those listed earlier, because a link need not list them in order of time.
-        let is_matching_fault = |&(done, to): &(&str, &str)| {
+        let is_matching_fault = |&(fault_verb, to): &(&str, &str)| {
             let target = |text: &str| text.split('.').next().map(str::to_string);
-            repairs.is_some_and(|breaks| breaks.contains(&done))
+            repairs.is_some_and(|fault_verbs| fault_verbs.contains(&fault_verb))
                 && (verb == "heal" || verb == "deliver" && to == args || target(to) == target(args))
         };
         if interventions.iter().any(is_matching_fault) {
@@ -297,7 +297,7 @@ pub(super) fn forbidden_repair(exercise: &Exercise, trace: &Trace) -> Option<Str
     };
     let ended = trace.stretches.iter().find_map(|stretch| {
         let to = stretch.to?;
-        let broken = match stretch.kind {
+        let by_exercise = match stretch.kind {
             // A crash in the middle of a step begins at the event of that step, so the event's
             // source does not say who caused the crash. Look for the crash among the exercise's
             // given interventions instead.
@@ -315,7 +315,7 @@ pub(super) fn forbidden_repair(exercise: &Exercise, trace: &Trace) -> Option<Str
             StretchKind::Skewed(_) | StretchKind::Slow(_) => false,
         };
         let by_student = matches!(source(to), Some(Source::Link(_)));
-        (broken && repaired && by_student).then_some(to)
+        (by_exercise && repaired && by_student).then_some(to)
     })?;
     Some(format!("a fault of the exercise must not be undone: {}", trace.record(ended).text))
 }

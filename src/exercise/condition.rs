@@ -1,6 +1,6 @@
-//! Checks an exercise's extra conditions, such as using the fewest interventions or cutting
-//! connections in one direction only. The conditions restrict how the learner may reach the goal.
-//! They are declared by the `need` lines in a pattern's `exercises.txt`.
+//! Extra conditions on how the learner may reach an exercise's goal, such as using the fewest
+//! interventions or cutting connections in one direction only. They are the `need` lines in a
+//! pattern's `exercises.txt`.
 //!
 //! A [`Goal`](super::Goal) sees only a run's metrics and the outcomes of its guarantees, but a
 //! condition sees the whole trace.

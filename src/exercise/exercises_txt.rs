@@ -1,6 +1,5 @@
-//! Parses a pattern's `exercises.txt`, which declares the pattern's built-in exercises. Also builds
-//! the numbered practice variants ("Another one like this") from an exercise's `like` lines.
-//! Chooses the seed of each variant.
+//! Parses a pattern's `exercises.txt`, which declares its built-in exercises and their numbered
+//! practice variants ("Another one like this"), and gives each variant its seed.
 
 use super::condition::Condition;
 use super::{Exercise, Par, assignment};
@@ -28,14 +27,17 @@ use crate::link::Link;
 /// - `task` and `hint`: the instructions for the learner, and a hint.
 /// - `solved`: an explanation of why the solution works.
 /// - `known`: the standard term for what the solution demonstrates.
-/// - `least`: the number of interventions in the best known solution.
+/// - `least`: the number of interventions in the best known solution, followed by `proved` if a
+///   proof shows that fewer are not enough.
+/// - `solution`: an optional solution, in link syntax.
 ///
 /// A `like` line declares a variant for more practice. It has three parts, separated by `|`. The
 /// first lists the parameters that differ from `run`. The second is the task, if its wording
 /// differs. The third is a solution in link syntax. That solution is for the
 /// [`solver`](super::solver), whose own search finds only short solutions.
 ///
-/// The lines `vary`, `let`, `assign` and `practice` declare the variants of an [`assignment`].
+/// The lines `vary`, `let` and `assign` declare the variants of an [`assignment`]. A `practice`
+/// line gives the reason why those variants are unfit for grading.
 pub(super) struct Section<'t> {
     pub(super) id: &'t str,
     pub(super) title: &'t str,

@@ -1,7 +1,6 @@
-//! Parses, checks and describes an exercise's goals. A goal is to break a guarantee, to keep a
-//! guarantee, or to keep a metric within a bound. Its description completes the sentence "Make a
-//! run in which …". This file also has the text of the feedback on a missed goal, such as "but the
-//! task needs at least 2".
+//! An exercise's goals (`goal=`): break a guarantee, keep one, or keep a metric within a bound.
+//! Parses and checks them, and words both the task ("Make a run in which …") and the feedback on a
+//! missed goal ("but the task needs at least 2").
 //!
 //! A goal has one of four forms. Its second part names a guarantee or a metric of the pattern:
 //!
@@ -105,8 +104,9 @@ impl Goal {
     }
 }
 
-/// Parses a decimal such as `12`, `-3` or `0.25`. With at most 15 digits, the numerator and the
-/// denominator are exact as floats, so their quotient is correctly rounded.
+/// Parses a decimal such as `12`, `-3` or `0.25`. With at most 15 digits, the digits as an integer
+/// and the power of ten that divides them are both exact as floats, so their quotient is correctly
+/// rounded.
 fn parse_decimal(text: &str) -> Option<f64> {
     let (sign, number) = text.strip_prefix('-').map_or((1.0, text), |number| (-1.0, number));
     let (whole, places) = number.split_once('.').unwrap_or((number, ""));

@@ -1,8 +1,6 @@
-//! Limits the number of rows in a list of student submissions (hand-ins). Also defines
-//! `ExerciseGrader`, which grades such a list for one exercise. The page and the command line use
-//! `gradebook` instead of `ExerciseGrader`.
-//!
-//! The list is a CSV export or pasted lines.
+//! Reads and judges a class list: a CSV export or pasted lines with the links that students submit
+//! (hand-ins), in up to 10,000 rows. `ExerciseGrader` grades such a list for one exercise, but the
+//! page and the command line use `gradebook` instead.
 //!
 //! For example, this is a line of input:
 //!

@@ -1,6 +1,6 @@
-//! Searches for a solution to an exercise, and limits the number of runs in the search. The search
-//! tries the declared solution, then each allowed intervention, and finally pairs of interventions.
-//! This file chooses which moments, which message delays and which values of settings are tried.
+//! Searches for a solution to an exercise, within a limited number of runs. It tries the declared
+//! solution, then each allowed intervention, and finally pairs of them, using a sample of moments,
+//! message delays and values of settings.
 //!
 //! The search is sound but incomplete: finding no solution does not prove that there is none. It
 //! rarely matters where exactly an intervention falls between two consecutive events, so the search
@@ -17,7 +17,8 @@ use crate::sim::random::below;
 use crate::sim::time::{Span, Time};
 use rand_pcg::Pcg32;
 
-/// Maximum number of runs.
+/// Total number of tries after which the search for a pair stops. It does not limit the single
+/// candidates.
 const RUNS_MAX: u32 = 4_000;
 /// Once a solution is known, the search for a shorter one stops after this many runs in total.
 const SHORTER_MAX: u32 = 200;

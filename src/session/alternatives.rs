@@ -1,20 +1,17 @@
-//! Measures the actual cost of each alternative query plan in the **Plan** panel, and formats the
-//! plan's metrics. To measure a plan, this file repeats the current run with the same seed and with
-//! the settings that select that plan.
+//! Measures the actual cost of each alternative query plan in the **Plan** panel, by repeating the
+//! current run with the same seed and with the settings that select that plan.
 
 use crate::lesson::{Alternative, AnyLesson, format_number};
 use crate::link::Link;
 use crate::run::Trace;
 
-/// Returns the link that runs the plan `other`: the parts of `link` that determine the trace, with
-/// the settings of `other` applied.
-pub fn experiment(link: &Link, other: &Alternative) -> Link {
-    let pairs = other.params.split('&').filter_map(|pair| pair.split_once('='));
+/// Returns the link that repeats the run of `link` with the settings of `plan`.
+pub fn experiment(link: &Link, plan: &Alternative) -> Link {
+    let pairs = plan.params.split('&').filter_map(|pair| pair.split_once('='));
     pairs.fold(link.experiment(), |link, (name, value)| link.with_param(name, Some(value)))
 }
 
-/// Returns the formatted value in `trace` of each metric that alternatives are compared by, in the
-/// order of `Trace::estimated`.
+/// Returns the actual cost of a run: one formatted value for each metric in `Trace::estimated`.
 pub fn measured(trace: &Trace) -> Vec<String> {
     let value = |name: &&str| {
         let metric = trace.metrics.iter().find(|metric| metric.name == *name);
@@ -32,7 +29,7 @@ pub fn names(trace: &Trace) -> Vec<&'static str> {
     trace.estimated.iter().map(label).collect()
 }
 
-/// Runs `other` with the seed of `link` and returns its metrics.
-pub fn measure(lesson: &dyn AnyLesson, link: &Link, other: &Alternative) -> Vec<String> {
-    measured(&lesson.run(&experiment(link, other)))
+/// Runs `plan` with the seed of `link` and returns its metrics.
+pub fn measure(lesson: &dyn AnyLesson, link: &Link, plan: &Alternative) -> Vec<String> {
+    measured(&lesson.run(&experiment(link, plan)))
 }

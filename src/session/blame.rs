@@ -1,8 +1,5 @@
-//! Finds out which switched-off rule is to blame for a broken guarantee. Has the text of the result
-//! ("With line 5 on, this does not happen"). Also chooses which broken guarantee to show for a
-//! rule.
-//!
-//! A rule is a line of the pseudocode that the user can switch off.
+//! Finds out which switched-off line of the pseudocode (a rule) is to blame for a broken guarantee,
+//! as in "With line 5 on, this does not happen", and which broken guarantee to show for each rule.
 //!
 //! A rule is blamed only if switching it back on makes the guarantee hold. To test this, the run is
 //! repeated once for each switched-off rule. If several rules are off, the run is also repeated

@@ -1,10 +1,9 @@
 //! Recognizes hovering, clicking, dragging and pinching on an SVG drawing, by mouse, pen or finger.
-//! Sets how far a press may move and still be a click. `diagram/gestures.rs` decides what each
-//! gesture does in the diagram.
+//! `diagram/gestures.rs` decides what each gesture does in the diagram.
 //!
-//! A press that does not move is a click. A press that moves is a drag. A drag that starts on a
-//! handle (`Grip`), such as an arrowhead, moves that handle. Any other drag moves the whole
-//! drawing.
+//! A press is a click until it has moved by `CLICK_TOLERANCE`, and then becomes a drag. A drag that
+//! starts on a handle (`Grip`), such as an arrowhead, moves that handle. Any other drag moves the
+//! whole drawing.
 //!
 //! The listeners are on the drawing's root element, so the shapes inside it need no listeners of
 //! their own.

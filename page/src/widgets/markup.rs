@@ -1,6 +1,5 @@
-//! Converts a shape into the tag and attributes of an SVG element. The shapes come from the
-//! diagram, the charts and the ring of cards. This file also decides which nodes the Tab key can
-//! reach.
+//! Converts a shape of the diagram, a chart or the ring of cards into the tag and attributes of an
+//! SVG element, including the `tabindex` that lets the Tab key reach a node.
 //!
 //! A group of shapes becomes a `<g>` element. Its `data-target` attribute says what a click
 //! selects, and its `data-grip` attribute says what a drag moves.

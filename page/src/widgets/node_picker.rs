@@ -1,6 +1,5 @@
-//! The control for choosing a node. It is a drop-down list in a small cluster, and a text field
-//! with autocompletion in a large cluster. This file sets the number of nodes above which the text
-//! field is used.
+//! The control for choosing a node: a drop-down list in a cluster of up to 24 nodes, and a text
+//! field with autocompletion in a larger one.
 
 use crate::panel::Panel;
 use patternscope::lesson::SortedSet;

@@ -17,8 +17,8 @@ pub struct Node {
     children: Vec<Node>,
 }
 
-/// Patches `nodes` from the shapes `old` to the shapes `new`. Their elements must be the last
-/// children of `parent`.
+/// Updates `nodes`, which show the shapes in `old`, to show those in `new`. The nodes' elements
+/// must be the last children of `parent`.
 pub fn sync(
     parent: &Element,
     nodes: &mut Vec<Node>,
@@ -54,7 +54,7 @@ pub fn sync(
     unused.into_iter().flatten().for_each(|node| node.element.remove());
 }
 
-/// Adds the animated elements among `nodes`, which show `shapes`, to `movers`.
+/// Adds the animated elements among `nodes` to `movers`. `shapes` holds the shape of each node.
 pub fn collect_movers(nodes: &[Node], shapes: &[Shape], movers: &mut Vec<Mover>) {
     let is_trail = |shape: &Shape| matches!(shape, Shape::Line { class, .. } if class == "trail");
     for (node, shape) in nodes.iter().zip(shapes) {

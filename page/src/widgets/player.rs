@@ -1,12 +1,10 @@
-//! Runs the playback loop, which animates the diagram, the chart and the ring of cards. Sets how
-//! long a single step is animated in those drawings. Respects the user's preference for reduced
-//! motion. The timing of a scene's transitions is in `stage/scene.rs`.
-//!
-//! One `requestAnimationFrame` loop moves the drawings' elements by setting attributes directly.
+//! The loop that animates the diagram, the chart and the ring of cards during playback or a single
+//! step, unless the user prefers reduced motion. A scene's transitions are timed in
+//! `stage/scene.rs`.
 //!
 //! Between two events, nothing changes except the simulated time, so no component needs to render
-//! again. A drawing renders once per event and registers its moving elements with the `Player`,
-//! which then positions them in every frame.
+//! again. A drawing renders once per event and registers its moving elements with the `Player`. One
+//! `requestAnimationFrame` loop then positions them by setting their attributes directly.
 
 use crate::browser::window;
 use crate::deferred_redraw;
@@ -38,7 +36,7 @@ pub enum Animation {
     /// Movement between two points, with an optional trail: a line from the starting point to the
     /// current position.
     Motion(Motion, Option<Element>),
-    /// A shrinking arc.
+    /// A countdown: a shrinking arc or line.
     Dial(Dial),
 }
 
@@ -161,18 +159,19 @@ impl Player {
             _ => None,
         };
         let here_us = trace.record(cursor).time.0 as f64;
-        let same = previous_cursor == Some(cursor);
+        let is_same_event = previous_cursor == Some(cursor);
         state.last_position = Some((trace.clone(), cursor));
         if session.playing && cursor < trace.last() {
-            if same && state.tween.as_ref().is_some_and(|tween| tween.is_playback) {
+            if is_same_event && state.tween.as_ref().is_some_and(|tween| tween.is_playback) {
                 return;
             }
-            let from_us = if same { state.now_us } else { here_us };
+            let from_us = if is_same_event { state.now_us } else { here_us };
             let to_us = trace.record(cursor + 1).time.0 as f64;
-            let whole = (to_us - here_us).max(1.0);
-            let left = if same { ((to_us - from_us) / whole).max(0.1) } else { 1.0 };
-            state.start(from_us, to_us, session.gap_ms() * left, TweenKind::Playback);
-        } else if same {
+            let gap_us = (to_us - here_us).max(1.0);
+            let fraction_left =
+                if is_same_event { ((to_us - from_us) / gap_us).max(0.1) } else { 1.0 };
+            state.start(from_us, to_us, session.gap_ms() * fraction_left, TweenKind::Playback);
+        } else if is_same_event {
             // If playback was just paused, freeze the picture where it is between two events, as a
             // video player does.
             if state.tween.as_ref().is_some_and(|tween| tween.is_playback) {

@@ -1,6 +1,5 @@
-//! The components that show a list of shapes on the page as SVG. The result is either an
-//! interactive, animated drawing or a static picture. The code in `src/view/svg/` writes the SVG
-//! files that the user saves.
+//! The components that show a list of shapes on the page as SVG, either interactive and animated or
+//! as a static picture. The SVG files that the user saves come from `src/view/svg/`.
 
 use crate::widgets::gesture::{Gestures, Phase, use_handlers};
 use crate::widgets::markup::{InputMode, Markup};
@@ -21,7 +20,8 @@ pub struct Props {
     pub player: Player,
     /// The gesture callbacks.
     pub gestures: Gestures,
-    /// Whether nodes can be reached and selected by keyboard. It must not change.
+    /// Whether nodes can be reached and selected by keyboard. It must not change after the first
+    /// render.
     #[prop_or_default]
     pub is_focusable: bool,
     /// The zoom factor.

@@ -1,5 +1,4 @@
-//! Lets the mouse wheel zoom and pan the diagram. Sets the zoom speed. Uses the Ctrl and Shift keys
-//! to decide whether the wheel zooms, pans or scrolls.
+//! Zooming and panning the diagram with the mouse wheel: the zoom speed and the modifier keys.
 //!
 //! The wheel zooms while Ctrl or ⌘ is held, or if there is nothing to scroll. The wheel pans while
 //! Shift is held, or when the user scrolls sideways.

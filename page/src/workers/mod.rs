@@ -1,6 +1,5 @@
-//! The functions that panels call to start and cancel long jobs, such as model checks. The jobs run
-//! in web workers. This file loads the workers' code on demand. `pool.rs` sets the number of
-//! workers.
+//! Starts and cancels long jobs, such as model checks, which run in a pool of web workers.
+//! `pool.rs` sets the number of workers.
 //!
 //! Each worker runs this same program, but without a page (static/worker.js). If the browser
 //! refuses to start workers, jobs run on the main thread in time slices.

@@ -1,7 +1,6 @@
-//! The pool of web workers. It decides how many cores are used, and gives each job to the least
-//! busy worker. If the browser refuses to start workers, or if a worker fails, the pool runs the
-//! jobs on the main thread. The jobs then run in time slices, and this file sets the length of a
-//! slice.
+//! The pool of web workers, which uses up to all cores but one and gives each job to the least busy
+//! worker. If the browser refuses to start workers, or if one fails, the jobs run on the main
+//! thread in short time slices.
 
 use super::{OnProgress, hire};
 use crate::browser::window;
@@ -49,8 +48,8 @@ struct Pool {
     tasks: Vec<Task>,
     /// The send function of each worker.
     workers: Vec<Function>,
-    /// Whether all jobs run on the main thread, because the browser refused a worker or one has
-    /// failed.
+    /// Whether all jobs run on the main thread, because the browser refused to start the first
+    /// worker or a worker has failed.
     is_main_thread_only: bool,
     /// The scheduler for jobs on the main thread.
     scheduler: Scheduler,

@@ -1,6 +1,7 @@
-//! The message loop of a web worker. The worker receives background jobs from the page as JSON
-//! text. It receives commands for the GIF encoder as bytes. This file sets how often a worker
-//! reports progress and checks for a cancellation.
+//! The message loop of a web worker. It runs jobs in time slices, and between slices it reports
+//! progress and checks for a cancellation.
+//!
+//! The page sends jobs as JSON text, and commands for the GIF encoder as bytes.
 
 use crate::film::encoder::Encoder;
 use gloo_timers::callback::Timeout;

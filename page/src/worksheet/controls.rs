@@ -1,6 +1,5 @@
-//! The text fields and helpers that are shared by the worksheet views. This file has the text of
-//! the warning that appears when the browser is not saving the work. It also cleans up and shortens
-//! the names of saved files. `builder/hand_out.rs` and `hand_in.rs` choose those names.
+//! Text fields and helpers that the worksheet views share, including the warning that the browser
+//! is not saving the work, and the cleanup and shortening of file names.
 
 use super::storage;
 use crate::browser::window;
@@ -25,7 +24,8 @@ pub fn url(link: &str) -> String {
     format!("{}#{link}", href.split('#').next().unwrap_or_default())
 }
 
-/// Returns a `.txt` file name made of the letters and digits in `parts`, joined by hyphens.
+/// Returns a `.txt` file name made of the words in `parts`: in lower case, joined by hyphens and
+/// cut to 80 characters.
 pub fn file_name(parts: &str) -> String {
     let parts = parts.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
     let name: String =

@@ -1,7 +1,6 @@
-//! The "Hand in" section at the end of a student's worksheet, with the buttons "Copy hand-in" and
-//! "Save as a file". The section lists the unanswered items. If the student cannot hand in yet, the
-//! section says why. It also shows the button "Delete my answers", but `student.rs` decides what
-//! that button removes.
+//! The "Hand in" section of a student's worksheet, with "Copy hand-in", "Save as a file", the
+//! unanswered items and any reason why the student cannot hand in yet. Its "Delete my answers"
+//! button is handled in `student.rs`.
 //!
 //! A hand-in is a link that holds all answers.
 

@@ -1,6 +1,5 @@
-//! The views of a worksheet. A worksheet is a list of tasks that a lecturer hands out as one link.
-//! This file loads the views' code and styles on demand. When the lecturer clicks "Add to my
-//! worksheet", this file passes the run to the worksheet builder.
+//! The views of a worksheet, which is a list of tasks that a lecturer hands out as one link. This
+//! file loads their code and styles on demand, and handles "Add to my worksheet".
 //!
 //! The lecturer composes a worksheet in the *builder*. Students solve its tasks in the *student's
 //! view*. The *review* shows the answers that a student has handed in. While a student works on a

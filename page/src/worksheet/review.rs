@@ -1,6 +1,6 @@
-//! The read-only view of a hand-in. A hand-in is a link that holds one student's answers to a
-//! worksheet. If the worksheet is stored in this browser, the view also shows the questions and
-//! model answers. In that case, the view also warns about any solution whose exercise was altered.
+//! The read-only view of a hand-in, the link that holds one student's answers. If this browser has
+//! the worksheet, the view adds the questions and warns about solutions to altered exercises. If
+//! the worksheet is the builder's draft, the view also shows the model answers.
 
 use super::controls::user_text;
 use super::storage;

@@ -1,6 +1,5 @@
-//! Stores a lecturer's draft worksheet and a student's answers in the browser. Defines the storage
-//! keys, and decides which values are discarded when the tab is closed. Also detects changes that
-//! other tabs make.
+//! Keeps a lecturer's draft worksheet and a student's answers in the browser's storage, and detects
+//! changes by other tabs. `Slot` lists the keys, and says which last only until the tab is closed.
 //!
 //! If storage is blocked or full, the values are kept only in memory, and are lost on a reload. In
 //! that case, [`is_failing`] returns `true`, and the views show a warning.

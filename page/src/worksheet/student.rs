@@ -1,8 +1,6 @@
-//! Shows a worksheet to a student. The view shows the student's progress, the ID and name fields,
-//! and a card for each item. Depending on the item, a card has answer options, a text box, "Solve
-//! in the lab" or "I have seen it". This file sets the default label of the ID field, "Student ID".
-//! It also decides what the "Delete my answers" button removes. That button and the rest of the
-//! "Hand in" section are in `hand_in.rs`.
+//! A worksheet as a student sees it: the "Student ID" and name fields, the progress, and a card for
+//! each item, with options, a text box, "Solve in the lab" or "I have seen it". The "Hand in"
+//! section is in `hand_in.rs`, but its "Delete my answers" button is handled here.
 
 use super::controls::{
     focus, on_text_area, pluralize, sentence, storage_warning, text_field, user_text,

@@ -1,5 +1,5 @@
-//! Validates a student ID. Sets the maximum length and the allowed characters, and has the text of
-//! the error messages. Also removes spaces from the ID and converts the ID to lowercase.
+//! Validates a student ID's length and characters, with an error message for each problem, and
+//! normalizes the ID to lower case without spaces.
 
 /// Maximum number of characters in a student ID.
 pub const ID_LENGTH_MAX: usize = 100;

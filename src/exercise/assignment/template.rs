@@ -1,6 +1,5 @@
-//! Expands the placeholders in the templates that make up a student's variant of an exercise. A
-//! placeholder can contain arithmetic, and a format such as `:time` or `:letter`. `variants.rs`
-//! chooses the values to insert.
+//! The template language for students' variants of an exercise: placeholders with arithmetic and
+//! formats such as `:time` or `:letter`. `variants.rs` chooses the values to insert.
 //!
 //! The templates are in the `let` and `assign` lines of a pattern's `exercises.txt`. Their
 //! placeholders have these forms:

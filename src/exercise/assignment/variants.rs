@@ -1,5 +1,5 @@
-//! Generates the variants of an assignment from the `vary` and `assign` lines of an exercise, and
-//! counts those variants. The variants for "Another one like this" are in `exercises_txt.rs`.
+//! Builds and counts the variants that students can get of an exercise, from its `vary` and
+//! `assign` lines. The practice variants for "Another one like this" are in `exercises_txt.rs`.
 //!
 //! In a pattern's `exercises.txt`, each `vary` line lists the possible values of a variable. Every
 //! combination of those values is one variant. `assign` lines then insert the values into the

@@ -1,7 +1,6 @@
-//! Detects copied solutions to an exercise. Has the text of two flags. One flag reports details
-//! that two solutions share, and the other reports solutions that differ only by a tiny change of
-//! time. This file sets how much evidence is needed for a flag. It also decides when a common
-//! solution counts as the obvious solution.
+//! Detects copied solutions to an exercise: those that share unusually many details, or differ only
+//! by a tiny change of time. The thresholds for a flag, and for a solution that is too obvious to
+//! flag, are here.
 //!
 //! Equal solutions alone prove little. Most exercises have one obvious solution, and the page
 //! offers every student the same moments at which to intervene. Two kinds of evidence count:
@@ -30,9 +29,8 @@ const BITS_MARGIN: f64 = 5.0;
 /// The probability of a choice is estimated from its frequency in the class, and from a prior that
 /// depends on its origin. The prior weighs as much as this many students.
 const PRIOR_STUDENTS: f64 = 4.0;
-/// Limits the number of comparisons. Each feature (see `Class`) has a list of the earlier groups
-/// that contain it. A [`Group`] is compared only with this many groups from each end of its
-/// features' lists.
+/// Limits the number of comparisons. For each of its features (see `Class`), a [`Group`] is
+/// compared only with the first and the last `NEIGHBORS` earlier groups that have that feature.
 const NEIGHBORS: usize = 3;
 /// Threshold for an obvious solution, which students can share without suspicion. A solution is
 /// obvious if it is common and contains no arbitrary number (`Origin::Arbitrary`). Common means
@@ -187,8 +185,8 @@ impl<'c> Class<'c> {
             let theirs = self.choices[first][other.features.binary_search(feature).ok()?].1;
             // The same choice may have a different origin in each hand-in. If both are for the same
             // variant, assume the less suspicious origin. If the variants differ, assume the more
-            // suspicious one. The reason is that only one student's page may have offered this
-            // timestamp, so the other student cannot have got it from their own page.
+            // suspicious one: a timestamp that only one student's page offered is hard to explain
+            // in the other student's hand-in.
             let origin = if is_same_variant {
                 own.origin.min(theirs.origin)
             } else {

@@ -1,5 +1,4 @@
-//! Flags written answers that repeat another student's answer word for word. Sets the minimum
-//! number of words that an answer must have to be flagged.
+//! Flags written answers of at least 12 words that repeat another student's answer word for word.
 
 use super::entry::Entry;
 use super::{Grader, Status};

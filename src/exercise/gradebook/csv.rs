@@ -1,7 +1,6 @@
-//! Writes the gradebook as CSV, with one row per student. Chooses the columns, shortens their
-//! headings, and writes the text of the `reasons` column. If only one exercise is graded, this file
-//! also writes a second table, with one row per hand-in. It adds columns for the ID and the flags
-//! to that table. It also fills in that table's `same_as` column for hand-ins that are near copies.
+//! The gradebook's CSV files and their columns. One has a row per student, with points, `reasons`
+//! and shortened item titles as headings. If a single exercise is graded, another has a row per
+//! hand-in, with the ID, the flags, and a `same_as` that includes near copies.
 
 use super::{Gradebook, Grader, Status, Student, points_text};
 use crate::exercise::hand_in::{HEAD, Row};

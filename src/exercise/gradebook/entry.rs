@@ -1,8 +1,6 @@
-//! Grades one row of the class list. Matches each link in the row to an exercise or to the
-//! worksheet. If a worksheet hand-in was made for another student ID, this file decides which
-//! points the hand-in loses. That rule is stricter with the `--student` flag. This file also writes
-//! the remarks about links that point to the wrong exercise or worksheet. `points.rs` awards the
-//! points.
+//! Grades one row of the class list, and remarks on links to the wrong exercise or worksheet. A
+//! worksheet hand-in made for another student ID loses points here, by a rule that is stricter with
+//! `--student`. `points.rs` awards the points for each answer.
 //!
 //! A row is called an entry, and can contain two kinds of link. One kind solves a single exercise,
 //! and the other holds the answers to a whole worksheet.

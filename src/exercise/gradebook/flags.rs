@@ -1,9 +1,8 @@
-//! Flags a hand-in if it altered its exercise, or if it was made for another student's ID. Has the
-//! text of those two flags. Also attaches the flags for copying. The rules for detecting copies are
-//! in `copied_solutions.rs` and `copied_texts.rs`.
+//! Flags hand-ins that the lecturer should look at: those that altered their exercise, were made
+//! for another student's ID, or look copied. `copied_solutions.rs` and `copied_texts.rs` detect the
+//! copies.
 //!
-//! A flag marks a hand-in that the lecturer should look at. Flagging does not change any points.
-//! The points are awarded earlier, in `points.rs`.
+//! Flagging does not change any points. The points are awarded earlier, in `points.rs`.
 
 use super::Grader;
 use super::id_owners::Ownership;

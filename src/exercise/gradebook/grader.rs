@@ -1,9 +1,6 @@
-//! Loads the lecturer's files, and grades a class in small steps. Rejects PDFs and archives. If a
-//! file holds only links, the grader uses the file's name as the student's name. The grader warns
-//! if an answer key is missing, or if an exercise is for practice only. It also warns if no ID in
-//! the class list matches a hand-in.
-//!
-//! The small steps keep the page responsive.
+//! `Grader` loads the lecturer's files and grades a class, in small steps that keep the page
+//! responsive. It rejects PDFs and archives, and may take a student's name from a file name. It
+//! warns about missing answer keys, practice-only exercises, and a list whose IDs match no hand-in.
 
 use super::entry::{Entry, Task, claimed_student_id};
 use super::id_owners::Owners;

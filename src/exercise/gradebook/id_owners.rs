@@ -44,7 +44,7 @@ struct Claimant {
 pub(super) enum Ownership {
     /// The ID is the student's own.
     Own,
-    /// The ID is neither in the student's row, nor in any other row or hand-in.
+    /// The ID is not in the student's row, and no other student has evidence for it.
     Unlisted,
     /// The ID belongs to the student of the entry with this index.
     Foreign(usize),
@@ -61,8 +61,8 @@ pub(super) struct Owners {
 
 impl Owners {
     /// Reads one entry, and returns whether there is more to do. The list is read twice. The first
-    /// pass collects the IDs that hand-ins state, so that the second pass need not index every
-    /// cell.
+    /// pass collects the IDs that hand-ins state, and the second records the evidence for those IDs
+    /// only, instead of indexing every cell.
     pub(super) fn advance(&mut self, list: &List) -> bool {
         let (step, count) = (self.steps, list.hand_ins.len());
         if step == 2 * count {

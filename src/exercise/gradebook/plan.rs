@@ -1,7 +1,6 @@
-//! Parses what the lecturer asks to grade: either a worksheet or a list of exercises. Rejects a mix
-//! of the two, and also rejects a link that is a student's hand-in. The number of exercises is
-//! limited by the maximum number of links per row, which `hand_in/links.rs` sets. Each listed
-//! exercise is worth the default number of points, which `src/worksheet/item.rs` sets.
+//! Parses what the lecturer asks to grade: a worksheet or a list of exercises, but not a mix of the
+//! two or a student's hand-in. A list has up to 63 exercises (see `hand_in/links.rs`), each worth
+//! the default points from `src/worksheet/item.rs`.
 
 use crate::exercise::hand_in::links::{LINKS_MAX, find_all};
 use crate::lesson::Catalog;

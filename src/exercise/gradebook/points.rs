@@ -1,7 +1,6 @@
-//! Awards either full points or no points for one answer. A written answer is left for the lecturer
-//! to grade. This file has the text of the reasons, such as "Solved with 2 interventions" or
-//! "Nothing was handed in". It also applies the lecturer's manual changes to points, and rounds
-//! points for display.
+//! The grade for one answer: full points or none, with a reason such as "Solved with 2
+//! interventions" or "Nothing was handed in". The lecturer grades written answers by hand, and can
+//! overrule any grade. Points are displayed with at most two decimals.
 
 use super::entry::Task;
 use crate::exercise::hand_in::{HandIn, Judgment};
@@ -25,7 +24,7 @@ pub struct Grade {
     pub answer: String,
     /// The link that opens the student's run. Empty if there is none.
     pub link: String,
-    /// The grader's own points, if the lecturer has replaced them.
+    /// The automatic points, if the lecturer has replaced them.
     pub overruled: Option<f64>,
 }
 

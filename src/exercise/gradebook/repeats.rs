@@ -1,6 +1,5 @@
-//! Defines the rules that choose among a student's repeated hand-ins: the best, the first or the
-//! last hand-in counts. This file sets the default rule and breaks ties. It also has the text of
-//! the remark that names the chosen hand-in. `students.rs` applies the rule.
+//! The rule for which of a student's repeated hand-ins counts: the best (the default, with ties
+//! going to the last), the first or the last. `students.rs` applies the rule.
 
 use std::str::FromStr;
 

@@ -1,8 +1,6 @@
-//! Merges each student's hand-ins into one row of the gradebook, and adds up the points. If a
-//! student hands in a worksheet several times, all answers are taken from a single hand-in. This
-//! file adds columns for the name and the ID if they are missing. It also names each student's
-//! folder for Gradescope. It warns if the class list is empty, or if the IDs in the students' links
-//! had to be trusted.
+//! Merges each student's hand-ins into one gradebook row, with a name, an ID, total points and a
+//! Gradescope folder name. Of several hand-ins of a worksheet, one counts as a whole. Warns if the
+//! class list is empty, or if the IDs in the students' links had to be trusted.
 
 use super::entry::Attempt;
 use super::{Grade, Gradebook, Grader, Repeats, Status};
@@ -80,13 +78,13 @@ impl Grader {
         // Every row must identify its student. Add an ID column and a name column if the list's own
         // columns do not.
         let has_names = kept.iter().any(|at| columns[*at].is_name());
-        let is_unnamed = |it: &Student| {
+        let needs_name_column = |it: &Student| {
             !it.name.is_empty() && (!has_names || it.cells.iter().all(String::is_empty))
         };
         if self.id_column.is_none() && book.students.iter().any(|it| !it.id.is_empty()) {
             book.prepend("student_id", |student| student.id.clone());
         }
-        if book.headings.is_empty() || book.students.iter().any(is_unnamed) {
+        if book.headings.is_empty() || book.students.iter().any(needs_name_column) {
             book.prepend("name", |student| student.name.clone());
         }
         if book.students.is_empty() {

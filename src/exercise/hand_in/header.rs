@@ -1,11 +1,11 @@
-//! Recognizes the header row and the delimiter of a class list in CSV. Lists the known column
-//! headings in several languages. Ranks the headings that suggest a column of IDs, in this order:
-//! student number, email address, user name.
+//! Recognizes the header row and the delimiter of a class list in CSV, by known headings in several
+//! languages. As the column of IDs, a student number ranks above an email address, and an email
+//! address above a user name.
 //!
-//! A hand-in is a link, and a header has no link. But the row of a student who submitted nothing
-//! has no link either. If that row were taken for a header, the student would be missing from the
-//! results. So a row counts as a header only if it has known headings, or if it has a text label
-//! above a column of IDs.
+//! A hand-in is a link, and a header usually has none. But the row of a student who submitted
+//! nothing has no link either. If that row were taken for a header, the student would be missing
+//! from the results. So a row counts as a header only if it has known headings, or if it has a text
+//! label above a column of IDs.
 
 use super::links;
 use crate::export::csv::{Field, Reader};

@@ -1,7 +1,5 @@
-//! Chooses the column of student IDs in the lecturer's list of submitted links (hand-ins). If the
-//! lecturer names a column, this file finds that column instead. It has the text of the error for a
-//! column that does not exist. `id_rank` in `header.rs` has the headings that suggest a column of
-//! IDs.
+//! Finds the column of student IDs in a class list, either automatically or by the heading that the
+//! lecturer names. `id_rank` in `header.rs` lists the headings that suggest such a column.
 
 use super::header::id_rank;
 use super::identity::{ClaimFn, is_same_id};

@@ -1,6 +1,5 @@
-//! Decides which student a row of the class list belongs to. Ignores leading zeros when comparing
-//! IDs. If the list has no column of IDs, this file looks for the ID in the text beside the link.
-//! That search skips timestamps.
+//! Decides which student a row of the class list belongs to, from the column of IDs or else from
+//! the text beside the link. Timestamps in that text and leading zeros in numeric IDs are ignored.
 //!
 //! A row is also called an entry, and holds the links that a student submitted (hand-ins).
 //!
@@ -86,10 +85,10 @@ impl HandIn {
             return Identity { key, is_claimed: claimed.is_some(), id: claimed };
         }
         // Without an ID column, look for the ID in the text beside the link. The candidates are, in
-        // order: one word with a digit, one email address, and the whole text. If there are several
-        // such words or addresses, only the leftmost is tried, because the rest may be a student's
-        // comment. If there are none, each word is a candidate too. A candidate that matches the
-        // link's claim is preferred.
+        // order: the first word with a digit, the first email address, and the whole text. Later
+        // numbers and addresses are ignored, because they may be part of a student's comment. If
+        // the text has no number and no address, each of its words is a candidate too. A candidate
+        // that matches the link's claim is preferred.
         let name = words.join(" ");
         let address = words.iter().copied().find(|word| word.contains('@'));
         let number =

@@ -1,10 +1,7 @@
-//! Replays a submitted link against the lecturer's exercise, and decides which variants of the
-//! exercise are accepted. If a row of the class list has several links, this file picks the link
-//! that counts as the solution. It also finds identical solutions (`same_as`). It has the text of
-//! the reasons for a rejection, such as "no link found", "another exercise" and "made for the
+//! Judges a submitted link by replaying it against the lecturer's exercise, or the student's
+//! variant of it. Picks the link that counts if a row has several, finds identical solutions
+//! (`same_as`), and words rejections such as "no link found", "another exercise" and "made for the
 //! practice exercise".
-//!
-//! If the student has their own variant of the exercise, the link is judged against that variant.
 
 use super::identity::is_same_id;
 use super::solution::{Solution, event_times};
@@ -333,8 +330,8 @@ fn assigned_variant_id(
     }
 }
 
-/// Returns the interventions `acts` in canonical form, as the page would write them in a run with
-/// the settings of `link`.
+/// Returns `interventions` in canonical form, as the page would write them in a run with the
+/// settings of `link`.
 fn canonical(lesson: &dyn AnyLesson, link: &Link, interventions: &[String]) -> Vec<String> {
     if interventions.is_empty() {
         return Vec::new();

@@ -1,10 +1,8 @@
-//! Finds links in the text of a student's submission (hand-in), and limits the number of links per
-//! row. Also rejoins a link that was split at its own commas or semicolons.
+//! Finds the links in a row of the class list, up to 64 of them, and rejoins a link that was split
+//! at its own commas or semicolons.
 //!
-//! A link can contain commas and semicolons. If the link is not quoted, the CSV reader may
-//! therefore split it into several fields. This module joins those fields again.
-//!
-//! For example, this row has two fields, a name and a link:
+//! The CSV reader may split such a link unless it is quoted. For example, this row has two fields,
+//! a name and a link:
 //!
 //! ```text
 //! Ann,quorum?do=1ms.split.A,B.C
@@ -30,7 +28,7 @@ const PIECES_MAX: usize = 256;
 /// HTML entities that stand for a character that ends a link.
 const ENTITY_BREAKS: [&str; 6] = ["&nbsp;", "&#160;", "&#xa0;", "&lt;", "&gt;", "&quot;"];
 
-/// Returns the links in `text`, in order.
+/// Returns the byte ranges of the links in `text`, in order and up to `LINKS_MAX` of them.
 pub(crate) fn find_all(text: &str) -> Vec<Range<usize>> {
     let mut all: Vec<Range<usize>> = Vec::new();
     while all.len() < LINKS_MAX {
@@ -101,11 +99,12 @@ pub(super) fn rejoin(fields: &[Field], columns: Option<usize>, cast: &[Actor]) -
 /// is no header, or if the record has fewer fields than the header.
 fn extend(text: &mut String, start: usize, next: &[Field], spare: usize, cast: &[Actor]) -> usize {
     let pieces = pieces(next);
-    let inner = pieces.iter().rposition(|(delimiter, piece)| has_link_syntax(*delimiter, piece));
-    let inner = inner.map_or(0, |at| at + 1);
+    let certain_count =
+        pieces.iter().rposition(|(delimiter, piece)| has_link_syntax(*delimiter, piece));
+    let certain_count = certain_count.map_or(0, |at| at + 1);
     for (at, (delimiter, piece)) in pieces.iter().enumerate() {
-        if at >= inner {
-            let is_bounded = at < inner + PIECES_MAX && text.len() <= 3 * LENGTH_MAX;
+        if at >= certain_count {
+            let is_bounded = at < certain_count + PIECES_MAX && text.len() <= 3 * LENGTH_MAX;
             match is_bounded.then(|| fit(&text[start..], piece, cast)) {
                 Some(Fit::Certain) => {}
                 Some(Fit::Possible) if at < spare => {}

@@ -1,7 +1,6 @@
-//! Parses a class list into rows. The list can be a CSV export, pasted lines, or a mix of the two.
-//! Consecutive exports are merged. This file finds each student's name, and decides which of the
-//! list's columns the gradebook keeps. It limits the length of a name, the number of columns, and
-//! the number of lines before the header.
+//! Parses a class list (one or more CSV exports, pasted lines, or a mix) into rows with a student's
+//! name and links, and picks the columns that the gradebook keeps. The length of a name, the number
+//! of columns and the number of lines before the header are limited.
 
 use super::header::{DELIMITERS, Header, id_rank, is_name_heading};
 use super::links::{self, LINKS_MAX};
@@ -24,7 +23,7 @@ pub struct HandIn {
     pub(crate) name: String,
     pub(crate) links: Vec<String>,
     /// The text of each cell with its links removed, in the order of [`List::columns`]. Empty if
-    /// the list has no header.
+    /// the entry is not a row of a table with a header.
     pub(crate) cells: Vec<String>,
     /// The text in the column of student IDs, if the list has one.
     pub(crate) id: Option<String>,

@@ -1,6 +1,5 @@
-//! Defines the result of grading one submission (hand-in). Also defines the basic columns, such as
-//! `solved`, of the CSV file that has one row per hand-in. The CSV file that has one row per
-//! student is written by `gradebook/csv.rs`.
+//! The result of grading one hand-in, as a CSV row with columns such as `solved`. The CSV file with
+//! one row per student is written by `gradebook/csv.rs`.
 
 use crate::export::csv::{escape, table};
 
@@ -16,7 +15,8 @@ pub struct Row {
     pub name: String,
     /// Whether the exercise is solved.
     pub solved: bool,
-    /// Number of interventions used, or `None` if the line has no hand-in.
+    /// Number of interventions used, or `None` if the line has no link that can be judged against
+    /// this exercise.
     pub interventions: Option<u32>,
     /// The reason that the exercise is not solved.
     pub reason: String,

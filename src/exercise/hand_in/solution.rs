@@ -1,7 +1,6 @@
-//! Reduces a hand-in to the student's choices, so that hand-ins can be compared to detect copying.
-//! Limits the number of interventions that are compared. Classifies each time value as a round
-//! number, an arbitrary number, or a time that the page offers. The scoring is in
-//! `gradebook/copied_solutions.rs`.
+//! Reduces a hand-in to the student's choices (settings, up to 64 interventions, and their times),
+//! which `gradebook/copied_solutions.rs` compares to detect copying. Each time is classified as
+//! offered by the page, round or arbitrary.
 //!
 //! The result ignores how interventions are spelled and ordered, and omits those that have no
 //! effect. Each number is stored with its likely [`Origin`]: for example, it may be the time of an
@@ -110,8 +109,8 @@ pub(super) fn event_times(trace: &Trace) -> Vec<u64> {
     times
 }
 
-/// Returns the student's interventions that had an effect, each as its time in microseconds and its
-/// text, sorted by time.
+/// Returns up to `ACTS_MAX` of the student's interventions that had an effect, each as its time in
+/// microseconds and its text, sorted by time.
 fn effective_interventions(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
     let was_sent = |name: &str| {
         let Some((ends, ordinal)) = name.split_once('.') else { return false };

@@ -1,6 +1,6 @@
-//! Uses the model checker to prove that an exercise cannot be solved with n or fewer interventions.
-//! Limits the number of model checks in a proof. The exercise must ask the student to break a
-//! guarantee, and must allow only commands and message faults.
+//! Proves with up to 20,000 model checks that an exercise cannot be solved with n or fewer
+//! interventions. The exercise must ask the student to break a guarantee, and must allow only
+//! commands and message faults.
 //!
 //! The proof runs one model check for each possible sequence of commands. A sequence interleaves
 //! the exercise's own commands with commands that the student could add, with any arguments.
@@ -28,7 +28,7 @@ const CHECKS_MAX: usize = 20_000;
 /// The message faults. Every check covers any number of them.
 const MESSAGE_FAULTS: [&str; 5] = ["drop", "dup", "delay", "hold", "deliver"];
 
-/// The command sequences of an exercise that model checks can decide.
+/// The possible command sequences of an exercise, each of which gets a model check.
 pub(super) struct Interleavings<'e> {
     exercise: &'e Exercise,
     property: &'static str,
@@ -59,8 +59,9 @@ impl<'e> Interleavings<'e> {
         if has_script || !complaints.is_empty() || !exercise.wrong.is_empty() {
             return None;
         }
-        // Delivered messages stay in the network, so a check never becomes quiescent. It can
-        // therefore prove only invariants, not guarantees about the end of a run.
+        // To model duplicates, a check keeps delivered messages in the network, so the network
+        // never becomes quiescent. A check can therefore prove only invariants, not guarantees
+        // about the end of a run.
         let verdict = exercise.goals.iter().find_map(|goal| {
             let Goal::Break(name) = goal else { return None };
             let verdict = verdicts.iter().find(|it| it.id == Some(name) || it.name == name)?;

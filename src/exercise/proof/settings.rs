@@ -1,8 +1,6 @@
-//! Proves that an exercise cannot be solved within a given number of changes to its settings. The
-//! proof applies only if the student may change nothing but settings. This file also limits the
-//! number of runs in such a proof.
-//!
-//! The proof grades every combination of the allowed changes.
+//! Proves that an exercise cannot be solved with n or fewer changed settings, by grading every
+//! combination of the allowed changes, in up to 5,000 runs. The exercise must allow nothing but
+//! changes of settings.
 
 use crate::check::{CheckResult, Checked, Checking, Counterexample};
 use crate::exercise::{Allowed, Exercise, Vocabulary};

@@ -1,6 +1,6 @@
-//! The "Add an item" panel of the worksheet builder. The panel adds a chapter, a built-in exercise,
-//! a pasted link or a new question. This file also sets the defaults for an added exercise. By
-//! default, each student gets their own variant, and a practice-only exercise is worth no points.
+//! The worksheet builder's "Add an item" panel, for a chapter, a built-in exercise, a pasted link
+//! or a new question. By default, a built-in exercise with variants gives each student their own,
+//! and a practice-only exercise is worth no points.
 
 use crate::browser::href;
 use crate::chunks::when_loaded;

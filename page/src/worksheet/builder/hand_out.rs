@@ -1,7 +1,6 @@
-//! The "Hand it out" panel of the worksheet builder, with the buttons "Copy students’ link",
-//! "Preview" and "Save your file". If the link cannot be made, the panel lists the first few
-//! problems. The panel shows a warning if the link is long, or if a question has no option marked
-//! as right. It also warns if the worksheet has changed since the link was copied.
+//! The worksheet builder's "Hand it out" panel: "Copy students’ link", "Preview" and "Save your
+//! file". It lists the first few problems that block the link, and warns about a long link, a
+//! question with no right option, and changes made since the link was copied.
 
 use crate::save::save_text;
 use crate::worksheet::controls::{file_name, sentence, url};
@@ -22,8 +21,8 @@ pub struct Props {
     /// Whether to list the problems. `false` for a new worksheet, until the lecturer asks for its
     /// link.
     pub is_checked: bool,
-    /// The fingerprint that the worksheet had when it was last handed out. If it has changed since,
-    /// the panel shows a warning.
+    /// The fingerprint that the worksheet had when it was last handed out. If the worksheet has
+    /// changed since, the panel shows a warning.
     pub handed_out: Option<String>,
     /// Called when the lecturer asks for the link, even if problems prevent making one.
     pub notify: Callback<()>,

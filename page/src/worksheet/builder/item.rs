@@ -1,7 +1,5 @@
-//! One item in the worksheet builder. The item has a row and a form. The row has the buttons that
-//! move and remove the item. The form edits the texts, the points, the options and the model
-//! answer. It also sets whether each student gets their own variant. This file decides when the
-//! item shows its errors.
+//! One item in the worksheet builder: a row with buttons to move and remove it, its error messages,
+//! and a form for its texts, points, options, model answer and per-student variants.
 
 use super::{Builder, Msg};
 use crate::browser::href;

@@ -1,6 +1,6 @@
-//! The worksheet builder's page. It has fields for the title and the introduction, and a field
-//! labeled "Ask students for". The page applies each edit to the draft, and reports the edit in a
-//! status line. It also implements undo ("Restore the previous draft").
+//! The worksheet builder, the page on which a lecturer edits a draft worksheet. It has the title,
+//! introduction and "Ask students for" fields, a status line, and undo ("Restore the previous
+//! draft").
 
 mod add;
 mod hand_out;

@@ -1,6 +1,5 @@
-//! The "Start from" panel of the worksheet builder. The panel replaces the current draft with
-//! another worksheet. The lecturer can open a built-in ("ready") worksheet, load a worksheet from a
-//! file or a link, or start an empty worksheet.
+//! The worksheet builder's "Start from" panel, which replaces the draft with a built-in ("ready")
+//! worksheet, one from a file or a link, or an empty one.
 
 use crate::browser::read_file;
 use crate::worksheet::controls::{sentence, text_field};

@@ -1,14 +1,9 @@
-//! Implements the payment service, which charges once for each idempotency key and deletes expired
-//! keys. The service limits how many requests run at once, and answers “Busy” to any further
-//! request. It resends each order in its outbox until the warehouse acknowledges that order. This
-//! file sets the interval between those resends. It sets the delay between saving a charge and
-//! saving its key, if the two are saved separately. It also decides what the service forgets in a
-//! crash.
+//! The payment service, which charges once per idempotency key until that key expires. It answers
+//! “Busy” while all its workers are taken, and resends each order in its outbox every second until
+//! the warehouse acknowledges it. A crash loses the running requests.
 //!
-//! The simulator can crash a node in the middle of a step, just as the node sends a message. The
-//! step's writes are then kept, but any output after the crash is dropped. That output includes
-//! notes, which are a node's reports of what it did. Every handler therefore emits its notes before
-//! it sends a message.
+//! Every handler emits its notes before it sends a message, because the simulator can crash a node
+//! at a send. Such a crash keeps the step's writes, but drops all later output, including notes.
 
 use super::Idempotency;
 use super::algorithm::Line;
@@ -37,7 +32,7 @@ pub struct Job {
 /// The state of the payment service.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Service {
-    /// The key of each charge, in the order of their ids. On disk.
+    /// The key of each charge, ordered by charge id. On disk.
     pub charges: Vec<Key>,
     /// For each key, its charge and the moment at which the key was saved. On disk.
     pub replies: SortedMap<Key, (ChargeId, LocalTime)>,
@@ -144,8 +139,8 @@ impl Service {
         }
     }
 
-    /// Finishes a job whose charge is already saved. Saves the job's key, then sends the order to
-    /// the warehouse and the reply to the phone.
+    /// Finishes a job whose charge is already saved. Saves the job's key if keys are on, then sends
+    /// the order to the warehouse and the reply to the phone.
     fn finish(&mut self, settings: &Idempotency, worker: u32, io: &mut Io<'_>) {
         let Some(Job { from, request, charge: Some(charge) }) = self.running.remove(&worker) else {
             return;

@@ -1,7 +1,6 @@
-//! Declares the pattern's settings, with their options, ranges, defaults and help texts. Also
-//! computes the retry window (how long retries can go on), and checks whether idempotency keys
-//! expire within that window. The backoff, which is the wait before a retry, is computed in
-//! `phone.rs`.
+//! The pattern's settings, with their options, ranges, defaults and help texts. They determine how
+//! long retries can go on (the retry window), and whether keys expire too soon. The backoff before
+//! each retry is computed in `phone.rs`.
 
 use super::algorithm;
 use super::algorithm::Line;

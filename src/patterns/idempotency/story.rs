@@ -1,5 +1,4 @@
-//! The story parts that narrate any run other than a chapter's run. This file has the text of each
-//! part, and decides when the part appears.
+//! The narration of runs outside the chapters: the text of each story part, and when it appears.
 
 use super::Idempotency;
 use super::algorithm::Line;

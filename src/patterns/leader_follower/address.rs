@@ -1,5 +1,5 @@
-//! Defines the delivery address, which is the replicated value, and chooses the initial address.
-//! Names the streets, such as "Oak St", and parses a street name that a user has typed.
+//! The delivery address, such as "Oak St", which is the value that the nodes replicate. The street
+//! names, their parsing and the initial address are here.
 
 use std::fmt;
 use std::rc::Rc;

@@ -1,7 +1,6 @@
-//! Defines the ids of the pseudocode lines, and the rules, which are the lines that the learner can
-//! switch off. Each rule has an explanation and an example run, in which a guarantee breaks because
-//! the rule is off. This file also decides which rules are switched off by the settings
-//! **Replication** and **Reads**.
+//! The ids of the pseudocode lines, and the rules: the lines that the learner can switch off,
+//! either directly or through the **Replication** and **Reads** settings. Each rule has an
+//! explanation and an example run.
 
 use super::LeaderFollower;
 use super::guarantees::{CONVERGED, DURABLE, MONOTONIC, OWN_WRITES};

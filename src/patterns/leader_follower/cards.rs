@@ -1,6 +1,6 @@
-//! Writes each node's badge and the node's rows in the inspector. Limits the number of log entries
-//! that are listed. Also has the text of the failover manager's progress, and the text of the
-//! diagram's bars, such as "leads". The flags beside events are in `note.rs`.
+//! A node's state as text: its badge, its rows in the inspector (with at most eight log entries),
+//! its bars in the diagram, such as "leads", and the failover manager's progress. The flags beside
+//! events are in `note.rs`.
 
 use super::LeaderFollower;
 use super::address::Address;

@@ -1,5 +1,5 @@
-//! Names the nodes, such as Ana, Ben and the failover manager. Gives each node an id, and a short
-//! code that links use. Also chooses the first leader.
+//! The nodes of a run, such as Ana, Ben and the failover manager, with their names, ids and short
+//! codes for links. Node A is the first leader.
 //!
 //! The two users have the first ids, followed by the replicas (the leader and its followers), and
 //! then the failover manager.

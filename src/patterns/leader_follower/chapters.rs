@@ -1,14 +1,9 @@
-//! Holds the text, questions and runs of the story's three chapters. The chapters cover stale
-//! reads, sessions that prevent stale reads, and a failover that loses a saved change. This file
-//! also chooses which words in the text are colored, and which experiments are suggested. It
-//! chooses the settings that appear above the scene, and names the values of those settings.
+//! The story's three chapters, with their text, questions and runs: stale reads, sessions that
+//! prevent them, and a failover that loses a saved change. The storyboard adds the colored words,
+//! the suggested experiments, and the settings above the scene with their value names.
 //!
-//! With a session, a node answers a read only after the node has every change that the user wrote
-//! or saw.
-//!
-//! A chapter consists of parts. The number passed to `Part::new` is the number of the event at
-//! which that part is shown. To list the events of a chapter's run, use the command `patternscope
-//! LINK`.
+//! The number passed to `Part::new` is the event at which that part is shown. To list the events of
+//! a chapter's run, use `patternscope LINK`.
 
 use super::cast::{ANA, BEN};
 use super::experiments::{SAFE_FAILOVER, STAY_AVAILABLE, STAY_CONSISTENT};

@@ -1,5 +1,5 @@
-//! Lists and parses the commands "Save", "Reload" and "Start a failover". Has their labels and the
-//! street names that they suggest.
+//! The commands "Save", "Reload" and "Start a failover": their labels, suggested street names and
+//! parsing.
 
 use super::address::Address;
 use super::message::Command;

@@ -1,10 +1,5 @@
-//! Defines the experiments (prepared runs), with their titles, hints and topics. Also defines the
-//! parameter sweeps of **Many runs**. Sets the defaults of **Measure**, which the code calls the
-//! study.
-//!
-//! An experiment demonstrates one behavior of the pattern. A sweep is a series of runs over the
-//! values of one setting. The study holds two defaults: the setting whose values are compared, and
-//! the workload that is measured over many runs.
+//! The prepared runs: the experiments with their titles, hints and topics, the parameter sweeps of
+//! **Many runs**, and the defaults of **Measure**.
 
 use crate::lesson::{Phrase, Plot, Preset, Setting, Spacing, Study, Sweep, phrase};
 use crate::patterns::kit::tables::Experiments;
@@ -178,7 +173,8 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
 ];
 
-/// Returns the study: the setting to compare, and the settings under which to measure.
+/// Returns the defaults of **Measure**: the setting to compare, and the settings under which to
+/// measure.
 pub(super) fn study() -> Study {
     Study { compare: Some("replication"), measure: "workload=reload&latency=exponential" }
 }

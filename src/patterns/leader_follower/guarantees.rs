@@ -1,5 +1,5 @@
-//! Defines the guarantees, such as read-your-writes, and has their text. Decides under which
-//! settings each guarantee is promised. Decides whether a failover excuses a violation.
+//! The guarantees, such as read-your-writes: their text, their checks, the settings that promise
+//! each one, and when a failover excuses a violation.
 
 use super::LeaderFollower;
 use super::cast::name;

@@ -1,8 +1,6 @@
-//! Records the replies that users received. Decides whether a page reload was stale or went back in
-//! time. Also finds the saved changes that are missing from a log. The guarantees and the metrics
-//! read the recorded replies, but the nodes cannot.
-//!
-//! The replies are recorded as an outside observer would see them.
+//! An outside observer's record of the replies that users received. It shows whether a reload was
+//! stale or went back in time, and which saved changes a log lacks. The guarantees and metrics read
+//! it, but the nodes cannot.
 
 use super::address::Address;
 use super::note::Note;
@@ -19,8 +17,7 @@ pub struct History {
     pub(super) timeouts: u32,
     /// The leader of the highest epoch, or `None` before the first promotion.
     pub(super) promoted: Option<NodeId>,
-    /// For each epoch after the first, the position at which its leader's log ended when the epoch
-    /// began.
+    /// For each epoch with a promotion, the end of the new leader's log when it was promoted.
     inherited: SortedMap<u32, Position>,
     /// For each unanswered request, the moment at which it started and the length of `saves` at
     /// that moment.
@@ -44,8 +41,8 @@ pub(super) struct PageLoad {
     pub(super) missed: Option<Reply>,
     /// Like `missed`, but among the user's own saves.
     pub(super) missed_own: Option<Reply>,
-    /// Set only if this page went back in time, meaning that it lacks the change shown on the
-    /// user's previous page. Holds the address that the previous page showed.
+    /// The address on the user's previous page, if this page lacks that change and so went back in
+    /// time.
     pub(super) went_back_from: Option<Address>,
 }
 
@@ -56,13 +53,13 @@ impl History {
                 self.started.insert(*op, (now, self.saves.len() as u32));
             }
             Note::Saved { op, address, position } | Note::Shown { op, address, position, .. } => {
-                let (began, earlier) = self.started.remove(op).expect("one reply per request");
+                let (began, save_count) = self.started.remove(op).expect("one reply per request");
                 let (address, latency) = (address.clone(), now.since(began));
                 let reply = Reply { user: node, address, position: *position, latency };
                 if matches!(note, Note::Saved { .. }) {
                     self.saves.push(reply);
                 } else {
-                    self.pages.push(self.check_reload(reply, &self.saves[..earlier as usize]));
+                    self.pages.push(self.check_reload(reply, &self.saves[..save_count as usize]));
                 }
             }
             Note::SaveTimedOut { .. } | Note::ReloadTimedOut => self.timeouts += 1,

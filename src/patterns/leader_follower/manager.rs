@@ -1,8 +1,8 @@
-//! Implements the failover manager, which replaces the leader when a person gives the command. The
-//! manager starts a new epoch, and waits for enough nodes to report their log positions. It then
-//! picks the new leader, breaking any tie, and tells the users which node now leads.
+//! The failover manager, which replaces the leader when a person gives the command. It promotes the
+//! node with the highest log position, breaks ties by name, and tells the users.
 //!
-//! An epoch is a numbered period with at most one leader.
+//! Each failover starts a new epoch, a numbered period with at most one leader. The manager chooses
+//! as soon as all nodes but one have reported their positions.
 
 use super::LeaderFollower;
 use super::algorithm::Line;

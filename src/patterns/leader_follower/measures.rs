@@ -1,5 +1,5 @@
-//! Computes and labels the metrics of a run, such as the number of saved changes that were lost.
-//! Computes the values that theory predicts for the metrics.
+//! The metrics of a run, such as the number of saved changes that were lost, with their labels and
+//! the values that theory predicts.
 
 use super::history::Reply;
 use super::protocol::{Cluster, newest_leader};

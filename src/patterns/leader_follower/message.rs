@@ -1,5 +1,5 @@
-//! Defines the messages, with their names and their sizes in bytes. Defines the timers, with their
-//! captions. Also defines the commands, which `commands.rs` lists and parses.
+//! The inputs of a node: messages with their names and sizes in bytes, timers with their captions,
+//! and commands. The commands are parsed in `commands.rs`.
 
 use super::address::Address;
 use super::cast::name;

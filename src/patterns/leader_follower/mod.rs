@@ -1,8 +1,6 @@
-//! Connects leader-follower replication to the lab. Sets the network delay of every message except
-//! `Replicate`, which carries a copy of the log. Also chooses the node that the Reload command
-//! suggests.
-//!
-//! The example data is a delivery address that two users share.
+//! Leader-follower replication, shown with a delivery address that two users share. This file
+//! connects the pattern to the lab, and sets the fixed network delay and the node that the Reload
+//! command suggests.
 //!
 //! The leader takes every write and appends it to its log. The followers copy that log and answer
 //! reads. The code uses these terms:
@@ -28,7 +26,7 @@
 //! A follower's log lags behind the leader's, so their positions can differ. Positions decide
 //! whether a read may be answered, when a write counts as saved, and who leads next.
 //!
-//! This file connects the other files to the lab:
+//! The pattern's files:
 //!
 //! | Part | Files |
 //! |---|---|
@@ -82,7 +80,7 @@ use crate::sim::{Delay, Network, NodeId, Span, World};
 use message::{Command, Message};
 use note::Note;
 
-/// The one-way delay of every message except `Replicate`, which takes `lag`.
+/// The one-way delay of every message except `Replicate`, whose delay comes from the `lag` setting.
 const HOP: Span = Span::ms(10);
 
 impl Lesson for LeaderFollower {

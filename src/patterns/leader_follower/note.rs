@@ -1,6 +1,5 @@
-//! Defines the notes, which are facts that a node reports during a step. Has the sentence that each
-//! note adds to an event's caption, such as "It discards Elm St". Also has the text of the notes'
-//! flags in the diagram, such as "no answer".
+//! The notes: facts that a node reports during a step. Each adds a sentence to the event's caption,
+//! such as "It discards Elm St", and some add a flag to the diagram, such as "no answer".
 //!
 //! The history, the narration and the scene of a run are built from the notes.
 

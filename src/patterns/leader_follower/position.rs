@@ -1,5 +1,5 @@
-//! Defines a position in the replicated log, and the order of positions. Also formats a position as
-//! text, such as "position 2 of epoch 3".
+//! A position in the replicated log, with its ordering and its text, such as "position 2 of epoch
+//! 3".
 
 use std::fmt;
 

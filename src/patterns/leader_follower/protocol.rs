@@ -1,6 +1,5 @@
-//! Decides when a run ends. Chooses which messages are delayed by the replication lag. Implements
-//! `Protocol`, which passes each input from the simulator to a user, a replica or the failover
-//! manager.
+//! Connects the users, replicas and failover manager to the simulator by implementing `Protocol`.
+//! This includes when a run ends, and which messages the replication lag delays.
 
 use super::cast::{FIRST_LEADER, USERS};
 use super::history::History;
@@ -34,7 +33,7 @@ pub(super) fn replicas(world: &Cluster) -> impl Iterator<Item = (NodeId, &Replic
     })
 }
 
-/// Returns the most recently promoted replica, even if it has since crashed or stepped down.
+/// Returns the leader with the highest epoch, even if it has since crashed or stepped down.
 pub(super) fn newest_leader(world: &Cluster) -> (NodeId, &Replica) {
     let leader = world.history().promoted.unwrap_or(FIRST_LEADER);
     replicas(world).find(|(id, _)| *id == leader).expect("only replicas are promoted")

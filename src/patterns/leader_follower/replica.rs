@@ -1,14 +1,9 @@
-//! Implements the leader and the followers. The leader appends writes to its log, sends the log to
-//! the followers, and confirms a write after enough acknowledgments. Every node delays a read until
-//! the node's log reaches the user's session (the highest position that the user has written or
-//! read). Every node also rejects the log of an old leader (fencing). The resend interval and the
-//! required number of acknowledgments are in `settings.rs`.
+//! A replica: a node that stores the log, as the leader or a follower. The leader appends, copies
+//! and confirms writes. Every replica holds a read until it has all that the user wrote or saw, and
+//! rejects an old leader's log. The resend interval and ACK count are in `settings.rs`.
 //!
-//! A replica is a node that stores a copy of the log, as either the leader or a follower.
-//!
-//! Replacing the leader is called a failover. Assume that the leader confirms a change only after
-//! at least one follower has acknowledged it. Under that assumption, two kinds of change survive a
-//! failover: changes that the leader has confirmed, and changes that a user has read.
+//! If the leader waits for at least one follower's acknowledgment, then every change that it has
+//! confirmed, or that a user has read, survives a failover.
 //!
 //! The reason is that such a change is on at least two nodes. The failover manager asks all nodes
 //! how far their logs reach, and waits until all but one have reported. So at least one report
@@ -248,7 +243,7 @@ impl Replica {
         }
         for PendingRequest { user, request, .. } in self.reads.extract_if(.., is_due) {
             io.line(Line::SendValue);
-            // Only a broken rule can shorten the log below `visible`.
+            // The log can be shorter than `visible` only if a rule is switched off.
             let length = self.log.len().min(visible.length as usize);
             let address = self.log[length - 1].clone();
             io.send(user, Message::Value { request, address, position: visible });

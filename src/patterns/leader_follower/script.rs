@@ -1,5 +1,5 @@
-//! Defines the script for each value of the **Workload** setting. A script sets the times of the
-//! saves, reloads and faults. This file also sets the delay of the slow follower.
+//! The scripted saves, reloads and faults for each value of the **Workload** setting, including the
+//! delay of the slow follower.
 
 use super::address::Address;
 use super::cast::{ANA, BEN, FIRST_LEADER, name, replica};

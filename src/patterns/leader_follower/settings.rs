@@ -1,6 +1,5 @@
-//! Declares the pattern's settings, with their options, ranges, defaults and help texts. Computes
-//! the interval at which the leader resends its log. Also computes how many followers must
-//! acknowledge a write in each replication mode.
+//! The pattern's settings, with their options, ranges, defaults and help texts. They determine how
+//! many followers must acknowledge a write, and how often the leader resends its log.
 
 use super::algorithm;
 use super::algorithm::Line;

@@ -1,5 +1,4 @@
-//! Defines the story parts that narrate any run other than a chapter's run, with their text. Also
-//! has the captions of commands.
+//! The narration of runs outside the chapters: the story parts, and the captions of commands.
 
 use super::LeaderFollower;
 use super::cast::name;

@@ -1,11 +1,9 @@
-//! Defines the rules, which are the lines of the algorithm that the user can switch off. Each rule
-//! has an example run, and names the guarantee that breaks when the rule is off. Most rules also
-//! have a model check, which finds the shortest run that breaks that guarantee. This file also maps
-//! the `mistake` setting to rules. The pseudocode is in `pseudocode.rs`, and the rules'
+//! The ids of the pseudocode lines, and the rules: the lines that the user can switch off, either
+//! directly or through the `mistake` setting. The pseudocode is in `pseudocode.rs`, and the rules'
 //! explanations are in `text/rules.rs`.
 //!
-//! The ids of all pseudocode lines are defined here too. Whenever the protocol executes a line, it
-//! reports that line's id.
+//! Each rule names the guarantee that breaks without it, and has an example run. Most also have a
+//! model check, which finds the shortest such run.
 
 use super::guarantees::{FRESH, HIGHEST, HOLDER, ONE, TOKENS};
 use super::model_checks::{BASE_PACE, CRASH_RESTART, CRASHING, LATE, PAUSED, SLOW, ticking, timed};
@@ -16,7 +14,8 @@ use crate::patterns::kit::tables::{Rules, shortest};
 use crate::sim::Lines;
 
 lines! {
-    /// The named pseudocode lines, in the order that exports and links use.
+    /// The pseudocode lines that the protocol reports as it executes them, in the order that
+    /// exports and links use.
     pub enum Line {
         CountFromRequest = "count-from-request",
         Ask = "ask",

@@ -1,10 +1,6 @@
-//! Chooses the content and colors of three things for each node: its badge, its card in the
-//! inspector, and its lease bar in the diagram. Also decides whether a late write (a write from a
-//! former lease holder) did harm. The scene and the story use that decision too. The wording of the
-//! cards is in `text/cards.rs`.
-//!
-//! A badge is a short summary. The holder and the coordinators get a bar, which shows how long the
-//! lease lasts.
+//! The content and colors of a node's badge, its card in the inspector, and its lease bar in the
+//! diagram. `harmful_write` decides whether a former holder's late write did harm, for the scene
+//! and the story too. The wording is in `text/cards.rs`.
 
 use super::client::{Client, Holding, Leaving};
 use super::coordinator::{Coordinator, LeaseRecord};
@@ -22,8 +18,8 @@ use crate::sim::{Clock, LocalTime, NodeId, Status, World};
 
 type Cluster = World<Lease>;
 
-/// Returns a node's badge: the token of a holder, the token that a coordinator has granted, or the
-/// highest token of a store that uses fencing.
+/// Returns a node's badge: the token of a holder, a coordinator's granted token or else its state,
+/// or the highest token of a store that uses fencing.
 pub(super) fn badge(lease: &Lease, world: &Cluster, id: NodeId) -> (String, Tone) {
     let slot = world.slot(id);
     let none = (String::new(), Tone::Plain);

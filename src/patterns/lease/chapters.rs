@@ -1,7 +1,6 @@
-//! Holds the text, questions and runs of the story's three chapters. In these chapters, two nodes
-//! show different prices, a lease prevents that disagreement, and a node's pause outlasts its
-//! lease. This file also chooses which settings appear above the scene, which words in the text are
-//! colored, and which experiments are suggested.
+//! The story's three chapters, with their text, questions and runs: two nodes show different
+//! prices, a lease prevents that, and a pause outlasts the lease. The storyboard adds the settings
+//! above the scene, the colored words and the suggested experiments.
 
 use super::scene::cue;
 use crate::draw::Color;

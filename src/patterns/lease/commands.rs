@@ -1,5 +1,5 @@
-//! Lists the commands in a node's menu, and parses their arguments. Sets the allowed range and the
-//! default price for the command "Set the price". The labels are in `text/commands.rs`.
+//! The commands in a node's menu and their arguments, including the allowed range and the default
+//! for "Set the price". The labels are in `text/commands.rs`.
 
 use super::message::Command;
 use super::{Lease, text};

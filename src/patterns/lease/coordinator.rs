@@ -1,19 +1,15 @@
-//! Implements the coordinator, the server that grants, renews and expires the lease. The
-//! coordinator issues the next fencing token, and tells waiting nodes when the lease is free. It
-//! rejects competing requests and late renewals. After a restart, it either waits until any old
-//! lease has expired, or reads the current holder's id from disk.
+//! The coordinator: the server that grants, renews and expires the lease, and issues fencing
+//! tokens. It rejects competing requests and late renewals, tells waiting nodes when the lease is
+//! free, and recovers after a restart.
 //!
-//! When a lease expires, the coordinator sends `Free` to the nodes that it rejected, so that they
-//! ask again.
-//!
-//! A crash can erase the coordinator's record of the lease while the holder is still using the
-//! lease. After such a crash, the coordinator waits one full lease duration before it grants a new
-//! lease.
+//! A crash can erase the coordinator's record while the holder is still using the lease. A
+//! restarted coordinator therefore grants nothing for one full lease duration, unless it keeps the
+//! holder's id on disk.
 //!
 //! The coordinator and the holder each keep their own timer for the lease. The coordinator's timer
 //! runs longer than the holder's. It also starts later: the coordinator counts from the grant,
-//! while the holder counts from the request. So the coordinator's reservation ends after the holder
-//! has stopped using the lease.
+//! while the holder counts from the request. So, unless the clocks drift too much, the reservation
+//! ends after the holder has stopped using the lease.
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Why};
@@ -70,7 +66,7 @@ impl LeaseRecord {
         match self {
             LeaseRecord::Kept(reservation) if reservation.window.is_open(now) => {
                 match reservation.token {
-                    Some(reservation) if reservation != token => Err(Why::Over),
+                    Some(reserved_token) if reserved_token != token => Err(Why::Over),
                     _ => Ok(()),
                 }
             }
@@ -268,7 +264,7 @@ impl Lease {
         }
     }
 
-    /// Sends the grant, now that the lease is durable.
+    /// Sends the grant after its fsync, if the lease is still reserved with that token.
     fn on_durable(&self, coordinator: &mut Coordinator, token: u64, io: &mut Context<'_, Self>) {
         let written = coordinator.forcing.keys().copied().find(|one| u64::from(*one) == token);
         let Some(token) = written else { return };

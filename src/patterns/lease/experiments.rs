@@ -1,12 +1,6 @@
-//! Defines the run of each experiment. Chooses the values and seeds of the parameter sweep in
-//! **Many runs**. Also sets the defaults of **Measure**, which the code calls the study. Titles and
-//! hints are in `text/experiments.rs`, and the suggested experiments are in `chapters.rs`.
-//!
-//! An experiment is a prepared run that demonstrates one behavior. A sweep varies one setting, and
-//! runs each value with many seeds.
-//!
-//! The study holds two defaults: the setting whose values are compared, and the run that is
-//! measured.
+//! The prepared runs: the experiments, the parameter sweep of **Many runs** with its values and
+//! seeds, and the defaults of **Measure**. Titles and hints are in `text/experiments.rs`, and the
+//! suggested experiments are in `chapters.rs`.
 
 use super::text::{self, EXPERIMENTS};
 use crate::lesson::phrase::phrase_by_id;
@@ -15,7 +9,7 @@ use crate::patterns::kit::tables::Experiments;
 
 const EXPERIMENT: Experiments = Experiments(EXPERIMENTS);
 
-/// An experiment for every claim, in claim order, and for every broken rule.
+/// The experiments for each claim, in claim order, and then one for each mistake.
 ///
 /// With constant delays of 20 ms, the default lease has this timeline. Node A asks at 0, the
 /// coordinator grants at 20 ms, and Node A holds the lease from 40 ms until 3.3 s on its own clock.
@@ -133,5 +127,5 @@ pub(super) const SWEEPS: &[Sweep] = &[Sweep {
     seeds: 100,
 }];
 
-/// The setting that a study compares, and the settings under which it measures, by default.
+/// The defaults of **Measure**: the setting to compare, and the settings under which to measure.
 pub(super) const STUDY: Study = Study { compare: Some("coordinator"), measure: "workload=crash" };

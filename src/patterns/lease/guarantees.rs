@@ -1,7 +1,6 @@
-//! Checks the guarantees, such as "Never two lease holders at the same time". Decides under which
-//! settings each guarantee applies. Also decides which guarantees are waived when the clocks drift
-//! too much. The wording of the guarantees is in `text/guarantees.rs`, and the model checks are in
-//! `model_checks.rs`.
+//! The guarantees, such as "Never two lease holders at the same time": their checks, the settings
+//! under which they apply, and which are waived when clocks drift too much. Their wording is in
+//! `text/guarantees.rs`, and the model checks are in `model_checks.rs`.
 
 use super::client::Holding;
 use super::coordinator::{Coordinator, LeaseRecord};
@@ -92,9 +91,9 @@ fn one(lease: &Lease, world: &World<Lease>) -> Result<(), String> {
     }
 }
 
-/// Whether coordinator `id` is keeping the lease for `holder` with `token`, and would deny it to
-/// every other node. This is also true for a coordinator that is down or waiting after a crash,
-/// because it grants nothing.
+/// Whether coordinator `id` reserves the lease for `holder`, and so would deny it to all other
+/// nodes. The reserved token, if there is one yet, must be at least `token`. A coordinator that is
+/// down or waiting after a crash counts too, because it grants nothing.
 fn reserves(world: &World<Lease>, id: NodeId, holder: NodeId, token: u32) -> bool {
     let slot = world.slot(id);
     let now = slot.clock.monotonic(world.history().now());
@@ -103,8 +102,8 @@ fn reserves(world: &World<Lease>, id: NodeId, holder: NodeId, token: u32) -> boo
         _ if slot.status == Status::Down => true,
         LeaseRecord::Waiting(window) => window.is_open(now),
         LeaseRecord::Kept(kept) => {
-            let same = kept.token.is_none_or(|kept| kept >= token);
-            kept.holder == holder && same && kept.window.is_open(now)
+            let covers_token = kept.token.is_none_or(|kept| kept >= token);
+            kept.holder == holder && covers_token && kept.window.is_open(now)
         }
         LeaseRecord::Free => false,
     }

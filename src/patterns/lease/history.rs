@@ -1,7 +1,6 @@
-//! Records the history of lease holders, tokens, prices, trades and clock rates. The guarantees and
-//! the metrics read this history. This file decides which trades count as stale, which writes count
-//! as late, and what counts as a takeover of the lease. It also measures how long the lease has no
-//! holder after a crash.
+//! The record of a run that the guarantees and metrics read: holders, tokens, prices, trades and
+//! clock rates. It defines what counts as a stale trade, a late write and a takeover, and measures
+//! how long the lease has no holder after a crash.
 //!
 //! The history is built from faults and from the notes that nodes report. All timestamps are in the
 //! simulator's true time, not on a node's clock.

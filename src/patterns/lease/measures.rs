@@ -1,6 +1,5 @@
-//! Computes the metrics of a run. Also computes the values that theory predicts for two metrics:
-//! the renewal rate, and the time during which the lease has no holder. The labels are in
-//! `text/metrics.rs`.
+//! The metrics of a run, and the values that theory predicts for two of them: the renewal rate and
+//! the time without a holder. The labels are in `text/metrics.rs`.
 
 use super::roles::Node;
 use super::safety_margin::margin_us;

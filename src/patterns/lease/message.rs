@@ -1,5 +1,5 @@
-//! Defines the messages, the timers and the commands. Sets the size of each message in bytes, and
-//! the number of shares per trade. The wording is in the `text` folder.
+//! The inputs of a node: messages with their sizes in bytes, timers and commands. The number of
+//! shares per trade is here too. The wording is in the `text` folder.
 //!
 //! Also re-exports the notes from `note.rs`.
 

@@ -1,8 +1,6 @@
-//! Connects the lease pattern to the lab. Sets how long a run continues after the last
-//! intervention. Decides which nodes are drawn as connected, and which nodes depend on their own
-//! clocks.
-//!
-//! In this pattern, only one node at a time may set the price of a stock.
+//! The lease pattern, in which only one node at a time may set the price of a stock. This file
+//! connects it to the lab: how long a run continues after the last intervention, which nodes are
+//! drawn as connected, and which depend on their own clocks.
 //!
 //! A lease is a right that expires (Gray and Cheriton 1989). Its holder may write, and may serve
 //! its cached copy of the price, without further coordination. If the holder goes silent, the
@@ -10,16 +8,16 @@
 //!
 //! A node requests the lease from a server called the coordinator. The `deadline` setting says how
 //! long the node may use the lease, counted from its request. The `lease` setting says how long the
-//! coordinator reserves the lease, counted from the grant. `lease` is the longer of the two
-//! durations.
+//! coordinator reserves the lease, counted from the grant. The difference, `lease` minus
+//! `deadline`, is the safety margin.
 //!
 //! Each new lease comes with a higher number, called a fencing token. The price is kept in a store.
 //! Once the store has seen a token, it rejects writes with lower ones.
 //!
 //! The holder and the coordinator each measure durations on their own clocks. Clock offsets
 //! therefore do not matter, but clock rates do. Let `c` be the fastest rate of the coordinator's
-//! clock, and `h` the slowest rate of a holder's clock. The lease is safe if and only if `lease /
-//! deadline ≥ c / h`.
+//! clock, and `h` the slowest rate of a holder's clock. The lease is safe if and only if
+//! `lease / deadline ≥ c / h`.
 //!
 //! A holder checks that its lease is valid and then writes. No clock can protect against a pause
 //! between the check and the write. To be safe from such a pause, the store must compare fencing
@@ -42,7 +40,7 @@
 //! earlier ones. This is not state machine replication: there is no leader and no log, membership
 //! is fixed, and the nodes contact all three coordinators themselves.
 //!
-//! This file connects the other files to the lab:
+//! The pattern's files:
 //!
 //! | Part | Files |
 //! |---|---|

@@ -1,7 +1,5 @@
-//! Defines the model checks of **All orderings**. Sets their bounds on time steps (ticks), clock
-//! rates, delays, pauses and crashes. The titles of the checks are in `text/guarantees.rs`.
-//!
-//! A model check tests a guarantee in every order of events within its bounds.
+//! The model checks of **All orderings**, with their bounds on time steps (ticks), clock rates,
+//! delays, pauses and crashes. Their titles are in `text/guarantees.rs`.
 //!
 //! The model checks use discrete time, in ticks of 100 ms. The coordinator reserves a lease for six
 //! ticks. The holder stops using the lease at its deadline, after four ticks. The lease therefore
@@ -46,7 +44,7 @@ pub(super) const LATE: Pace = Pace { longest: 4, ..BASE_PACE };
 pub(super) const CRASHING: Pace = Pace { failing: &["L"], ..BASE_PACE };
 const BOTH_CRASH: Pace = Pace { failing: &["B", "L"], ..BASE_PACE };
 
-/// Returns bounds for a timed check, with no faults except those that `pace` allows.
+/// Returns bounds for a timed check with the given `pace`, without crashes or lost messages.
 pub(super) const fn timed(pace: &'static Pace) -> Bounds {
     Bounds { timers: Timers::Counted(pace), ..Bounds::CALM }
 }

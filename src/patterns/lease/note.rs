@@ -1,6 +1,5 @@
-//! Defines the notes, which are facts that a node reports during a step. Gives each note a stable
-//! id, and sets the color of the note's flag in the diagram. The wording of the notes is in
-//! `text/events.rs`.
+//! The notes: facts that a node reports during a step, with their stable ids and the colors of
+//! their flags in the diagram. Their wording is in `text/events.rs`.
 
 use super::message::Why;
 use crate::lesson::{Milestone, Tone};

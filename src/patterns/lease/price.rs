@@ -1,9 +1,6 @@
-//! Handles updates and reads of the stock price at a client node. The node checks its lease before
-//! an update, and resends a write that the store has not answered. When a trader asks for the
-//! price, the node either uses its own copy or asks the store. The timeout for a write is in
-//! `settings.rs`.
-//!
-//! A client is a node that serves the price to traders.
+//! How a client node updates the stock price and serves it to traders: the lease check before a
+//! write, resending an unanswered write, and reading from its own copy or from the store. The
+//! timeout for a write is in `settings.rs`.
 //!
 //! Only the node that holds the lease may update the price. The node checks its lease, works for a
 //! while, and then sends the write to the store, together with the lease's fencing token. The node
@@ -184,7 +181,7 @@ impl Lease {
 }
 
 impl Client {
-    /// Caches `new`, unless the cache already includes a later update from this node.
+    /// Caches `new`, unless the cache already includes the same or a later update from this node.
     fn cache(&mut self, new: CachedPrice) {
         if self.copied.is_none_or(|cached| cached.update < new.update) {
             self.copied = Some(new);

@@ -1,6 +1,6 @@
-//! Implements `Protocol`, which passes each input to the handler for the receiving node's role.
-//! Creates the clients, the coordinators, the store and the traders. Decides what each node keeps
-//! after a crash. Also applies the settings for clock drift and clock offset to Node A.
+//! Connects the clients, coordinators, store and traders to the simulator by implementing
+//! `Protocol`. This includes each node's initial state, what it keeps after a crash, and the drift
+//! and offset of Node A's clock.
 
 use super::algorithm::{Line, switched_off};
 use super::client::{CachedPrice, Client};

@@ -1,5 +1,5 @@
-//! Holds the lease pattern's pseudocode, which is shown beside a run. The pseudocode covers the
-//! nodes, the coordinators and the store. It depends on the settings.
+//! The pseudocode of the nodes, the coordinators and the store, which is shown beside a run. It
+//! changes with the settings.
 
 use super::algorithm::{Line, RULES, switched_off};
 use super::{Keeping, Lease};

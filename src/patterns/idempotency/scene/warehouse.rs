@@ -1,5 +1,5 @@
-//! Draws the warehouse and its shipped parcels, and limits how many parcels are drawn. Has the text
-//! of the warehouse's status, such as "No order yet" or "Already shipped".
+//! Draws the warehouse with its status, such as "No order yet" or "Already shipped", and up to
+//! three shipped parcels.
 
 use super::{View, icons};
 use crate::draw::text::{self, MIN_SIZE};

@@ -22,7 +22,7 @@ fn run(query: &str) -> Trace {
     testing::run::<Idempotency>(query)
 }
 
-/// Returns the requests, charges and parcels of a run.
+/// Returns the numbers of requests, charges and parcels of a run.
 fn tally(trace: &Trace) -> [u32; 3] {
     ["requests", "charges", "parcels"].map(|name| testing::metric(trace, name).expect(name) as u32)
 }

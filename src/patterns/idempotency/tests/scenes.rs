@@ -1,5 +1,5 @@
-//! Tests the scene in runs other than those of the chapters. Covers duplicated messages, the
-//! one-line verdict, and the narrow layout for small screens.
+//! Tests the scene outside the chapters: duplicated messages, the one-line verdict, and the narrow
+//! layout for small screens.
 
 use super::{Idempotency, run};
 use crate::draw::{Color, Form, Room, Scene};

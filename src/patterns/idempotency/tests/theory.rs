@@ -1,5 +1,4 @@
-//! Tests that the formulas predict the metrics correctly. The tests compare each prediction with
-//! the average over many runs.
+//! Tests the formulas that predict the metrics against averages over many runs.
 
 use super::Idempotency;
 use crate::lesson::{Entry, Lesson};

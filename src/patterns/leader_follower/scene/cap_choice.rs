@@ -1,6 +1,6 @@
-//! Draws "During a partition", a sketch of the CAP trade-off, and has the text of that sketch. A
-//! leader that is cut off from its followers can choose availability or consistency. The sketch
-//! replaces the scene's detail panel (the inset).
+//! Draws "During a partition", a sketch of the CAP trade-off: a leader that is cut off from its
+//! followers must choose availability or consistency. The sketch replaces the scene's detail panel
+//! (the inset).
 
 use super::icons;
 use crate::draw::text::MIN_SIZE;

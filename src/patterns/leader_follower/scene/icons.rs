@@ -20,7 +20,7 @@ pub(super) fn color(address: &Address) -> Color {
     }
 }
 
-/// Returns the longest name of `address` that fits in `max_width`.
+/// Returns the first label that fits in `max_width`: the full address, its street, or "Other".
 pub(super) fn label(address: &Address, max_width: f64) -> String {
     let wordings = [&address.to_string(), address.street(), "Other"];
     text::first_fitting(&wordings, MIN_SIZE, max_width).to_string()

@@ -1,7 +1,6 @@
-//! Draws the detail panel "Each node over time" (the inset). Chooses the finding at the bottom of
-//! the panel, and has the text of each finding. The finding is the most important fact at the
-//! current moment, such as "stale read", "split brain" or a follower's lag. The chart above the
-//! finding is in `timeline.rs`.
+//! Draws the detail panel "Each node over time" (the inset). Below the chart from `timeline.rs`, it
+//! shows one finding: the most important fact at this moment, such as "stale read", "split brain"
+//! or a follower's lag.
 
 use super::icons::{self, coin_width};
 use super::timeline::timeline;
@@ -162,7 +161,8 @@ fn lag(view: &View<'_>) -> Finding {
 }
 
 /// Returns how long ago the leader appended the first entry that `replica` lacks, such as "330 ms "
-/// with its trailing space. The text is empty if that entry is from another epoch.
+/// with its trailing space. The text is empty if that entry is from another epoch, or if no time
+/// has passed.
 fn lag_text(view: &View<'_>, replica: &Replica) -> String {
     let appended = view.shot.notes().iter().find(|(.., note)| {
         matches!(note, Note::Appended { position, .. }
@@ -182,13 +182,16 @@ pub(super) fn inset(view: &View<'_>) -> Item {
     }
     // The height of the area for the finding, which lies below a horizontal line.
     let height = frame.height * 0.27;
-    let rule = frame.part(12.0, frame.height - height, frame.width - 24.0, 0.0);
+    let divider = frame.part(12.0, frame.height - height, frame.width - 24.0, 0.0);
     let chart = frame.part(10.0, 34.0, frame.width - 20.0, frame.height - height - 40.0);
     things::inset("inset", frame, "Each node over time", Color::Edge)
-        .shape(Shape::line(&[rule.at(0.0, 0.0), rule.at(rule.width, 0.0)]).stroke(Color::Edge, 1.0))
+        .shape(
+            Shape::line(&[divider.at(0.0, 0.0), divider.at(divider.width, 0.0)])
+                .stroke(Color::Edge, 1.0),
+        )
         .child(timeline(view, chart))
-        .child(fact_line(&fact, rule.center().offset(0.0, height * 0.28), frame.width - 12.0))
-        .child(chip(rule.center().offset(0.0, height * 0.68)))
+        .child(fact_line(&fact, divider.center().offset(0.0, height * 0.28), frame.width - 12.0))
+        .child(chip(divider.center().offset(0.0, height * 0.68)))
 }
 
 /// Returns the width of a piece of a fact, including the gap after its coin.

@@ -1,6 +1,6 @@
-//! Draws the messages. Sets their labels, such as "You lead", and their colors, such as red for a
-//! stale reply. Decides which connections and messages are shown. If a read must wait, its message
-//! stays in front of the replica. The paths of the messages are in `layout.rs`.
+//! Draws the connections and the messages, with labels such as "You lead" and colors such as red
+//! for a stale reply. A read that must wait stays in front of its replica. The paths are in
+//! `layout.rs`.
 
 use super::{CAP_CHOICE, FENCING, View, icons};
 use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene};

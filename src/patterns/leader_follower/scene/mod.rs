@@ -1,9 +1,8 @@
-//! Assembles the scene, and writes the scene's description for screen readers. Defines the cues,
-//! which are flags that a chapter sets to change the scene. A cue can hide the log positions, hide
-//! the loss of a change, or replace the detail panel with a sketch.
+//! The scene: two users with their phones, the replicas with their logs, the failover manager, and
+//! a detail panel (the inset). This file assembles it and describes it for screen readers.
 //!
-//! The scene shows two users with their phones, the replicas with their logs, and the failover
-//! manager. The detail panel (the inset) shows which delivery address each replica held over time.
+//! A chapter changes the scene with flags called cues. A cue can hide the log positions, hide the
+//! loss of a change, or replace the inset with a sketch.
 
 mod cap_choice;
 mod icons;
@@ -85,7 +84,8 @@ impl<'s> View<'s> {
         newest_leader(self.shot.world)
     }
 
-    /// Returns the latest saved change that the newest leader lacks.
+    /// Returns the latest saved change that the newest leader lacks, unless a cue still hides the
+    /// loss.
     fn lost_save(&self) -> Option<&'s Reply> {
         let lost = self.shot.world.history().missing_from(self.leader().1.end).last();
         lost.filter(|_| self.shows_losses())

@@ -1,7 +1,6 @@
-//! Draws the failover manager and the replicas. Gives each replica a title, such as
-//! "Leader A, epoch 2". Decides how many log entries a replica shows, and marks the entries that
-//! are lost, unconfirmed or missing ("not yet"). The text of the manager's progress is in
-//! `../cards.rs`.
+//! Draws the failover manager and the replicas. A replica has a title, such as "Leader A, epoch 2",
+//! and up to two log entries, which are marked if lost, unconfirmed or missing ("not yet"). The
+//! text of the manager's progress is in `../cards.rs`.
 
 use super::icons::{self, BUILDING_HEIGHT};
 use super::{SECOND_COPY, View};

@@ -1,7 +1,6 @@
-//! Draws the sketch "Copies before “Saved”", and has the text of that sketch. The sketch compares
-//! asynchronous, semi-synchronous and synchronous replication. For each mode, it shows which nodes
-//! must have a change before the leader confirms that change. The sketch replaces the scene's
-//! detail panel (the inset).
+//! Draws the sketch "Copies before “Saved”" in place of the detail panel (the inset). It shows
+//! which nodes must have a change before the leader confirms it, with asynchronous,
+//! semi-synchronous and synchronous replication.
 
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Rect, Shape, Sign, things};
@@ -42,9 +41,9 @@ fn row(mode: &Mode, frame: Rect) -> Item {
         let color = if sign.is_some() { Color::Answer } else { Color::Soft };
         things::chip(letter, center.offset(shift, 0.0), letter, color, sign)
     };
-    let rule = [frame.at(8.0, 0.0), frame.at(frame.width - 8.0, 0.0)];
+    let divider = [frame.at(8.0, 0.0), frame.at(frame.width - 8.0, 0.0)];
     Item::new(mode.name, frame)
-        .shape(Shape::line(&rule).stroke(Color::Edge, 1.0))
+        .shape(Shape::line(&divider).stroke(Color::Edge, 1.0))
         .shape(Shape::label(center.offset(0.0, -25.0), mode.name, 14.0))
         .shape(Shape::label(center.offset(0.0, 26.0), mode.effect, MIN_SIZE).fill(mode.color))
         .children([(-56.0, "A"), (0.0, "B"), (56.0, "C")].map(node))

@@ -1,6 +1,5 @@
-//! Builds the status line above the scene. The code calls this line the verdict. The line says how
-//! many nodes must store a write before the write counts as saved. It also says whether reads may
-//! have to wait.
+//! The status line above the scene, which the code calls the verdict. It says how many nodes must
+//! store a write before it counts as saved, and whether reads may have to wait.
 
 use crate::draw::Color;
 use crate::patterns::kit::words::pluralize;

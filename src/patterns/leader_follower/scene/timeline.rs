@@ -1,7 +1,6 @@
-//! Draws the chart in the panel "Each node over time", and sets the length of the time axis. Each
-//! replica has a bar. The bar shows which delivery addresses the replica held. It also shows the
-//! periods in which the replica was down. Marks on the chart show the latest save, the latest
-//! failover and the latest page reload.
+//! Draws the chart in the panel "Each node over time". Each replica has a bar that shows which
+//! addresses it held and when it was down. Marks show the latest save, failover and reload, and the
+//! time axis grows with the run.
 
 use super::{View, icons};
 use crate::draw::text::{self, MIN_SIZE};

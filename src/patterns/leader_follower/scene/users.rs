@@ -1,7 +1,6 @@
-//! Draws the users, Ana and Ben, and has the text of their speech bubbles
-//! ("But you said it was saved!"). Draws their phones, which show the delivery address, the user's
-//! session, and notices such as "Loading". Also sets the users' colors, dims Ben while he is idle,
-//! and draws the pattern's picture on the home page.
+//! Draws Ana and Ben in their colors, with their speech bubbles ("But you said it was saved!") and
+//! their phones, which show the address, the session and notices such as "Loading". Ben is dimmed
+//! while he is idle. The pattern's picture on the home page is here too.
 
 use super::icons::{self, coin_width};
 use super::{CAP_CHOICE, SECOND_COPY, View};

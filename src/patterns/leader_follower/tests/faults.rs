@@ -1,5 +1,5 @@
-//! Tests the guarantees in random runs. Each run mixes saves, reloads and failovers with faults.
-//! The faults can be of any kind.
+//! Tests the guarantees under faults, mostly in random runs that mix saves, reloads and failovers
+//! with crashes, pauses and network faults.
 
 use super::replies;
 use crate::link::Link;

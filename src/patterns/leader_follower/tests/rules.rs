@@ -1,5 +1,5 @@
-//! Tests that the pseudocode matches the engine, and that every rule is needed. A rule is a line of
-//! pseudocode that the learner can switch off.
+//! Tests that the pseudocode matches the engine, and that switching off any rule breaks a
+//! guarantee.
 
 use crate::patterns::leader_follower::LeaderFollower;
 use crate::patterns::leader_follower::algorithm::{Line, RULES};

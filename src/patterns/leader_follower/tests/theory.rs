@@ -1,5 +1,5 @@
-//! Tests the formulas that predict a run's metrics. The tests compare each formula's results with
-//! values calculated by hand. `tests/runs/sweeps` compares the same formulas with measurements.
+//! Tests the formulas that predict a run's metrics against known values. `tests/runs/sweeps`
+//! compares the same formulas with measurements.
 
 use crate::patterns::leader_follower::LeaderFollower;
 use crate::patterns::testing::predicted;

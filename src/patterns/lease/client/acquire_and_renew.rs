@@ -1,11 +1,6 @@
-//! Implements how a client acquires and renews the lease. Chooses the moment from which the holder
-//! counts the lease's duration. Staggers the nodes' first requests. Sets how long a client waits to
-//! retry after a rejection or a split vote. Makes a new holder show its fencing token to the store
-//! and load the price. With the setting `workload=crash`, this file also picks the moment at which
-//! the holder fails.
-//!
-//! The coordinators are the servers that grant the lease. In a split vote, some coordinators accept
-//! a request and others reject it.
+//! How a client acquires and renews the lease: when it first asks, how long it waits to retry after
+//! a rejection or a split vote, and from which moment it counts the lease's duration. With
+//! `workload=crash`, the holder's failure is scheduled here too.
 
 use super::{Client, Holding, Leaving, PendingRequest, Stage};
 use crate::patterns::lease::algorithm::Line;
@@ -64,8 +59,8 @@ impl Lease {
         io.arm(Timer::Ask, self.retry);
     }
 
-    /// Handles a promise. Once a majority has promised, picks the token and asks for its
-    /// confirmation.
+    /// Handles a promise. Once a majority has promised, picks the token and asks those coordinators
+    /// to confirm it.
     pub(super) fn on_promise(
         &self,
         client: &mut Client,
@@ -132,6 +127,8 @@ impl Lease {
         self.hold(client, Holding { token, window }, (sent, tenure), io);
     }
 
+    /// Starts using a granted lease and schedules its renewal. A holder without a cached price also
+    /// loads the price, which shows its fencing token to the store.
     fn hold(
         &self,
         client: &mut Client,

@@ -1,10 +1,6 @@
-//! Holds the state of a client, which is a node that competes for the lease. Dispatches the
-//! client's inputs. Decides how long a holder may use its lease, and checks whether the lease is
-//! still valid. `acquire_and_renew.rs` chooses the moment from which the holder counts the lease's
-//! duration.
-//!
-//! A client serves the stock price to traders. Only the client that holds the lease may set the
-//! price.
+//! A client: a node that serves the stock price to traders, and competes for the lease that allows
+//! it to set that price. This file has its state, how long it may use a lease, and the check that a
+//! lease is still valid.
 //!
 //! The client sends `Acquire` to the coordinator, the server that grants the lease. The coordinator
 //! replies with a `Grant` that carries a fencing token, a number that grows with each new lease.
@@ -18,8 +14,7 @@
 //! round, a majority confirms that token, and only then does the client use it. Any two majorities
 //! intersect, so the next holder learns of this token and picks a higher one.
 //!
-//! This file holds the client's state and dispatches its inputs. The handlers are in
-//! `acquire_and_renew.rs`, `step_down.rs` and the pattern's `price.rs`.
+//! The input handlers are in `acquire_and_renew.rs`, `step_down.rs` and the pattern's `price.rs`.
 
 mod acquire_and_renew;
 mod step_down;

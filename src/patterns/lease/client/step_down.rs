@@ -1,7 +1,6 @@
-//! Ends a client's use of the lease, whether the client releases the lease or loses it. Before a
-//! client releases the lease, it waits for its pending writes. When a client loses the lease, it
-//! drops its unsent writes. This file also sets how long the client waits before it asks for the
-//! lease again.
+//! How a client stops using the lease, and how long it waits before asking again. A client that
+//! releases the lease first waits for its pending writes. One that loses it drops its unsent
+//! writes.
 
 use super::{Client, Holding, Leaving, Stage};
 use crate::patterns::lease::Lease;
@@ -47,8 +46,8 @@ impl Lease {
         }
     }
 
-    /// Stops using the lease. Drops the writes that are not sent yet, and stops retrying those that
-    /// are.
+    /// Stops using the lease. Drops the writes that are not sent yet, and stops retrying the sent
+    /// ones. With the `StepDown` rule off, only a release has this effect.
     pub(in crate::patterns::lease) fn step_down(
         &self,
         client: &mut Client,

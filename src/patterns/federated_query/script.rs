@@ -1,6 +1,5 @@
-//! Defines the default script, which lists what happens without the learner's help. Sets the times
-//! at which the portfolio manager sends queries and sells shares. Also sets the times at which a
-//! replica is cut off and reconnected, and the size of the fall in prices.
+//! The default script, which is what happens without the learner's help: when the portfolio manager
+//! queries and sells, when a replica is cut off and reconnected, and how far prices fall.
 
 use super::cast::MANAGER;
 use super::message::Command;

@@ -1,7 +1,6 @@
-//! Declares the settings, with their ranges, defaults and options. Decides when the lab offers each
-//! setting and each mistake (a deliberately broken variant of the protocol). Lowers the maximum
-//! number of measured queries (`asks`) as the `rows` setting grows. The labels and help texts are
-//! in `text/settings.rs`.
+//! The settings: their ranges, defaults and options, and when the lab offers each setting and each
+//! mistake. The maximum number of measured queries (`asks`) shrinks as `rows` grows. Labels and
+//! help texts are in `text/settings.rs`.
 
 use super::algorithm::Line;
 use super::data::Data;

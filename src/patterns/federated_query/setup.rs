@@ -1,7 +1,6 @@
-//! Builds this pattern's main type, `Federation`, from the settings. Keeps the most recently
-//! generated tables for reuse. Maps the `query` setting to a predefined query, and sets the time
-//! window of the `movers` query (the largest price changes). Also sets the latencies that the
-//! planner assumes for the simulated sources.
+//! Builds the pattern's main type, `Federation`, from the settings: picks the predefined query,
+//! generates the tables or reuses the last ones, and tells the planner how fast the sources are.
+//! The time window of the `movers` query is set here.
 //!
 //! The tables and the catalog come from `data.rs`. The call to the query planner is in
 //! `planner_options.rs`.
@@ -80,8 +79,8 @@ thread_local! {
 }
 
 fn cached_sources(data_key: DataKey) -> Sources {
-    let known = LAST.with_borrow(|last| last.clone().filter(|(key, _)| *key == data_key));
-    if let Some((_, sources)) = known {
+    let cached = LAST.with_borrow(|last| last.clone().filter(|(key, _)| *key == data_key));
+    if let Some((_, sources)) = cached {
         return sources;
     }
     let generator = GENERATOR.take().filter(|(setup, _)| *setup == data_key.0);
@@ -98,8 +97,8 @@ fn cached_sources(data_key: DataKey) -> Sources {
         (source.row_us, source.bytes_per_ms) = (0, BYTES_PER_US * 1_000);
         source.replicas.iter_mut().for_each(|replica| replica.latency_us = data_key.2);
     }
-    let known = Federation::planning_catalog(&mut data, data_key.1);
-    let sources = (Rc::new(data), Rc::new(known));
+    let catalog = Federation::planning_catalog(&mut data, data_key.1);
+    let sources = (Rc::new(data), Rc::new(catalog));
     LAST.set(Some((data_key, sources.clone())));
     sources
 }

@@ -1,13 +1,9 @@
-//! Implements the primary and the replicas of a data source. These nodes serve sub-queries, but a
-//! node rejects a sub-query if the node's data is too old. This file sets the bandwidth and the
-//! service time, including the rare slow replies (the tail). It schedules and replicates price
-//! updates, and limits the number of updates per price feed. It also executes each sell order
-//! exactly once.
+//! A node of a data source, either its primary or a replica. It serves sub-queries, rejects them if
+//! its data is too old, replicates price updates, and executes each sell order once. The bandwidth,
+//! the service time with its slow tail, and the limit on price updates are set here.
 //!
-//! The primary produces updates and sends them to the replicas.
-//!
-//! Each node serves one sub-query at a time. It reads its data at the moment when it starts to
-//! serve that sub-query.
+//! The primary produces updates, called ticks, and sends them to the replicas. Each node serves one
+//! sub-query at a time, and reads its data at the moment when it starts on that sub-query.
 
 use super::algorithm::Line;
 use super::history::INITIAL_TICK;
@@ -205,7 +201,8 @@ impl Federation {
     }
 
     /// Returns the version that a job may read, or an error if the node's data is too old for the
-    /// job. The error holds the latest moment at which the data is known to have been current.
+    /// job and the `reject-old` rule is on. The error holds the latest moment at which the data is
+    /// known to have been current.
     fn readable_version(
         &self,
         node: &Source,

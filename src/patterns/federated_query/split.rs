@@ -1,7 +1,6 @@
 //! Turns a finished plan into the sub-queries that the engine sends, and combines their rows into
-//! the result. Fills in the keys that a bind join sends to each source. (A bind join fetches only
-//! the rows that match those keys.) Also lists the sub-queries that copy the sources' tables to the
-//! engine (the central copy). The planning itself is in `plan/`.
+//! the result. This includes the keys of a bind join and the sub-queries that build the central
+//! copy. The planning itself is in `plan/`.
 //!
 //! The engine needs three things to execute a query: the sub-queries (called *parts*), their
 //! dependencies, and a final step that combines their rows. This module does three conversions:
@@ -134,8 +133,10 @@ impl SplitQuery {
         SplitQuery { plan, parts, queried, pruned, lineage: None }
     }
 
-    /// Returns the request for the part at index `at`. For a bind join, it computes the keys from
-    /// `rows` and fills them in. `rows` holds the replies of the parts that this one depends on.
+    /// Returns the request for the part at index `at`.
+    ///
+    /// A bind join fetches only the rows that match a list of keys. The keys are computed from
+    /// `rows`, the replies of the parts that this part depends on.
     pub fn bind_request(
         &self,
         at: u8,
@@ -155,8 +156,8 @@ impl SplitQuery {
         let column = keys.schema().columns().first().map_or("", |column| column.bare());
         let ranges = sub.fragments.iter().filter_map(|fragment| protocol.trusted_range(fragment));
         let ranges: Vec<&Range> = ranges.filter(|range| *range.column == *column).collect();
-        let of_range = |row: &&Row| ranges.iter().all(|range| admits(range, row));
-        let mut distinct: Vec<Row> = keys.rows().iter().filter(of_range).cloned().collect();
+        let is_in_range = |row: &&Row| ranges.iter().all(|range| admits(range, row));
+        let mut distinct: Vec<Row> = keys.rows().iter().filter(is_in_range).cloned().collect();
         crate::sim::sorted::sort_by_key(&mut distinct, Row::clone);
         distinct.dedup();
         let count = distinct.len() as u32;
@@ -233,7 +234,8 @@ fn admits(range: &Range, row: &Row) -> bool {
 
 impl Federation {
     /// Returns the key range that the catalog lists for a fragment. `fragment` is a table name and
-    /// a fragment index. Returns `None` if the catalog is stale and the `prove-first` rule is on.
+    /// a fragment index. Returns `None` if the fragment has no range, or if the catalog is stale
+    /// and the `prove-first` rule is on.
     fn trusted_range(&self, fragment: &(Name, u32)) -> Option<&Range> {
         let trusts = !self.known.is_stale() || !self.is_enabled(Line::ProveFirst);
         let table = self.known.table(&fragment.0).filter(|_| trusts)?;

@@ -1,6 +1,6 @@
-//! Writes the SQL that the **Plan** panel shows. Turns any query plan into a single SELECT
-//! statement that SQLite accepts. Decides where lines break, how subqueries are nested, and which
-//! names are quoted. Expressions are formatted in `relation/display.rs`.
+//! Turns a query plan into the SQL that the **Plan** panel shows: one SELECT statement that SQLite
+//! accepts, with its line breaks, nested subqueries and quoted names. Expressions are formatted in
+//! `relation/display.rs`.
 //!
 //! ```
 //! use patternscope::patterns::federated_query::plan::Query;
@@ -98,7 +98,7 @@ struct SqlExpr {
 enum ExprKind {
     /// A column of a table in FROM.
     Plain,
-    /// An aggregate, or another expression that needs no parentheses.
+    /// An aggregate, which needs no parentheses as an operand.
     Aggregate,
     /// Any other computed expression.
     Computed,
@@ -173,11 +173,11 @@ fn block(plan: &Plan, nested: &mut u32) -> Block {
 
 /// Composes two nested LIMIT/OFFSET clauses into one.
 fn compose_windows(inner: Window, outer: Window) -> Window {
-    let left = match inner.take {
+    let remaining = match inner.take {
         Window::ALL => Window::ALL,
         take => take.saturating_sub(outer.skip),
     };
-    Window { skip: inner.skip.saturating_add(outer.skip), take: left.min(outer.take) }
+    Window { skip: inner.skip.saturating_add(outer.skip), take: remaining.min(outer.take) }
 }
 
 fn join_block(join: &Join, nested: &mut u32) -> Block {
@@ -188,7 +188,7 @@ fn join_block(join: &Join, nested: &mut u32) -> Block {
     }
     // A left join must return NULL in all right-hand columns of an unmatched row. An expression
     // that is inlined into the select list would be evaluated after the join and might not be NULL,
-    // so a right side with computed columns must become a derived table.
+    // so a right side with computed columns must become a subquery.
     let computed = right.columns.iter().any(|(_, text)| text.kind != ExprKind::Plain);
     let pads_computed = join.kind == JoinKind::Left && computed;
     let clash = right.aliases.iter().any(|alias| left.aliases.contains(alias));
@@ -273,7 +273,7 @@ impl Block {
         Block::over(from, &alias, labels)
     }
 
-    /// Wraps this block as the derived table of a new block.
+    /// Wraps this block as a subquery in the FROM clause of a new block.
     fn into_subquery(self, nested: &mut u32) -> Block {
         let labels: Vec<Name> = self.columns.iter().map(|(label, _)| label.clone()).collect();
         Block::of(&self.to_sql(), &labels, nested)
@@ -308,8 +308,8 @@ impl Block {
     }
 
     fn project(mut self, columns: &[Named], nested: &mut u32) -> Block {
-        let bare_row = self.groups.as_ref().is_some_and(Vec::is_empty);
-        if self.distinct == Distinct::Yes || bare_row {
+        let is_scalar_aggregate = self.groups.as_ref().is_some_and(Vec::is_empty);
+        if self.distinct == Distinct::Yes || is_scalar_aggregate {
             self = self.into_subquery(nested);
         }
         let column = |named: &Named| (named.name.clone(), self.render_expr(&named.expr));

@@ -1,5 +1,5 @@
-//! Implements the setting `catalog=stale`. The query engine's catalog says which price feed holds
-//! each stock symbol. This file moves some symbols to another feed without updating the catalog.
+//! The setting `catalog=stale`: moves some stock symbols to another price feed, while the query
+//! engine's catalog still lists them at the old one.
 
 use super::data::{self, Data};
 use super::plan::Catalog;

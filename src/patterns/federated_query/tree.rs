@@ -1,7 +1,6 @@
-//! Builds the tree of operators in the **Plan** panel. For each operator, the tree shows its
-//! progress, its node, the size of its output, its time, and the age of its data. This file decides
-//! which operators are hidden or marked as stale, and which of the planner's remarks are hidden. It
-//! also prepares the estimates that are shown for the alternative plans.
+//! Builds the **Plan** panel: the tree of operators, each with its progress, node, output size,
+//! time and data age, plus the planner's remarks and the estimates for alternative plans. Marks
+//! stale data, and hides pass-through operators and the remarks on the choice of a replica.
 
 mod detail;
 mod memo;

@@ -1,7 +1,6 @@
-//! Holds the sentences that describe a guarantee or a metric in verdicts and in the goals of
-//! exercises. An example is "a query returned a wrong result". This file also ranks the guarantees
-//! by how directly a user notices a violation. The verdict above the scene is in
-//! `scene/status_line.rs`.
+//! The sentences that describe a guarantee or a metric in verdicts and exercise goals, such as "a
+//! query returned a wrong result". Guarantees are ranked by how directly a user notices a
+//! violation. The verdict above the scene is in `scene/status_line.rs`.
 
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

@@ -1,6 +1,5 @@
-//! Writes each node's badge and the node's rows in the inspector. Limits the number of entries in a
-//! row. Also has the text of the diagram's bars, such as "waits to retry", and of the flags beside
-//! events, such as "key expired".
+//! Each node's state as text: its badge, its rows in the inspector (which list at most six
+//! entries), and the diagram's bars ("waits to retry") and flags ("key expired").
 
 use super::Idempotency;
 use super::algorithm::Line;

@@ -1,7 +1,6 @@
-//! Holds the text, questions and runs of the story's three chapters. In these chapters, a customer
-//! is charged twice, the service recognizes a retry, and a parcel is never shipped. This file also
-//! chooses which settings appear above the scene, which words in the text are colored, and which
-//! experiments are suggested.
+//! The story's three chapters: a customer is charged twice, the service recognizes a retry, and a
+//! parcel is never shipped. Besides their text, questions and runs, this file lists the settings
+//! above the scene, the colored words and the suggested experiments.
 
 use super::scene::{
     ANA_COLOR, BACKOFF, CHOICES, EXPIRY, LOOKUP, ONLY_CHARGES, REMEDY, STORAGE, TRANSACTION,

@@ -1,11 +1,8 @@
-//! Defines the experiments, such as the retry storm, with their titles, hints and topics. Also
-//! defines the parameter sweeps of **Many runs**. Sets the defaults of **Measure**, which the code
-//! calls the study.
+//! The experiments, such as the retry storm, with their titles, hints and topics, plus the
+//! parameter sweeps of **Many runs** and the defaults of **Measure**.
 //!
-//! An experiment is a prepared run. It demonstrates a numbered claim about the pattern, or shows
-//! what breaks when one rule is switched off. A sweep is a series of runs over the values of one
-//! setting. The study holds two defaults: the setting whose values are compared, and the workload
-//! that is measured.
+//! An experiment is a prepared run that demonstrates a claim, or shows what breaks when one rule is
+//! switched off.
 
 use crate::lesson::{Phrase, Plot, Preset, Setting, Spacing, Study, Sweep, phrase};
 use crate::patterns::kit::tables::Experiments;
@@ -202,7 +199,8 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
 ];
 
-/// Returns the study: the setting to compare, and the settings under which to measure.
+/// Returns the defaults of **Measure**: the setting to compare, and the settings under which to
+/// measure.
 pub(super) fn study() -> Study {
     Study { compare: Some("keys"), measure: "workload=probe" }
 }

@@ -1,6 +1,5 @@
-//! The guarantees, such as "No purchase is charged twice", with their text. This file also decides
-//! which settings and faults excuse a violation. For example, a violation can be excused because
-//! keys expire too soon.
+//! The guarantees, such as "No purchase is charged twice": their text, their checks, and the
+//! settings and faults that excuse a violation, such as keys that expire too soon.
 
 use super::Idempotency;
 use super::message::{ChargeId, Timer};

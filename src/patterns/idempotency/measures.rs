@@ -1,5 +1,5 @@
-//! Computes and labels the metrics of a run, such as the number of requests sent. Computes the
-//! values that theory predicts for the metrics.
+//! The metrics of a run, such as the number of requests sent, with their labels and the values that
+//! theory predicts.
 
 use super::message::{Answer, Message};
 use super::protocol::{phones, service, warehouse};

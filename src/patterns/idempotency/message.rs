@@ -1,8 +1,5 @@
-//! Defines the messages, with their names and their sizes in bytes. Defines the Pay command and its
-//! price. Formats an idempotency key as hex digits. Also has the captions of timers and notes, such
-//! as "It ships a parcel".
-//!
-//! A note is something that a node reports during a step.
+//! The messages, timers and notes, with their names, sizes and captions ("It ships a parcel"). The
+//! Pay command with its price, and the idempotency key with its hex format, are here too.
 
 use super::Idempotency;
 use super::protocol::CROWD;
@@ -14,8 +11,7 @@ use std::fmt::{self, Display};
 /// search this pattern's folder for it after a change.
 pub const PRICE: u32 = 40;
 
-/// An idempotency key. The service treats it as opaque: only guarantees and the scene read its
-/// fields.
+/// An idempotency key. The service treats it as opaque and never reads its fields.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key {
     /// The phone, and the number of the purchase on that phone.
@@ -232,8 +228,8 @@ impl Note {
         }
     }
 
-    /// Only Ana's purchases are reported as completed. The other customers (the crowd) are left
-    /// out, because all of their purchases start in one step.
+    /// Returns the start or the completion of one of Ana's purchases. The other customers (the
+    /// crowd) are left out, because all of their purchases start in one step.
     pub(super) fn milestone(&self) -> Option<Milestone> {
         match *self {
             Note::Pays(purchase) => Some(Milestone::Begins(purchase)),

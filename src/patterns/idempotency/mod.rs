@@ -1,7 +1,5 @@
-//! Connects the "Retries and idempotency" pattern to the lab. Also sets the network delay of every
-//! message.
-//!
-//! The pattern is illustrated by a card payment.
+//! The "Retries and idempotency" pattern, illustrated by a card payment. This file connects the
+//! pattern to the lab and sets the network delay.
 //!
 //! A sender cannot tell a lost request from a lost reply, so it repeats the request. Every attempt
 //! carries the same unique id, the idempotency key, by which the receiver recognizes a repeat.

@@ -1,7 +1,6 @@
-//! Implements the client, which is the app on a customer's phone. The app creates an idempotency
-//! key and sends a payment request. It retries after each timeout until it receives “Paid” or gives
-//! up. This file also computes the exponential backoff, including the cap and the jitter, and sets
-//! the time at which scripted purchases start.
+//! The client: an app on a customer's phone. It sends a payment request with an idempotency key,
+//! and retries after each timeout until it receives “Paid” or gives up. The exponential backoff,
+//! with its cap and jitter, and the start time of scripted purchases are set here.
 
 use super::Idempotency;
 use super::algorithm::Line;

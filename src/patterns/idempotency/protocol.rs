@@ -1,5 +1,5 @@
-//! Creates and names the nodes, and decides when a run ends. Implements `Protocol`, which passes
-//! each input from the simulator to the node that handles it.
+//! Connects the phones, the payment service and the warehouse to the simulator: creates and names
+//! the nodes, passes each input to its node, and decides when a run ends.
 
 use super::Idempotency;
 use super::guarantees;

@@ -1,6 +1,5 @@
-//! Draws the portfolio manager's screen. The screen has her question as its title, and shows the
-//! first rows of the result and the total. This file sets how many rows are shown. It also draws
-//! the warning about a missing source, and the "stale" tag beside a row.
+//! Draws the portfolio manager's screen: her question as the title, the first three rows of the
+//! result, the total, the warning about a missing source, and the "stale" tag beside a row.
 
 use super::result::{Row, ShownResult};
 use super::shapes::{self, plain};

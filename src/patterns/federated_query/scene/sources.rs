@@ -1,6 +1,6 @@
-//! Draws the data sources: each primary with its live data, and each replica with the age of its
-//! data. Adds the column headings and the sources' labels, such as "live", "slow" and "queued".
-//! Decides when a replica is drawn as "stale" because it has missed an update.
+//! Draws the data sources under their column headings: each primary with its live data, and each
+//! replica with the age of its data. Labels them "live", "slow", "queued", or "stale" for a replica
+//! that has missed an update.
 
 use super::shapes::{self, CylinderStyle, Line, plain};
 use super::{SceneContext, format};

@@ -1,6 +1,5 @@
-//! Writes the status line above the scene. This line gives the current verdict on the query's
-//! result, such as "Complete" or "Partial". This file also writes the summary of the scene for
-//! screen readers.
+//! The status line above the scene, which judges the query's result ("Complete", "Partial"), and
+//! the scene's summary for screen readers.
 
 use super::result::ShownResult;
 use super::{SceneContext, format, price_chart};

@@ -1,6 +1,5 @@
-//! Reconstructs the timeline of the query that the scene shows. The query is split into
-//! sub-queries, and each sub-query may take several attempts. The timeline records the start, the
-//! end and the outcome of each attempt.
+//! The timeline of the query that the scene shows: when each attempt of each sub-query started,
+//! when it ended, and with what outcome. It is reconstructed from the run's notes.
 
 use crate::lesson::Shot;
 use crate::patterns::federated_query::Federation;

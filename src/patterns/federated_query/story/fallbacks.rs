@@ -1,6 +1,6 @@
-//! Decides when the story narrates a cache hit, a rejected sub-query, a hedged request, a failover
-//! or a missing source. Also decides when the story narrates a reply that arrives late or is
-//! counted twice.
+//! Triggers for the story parts about a sub-query that takes an unusual path: a cache hit, a
+//! rejection, a hedged request, a failover, a missing source, and a reply that is late or counted
+//! twice.
 
 use super::{Now, note};
 use crate::patterns::federated_query::algorithm::Line;

@@ -1,6 +1,6 @@
-//! Decides when to show the story parts about these topics: price jumps, old prices, updates that a
-//! replica has missed, and the portfolio manager's sale. Also computes the freshness bound (the
-//! maximum age of data) that the story suggests after a costly sale.
+//! Triggers for the story parts about prices: a jump, an update that a replica misses, a result
+//! with old prices, and the manager's sale. The freshness bound that the story suggests after a
+//! costly sale is computed here.
 
 use super::results::result_caption;
 use super::{Now, note, received_result};
@@ -35,8 +35,8 @@ pub(super) fn outdated_feed(now: &Now, result: &Answer) -> Option<(u8, Span)> {
     let history = now.world.history();
     result.reads.iter().find_map(|read| {
         let latest = history.version(read.source, u32::MAX);
-        let since = latest.get(read.version as usize..)?;
-        let has_jumped = since.iter().any(|tick| tick.jump != 0);
+        let later_ticks = latest.get(read.version as usize..)?;
+        let has_jumped = later_ticks.iter().any(|tick| tick.jump != 0);
         (now.protocol.is_feed(read.source) && has_jumped)
             .then(|| (read.source, result.finished_at.since(read.as_of)))
     })

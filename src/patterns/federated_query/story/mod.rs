@@ -1,11 +1,9 @@
-//! Lists the story's parts in order. Decides which parts and which prediction questions apply under
-//! the current settings. The other files in this folder decide when each part appears, and the
-//! wording is in `text/story.rs`.
+//! The story: short captions, called parts, that accompany a run. This file lists the parts and
+//! prediction questions that apply under the current settings. The wording is in `text/story.rs`.
 //!
-//! The story accompanies a run, and consists of short captions, called story parts.
-//!
-//! Each story part is triggered by what actually happens in the run, not by the script (the default
-//! interventions). The story can therefore narrate any run. The wording is in `text/story.rs`.
+//! Each part has a trigger in one of the submodules: a function that returns a caption if the part
+//! occurs at the current event. Triggers look at what actually happens, not at the script, so the
+//! story can narrate any run.
 
 mod fallbacks;
 mod market;

@@ -1,5 +1,5 @@
-//! Decides when to show the story parts about these topics: a query, its plan, the queue of waiting
-//! queries, and the engine's central copy of the data sources' tables.
+//! Triggers for the story parts about the start of a query: the question, its plan, the queue of
+//! waiting queries, and the engine's central copy of the sources' tables.
 
 use super::{Now, note};
 use crate::lesson::Switch;
@@ -76,8 +76,10 @@ pub(super) fn split(now: &Now) -> Option<String> {
 pub(super) fn from_copy(now: &Now) -> Option<String> {
     // Narrate only a query that is planned and answered within this step. Compare the query
     // numbers, because a step may also finish one query and plan the next.
-    let is_planned = |of: u32| {
-        now.notes().any(|(_, note)| matches!(note, Note::Planned { number, .. } if *number == of))
+    let is_planned = |query_number: u32| {
+        now.notes().any(
+            |(_, note)| matches!(note, Note::Planned { number, .. } if *number == query_number),
+        )
     };
     note(now, |_, note| match note {
         Note::Answered { answer } => is_planned(answer.number).then(|| text::FROM_COPY.to_string()),

@@ -1,6 +1,6 @@
-//! Decides when to show the story parts about these topics: a result, a violated guarantee, and the
-//! end of a measured series of queries (a workload). Collects the facts for the captions of these
-//! parts. One such fact is how long the sub-queries would take if they ran one by one.
+//! Triggers for the story parts about outcomes: a result, a violated guarantee, and the end of a
+//! measured workload. They collect the facts for their captions, such as how long the sub-queries
+//! would take one by one.
 
 use super::questions::has_several_sub_queries;
 use super::{Now, received_result};
@@ -17,7 +17,7 @@ use crate::sim::Span;
 /// stale, and whether its prices are really from one moment.
 pub(super) fn result_caption(now: &Now, result: &Answer, parallelism: Parallelism) -> String {
     let it = now.protocol;
-    let prices = result.reads.iter().filter(|read| it.is_feed(read.source)).count();
+    let feed_reads = result.reads.iter().filter(|read| it.is_feed(read.source)).count();
     text::result(&ResultFacts {
         rows: result.rows.rows().len() as u64,
         total: result.total,
@@ -25,7 +25,7 @@ pub(super) fn result_caption(now: &Now, result: &Answer, parallelism: Parallelis
         parallelism,
         age: (!result.reads.is_empty()).then(|| result.age()),
         prices: match result.consistency {
-            _ if prices < 2 => PriceConsistency::AtMostOneFeed,
+            _ if feed_reads < 2 => PriceConsistency::AtMostOneFeed,
             Consistency::Skewed(span) => PriceConsistency::Skewed(span),
             Consistency::Consistent if check_snapshot(it, now.world, result).is_ok() => {
                 PriceConsistency::Consistent
@@ -59,8 +59,9 @@ pub(super) fn wait_times(now: &Now, result: &Answer) -> Option<(Span, Span)> {
 }
 
 /// Returns the caption's remark on whether the sub-queries ran in parallel or sequentially. Only a
-/// complete result gets one. A burst gets none, because the latency of its queries also includes
-/// waiting for each other.
+/// complete result of at least three sub-queries gets one, and only without a cache or a central
+/// copy. A burst gets none, because the latency of its queries also includes waiting for each
+/// other.
 fn parallelism(now: &Now, result: &Answer) -> Parallelism {
     let it = now.protocol;
     let is_alone = it.centralised == Switch::Off && it.workload != Workload::Burst;

@@ -199,8 +199,8 @@ fn claim_10_the_plan_changes_with_statistics_the_rows_do_not() {
 
 #[test]
 fn claim_11_prices_are_of_one_moment_or_the_result_says_they_are_not() {
-    let of = |id: &str| results(experiment_link(id))[0].1.clone();
-    let (latest, common) = (of("apart"), of("common-moment"));
+    let first_result = |id: &str| results(experiment_link(id))[0].1.clone();
+    let (latest, common) = (first_result("apart"), first_result("common-moment"));
     assert_eq!(latest.consistency, Consistency::Skewed(Span::ms(400)));
     assert_eq!(common.consistency, Consistency::Consistent);
     assert_eq!(metric(&run_experiment("common-moment"), "one_moment"), 1.0);
@@ -225,8 +225,8 @@ fn large_tables_are_evaluated_in_slices() {
             slices += 1;
         }
     };
-    let of = |rows: u32| derived(&format!("federated-query?query=sectors&rows={rows}"));
-    let ((small, few), (large, many)) = (of(1_000), of(10_000));
+    let run_with_rows = |rows: u32| derived(&format!("federated-query?query=sectors&rows={rows}"));
+    let ((small, few), (large, many)) = (run_with_rows(1_000), run_with_rows(10_000));
     assert_eq!(large.records.len(), small.records.len(), "the same events");
     assert!(many > few + 50, "{many} slices instead of {few}");
     assert_holds(&large, EQUAL);

@@ -1,4 +1,4 @@
-//! Tests the story and its questions. Also tests the effects of switching off a rule.
+//! Tests of the story, its questions, and the effects of switching off a rule.
 
 use super::{metric, narrated, part_event, run, run_experiment};
 use crate::lesson::text::command_issued;
@@ -86,24 +86,24 @@ fn a_stale_replica_shows_the_age_of_its_prices() {
     let trace = run("latency=constant");
     let at = part_event(&trace, "old-prices").expect("the part occurs");
     let cards = trace.stage().cards(at);
-    let of = |code: &str| &cards[trace.node(code).expect("a node").index()];
-    let about = |code: &str| match &of(code).picture {
+    let card_of = |code: &str| &cards[trace.node(code).expect("a node").index()];
+    let about = |code: &str| match &card_of(code).picture {
         Some(Picture::Data { value, about }) => (value.clone(), about.clone()),
         other => panic!("{code}: {other:?}"),
     };
     assert_eq!(about("P1"), ("positions".to_string(), "up to date".to_string()));
     assert_eq!(about("R2"), ("profiles".to_string(), "up to date".to_string()));
-    let ((now, fresh), (then, stale)) = (about("FB1"), about("FB2"));
+    let ((live_price, fresh), (stale_price, stale)) = (about("FB1"), about("FB2"));
     assert_eq!((fresh.as_str(), stale.as_str()), ("up to date", "5.2\u{a0}s old"));
-    assert!(now.starts_with('$') && now != then, "{now} {then}");
-    assert_eq!((of("FB1").tone, of("FB2").tone), (Tone::Plain, Tone::Warn));
-    assert_eq!([of("M"), of("E")].map(|card| card.picture.clone()), [None, None]);
+    assert!(live_price.starts_with('$') && live_price != stale_price, "{live_price} {stale_price}");
+    assert_eq!((card_of("FB1").tone, card_of("FB2").tone), (Tone::Plain, Tone::Warn));
+    assert_eq!([card_of("M"), card_of("E")].map(|card| card.picture.clone()), [None, None]);
     // The manager expects the price that the stale replica's card shows.
     let expected = notes::<Federation>("latency=constant").into_iter().find_map(|it| match it.2 {
         Note::Sells { expected: expected_price, .. } => Some(text::money(expected_price)),
         _ => None,
     });
-    assert_eq!(Some(then), expected);
+    assert_eq!(Some(stale_price), expected);
 }
 
 /// A replica shows the age of its data as soon as it misses one update.
@@ -237,8 +237,7 @@ fn a_false_snapshot_claim_is_detected() {
     assert_eq!(assert_violated(&run_experiment("one-moment"), MOMENT), broken::moment(2));
 }
 
-/// The story reports the event at which a disabled rule does harm, and never describes that rule as
-/// enforced.
+/// The story reports the event at which a disabled rule breaks a guarantee.
 #[test]
 fn the_story_says_when_a_missing_rule_does_harm() {
     let broken = Federation::presets().iter().filter(|it| it.shows == Shows::Mistake);
@@ -299,8 +298,8 @@ fn command_captions_describe_their_effect() {
     let trace =
         run("skip=all&do=1s.tick.FB1.-8~1.1s.tick.FB2.5~1.2s.ask.M~1.3s.crash.M~1.4s.ask.M");
     let caption = |id: &str| {
-        let of = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == id);
-        text_of(&trace, (0..=trace.last()).find(of).expect("the note is emitted"))
+        let has_note = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == id);
+        text_of(&trace, (0..=trace.last()).find(has_note).expect("the note is emitted"))
     };
     assert_eq!(
         caption("no-own-prices"),

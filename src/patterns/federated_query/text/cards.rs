@@ -1,5 +1,4 @@
-//! Holds the text of the labels and values that describe a node. They appear on the node's badge
-//! and on the node's card in the inspector.
+//! The labels and values on a node's badge and on its card in the inspector.
 
 use super::{money, short_duration};
 use crate::lesson::Picture;
@@ -60,8 +59,7 @@ pub const COPY: &str = "central copy";
 pub const COPYING: &str = "copying";
 pub const IDLE: &str = "idle";
 
-/// Returns the badge of the engine, given the numbers of `busy` workers, of `waiting` queries and
-/// of all `workers`.
+/// Returns the engine's badge, such as "2 busy, 3 wait": its busy workers and its queued queries.
 pub fn busy(busy: usize, waiting: usize, workers: u32) -> String {
     match (busy, waiting) {
         (0, 0) => IDLE.to_string(),

@@ -1,6 +1,6 @@
-//! Holds the text that the event list shows for messages, timers, commands and notes. This text
-//! includes the notices that appear when a limit is reached. This file also has the text of the
-//! diagram's flags, such as "too old", and the labels of the commands, such as "Send the query".
+//! The event list's text for messages, timers, commands and notes, including the notices that a
+//! limit is reached. The diagram's flags ("too old") and the command labels ("Send the query") are
+//! here too.
 
 use super::{are, bytes, money, short_duration};
 use crate::lesson::Switch;

@@ -1,5 +1,5 @@
-//! Holds the titles of the experiments and of the parameter sweeps, with hints on what to watch.
-//! Also holds the headings under which the experiments are grouped.
+//! The titles of the experiments and parameter sweeps, their hints on what to watch, and the
+//! headings that group the experiments.
 
 use crate::lesson::{Phrase, phrase};
 

@@ -1,6 +1,5 @@
-//! Holds the text of each guarantee: its statement, its explanation, and the message that reports a
-//! violation. Also holds the reasons why a guarantee does not apply, the names that exports use for
-//! the guarantees, and the titles of the model checks.
+//! The text of each guarantee: its statement, its explanation, its name in exports, why it may not
+//! apply, and the message for a violation. The titles of the model checks are here too.
 
 use super::{money, short_duration};
 use crate::lesson::phrase::phrase_by_id;
@@ -129,10 +128,15 @@ pub mod broken {
         format!("the result of query {number} has other rows than a single database gives")
     }
 
-    /// Describes a wrong value in the result of query `number`. `of` holds the name of its column
+    /// Describes a wrong value in the result of query `number`. `cell` holds the name of its column
     /// and the key of its row, if they are known.
-    pub fn value(number: u32, of: Option<(&str, &Value)>, got: &Value, expected: &Value) -> String {
-        let subject = match of {
+    pub fn value(
+        number: u32,
+        cell: Option<(&str, &Value)>,
+        got: &Value,
+        expected: &Value,
+    ) -> String {
+        let subject = match cell {
             Some((column, key)) => format!("the {column} of {key}"),
             None => "a value".to_string(),
         };

@@ -1,6 +1,5 @@
-//! Holds the labels of the messages in the scene, such as "all prices" and "Partial result". Holds
-//! the short names of tables. Also holds the titles that the diagram and the captions use for
-//! messages, such as "Sub-query" and "Retry".
+//! The names of messages: their labels in the scene ("all prices", "Partial result"), their titles
+//! in the diagram and captions ("Sub-query", "Retry"), and the short table names that both use.
 
 use super::money;
 use crate::patterns::federated_query::Federation;

@@ -1,5 +1,4 @@
-//! Holds the labels of the metrics. Also holds the text of the formulas that predict some of the
-//! metrics. Each formula is shown beside its predicted value.
+//! The labels of the metrics, and the formulas that are shown beside predicted values.
 
 /// The metrics of a run: export name and label.
 pub const METRICS: &[(&str, &str)] = &[

@@ -1,6 +1,6 @@
-//! Holds the text of the **Plan** panel: operator names, column headings, the status of a
-//! sub-query, and the labels of alternative plans. Also has the text of the remarks that explain
-//! the planner's decisions, and formats the estimated times and sizes in those remarks.
+//! The text of the **Plan** panel: operator names, column headings, the status of a sub-query, the
+//! labels of alternative plans, and the remarks that explain the planner's decisions, with their
+//! estimated times and sizes.
 
 use super::{are, money};
 use crate::lesson::Switch;
@@ -173,7 +173,7 @@ pub fn one_replica(source: &Name) -> String {
     format!("{source} has one replica.")
 }
 
-/// Explains that `replica` was chosen because it is the fastest of the `eligible` replicas.
+/// Explains that `replica` was chosen as the fastest. `eligible` is the number of candidates.
 pub fn fastest_replica(
     source: &Name,
     replica: u32,

@@ -1,7 +1,6 @@
-//! Holds the titles, captions and prediction questions of the story that narrates any run. Also has
-//! the text of the portfolio manager's query, as the story and the **Plan** panel show it. The
-//! title on her screen is in `../scene/screen.rs`. The three chapters have their own text in
-//! `../chapters.rs`.
+//! The titles, captions and prediction questions of the story that narrates any run, and the
+//! manager's query in words, which the **Plan** panel also shows. The title on her screen is in
+//! `../scene/screen.rs`, and the three chapters have their own text in `../chapters.rs`.
 
 use super::{are, bytes, money, short_duration};
 use crate::lesson::{Phrase, phrase};
@@ -183,7 +182,8 @@ pub fn split(
 pub const FROM_COPY: &str = "\
 No source is queried. All rows are in the engine's copy, so the result is ready at once.";
 
-/// Describes a central copy of `count` bytes that lacks tables of the `missing` sources.
+/// Describes a finished central copy of `count` bytes. `missing` names any sources that were not
+/// copied completely.
 pub fn copied(count: u64, missing: &[String]) -> String {
     let what = match missing {
         [] => format!("every table of every source, {}", bytes(count)),

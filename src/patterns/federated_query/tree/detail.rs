@@ -1,6 +1,5 @@
-//! Builds the view that opens when the user clicks an operator in the **Plan** panel. The view
-//! shows the operator's SQL, the operator's status, and a limited number of output rows. Each row
-//! comes with its sources and the age of its data.
+//! Builds the view that opens when the user clicks an operator in the **Plan** panel: its SQL, its
+//! status, and its first 12 output rows, each with its sources and the age of its data.
 
 use super::{FlatOperator, View, memo};
 use crate::lesson::Switch;

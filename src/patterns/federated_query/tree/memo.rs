@@ -1,5 +1,5 @@
-//! Memoizes the tree in the **Plan** panel and the output of the tree's operators. Limits the
-//! number of sub-query replies that the cache remembers.
+//! Memoizes the tree in the **Plan** panel and the output of its operators, for up to 16 sub-query
+//! replies.
 //!
 //! The page redraws the tree at every event, although most of the tree is unchanged. Each cached
 //! value depends only on its key, so the cache never changes a result.
@@ -94,21 +94,21 @@ pub(super) fn engine_outputs(
 /// Returns the output of the operators that produced a source's reply. On a cache miss, it calls
 /// `compute`.
 pub(super) fn source_outputs(
-    answer: &Relation,
+    reply: &Relation,
     compute: impl FnOnce() -> Vec<Vec<Row>>,
 ) -> OperatorOutputs {
     let find = |all: &Vec<SourceOutputs>| {
-        all.iter().find(|it| it.0.shares_rows_with(answer)).map(|it| it.1.clone())
+        all.iter().find(|it| it.0.shares_rows_with(reply)).map(|it| it.1.clone())
     };
     SOURCE_OUTPUTS.with_borrow(find).unwrap_or_else(|| {
         let mut rows = compute();
         if let Some(root) = rows.first_mut() {
-            *root = answer.rows().to_vec();
+            *root = reply.rows().to_vec();
         }
         let rows = with_sizes(rows);
         SOURCE_OUTPUTS.with_borrow_mut(|all| {
             all.truncate(SOURCE_OUTPUTS_MAX - 1);
-            all.insert(0, (answer.clone(), rows.clone()));
+            all.insert(0, (reply.clone(), rows.clone()));
         });
         rows
     })

@@ -1,6 +1,6 @@
-//! Draws the main customer, Ana, with her speech bubble, her phone and her payment card. Has the
-//! text of her speech bubble ("Did it go through?") and of the phone's status ("Timed out"). Also
-//! draws the crowd of other customers, and the pattern's picture on the home page.
+//! Draws the customers: Ana with her speech bubble ("Did it go through?"), her phone and its status
+//! ("Timed out") and her payment card, and the crowd of other customers. The pattern's picture on
+//! the home page is here too.
 
 use super::icons::{Entry, Icon};
 use super::{ANA_COLOR, View};

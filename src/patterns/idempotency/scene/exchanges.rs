@@ -55,7 +55,7 @@ pub(super) fn all(view: &View<'_>) -> Vec<Exchange> {
                 all.push(Exchange { id, request, is_copy, arrival, replies: Vec::new() });
             }
             Message::Reply(request, answer) => {
-                let is_answered = |it: &&mut Exchange| match (sent.copy_of, it.arrival) {
+                let matches_reply = |it: &&mut Exchange| match (sent.copy_of, it.arrival) {
                     (Some(original), _) => it.contains(original),
                     (None, Some(arrival)) if matches!(answer, Answer::Paid(_)) => {
                         it.replies.is_empty() && !has_crashed(view, arrival, sent.sent_by)
@@ -64,7 +64,7 @@ pub(super) fn all(view: &View<'_>) -> Vec<Exchange> {
                 };
                 // Every charge takes equally long, so “Paid” answers the oldest running request.
                 let same = all.iter_mut().filter(|it| it.request == request);
-                if let Some(exchange) = same.filter(is_answered).min_by_key(|it| it.arrival) {
+                if let Some(exchange) = same.filter(matches_reply).min_by_key(|it| it.arrival) {
                     exchange.replies.push(id);
                 }
             }

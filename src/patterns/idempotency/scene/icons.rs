@@ -1,6 +1,6 @@
-//! Draws the icons that several parts of the scene share: a dollar bill, a parcel, and the outline
-//! of a missing parcel. Surplus bills and parcels are colored red. This file also draws the labeled
-//! box that shows a database row or the phone's status. The box can include a countdown.
+//! Draws the shapes that several parts of the scene share: dollar bills and parcels (red if
+//! surplus), the outline of a missing parcel, and the labeled box for a database row or for the
+//! phone's status with its countdown.
 
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};

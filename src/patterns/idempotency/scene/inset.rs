@@ -1,10 +1,8 @@
-//! Draws the scene's detail panel (the inset). The panel shows a tally of the requests, charges and
-//! parcels for Ana's latest purchase, and marks wrong totals. With several customers, the panel
-//! shows a bar chart of requests over time instead. This file sets the number and the width of the
-//! bars.
+//! Draws the scene's detail panel (the inset): a tally of the requests, charges and parcels for the
+//! customer's latest purchase, with wrong totals marked. With several customers, it is a bar chart
+//! of requests over time instead.
 //!
-//! Ana is the main customer. A chapter can replace the tally or the chart with a table from
-//! `tables.rs`.
+//! A chapter can replace either with a table from `tables.rs`.
 
 use super::{View, icons, tables};
 use crate::draw::text::MIN_SIZE;

@@ -1,6 +1,6 @@
-//! Sets the positions and sizes of the scene's items. Also sets the paths (tracks) along which
-//! messages move. There is a layout for each size of the scene (`Room`): wide, presenting and
-//! narrow. The positions of the rows inside the payment service are set in `service.rs`.
+//! The positions and sizes of the scene's items and of the tracks along which messages move, in the
+//! wide, presenting and narrow layouts. The rows inside the payment service are placed in
+//! `service.rs`.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::idempotency::Idempotency;

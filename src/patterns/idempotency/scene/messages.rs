@@ -1,11 +1,10 @@
-//! Draws the messages, their short labels and their paths (tracks). Merges identical messages into
-//! one message, as in "3 × Charge". Chooses which of Ana's payment attempts are shown, and has the
-//! text of their headings, such as "Retry, same key". Also adds the labels "crash, no reply" and
-//! "never told".
+//! Draws the messages and the tracks along which they move, with headings ("Retry, same key") and
+//! labels ("crash, no reply", "never told"). Identical messages are merged, as in "3 × Charge".
 //!
-//! Ana is the main customer. Her first request and her latest request each have their own pair of
-//! tracks: one for the request and one for its reply. These messages stay on their tracks after
-//! they have arrived or been lost, so that the picture shows the whole exchange.
+//! Of the payment attempts by Ana, the main customer, the first and the latest are shown, or only
+//! the latest if space is short. Each has a lane: one track for the request and one for its reply.
+//! These messages stay there after they have arrived or been lost, so that the picture shows the
+//! whole exchange.
 
 use super::exchanges::Exchange;
 use super::layout::TrackPair;

@@ -1,13 +1,10 @@
-//! Assembles the scene of a card payment, and writes the scene's description for screen readers.
-//! Defines the cues, which are flags that a chapter sets to change the scene. Decides when a parcel
-//! counts as missing. Also sets how late the retry arrives in the example of an expired key.
+//! The scene of a card payment, and its description for screen readers. This file assembles the
+//! parts, decides when a parcel counts as missing, and defines the flags (cues) with which a
+//! chapter changes the scene, such as the example of a late retry with an expired key.
 //!
 //! The scene shows the customer Ana with her phone and card, the payment service with its database,
 //! and the warehouse. A panel shows the tally: the numbers of requests, charges and parcels for her
 //! purchase.
-//!
-//! Messages move along paths called tracks. Ana's first request has two tracks: one for the request
-//! and one for its reply. Her latest request has another two.
 
 mod status_line;
 mod tables;

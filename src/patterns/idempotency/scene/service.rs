@@ -1,7 +1,6 @@
-//! Draws the payment service, and has the text of the rows in the service's database: charges, keys
-//! and the outbox. Draws the service's memory below those rows. The memory shows the running
-//! requests, the busy workers, or the orders that were "lost in the crash". This file also
-//! highlights the database with the title "One transaction".
+//! Draws the payment service. Its database has rows for charges, keys and the outbox, and can be
+//! highlighted as "One transaction". Its memory, below, shows the running requests, the busy
+//! workers, or the orders that were "lost in the crash".
 
 use super::icons::{Entry, Icon};
 use super::{ONLY_CHARGES, REMEDY, TRANSACTION, View};
@@ -53,8 +52,8 @@ pub(super) fn item(view: &View<'_>) -> Item {
         Some((word, ..)) => capitalize(word),
         None => "Service".to_string(),
     };
-    let is_atomic = view.shot.has_cue(TRANSACTION);
-    let (title, ink, edge) = if is_atomic {
+    let shows_transaction = view.shot.has_cue(TRANSACTION);
+    let (title, ink, edge) = if shows_transaction {
         let title = if is_narrow { "Transaction" } else { "One transaction" };
         (title, Color::Request, Shape::rect(database, 10.0).tinted(Color::Request))
     } else {

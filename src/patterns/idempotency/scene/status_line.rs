@@ -1,6 +1,5 @@
-//! Builds the status line above the scene. The code calls this line the verdict. The line says how
-//! the settings affect the payment of the main customer, Ana. For example, the line warns that she
-//! can be charged twice.
+//! The status line above the scene, which says what the settings mean for the customer's payment,
+//! such as "A purchase can be charged twice".
 
 use super::View;
 use crate::draw::Color;

@@ -1,7 +1,6 @@
-//! Draws the small tables that some parts of the story show in the detail panel, in place of the
-//! totals. Also has the text of these tables. One table is "The phone cannot tell", and another
-//! compares "At most once" with "At least once". Other tables use bars to show the backoff and the
-//! expiry of a key.
+//! The small tables that some story parts show in the detail panel in place of the totals, with
+//! their text: "The phone cannot tell", "At most once" versus "At least once", the bars for backoff
+//! and key expiry, and others.
 
 use super::{BACKOFF, CHOICES, EXPIRY, LOOKUP, REMEDY, STORAGE, TWO_WRITES, UNKNOWNS, View, inset};
 use crate::draw::text::MIN_SIZE;

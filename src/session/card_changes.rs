@@ -1,12 +1,12 @@
-//! Builds the sentence in the inspector that says how the current event changed a node
-//! ("This step changed…"). To do so, it compares the node's state before and after the event. It
-//! also limits the number of changed cells (labeled values) in the sentence.
+//! The inspector's sentence "This step changed…", which compares a node's card before and after the
+//! current event. If many cells of a row changed, the sentence names only the row.
 
 use super::Session;
 use crate::lesson::inspect;
 use crate::sim::time::NodeId;
 
-/// A change that one step made to a node's card.
+/// A change that one step made to a node's card. If both values are `None`, it only names a row
+/// that changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     /// The name of the row, cell or mark that changed.
@@ -77,9 +77,8 @@ impl Session {
 /// Maximum number of changed cells in a row that are listed individually.
 const CELLS_LISTED_MAX: usize = 3;
 
-/// Returns a change for each changed cell and each moved mark of a row. In two cases it returns a
-/// single change that only names the row: if no cell or mark changed, and if too many cells
-/// changed.
+/// Returns a change for each changed cell of a row, and for up to `CELLS_LISTED_MAX` moved marks.
+/// If no cell or mark changed, or too many cells did, returns one change that only names the row.
 fn cell_changes(old: &inspect::Row, new: &inspect::Row) -> Vec<Change> {
     let diffs = inspect::diff_cells(&old.cells, &new.cells);
     let changed: Vec<_> = diffs.iter().filter(|one| one.changed()).collect();

@@ -1,7 +1,6 @@
-//! Has the text that explains how two selected events are related: either one happened before the
-//! other, or they are concurrent. The text describes the causal chain and compares the events'
-//! vector clocks. It also explains why the clocks may disagree with what happened in the run. The
-//! relation itself is computed in `src/run/causality.rs`.
+//! Explains in words how two selected events are related: one happened before the other, or they
+//! are concurrent. The text gives the causal chain, compares the vector clocks, and says why if the
+//! clocks disagree with the run. `src/run/causality.rs` computes the relation itself.
 //!
 //! The happened-before relation is due to Lamport (1978). A causal chain between two events proves
 //! that one happened before the other. Vector clocks are due to Fidge (1988) and Mattern (1989).
@@ -26,7 +25,8 @@ pub struct Related {
     pub words: String,
     /// The causal chain between the two events, including both. Empty if there is none.
     pub chain: Vec<u32>,
-    /// The comparison of their clocks, or `None` in a run without clocks.
+    /// The comparison of their clocks, or `None` if the run has no clocks or the events are the
+    /// same.
     pub clocks: Option<Clocks>,
 }
 
@@ -207,9 +207,9 @@ fn has_path(trace: &Trace, first: u32, second: u32, carries: impl Fn(u32, u32) -
     reached[(second - first) as usize] = true;
     for at in (first + 1..=second).rev() {
         if reached[(at - first) as usize] {
-            let reasons = trace.predecessors(at).filter(|reason| (first..at).contains(reason));
-            for reason in reasons.filter(|reason| carries(*reason, at)) {
-                reached[(reason - first) as usize] = true;
+            let causes = trace.predecessors(at).filter(|cause| (first..at).contains(cause));
+            for cause in causes.filter(|cause| carries(*cause, at)) {
+                reached[(cause - first) as usize] = true;
             }
         }
     }

@@ -16,7 +16,7 @@ impl Session {
             let row = card.rows.iter().find(|one| one.name == row)?;
             row.cells.iter().find(|one| one.label == cell).cloned()
         };
-        let now = find(self.cursor)?;
+        let current = find(self.cursor)?;
         // A node's state changes only in its own events, so skip all others except the start.
         let is_own = |at: &u32| {
             let record = self.trace.record(*at);
@@ -25,7 +25,7 @@ impl Session {
         let mut origin = None;
         for at in (0..=self.cursor).rev().filter(is_own) {
             match find(at) {
-                Some(earlier) if earlier.has_same_content(&now) => origin = Some(at),
+                Some(earlier) if earlier.has_same_content(&current) => origin = Some(at),
                 _ => break,
             }
         }

@@ -1,10 +1,10 @@
-//! Navigates a story that is told in chapters. Finds the current chapter and part, and decides when
-//! a chapter ends. Counts the parts and the reader's right answers. Builds the links that lead to
-//! the previous chapter, to the next chapter, and back to the story. Also parses a value such as
-//! `at=4.1`, which selects one of several parts at the same event.
+//! Navigation in a story that has chapters: the current chapter and part, when a chapter ends, and
+//! the links to the previous chapter, to the next one and back to the story. The counts of parts
+//! and of right answers also come from here.
 //!
 //! A chapter is one run with a list of parts. A part is one step of the narration, and is tied to
-//! an event of the run. Several parts can share an event, and are then shown one after another.
+//! an event of the run. Several parts can share an event, and are then shown one after another. In
+//! a link, `at=4.1` is the first part at event 4, and `at=4` is the last.
 
 use super::{END, Guess, Session};
 use crate::lesson::Direction;
@@ -82,9 +82,8 @@ impl Session {
         self.pending_parts > 0
     }
 
-    /// Returns the link to the chapter's part with this id. Returns `None` if the part is the last
-    /// one at its event. Such a part needs no special link, because the event number alone selects
-    /// it.
+    /// Returns the link to the chapter's part with this id. Returns `None` if there is no such
+    /// part, or if it is the last one at its event, which the event number alone selects.
     pub fn link_to_part(&self, id: &str) -> Option<Link> {
         let parts = self.chapter()?.1.parts;
         let index = parts.iter().position(|part| part.id == id)?;
@@ -133,7 +132,7 @@ impl Session {
     }
 
     /// Returns the link that follows the last part of a chapter. It leads to the next chapter or,
-    /// after the last chapter, to the story's closing page.
+    /// after the last chapter, to the story's closing page. An embedded page has no closing page.
     pub(super) fn link_after_chapter(&self) -> Option<Link> {
         if !self.ends_chapter() || self.is_closed() {
             return None;
@@ -158,8 +157,7 @@ impl Session {
         self.with_pending_parts(pending_parts)
     }
 
-    /// Shows one of the parts at the current event, chosen so that `pending_parts` more follow at
-    /// that event. In a link, `at=4.1` is the first part at event 4, and `at=4` is the last.
+    /// Shows the part that has `pending_parts` more parts after it at the current event.
     pub(super) fn with_pending_parts(self, pending_parts: usize) -> Session {
         let (cursor, from) = (self.cursor, self.previous_cursor);
         let mut next = Session { pending_parts, previous_cursor: from, ..self.with_cursor(cursor) };

@@ -1,6 +1,6 @@
-//! Compares two nodes' vectors of counters entry by entry. For example, the inspector uses this
-//! file to compare version vectors. This file also decides which nodes can be compared, and has the
-//! text of the result, such as "every entry ≤, one <" or "A is behind B".
+//! The inspector's entry-by-entry comparison of two nodes' counters, such as version vectors.
+//! Decides which nodes can be compared, and words the result: "every entry ≤, one <: A is behind
+//! B".
 //!
 //! For example, `[1, 0]` is behind `[1, 1]`, because no entry is greater and one is less. `[1, 0]`
 //! and `[0, 1]` are concurrent, because each is ahead in one entry.
@@ -97,7 +97,8 @@ impl Session {
         others.filter(is_comparable).collect()
     }
 
-    /// Compares `node` with the node chosen for comparison, or else with the hovered node.
+    /// Compares `node` with the node chosen for comparison, or else with the hovered node. Returns
+    /// `None` unless `node` is selected and the two are comparable.
     pub fn pair(&self, node: NodeId) -> Option<Pair> {
         let other = self.compared_node(node)?;
         let cards = self.trace.stage().glances(self.cursor);
@@ -137,15 +138,15 @@ fn counts(cells: &[Cell]) -> Option<Vec<(&str, u64)>> {
 
 /// Returns a column for each label in either row, starting with those of the first row.
 fn columns(first: &[(&str, u64)], second: &[(&str, u64)]) -> Vec<Column> {
-    let of = |row: &[(&str, u64)], label: &str| {
+    let count_in = |row: &[(&str, u64)], label: &str| {
         row.iter().find(|(it, _)| *it == label).map_or(0, |(_, count)| *count)
     };
     let only_second = second.iter().filter(|(label, _)| first.iter().all(|(it, _)| it != label));
     let labels = first.iter().chain(only_second).map(|(label, _)| *label);
     let column = |label: &str| Column {
         label: label.to_string(),
-        first: of(first, label),
-        second: of(second, label),
+        first: count_in(first, label),
+        second: count_in(second, label),
     };
     labels.map(column).collect()
 }

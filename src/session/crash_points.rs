@@ -1,5 +1,5 @@
-//! Defines the options, including their text, of the menu that crashes a node during an event. The
-//! node can crash before the event, between sending two messages, or after the event.
+//! The options of the menu that crashes a node during an event: before the event, before any one of
+//! the messages that it sends, or after the event.
 
 use super::Session;
 use crate::sim::time::Time;
@@ -15,7 +15,8 @@ pub struct CrashPoint {
 
 impl Session {
     /// Returns the crash points of an event: before it, before each message that it sends, and
-    /// after it. Empty if the event is not a node's step.
+    /// after it. Empty if the event is not a node's step, or the run was imported from a log. An
+    /// event at time 0 has only the point after it.
     pub fn crash_points(&self, event: u32) -> Vec<CrashPoint> {
         let trace = &self.trace;
         let record = trace.record(event);
@@ -35,7 +36,7 @@ impl Session {
             other.time == record.time && other.node == Some(node) && other.kind.is_a_step()
         };
         let earlier = (0..event).rev().take_while(|at| trace.record(*at).time == record.time);
-        let ahead: usize = earlier.filter(same).map(sent).sum();
+        let sent_earlier: usize = earlier.filter(same).map(sent).sum();
         let count = sent(event);
         let code = &trace.cast[node.index()].code;
         let mut points = Vec::new();
@@ -47,7 +48,7 @@ impl Session {
                     0 => "in it, before it sends anything".to_string(),
                     _ => format!("after {sent_count} of {count} messages"),
                 };
-                point(words, format!("{before}.crash.{code}.{}", ahead + sent_count));
+                point(words, format!("{before}.crash.{code}.{}", sent_earlier + sent_count));
             }
         }
         point("after it".to_string(), format!("{}.crash.{code}", record.time.exact()));
@@ -92,15 +93,19 @@ mod tests {
                     });
                     let down = down.unwrap_or_else(|| panic!("{context}: no crash"));
                     let crashed = after.trace.record(down.from);
-                    let left = crashed.sent.len();
+                    let sent_before_crash = crashed.sent.len();
                     match at {
                         0 => assert!(crashed.time < record.time, "{context}"),
                         at if at == points.len() - 1 => {
                             assert_eq!(crashed.kind, RecordKind::Fault, "{context}");
                         }
                         at => {
-                            assert_eq!((crashed.time, left), (record.time, at - 1), "{context}");
-                            assert!(left < sent, "{context}");
+                            assert_eq!(
+                                (crashed.time, sent_before_crash),
+                                (record.time, at - 1),
+                                "{context}"
+                            );
+                            assert!(sent_before_crash < sent, "{context}");
                         }
                     }
                 }

@@ -1,7 +1,6 @@
-//! Builds the links with which a learner hands in, restarts or leaves an exercise. This file
-//! therefore decides what a hand-in (a submitted solution) contains. It also chooses the initial
-//! values in the forms for commands and settings, so that those values do not give the answer away.
-//! The grading itself is in `src/exercise/`.
+//! The learner's side of an exercise: the links that hand it in, restart it and leave it. The forms
+//! for commands and settings get their initial values here, chosen so as not to give the answer
+//! away. Grading is in `src/exercise/`.
 
 use super::{NodeId, Session};
 use crate::exercise::altered::goal_without_record;

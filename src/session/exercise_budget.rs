@@ -1,8 +1,6 @@
-//! Applies an exercise's budget to the page. Decides which interventions the menus offer, which
-//! changes are refused, and when the budget is spent. The learner can adjust an earlier message
-//! delay or clock change at no extra cost.
-//!
-//! The budget limits the interventions that the learner may make.
+//! Enforces an exercise's budget, the limit on what the learner may change. Decides which
+//! interventions the menus offer, which changes are refused, and when the budget is spent.
+//! Adjusting an earlier message delay or clock change costs nothing extra.
 
 use super::Session;
 use crate::exercise::Vocabulary;
@@ -20,19 +18,19 @@ impl Session {
         // A custom exercise takes its starting settings from its own link. The exercise of `next`
         // would therefore treat a changed setting as its starting value and not notice the change.
         // So check `next` against this session's exercise instead.
-        let changes_lock = || {
+        let custom_refusal = || {
             let exercise = self.exercise.as_ref().filter(|it| it.is_custom())?;
             let (params, commands) = (&next.declared.params, &next.declared.commands);
             let vocabulary = Vocabulary { params, commands, cast: &next.trace.cast };
-            let is_repair = self.trace.complaints.len() > next.trace.complaints.len();
+            let fixes_link = self.trace.complaints.len() > next.trace.complaints.len();
             exercise
                 .spent(&next.link, &vocabulary)
                 .refused
                 .into_iter()
                 .next()
-                .filter(|_| !is_repair)
+                .filter(|_| !fixes_link)
         };
-        refused(next).or_else(changes_lock).filter(|_| refused(self).is_none())
+        refused(next).or_else(custom_refusal).filter(|_| refused(self).is_none())
     }
 
     /// Whether the page should offer interventions with this verb. An exercise may forbid them.

@@ -22,8 +22,8 @@ impl Session {
     /// Records the exercise in `progress` if the learner has solved it in this session. Opening a
     /// link to a solution does not count.
     ///
-    /// If the learner edited a solution that came with a link, the result may not count. It counts
-    /// only if `progress` already holds a solution that uses no more interventions than the link's.
+    /// Nor does editing such a solution, unless the learner had already done as well alone:
+    /// `progress` must hold a solution that uses no more interventions than the link's.
     pub fn record_solution(&self, progress: &mut Progress) {
         let Some((name, used)) = self.progress_key().zip(self.solution_cost()) else { return };
         let is_own = match self.authorship {

@@ -24,8 +24,8 @@ impl Session {
 
     /// Returns the last event of the exercise's setup: its given interventions, and the messages
     /// and disk writes that they cause. If the learner may inject faults, the setup ends before the
-    /// first given command, so that a fault can still affect that command. It also ends before a
-    /// delayed message arrives, because the learner is meant to act during that delay.
+    /// first command, so that a fault can still affect that command. It also ends before a delayed
+    /// message arrives, because the learner is meant to act during that delay.
     fn end_of_setup(&self, exercise: &Exercise) -> u32 {
         let trace = &self.trace;
         let is_fault = |allowed: &Allowed| {

@@ -1,10 +1,6 @@
-//! Opens an experiment (`Preset`), which is one of a pattern's prepared runs. The experiment opens
-//! at the event where its setup ends (`at=setup`). This file skips the story parts that the default
-//! run has already shown. It also has the text of the experiment's result, such as "No guarantee
-//! was broken in this run."
-//!
-//! An experiment opens just before its first intervention. The experiment's narration omits the
-//! story parts that also appear in the pattern's default run.
+//! Presents an experiment, one of a pattern's prepared runs. It opens just before its first command
+//! or fault (`at=setup`), omits the story parts that repeat the default run, and ends with a result
+//! such as "No guarantee was broken in this run."
 
 use super::Session;
 use crate::lesson::{AnyLesson, Preset};
@@ -37,8 +33,9 @@ pub(super) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Prese
     lesson.presets().iter().filter(may_match).find(is_match)
 }
 
-/// Returns the event of the link's first command or fault, or `None` if the link has neither. If a
-/// guarantee is violated earlier than that, returns the event of the earliest violation instead.
+/// Returns the event of the link's first command or fault, or `None` if the link has neither.
+/// Message faults do not count. If a guarantee is violated earlier than that, returns the event of
+/// the earliest violation instead.
 fn first_own_event(trace: &Trace) -> Option<u32> {
     let own = trace.acts.iter().filter(|planned| matches!(planned.source, Source::Link(_)));
     let is_visible = |event: &u32| trace.record(*event).kind != RecordKind::Fate;
@@ -50,9 +47,8 @@ fn first_violation(trace: &Trace) -> Option<u32> {
     (0..=trace.last()).find(|at| !trace.record(*at).breaks.is_empty())
 }
 
-/// Removes two kinds of story parts from an experiment's `trace`. The first kind occurs before the
-/// link's first intervention. The second kind repeats a part of the default run `story`, with the
-/// same text and the same correct answer.
+/// Removes the story parts of an experiment's `trace` that come before `first_own_event`, or that
+/// repeat a part of the default run `story` with the same text and correct answer.
 pub(super) fn drop_repeats(trace: &mut Trace, story: &Trace) {
     let first = first_own_event(trace).unwrap_or(0);
     trace.beats.retain(|part| part.at.is_none_or(|at| at >= first));

@@ -1,6 +1,5 @@
-//! Chooses the one-line hint that tells the user what they can do next, such as
-//! "Click a node to act on it." Also has the text of every hint. The choice depends on the hovered
-//! or selected item, and on what an exercise allows.
+//! The one-line hints that tell the user what to do next, such as "Click a node to act on it." The
+//! hint depends on the hovered or selected item, and on what an exercise allows.
 
 use super::Session;
 use crate::run::trace::Ending;
@@ -23,7 +22,8 @@ fn gesture(verb: &str) -> Option<&'static str> {
 }
 
 impl Session {
-    /// Returns one sentence for each way to intervene. An exercise gets only those that it allows.
+    /// Returns one sentence for each way to intervene that the exercise allows. Outside an
+    /// exercise, returns only those for clicking a node and for splitting the network.
     pub fn gestures(&self) -> Vec<&'static str> {
         let Some(exercise) = &self.exercise else { return vec![NODE_HINT, LINE_HINT] };
         let is_allowed = |it: &&str| exercise.may.iter().any(|one| gesture(&one.verb) == Some(*it));

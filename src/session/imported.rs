@@ -1,6 +1,5 @@
-//! Opens a session for a run that was imported from a log. Sets the session's title and the event
-//! that is shown first. Also decides which actions are allowed on such a run. An action is allowed
-//! if it changes only the view.
+//! The session for a run that was imported from a log ("Your own log"). It opens at the first
+//! event, and allows only actions that change the view.
 
 use super::pace::Pace;
 use super::{Action, Declarations, Session};

@@ -1,10 +1,9 @@
-//! Adds, edits and removes the user's interventions in a session's link. Also skips or restores the
-//! story's own interventions. Chooses the time of a new intervention, and moves the cursor to the
-//! intervention's effect. Turns a dragged arrowhead into a message delay, and limits how early the
-//! message can arrive. Dragging the same arrowhead again replaces the earlier intervention. So does
-//! setting the same clock again at the same moment.
+//! Adds, edits and removes the user's interventions in the link, and skips or restores the story's
+//! own. A new intervention happens at the current time, and the cursor moves to its effect.
+//! Dragging an arrowhead adds a message delay, of at least 1 µs.
 //!
-//! The story's own interventions, called the script, happen by default.
+//! Dragging the same arrowhead again replaces the earlier intervention. So does setting the same
+//! clock again at the same moment.
 
 use super::{Session, target_text};
 use crate::lesson::Catalog;

@@ -1,13 +1,13 @@
-//! Defines the background jobs, with their requests and reports. Jobs include model checks,
-//! **Many runs**, and searches for an exercise's solution. The jobs take turns in time slices. This
-//! file also sets the number of states that a model check explores before the check may pause.
+//! Background jobs, such as model checks, **Many runs** and the search for an exercise's solution,
+//! and the scheduler that runs them in turns, one time slice each.
 //!
 //! The `Scheduler` normally runs in a web worker. It receives a `Request` for each job and sends
 //! back each `Report`, both serialized as text. Without a worker, the page runs the same scheduler
 //! between frames.
 //!
 //! Each call of `Scheduler::run_slice` runs one job for a time slice and returns a report. A job's
-//! last report is its result.
+//! last report is its result, except for `Request::Measure`, whose reports each cover only that
+//! slice's seeds.
 
 use super::alternatives;
 use super::survey::Tally;

@@ -1,11 +1,10 @@
-//! Defines `Session`, which holds the lab's UI state as one immutable value. Decides when two
-//! sessions are equal. Also builds two links: the link in the address bar, and the link that
-//! **Share** copies for the current moment.
+//! `Session` is the lab's UI state, as one immutable value. It gives the link for the address bar,
+//! and the link that **Share** copies.
 //!
-//! The reducer is the pure function `Session::update`, which applies an action to a session. A
-//! session holds a link (the parsed URL) and the trace that was simulated from that link. One half
-//! of the link holds the settings and interventions, which determine the trace. The other half
-//! holds view state, such as the selection and the cursor (the current event).
+//! A session holds a link (the parsed URL) and the trace that was simulated from it. The link's
+//! settings and interventions determine the trace. The rest of the link is view state, such as the
+//! selection and the cursor (the current event). The pure function `Session::update` applies an
+//! action and returns the next session.
 //!
 //! `open.rs` builds a session from a link, `action.rs` lists the actions, and `update.rs` applies
 //! them. Each of the other files adds the methods for one feature.

@@ -1,6 +1,6 @@
-//! Parses the notes that a teacher attaches to a run's events (`note=` in a link). Limits the
-//! number and length of the notes, and warns about invalid notes. Also decides how long a note
-//! stays on screen.
+//! The notes that a teacher attaches to a run's events (`note=` in a link): their syntax, the
+//! limits on their number and length, the warnings about invalid ones, and how long each stays on
+//! screen.
 //!
 //! For example, `note=17.Why+does+D+wait%3F` attaches a question to event 17.
 //!

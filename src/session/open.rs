@@ -1,7 +1,5 @@
-//! Opens a link, and decides whether the link leads to a pattern or to the home page. A link to an
-//! unknown pattern leads to the home page. This file also sets the state in which a run opens. It
-//! decides whether playback starts, whether the whole run is revealed, and whether the diagram's
-//! "Previous run" is switched on.
+//! Opens a link as a session, or as the home page if it names no known pattern. A run opens paused,
+//! with "Previous run" off. It is revealed in full if the link has the reader's own interventions.
 
 use super::exercise_progress::Authorship;
 use super::pace::Pace;

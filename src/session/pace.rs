@@ -1,5 +1,5 @@
-//! Computes how long playback stays on each event, including the time to read the event's caption.
-//! Chooses a faster initial speed for a long run. Also estimates how many minutes a story takes.
+//! The timing of playback: how long it stays on each event, including the time to read the caption,
+//! and how many minutes a story takes. A long run starts at a higher speed.
 //!
 //! Playback should be slow enough to follow, and fast enough to finish within a few minutes.
 
@@ -7,7 +7,8 @@ use super::{SPEEDS, Session};
 use crate::run::Trace;
 use crate::sim::sorted::sort_by_key;
 
-/// Screen time at 1× for the median gap between two events. Other gaps are scaled in proportion.
+/// Screen time at 1× for the median gap between two events. Other gaps are scaled in proportion,
+/// within the bounds in `Pace::gap_ms`.
 const TYPICAL_MS: f64 = 400.0;
 /// Screen time at 1× between two simultaneous events.
 const SAME_TIME_MS: f64 = 250.0;
@@ -82,9 +83,9 @@ impl Session {
     /// Returns the screen time from the current event to the next, in milliseconds, including
     /// reading time. Story parts get no reading time, because playback stops there.
     pub fn gap_ms(&self) -> f64 {
-        let at = |ms: f64, speed: u16| ms * 100.0 / f64::from(speed.max(1));
-        at(self.pace.gap_ms(&self.trace, self.cursor), self.speed)
-            + at(self.reading_ms(), self.speed.min(READING_SPEED_MAX))
+        let at_speed = |ms: f64, speed: u16| ms * 100.0 / f64::from(speed.max(1));
+        at_speed(self.pace.gap_ms(&self.trace, self.cursor), self.speed)
+            + at_speed(self.reading_ms(), self.speed.min(READING_SPEED_MAX))
     }
 
     /// Estimates the minutes needed to play and read the story, with a pause for each part and each

@@ -1,7 +1,6 @@
-//! Lists the playback speeds, and moves the cursor (the current event). Implements seeking, playing
-//! and pausing. Also moves to the story's next part or to its closing page. Pressing Play skips an
-//! unanswered question. At the end of a run, pressing Play starts over. `pace.rs` computes how long
-//! playback stays on each event.
+//! The playback controls: play, pause, seek, the speeds, and moving to the story's next part or
+//! closing page. Play skips an unanswered question, and starts over at the end of a run. `pace.rs`
+//! computes how long playback stays on each event.
 
 use super::{END, Guess, Session};
 

@@ -1,5 +1,5 @@
-//! Decides which of the story's prediction questions to show, and orders that question's options.
-//! Also grades the reader's answers. Each question asks the reader to predict what happens next.
+//! The story's questions, which ask the reader to predict what happens next. Decides which question
+//! is shown, in what order its options appear, and whether an answer was right.
 //!
 //! The story asks a question, and the reader answers. A later event of the run decides the
 //! question, by showing which option is correct. From that event on, the page shows the verdict:
@@ -82,10 +82,10 @@ impl Session {
         let now = now.or_else(|| reached.iter().rposition(open));
         let now = now.or_else(|| reached.iter().rposition(is_undecided));
         let now = now.or_else(|| {
-            let shown = |question: &Question| question.answer.map(|(_, event)| event);
-            let last = (0..reached.len()).max_by_key(|at| shown(&reached[*at]))?;
-            let until = self.beat_now().and_then(|part| part.at);
-            (until <= shown(&reached[last])).then_some(last)
+            let decided_at = |question: &Question| question.answer.map(|(_, event)| event);
+            let last = (0..reached.len()).max_by_key(|at| decided_at(&reached[*at]))?;
+            let part_event = self.beat_now().and_then(|part| part.at);
+            (part_event <= decided_at(&reached[last])).then_some(last)
         });
         let now = now.map(|at| reached.remove(at));
         reached.retain(|question| question.verdict().is_some());

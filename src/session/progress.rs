@@ -1,10 +1,8 @@
-//! Defines the learner's saved progress and its JSON format. Decides when a part, a chapter or a
-//! whole story counts as read. Chooses the place at which "Continue" on the home page resumes. For
-//! interview practice, it chooses the next question, and decides how soon a badly answered question
-//! is asked again.
+//! The learner's saved progress in stories, exercises and interview questions. Decides what counts
+//! as read, where "Continue" on the home page resumes, and which interview question comes next,
+//! including how soon a badly answered one returns.
 //!
-//! The progress covers stories, exercises and interview questions. It is stored in the browser as
-//! one JSON string, and is never sent anywhere.
+//! The progress is stored in the browser as one JSON string, and is never sent anywhere.
 //!
 //! For example:
 //!
@@ -18,8 +16,9 @@
 //!
 //! This learner has reached part 7 of 8 in a story, answered a question well, and solved an
 //! exercise with 2 interventions. A bookmark is the furthest part reached in a story that has
-//! chapters. `stories` and `answers` list the most recent entry first. `exercises` and `bookmarks`
-//! are omitted if they are empty.
+//! chapters. `stories` and `answers` list the most recent entry first. A further field, `chapters`,
+//! lists the chapters that were read to their end, as in `[["quorum",1]]`. `exercises`, `bookmarks`
+//! and `chapters` are omitted if they are empty.
 //!
 //! Fields are only ever added, so later versions can read this format.
 
@@ -128,9 +127,9 @@ impl Progress {
         self.stories.iter().find(|story| story.pattern == pattern)
     }
 
-    /// Records that the learner has reached `part` in the story of `pattern`, which has `of` parts.
-    /// `done` means that the story was played to its end. Progress advances one part at a time: a
-    /// jump past the next unread part is ignored, unless `done` is set.
+    /// Records that the learner has reached `part` in the story of `pattern`. `of` is the total
+    /// number of parts. `done` means that the story was played to its end. Progress advances one
+    /// part at a time: a jump past the next unread part is ignored, unless `done` is set.
     pub fn record_part(&mut self, pattern: &str, (part, of): (u32, u32), done: bool) {
         let at = self.stories.iter().position(|story| story.pattern == pattern);
         let known = at.map_or(0, |at| self.stories[at].part);
@@ -207,11 +206,11 @@ impl Progress {
     /// least `RETRY_AFTER` questions ago, and then one that was never asked. Next is any other that
     /// was answered badly, and last is the least recently asked one.
     pub fn next(&self, all: &[String]) -> Option<usize> {
-        let index_of = |answer: &Answer| all.iter().position(|history| *history == answer.question);
+        let index_of = |answer: &Answer| all.iter().position(|name| *name == answer.question);
         // The index of each question already asked and whether it went well, most recent first.
         let history: Vec<(usize, bool)> =
             self.answers.iter().filter_map(|it| Some((index_of(it)?, it.well))).collect();
-        let oldest_failed = |latest: usize| history.iter().skip(latest).rfind(|(_, well)| !well);
+        let oldest_failed = |min_age: usize| history.iter().skip(min_age).rfind(|(_, well)| !well);
         let fresh = || (0..all.len()).find(|at| history.iter().all(|(asked, _)| asked != at));
         let index = |found: Option<&(usize, bool)>| found.map(|(at, _)| *at);
         index(oldest_failed(RETRY_AFTER))

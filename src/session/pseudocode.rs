@@ -1,6 +1,6 @@
-//! Finds the pseudocode lines that have already run, and the handler that is running now. Has the
-//! text of that handler's heading ("The coordinator runs this"). Also rewrites the link's `off=`
-//! value when the user switches a rule on or off.
+//! The state of the pseudocode at the current event: the lines that have run, and the running
+//! handler with its heading ("The coordinator runs this"). Also rewrites the link's `off=` when the
+//! user switches a line on or off.
 
 use super::Session;
 use crate::lesson::algorithm::{Highlights, Line, Row};

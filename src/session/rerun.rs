@@ -1,7 +1,6 @@
-//! Reruns the simulation after an intervention, a change of a setting, or a reset. The browser's
-//! Back and Forward buttons also cause a rerun. This file decides what a reset clears. It also
-//! decides whether the current moment, the selection and the reader's answers carry over to the new
-//! run. Finally, it finds where the new run first differs from the previous run.
+//! Reruns the simulation after an intervention, a changed setting, a reset, or the browser's Back
+//! or Forward. Decides what a reset clears, and whether the current moment, the selection and the
+//! reader's answers carry over. Finds where the new run first differs from the previous one.
 
 use super::{Action, Authorship, Guess, Session, target_text};
 use crate::lesson::Catalog;
@@ -69,7 +68,8 @@ impl Session {
             }
             _ => self.cursor,
         };
-        // After an exercise's last intervention, the selection's menu would only cover the result.
+        // Deselect once an exercise's budget is spent, so that the selection's menu does not hide
+        // the result.
         let was_last = next.link.acts.len() > self.link.acts.len() && next.is_budget_spent();
         let select = select.filter(|_| !was_last);
         let selected = select.and_then(|text| target_text::read(&next.trace, &text));
@@ -85,7 +85,7 @@ impl Session {
         let differs = first_difference(&self.trace, &fresh.trace);
         let until = differs.unwrap_or(u32::MAX);
         let known = self.furthest_seen.min(until.saturating_sub(1)).min(fresh.trace.last());
-        let same = |name: &str| {
+        let is_asked_before_change = |name: &str| {
             let part = fresh.trace.beats.iter().find(|part| part.name == name);
             part.and_then(|part| part.at).is_some_and(|at| at < until)
         };
@@ -100,7 +100,7 @@ impl Session {
         let kept = self
             .guesses
             .iter()
-            .filter(|(name, _)| same(name))
+            .filter(|(name, _)| is_asked_before_change(name))
             .map(|(name, guess)| (name, if judged(name) { &Guess::Skipped } else { guess }));
         let mut guesses: SortedMap<&'static str, Guess> =
             kept.map(|(name, guess)| (*name, *guess)).collect();

@@ -1,6 +1,5 @@
-//! Gets the pattern's scene for the current event, either as shapes or as an SVG file for export.
-//! If the pattern has no scene for the requested size (`Room`), the SVG file shows the ring of
-//! cards instead. Each pattern draws its own scenes.
+//! The pattern's scene at the current event, as shapes or as an SVG file for export. Without a
+//! scene, the file shows the ring of cards. The drawing itself is in each pattern's folder.
 
 use super::Session;
 use crate::draw::{Room, Scene};
@@ -13,7 +12,8 @@ impl Session {
     }
 
     /// Returns the scene at this moment as a standalone SVG file, or the ring of cards for a
-    /// pattern without a scene. `css` is the text of `static/drawing.css`.
+    /// pattern without a scene for `room`. `Room::Presenting` first falls back to the wide scene.
+    /// `css` is the text of `static/drawing.css`.
     pub fn scene_svg(&self, room: Room, css: &str) -> String {
         let larger = || self.scene(Room::Wide).filter(|_| room == Room::Presenting);
         if let Some(scene) = self.scene(room).or_else(larger) {

@@ -69,7 +69,7 @@ impl Session {
 
     /// Returns the highlight of `target`, so that every view highlights the same items.
     pub fn emphasis(&self, target: Target) -> Option<Emphasis> {
-        let shows = |of: Option<Target>| of.is_some_and(|of| self.belongs(target, of));
+        let shows = |focus: Option<Target>| focus.is_some_and(|focus| self.belongs(target, focus));
         let with = self.compared.map(Target::Event).or(self.beside.map(Target::Node));
         if shows(self.selected) || with == Some(target) {
             return Some(Emphasis::Selected);
@@ -77,10 +77,10 @@ impl Session {
         shows(self.hovered).then_some(Emphasis::Hovered)
     }
 
-    /// Whether `target` is highlighted along with `of`. Every item belongs to itself. A message
+    /// Whether `target` is highlighted along with `focus`. Every item belongs to itself. A message
     /// also highlights the events that send it and that deliver or lose it. An event also
     /// highlights its node and its message.
-    fn belongs(&self, target: Target, of: Target) -> bool {
+    fn belongs(&self, target: Target, focus: Target) -> bool {
         let is_endpoint = |id: u32, event: u32| {
             let message = self.trace.letters.get(id as usize);
             message.is_some_and(|message| {
@@ -91,8 +91,8 @@ impl Session {
                 message.sent_by == event || end == Some(event)
             })
         };
-        match (of, target) {
-            _ if of == target => true,
+        match (focus, target) {
+            _ if focus == target => true,
             (Target::Letter(id), Target::Event(event)) => is_endpoint(id, event),
             (Target::Event(event), Target::Node(node)) => {
                 self.trace.record(event).node == Some(node)

@@ -1,7 +1,5 @@
-//! Assembles what the story panel shows at the current event: the story parts, the question, and
-//! the graded answers. Chooses the explanation of each answer. Also decides whether an answer is
-//! shown as newly graded or as graded earlier. A wrong answer may be right in another run. The
-//! pattern's `ELSEWHERE` table lists such runs.
+//! The contents of the story panel at the current event: the story parts, the question, and the
+//! graded answers with their explanations. Newly graded answers are listed apart from earlier ones.
 
 use super::predictions::Question;
 use super::{Guess, Session};
@@ -19,7 +17,8 @@ pub struct GradedAnswer<'s> {
 
 impl GradedAnswer<'_> {
     /// If the reader's answer is wrong, returns another run in which that answer would be right.
-    /// The run is given as a link's query, without the pattern's name.
+    /// The run is given as a link's query, without the pattern's name. It comes from the pattern's
+    /// `ELSEWHERE` table.
     pub fn elsewhere(&self) -> Option<&'static str> {
         let Some(Guess::Chose(chosen)) = self.question.guess else { return None };
         let runs = &self.question.puzzle.elsewhere;

@@ -25,9 +25,9 @@ impl Session {
         beats
     }
 
-    /// Whether `part` does not occur in this run, and the page may already reveal that. The page
-    /// may reveal it in two cases. Either the cursor is at the end of the run, or the story has
-    /// reached a later part and no question is open.
+    /// Whether the page may show that `part` does not occur in this run. To avoid a spoiler, it
+    /// waits until the run has ended, or until the story has reached a later part and no question
+    /// is open.
     pub fn missed(&self, part: &NarratedPart) -> bool {
         let is_at_end = self.cursor == self.trace.last();
         let past = |other: &NarratedPart| {

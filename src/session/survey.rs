@@ -1,11 +1,9 @@
-//! Plans the runs of a survey, and collects their results. Both **Many runs** and sweeps are
-//! surveys. This file sets the maximum number of runs, chooses the values to try for a varied
-//! setting, and splits the seeds among workers. It also lists the broken guarantees, and finds the
-//! run whose result is nearest to the mean. The number of runs that the page requests is in
-//! `page/src/panels/survey/mod.rs`.
+//! A survey (**Many runs**, or a sweep) measures a pattern over many seeds. This file limits the
+//! number of runs, picks the values of a varied setting, splits the seeds among workers, and finds
+//! broken guarantees and typical runs. `page/src/panels/survey/mod.rs` sets the page's run count.
 //!
-//! A survey is a Monte Carlo study. It measures a pattern's metrics over many seeds, and compares
-//! the results with the values that theory predicts.
+//! A survey is a Monte Carlo study, whose results are compared with the values that theory
+//! predicts.
 //!
 //! A `Survey` can vary one parameter. Its results have three levels: lines, rows and runs. A *line*
 //! is one curve in the chart. Each line has its own values for the parameters that are not varied.
@@ -33,7 +31,7 @@ pub use crate::compat::renamed::session_survey::*;
 
 /// Maximum number of runs per row.
 pub const RUNS_MAX: u32 = 10_000;
-/// Maximum number of rows when the values are chosen automatically.
+/// Maximum number of values that are picked from the range of a number parameter.
 const ROWS_MAX: i64 = 9;
 
 /// Many runs of a link, or of several links that differ in a parameter or two.
@@ -88,7 +86,7 @@ pub struct SurveyRow {
     /// The theoretical predictions. Empty before the first run.
     pub theory: Vec<Theory>,
     link: Link,
-    /// The inclusive ranges of seeds that have been run.
+    /// The inclusive ranges of seeds that have been run, in ascending order.
     finished_seeds: Vec<(u32, u32)>,
 }
 
@@ -120,7 +118,8 @@ pub struct Sample {
 }
 
 impl Survey {
-    /// Creates a survey of `link` with seeds 1 to `runs`, for up to nine values of `vary`.
+    /// Creates a survey of `link` with seeds 1 to `runs`, for several values of the parameter
+    /// `vary`: every available choice, or up to nine numbers or durations.
     pub fn new(lesson: &dyn AnyLesson, link: &Link, vary: Option<&str>, runs: u32) -> Survey {
         let params = lesson.params();
         let (values, _) = params.resolve(&link.params);
@@ -321,7 +320,8 @@ impl SurveyRow {
 }
 
 /// Returns the values to try for the parameter `name`, as text: all available choices, or up to
-/// nine numbers or durations within its range.
+/// nine numbers or durations within its range. For a multi-select parameter, they are the empty
+/// selection and the current one.
 fn values_to_try(params: &Params, values: &Values, name: &str) -> Option<Vec<String>> {
     let param = params.get(name)?;
     let (least, most) = param.range_for(values);
@@ -344,9 +344,9 @@ fn values_to_try(params: &Params, values: &Values, name: &str) -> Option<Vec<Str
         // Durations span orders of magnitude, so double at each step, from a sixteenth of the
         // current value to sixteen times that value.
         Kind::Span => {
-            let default = values.span_or_off(name).map_or(least.max(1_000), |span| span.0 as i64);
+            let current = values.span_or_off(name).map_or(least.max(1_000), |span| span.0 as i64);
             (-4..=4)
-                .map(|k: i32| if k < 0 { default >> -k } else { default << k })
+                .map(|k: i32| if k < 0 { current >> -k } else { current << k })
                 .filter(|us| (least..=most).contains(us))
                 .collect()
         }

@@ -1,7 +1,7 @@
 //! Formats a selected node, event or message as text for a link, and parses that text.
 //!
 //! `B` is a node, and `event.12` is an event. `A-B.3` is the third message from A to B. If that
-//! message was duplicated, `A-B.3.2` is its second copy.
+//! message was duplicated, `A-B.3.2` is the duplicate.
 
 use crate::run::Trace;
 use crate::run::trace::Message;

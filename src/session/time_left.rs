@@ -1,8 +1,5 @@
-//! Estimates the remaining time of a background job, for the job's progress bar
-//! ("about 20 s left"). Also decides how soon the estimate appears, and how the estimate is
-//! rounded.
-//!
-//! The estimate is a linear extrapolation.
+//! Estimates the remaining time for a background job's progress bar ("about 20 s left"), by linear
+//! extrapolation. The estimate appears after a warm-up, and is rounded coarsely.
 
 /// Seconds to wait before estimating, because startup costs dominate the rate until then.
 const WARM_UP_SECONDS: f64 = 1.0;

@@ -1,6 +1,6 @@
-//! Decides whether the reader is following the story, where playback stops, and how much of the run
-//! the diagram reveals. Also finds the events of the story's current part, so that the diagram can
-//! zoom in on them. `story_panel.rs` decides which text is shown at each stop.
+//! Leads the reader through the story: where playback stops, how much of the run the diagram
+//! reveals, and which events it zooms in on. Also says whether the reader is following the story at
+//! all. The text at each stop comes from `story_panel.rs`.
 //!
 //! A story is a sequence of parts. Each part is a text that is tied to an event of the run.
 //! Playback stops at each part. A part may ask the reader to predict what happens next. Once the
@@ -84,8 +84,8 @@ impl Session {
     /// Returns the first and the last event of the story part that is playing. The range runs from
     /// the last stop before the cursor to the next stop.
     ///
-    /// The last message to arrive in this range may have been sent earlier. The range then starts
-    /// at the event that sent it.
+    /// The last message that an event in this range delivers or otherwise affects may have been
+    /// sent earlier. The range then starts at the event that sent it.
     pub fn part_range(&self) -> Option<(u32, u32)> {
         let stops = self.trace.beats.iter().filter_map(|part| part.at);
         stops.clone().next().filter(|_| self.follows())?;

@@ -1,7 +1,6 @@
-//! Defines the reducer `Session::update`, which applies each `Action` to a session. The reducer
-//! passes most actions on to other files. This file itself decides what the Esc key clears first.
-//! It decides whether **Next part** starts playback, jumps ahead or ends the story. It also begins
-//! and ends free play, in which the user has left the story.
+//! The reducer `Session::update`, which applies an `Action` to a session, mostly by calling other
+//! files. It decides itself what Esc clears first, whether **Next part** plays, jumps ahead or ends
+//! the story, and how the user leaves the story for free play and returns.
 
 use super::{Action, Session};
 use crate::lesson::Catalog;

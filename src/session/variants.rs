@@ -1,12 +1,9 @@
-//! Plans the runs of "Compare settings", and orders the rows of the resulting table. Decides which
-//! settings can be compared. Preselects the setting that the pattern's `experiments.rs` suggests,
-//! or another setting if no suggestion applies. Has the text of the findings
-//! ("With every value, …"). Also has the remarks that appear when other settings change along with
-//! the compared setting.
+//! The **Compare settings** table, which repeats the current run with other values of one setting.
+//! Decides which settings are offered and which is preselected, orders the rows, and words the
+//! findings ("With every value, …") and the remarks about settings that change along with it.
 //!
-//! The table repeats the current run with different values of one parameter. Each column is one
-//! run, with the same seed, script and interventions. This example compares the values `off`,
-//! `hints` and `sloppy`:
+//! Each column is one run, with the same seed, script and interventions. This example compares the
+//! values `off`, `hints` and `sloppy`:
 //!
 //! ```text
 //!                       off    hints   sloppy
@@ -17,7 +14,7 @@
 //!
 //! Rows whose values differ come first, and rows with identical values come last.
 //!
-//! This module is pattern-agnostic: all text comes from the finished runs.
+//! This module knows no pattern: the rows and cells come from the finished runs.
 
 mod outcome;
 mod table;
@@ -196,9 +193,9 @@ impl Variants {
         names.filter(|name| *name != "seed").collect()
     }
 
-    /// Returns the parameter to compare by default. This is the pattern's suggestion `declared`, if
-    /// it applies under `values`. Otherwise it is the first applicable parameter of
-    /// `Group::Pattern`, preferring one that is a choice.
+    /// Returns the parameter to compare by default. This is the pattern's suggestion `declared`
+    /// (from its `experiments.rs`), if it applies under `values`. Otherwise it is the first
+    /// applicable parameter of `Group::Pattern`, preferring one that is a choice.
     pub fn first(
         params: &Params,
         values: &Values,

@@ -1,6 +1,6 @@
-//! Chooses the icon and the text for each guarantee's status at the current event, such as
-//! "Holds so far". The status does not reveal how the run ends. This file also picks which broken
-//! guarantee appears in the banner above the scene, and decides whether to show the banner at all.
+//! The status of each guarantee at the current event, as an icon and a text such as "Holds so far".
+//! The status does not reveal how the run ends. Also picks the broken guarantee, if any, for the
+//! banner above the scene.
 
 use super::Session;
 use super::blame::Blame;

@@ -1,10 +1,9 @@
-//! Reads a session's view settings from its link (`at=`, `select=`, `with=`, …). Has the text of
-//! the warnings about an invalid view setting or an unknown exercise. Stores in the link whether
-//! the logical clocks are shown. Also chooses the initial position of the line (the cut) that
-//! **Check a snapshot** draws, and stores the cut in the link.
+//! Reads the parts of a link that change the view but not the run (`at=`, `select=`, `with=`, …),
+//! and warns about invalid ones and about an unknown exercise. Also toggles the logical clocks, and
+//! places the cut of **Check a snapshot**.
 //!
-//! View settings change what is shown, but not the run. The cut is a line that divides the events
-//! into past and future. `selection.rs` changes the selection, and `playback.rs` moves the cursor.
+//! The cut is a line that divides the events into past and future. `selection.rs` changes the
+//! selection, and `playback.rs` moves the cursor.
 
 use super::canonical_link::canonical_view;
 use super::experiments::SETUP;

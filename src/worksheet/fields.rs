@@ -1,10 +1,6 @@
-//! Names the fields of a worksheet, such as `choice`, `right` and `points`. Reads and writes these
-//! fields for both files and links. Has the error messages for a field that is unknown, misplaced
-//! or repeated. Other messages report a second option that is marked as right, or a wrong format
-//! version. This file also trims texts and removes control characters.
-//!
-//! A worksheet is converted to and from a flat list of these fields. The file and the link both
-//! encode that list.
+//! Converts a worksheet to and from a flat list of named fields, which both its file and its link
+//! encode. Trims texts and removes control characters. Reports an unknown or misplaced field, a
+//! repeated text, a second right option and a wrong format version.
 //!
 //! | Field | Meaning |
 //! |---|---|
@@ -24,7 +20,8 @@ use crate::link::Link;
 /// A field's name and value.
 pub(super) type Field = (&'static str, String);
 
-/// Trims `text` and each line's end, and removes control characters other than line breaks.
+/// Trims `text` and each line's end, and removes control characters other than line breaks. Tabs
+/// become spaces.
 pub(super) fn clean(text: &str) -> String {
     let text = text.replace("\r\n", "\n").replace('\r', "\n").replace('\t', " ");
     let text: String = text.chars().filter(|c| *c == '\n' || !c.is_control()).collect();

@@ -1,12 +1,11 @@
-//! Reads and writes the lines of a worksheet's file, including the first line, `#` comments and `|`
-//! continuation lines. Adds line numbers to error messages. The names of the fields are in
-//! `fields.rs`.
+//! The text format of a worksheet's file: a version line, then one field per line, with `#`
+//! comments and `|` continuation lines. An error in a field gives its line number. The fields are
+//! listed in `fields.rs`.
 //!
-//! The file has one field per line. The lecturer does not share the file, because it includes the
-//! answer keys.
+//! The lecturer does not share the file, because it includes the answer keys.
 //!
-//! The first line gives the format version. Each field is a name followed by its value. This
-//! worksheet has a title and one question, which is worth 2 points:
+//! Each field is a name followed by its value. This worksheet has a title and one question, which
+//! is worth 2 points:
 //!
 //! ```text
 //! worksheet 1

@@ -1,9 +1,6 @@
-//! Defines the kinds of worksheet items, with their names and default points. Turns a pasted link
-//! into an item with a title. Gives each student the link to that student's variant of an exercise.
-//! Removes answer keys and solutions from the students' copy. Also decides which edits to an item
-//! make the worksheet count as a different worksheet.
-//!
-//! An item is something to open in the lab, or a question to answer.
+//! An item of a worksheet: a chapter, run or exercise to open, or a question to answer. Covers
+//! default points, the title for a pasted link, each student's variant of an exercise, removing
+//! keys and solutions from the students' copy, and which edits invalidate existing answers.
 
 use super::NAME;
 use super::fields::{clean, excerpt};

@@ -1,7 +1,6 @@
-//! Sets the limits on a worksheet's items, options, points and text lengths. Also limits the size
-//! of a worksheet's link, of its file, and of a hand-in (a student's answers). Has the error
-//! messages for anything that is too long or too large. `validation.rs` checks a worksheet against
-//! the limits.
+//! The limits on a worksheet: items, options, points, text lengths, and the sizes of its link, its
+//! file and a student's hand-in. Has the error messages for what is too long or too large.
+//! `validation.rs` checks a worksheet against the limits.
 
 pub use super::validation::Problem;
 

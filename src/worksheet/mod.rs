@@ -1,6 +1,5 @@
-//! Defines a worksheet, which is a titled sequence of chapters, runs, exercises and questions. This
-//! file sets the format version and computes a worksheet's fingerprint. A hand-in (a student's
-//! answers) uses the fingerprint to identify its worksheet.
+//! A worksheet is a list of chapters, runs, exercises and questions that a lecturer hands out. This
+//! file has the format version, and the fingerprint that ties a student's answers to the worksheet.
 //!
 //! A lecturer keeps a worksheet as a file, which includes the answer keys. Students get the
 //! worksheet as a link, without the keys. Each student hands in all answers as another link, a

@@ -1,7 +1,6 @@
-//! Defines the fields of a hand-in. A hand-in is a link that holds a student's ID, name and answers
-//! to a worksheet. This file decides whether an item counts as answered. A solution that was made
-//! for another student ID does not count. This file also decides which problems, such as a missing
-//! ID, prevent a student from handing in.
+//! A hand-in is a link that holds a student's ID, name and answers to a worksheet. This file reads
+//! and writes it, and decides what prevents handing in, such as a missing ID, and which items count
+//! as answered. A solution to another student's variant does not.
 //!
 //! A hand-in does not say whether its answers are correct. The grader replays each solution against
 //! the lecturer's copy of the worksheet, so a student gains nothing by editing the link.

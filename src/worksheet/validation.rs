@@ -1,6 +1,6 @@
 //! Checks a worksheet before students get it, and has the error message for each problem. The
-//! problems are a missing text, an exceeded limit, too few options, a repeated option, and an
-//! unknown exercise. The limits are in `limits.rs`.
+//! problems are a missing text, an exceeded limit, too few options, a repeated option, an unknown
+//! pattern, and an unknown or invalid exercise. The limits are in `limits.rs`.
 
 use super::fields::{clean, excerpt, link_text};
 use super::limits::{
@@ -71,8 +71,8 @@ impl Worksheet {
         }
     }
 
-    /// Returns everything that is missing or over a limit. This does not check that the patterns
-    /// and exercises exist.
+    /// Returns everything that is missing, invalid or over a limit. This does not check that the
+    /// patterns and exercises exist.
     pub fn problems(&self) -> Vec<Problem> {
         let count = self.items.len();
         let whole = [

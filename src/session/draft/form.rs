@@ -1,9 +1,8 @@
-//! Defines the goal rows and budget rows of the form in which a teacher writes an exercise. Sets
-//! the choices in each row, such as "Break a guarantee", and the initial values of a new row. Also
-//! has the error messages for invalid input.
+//! The rows of the form in which a teacher writes an exercise, with their choices, initial values
+//! and error messages.
 //!
-//! A budget row names an intervention that students may use. Rows can be converted to and from
-//! their text in a link.
+//! A goal row says what students must achieve, such as "Break a guarantee". A budget row names an
+//! intervention that they may use. Both convert to and from their text in a link.
 
 use crate::exercise::goal::verdict;
 use crate::exercise::{Allowed, Goal, plural_noun};

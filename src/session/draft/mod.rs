@@ -1,13 +1,12 @@
-//! Defines a draft, which holds the contents of the panel **Prepare this run for others**. A draft
-//! has notes (annotations on events) and, optionally, an exercise.
+//! A draft is a run that an author is preparing to share, with notes and an optional exercise. It
+//! holds the contents of the panel **Prepare this run for others**.
+//!
+//! The author works in an ordinary run, in which nothing is locked. The draft divides that run's
+//! interventions into those that students are given and those that are the author's solution.
 //!
 //! `Drafts::follow` updates the draft from the session, and `Drafts::annotate` writes the draft's
 //! notes into the session's link. `Draft::review` returns the link to share, or the problem that
 //! prevents sharing.
-//!
-//! The author works in an ordinary run, in which no setting or intervention is locked. The draft
-//! divides that run's interventions into two groups. Students receive one group as part of the
-//! exercise. The other group is the author's solution.
 //!
 //! The draft's fields hold text exactly as the author entered it, so invalid input is reported and
 //! never discarded.

@@ -1,10 +1,9 @@
-//! Adds, moves, removes and restores the notes that an author is writing. Warns if a note is too
-//! long, and decides whether playback stops at a new note. When the run changes, this file keeps
-//! each note attached to the same moment. The limits on notes are in `src/session/notes.rs`.
+//! The notes that an author is writing: adding, moving, removing and restoring them, and the
+//! warning about one that is too long. By default, playback stops at a new note. The limits on
+//! notes are in `src/session/notes.rs`.
 //!
-//! A draft is a run that an author is preparing to share. A note is the author's annotation on an
-//! event. Event numbers shift when the author changes the run, so each note finds its event again
-//! by the event's time and caption.
+//! A note stays at the same moment when the author changes the run. Event numbers shift, so the
+//! note finds its event again by the event's time and caption.
 
 use super::Draft;
 use crate::run::Trace;

@@ -1,9 +1,8 @@
-//! Decides whether a change to an author's run updates the current draft or starts a new draft.
-//! Implements **Restore the earlier draft** and **Edit this exercise**. Also serializes the drafts
-//! for storage.
+//! Keeps an author's draft in step with the run on screen, and serializes it for storage.
+//! Implements **Restore the earlier draft** and **Edit this exercise**.
 //!
-//! A draft is what the author is preparing to share: a run, its annotations and its exercise.
-//! Opening an unrelated run starts a new draft. The old draft is kept, so that it can be restored.
+//! Editing the run updates the current draft. Opening an unrelated run starts a new draft, and
+//! keeps the old one so that it can be restored. The notes in the link tell the two cases apart.
 
 use super::{BudgetRow, Draft, GoalRow, run_of};
 use crate::exercise::altered::goal_without_record;

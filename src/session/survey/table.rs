@@ -23,7 +23,7 @@ impl Survey {
         writeln!(out, "Seeds 1 to {}. Mean, 95 % interval; = theory", self.runs)?;
         for plot in sweep.plots {
             writeln!(out, "\n{}", self.label(plot.metric))?;
-            self.chart(plot, out)?;
+            self.write_plot(plot, out)?;
             for source in self.sources(plot.metric) {
                 writeln!(out, "theory: {source}")?;
             }
@@ -31,7 +31,7 @@ impl Survey {
         Ok(())
     }
 
-    fn chart(&self, plot: &Plot, out: &mut String) -> fmt::Result {
+    fn write_plot(&self, plot: &Plot, out: &mut String) -> fmt::Result {
         let over = self.over.map_or("", |over| over.name);
         let first = &self.lines[0].rows;
         let head = |line: &SurveyLine| line.name.to_string();

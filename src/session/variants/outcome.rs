@@ -1,6 +1,6 @@
-//! Chooses the rows of the "Compare settings" table, and has the text of the cells, such as "holds"
-//! or "not judged". The rows cover guarantees, metrics, costs, each node's state "at the end", and
-//! the way that the run ends. This file also explains why an intervention had no effect.
+//! Summarizes a finished run as one column of the "Compare settings" table: guarantees ("holds",
+//! "not judged"), metrics, costs, each node's state "at the end", and how the run ends. Also
+//! explains why an intervention had no effect.
 
 use super::{Cell, Topic};
 use crate::export::json::end_word;
@@ -80,7 +80,7 @@ fn verdict_cell(verdict: &Verdict) -> Cell {
 
 /// Returns the cell for a node's final state, or `None` if there is nothing to show. The cell shows
 /// the badge of the node's card, or the card's summary line if there is no badge. If the state is
-/// bad, it shows both.
+/// bad, it shows both. It also says if the node is down or paused.
 fn final_state(trace: &Trace, node: NodeId) -> Option<Cell> {
     let stage = trace.stage();
     let card = &stage.card(trace.last(), node);

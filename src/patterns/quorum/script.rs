@@ -1,7 +1,6 @@
-//! Defines the requests and faults that happen without user input. There are three workloads: the
-//! story, the probe (writes followed by one read) and the busy doctors. This file decides when the
-//! requests and faults happen, and which allergies the doctors write. It also decides which clinic
-//! is slow and which clinic crashes.
+//! The scripted requests and faults of each workload: the story, the probe (writes followed by one
+//! read) and the busy doctors. This sets their timing, the allergies that are written, and which
+//! clinics are slow or crash.
 
 use super::message::{Command, Message, Note, OpKind};
 use super::story::{A, Now};
@@ -35,9 +34,9 @@ fn read(at: NodeId) -> Intervention<Quorum> {
     Intervention::Command(at, Command::Read)
 }
 
-/// The default scenario. One clinic is down and, with five or more clinics, another is slow. A
-/// write is confirmed without those clinics. Then the crashed clinic restarts, and other doctors
-/// read.
+/// The default scenario. One clinic crashes (if N ≥ 3) and another is slow (if N ≥ 5). A doctor
+/// writes. Once her write has succeeded or failed, the crashed clinic restarts and the other
+/// doctors read.
 fn scenario(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     let n = quorum.n;
     let last = NodeId(n - 1);
@@ -45,8 +44,8 @@ fn scenario(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     let slow = (n >= 5).then(|| NodeId(n - 2));
     if let Some(to) = slow {
         let delay = quorum.delay.times(12);
-        let is_slow_write = move |from, to_, message: &Message| {
-            (from, to_) == (A, to) && matches!(message, Message::Write { .. })
+        let is_slow_write = move |from, receiver, message: &Message| {
+            (from, receiver) == (A, to) && matches!(message, Message::Write { .. })
         };
         cues.push(Cue::sent(
             is_slow_write,
@@ -62,12 +61,12 @@ fn scenario(quorum: &Quorum) -> Vec<Cue<Quorum>> {
         let restart = Intervention::Fault(Fault::Restart(last));
         cues.push(Cue::once(ended(OpKind::Write, 1), Span::ms(2), restart));
     }
-    let first = match (quorum.clients, slow) {
+    let first_reader = match (quorum.clients, slow) {
         (1, _) => A,
         (_, Some(slow)) => slow,
         (_, None) => NodeId(1 % n),
     };
-    cues.push(Cue::once(ended(OpKind::Write, 1), Span::ms(6), read(first)));
+    cues.push(Cue::once(ended(OpKind::Write, 1), Span::ms(6), read(first_reader)));
     for doctor in 3..=quorum.clients {
         let at = NodeId((doctor - 2) % n);
         let earlier = usize::from(doctor - 2);

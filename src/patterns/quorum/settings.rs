@@ -1,6 +1,6 @@
-//! Declares the settings, with their ranges, defaults and options. Sets the default timeout. Also
-//! decides whether the quorums overlap and whether versions carry timestamps. The labels and help
-//! texts are in `text/settings.rs`. The interval between attempts to deliver a hint is in
+//! The quorum pattern's settings, such as N, R, W and the timeout, with their ranges and defaults.
+//! What follows from them is here too: whether quorums overlap and versions carry timestamps.
+//! Labels and help are in `text/settings.rs`, and the retry interval of hints in
 //! `hinted_handoff.rs`.
 
 use super::Latency;

@@ -1,12 +1,9 @@
-//! Defines the story that is shown outside the chapters. Decides which event triggers each part of
-//! that story, such as the part about a lost update. Also works out why a read was stale. The
-//! wording is in `text/story.rs`.
+//! The story that narrates a run outside the chapters. This file detects the moments that get a
+//! caption (a story part), such as a lost update, and works out why a read was stale. The wording
+//! is in `text/story.rs`.
 //!
-//! The story narrates a run in short captions called story parts.
-//!
-//! A part can narrate any run, because it depends only on the events of the run. It does not depend
-//! on the story's scheduled commands and faults (`script.rs`). Some parts ask the learner a
-//! question, and the answers are in `story_questions.rs`.
+//! A part depends only on the run's events, not on `script.rs`, so it can narrate any run. Some
+//! parts ask the learner a question, whose answer comes from `story_questions.rs`.
 
 use super::history::Entry;
 use super::message::{Message, Note, OpKind};
@@ -118,7 +115,7 @@ fn miss_reason(now: &Now, version: Version, copy: &Copy, newest: &Copy) -> MissR
     let is_hinted = now.flights.iter().any(|envelope| {
         !now.protocol.is_replica(envelope.name.from)
             && matches!(envelope.journey, DeliveryStatus::Arrived(_))
-            && matches!(envelope.message, Message::Ack { version: of, .. } if of == version)
+            && matches!(envelope.message, Message::Ack { version: acked, .. } if acked == version)
     });
     if covers(copy) {
         MissReason::Outranked
@@ -208,12 +205,12 @@ fn lost_update(now: &Now) -> Option<String> {
     if holders + usize::from(quorum.r) <= usize::from(quorum.n) {
         return None;
     }
-    // A deliberate overwrite is not a lost update. A winner that knew of the write has a higher
-    // counter, so exclude that case.
-    let number = |write: &Entry| write.version.map(|version| version.counter);
+    // A deliberate overwrite is not a lost update. If the winner's clinic had known of the other
+    // write, the winner would have the higher counter. So require that its counter is not higher.
+    let counter_of = |write: &Entry| write.version.map(|version| version.counter);
     let beaten = |write: &&Entry| {
         let is_concurrent = !write.precedes(winner) && !winner.precedes(write);
-        is_concurrent && write.version < winner.version && number(winner) <= number(write)
+        is_concurrent && write.version < winner.version && counter_of(winner) <= counter_of(write)
     };
     // Search backward from the most recently confirmed write. Stop at a write that was confirmed
     // before the winner began. Neither that write nor any earlier one is concurrent with the
@@ -256,8 +253,8 @@ fn converged(now: &Now) -> Option<String> {
     now.arrived()?;
     let copy = |id: NodeId| copy_at(now, id);
     let same = now.protocol.replicas().all(|id| copy(id) == copy(A));
-    let new = copy(A).newest() != INITIAL_VERSION;
-    (same && new).then(|| text::converged(now.protocol.n, &copy(A)))
+    let is_updated = copy(A).newest() != INITIAL_VERSION;
+    (same && is_updated).then(|| text::converged(now.protocol.n, &copy(A)))
 }
 
 /// Returns a custom caption for two kinds of step: a doctor's request, and a clinic's message to

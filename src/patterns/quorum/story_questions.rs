@@ -1,10 +1,8 @@
-//! Decides when the story asks each question, and which answer is correct. These questions appear
-//! only outside the chapters. For a question, this file can also list other runs in which a
-//! different answer is right.
+//! The questions that the story asks outside the chapters: when each is asked, which answer is
+//! correct, and links to runs in which another answer is.
 //!
-//! Each question has a precondition, which must hold before the question is asked. Each question
-//! also has a function that returns the correct answer once the run has revealed that answer. An
-//! answer is an index into the question's options in `text/story.rs`.
+//! Each question has two functions. One is the precondition for asking it. The other returns the
+//! correct answer once the run has revealed it, as an index into the options in `text/story.rs`.
 
 use super::message::{Message, Note, OpKind};
 use super::story::{A, Now, fresh, has_version};

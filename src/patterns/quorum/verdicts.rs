@@ -1,8 +1,6 @@
-//! Has the short sentences that report a run's outcome, such as "a doctor saw an outdated chart".
-//! The sentences appear in the run's verdict and in exercises. This file also decides which broken
-//! guarantee is reported first.
-//!
-//! There are sentences for the guarantees and for the values of metrics.
+//! The short sentences that report a run's guarantees and metrics in its verdict and in exercises,
+//! such as "a doctor saw an outdated chart". Their order decides which broken guarantee is reported
+//! first.
 
 use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

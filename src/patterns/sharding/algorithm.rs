@@ -1,6 +1,6 @@
-//! The ids of the pseudocode lines, and the rules, which are the lines that the learner can switch
-//! off. Each rule has an explanation. Each rule also names the guarantee that it protects, and an
-//! example run in which that guarantee breaks.
+//! The ids of the pseudocode's lines, and the rules that the learner can switch off. Each rule has
+//! a reason, a guarantee that it protects, and an example run that breaks this guarantee when the
+//! rule is off.
 
 use super::guarantees::{FRESH, KEPT, ONE_OWNER, SETTLED};
 use super::model_checks::{ADD, DUPLICATING, JOIN, JOINING, LEAVE_VIEW, VIEW, small};

@@ -1,10 +1,10 @@
-//! Implements the app server, which uses its own copy of the map to route each request. The server
-//! sends a request again after a `Moved` reply, and gives up after a timeout. This file also
-//! generates the requests for the "Traffic" setting. It decides how long that traffic lasts, and
-//! which requests go to the hot cart (the most requested cart).
+//! The app server, which routes each request for a cart to a storage node and gives up after a
+//! timeout. It also generates the requests of the "Traffic" setting, and decides how long that
+//! traffic lasts and which requests go to the hot (most requested) cart.
 //!
-//! The map assigns each shopping cart to the storage node that owns the cart. The app server's copy
-//! of the map may be stale.
+//! The server looks up a cart's owner in its own copy of the map, which may be stale. A node that
+//! no longer owns the cart replies `Moved` with a newer map, and the server routes the request
+//! again.
 
 use super::algorithm::Line;
 use super::message::{Command, Message, Note, Origin, Request, Timer};
@@ -19,9 +19,10 @@ const TRAFFIC_SECONDS: u32 = 2;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct AppServer {
     pub(super) map: Map,
-    /// The id of the latest request. It is on disk, so that a late reply never matches a new one.
+    /// The id of the latest request. It survives a crash, so that a late reply never matches a
+    /// request made after the restart.
     pub(super) last_request_id: u32,
-    /// Number of requests to view a cart that the `traffic` setting has generated so far.
+    /// Number of requests generated so far for the `traffic` setting.
     pub(super) traffic_generated: u32,
     /// The unanswered requests, in memory.
     pub(super) open: SortedMap<u32, Request>,
@@ -114,7 +115,7 @@ impl AppServer {
 }
 
 impl Sharding {
-    /// Returns the total number of requests to view a cart that the `traffic` setting generates.
+    /// Returns how many requests the `traffic` setting generates in all. Each one views a cart.
     pub(super) fn traffic_total(&self) -> u32 {
         TRAFFIC_SECONDS * self.settings.traffic
     }

@@ -1,6 +1,5 @@
-//! Decides what the inspector shows on each node's card, and has the text of the cards. Limits the
-//! number of carts that the inspector lists. Also defines each node's badge in the diagram, and the
-//! bars that show a node's status, such as "waits for a handoff".
+//! Each node's state, worded for display: its card in the inspector, which lists a limited number
+//! of carts, and its badge and status bars in the diagram, such as "waits for a handoff".
 
 use super::Sharding;
 use super::message::{Carts, Items, contents, describe_carts, keys};

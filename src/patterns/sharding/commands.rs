@@ -1,6 +1,5 @@
-//! Defines and parses the commands. A user can view a cart, add an item, add a node, or remove a
-//! node. This file holds the commands' labels, the default cart number and the suggested items. It
-//! also picks the node that the pattern suggests for the command "Add a node".
+//! The commands that a user can give: view a cart, add an item, add a node and remove a node. Their
+//! labels and parsing are here, with the cart, items and node that they suggest.
 
 use super::Sharding;
 use super::message::{Change, Command};

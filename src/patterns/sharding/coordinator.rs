@@ -1,9 +1,8 @@
-//! Implements the coordinator, which adds and removes storage nodes. The coordinator makes one
-//! change at a time, and publishes each new version of the map. It rejects an invalid change, such
-//! as removing the last node, and reports the reason. The interval for resending a map is in
-//! `protocol.rs`.
+//! The coordinator, which adds and removes storage nodes one at a time. It rejects an invalid
+//! change, such as removing the last node, and says why. Its resend interval is in `protocol.rs`.
 //!
-//! The map assigns carts to nodes. Each version of the map has a number.
+//! For each change, it publishes a new version of the map that assigns carts to nodes. The change
+//! is finished once every node of the old and the new map has reported `Done`.
 
 use super::algorithm::Line;
 use super::message::{Change, Command, Message, Note, Timer};

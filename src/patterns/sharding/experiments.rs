@@ -1,8 +1,5 @@
-//! Defines the experiments and sweeps, with their links, titles, hints and topics. Also holds the
-//! study, which is the set of defaults for **Compare settings** and **Many runs**.
-//!
-//! An experiment is a prepared run. A sweep is a series of runs over the values of one setting. The
-//! study says which setting to compare and which run to measure by default.
+//! The prepared runs (experiments) and series of runs (sweeps), with their links, titles, hints and
+//! topics. The defaults for **Compare settings** and **Many runs** are here too.
 
 use crate::lesson::{Phrase, Plot, Preset, Setting, Spacing, Study, Sweep, phrase};
 use crate::patterns::kit::tables::Experiments;
@@ -162,7 +159,8 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
 ];
 
-/// Returns the study: the setting to compare, and the settings under which to measure.
+/// Returns the defaults for **Compare settings** and **Many runs**: the setting to compare, and the
+/// run to measure.
 pub(super) fn study() -> Study {
     Study { compare: Some("placement"), measure: "carts=1000" }
 }

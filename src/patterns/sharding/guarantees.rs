@@ -1,5 +1,5 @@
-//! Checks the guarantees, and has the text that describes each violation. Decides when a move of
-//! carts between nodes counts as blocked. The titles of the guarantees are in `verdicts.rs`.
+//! Checks the sharding guarantees, such as one owner per cart, and describes each violation. Also
+//! decides when a move of carts counts as blocked. The guarantees' titles are in `verdicts.rs`.
 
 use super::Sharding;
 use super::algorithm::Line;

@@ -1,9 +1,6 @@
-//! Records the facts that the guarantees and metrics need. These include the confirmed items, the
-//! moved carts, the slowest response time and the number of unanswered requests. For each request
-//! to view a cart, the history also records which items the answer should show. This file also
-//! decides when a cart has moved needlessly.
-//!
-//! The history shows a run as an outside observer sees it. The nodes cannot read the history.
+//! An outside observer's record of a run, which the guarantees and metrics read but the nodes
+//! cannot. It tracks confirmed items, what each view of a cart should show, carts that moved
+//! (needlessly or not), the slowest response and the requests that timed out.
 
 use super::message::{Items, Note};
 use super::placement::{Key, Map};

@@ -1,6 +1,5 @@
-//! Computes and labels the metrics of a run. Examples are the number of moved carts, and the
-//! variance of the nodes' shares of the carts. This file also holds the formulas for the metrics'
-//! theoretical values.
+//! The metrics of a run, such as how many carts moved and how evenly they are spread, with their
+//! labels and the formulas that predict them.
 //!
 //! The formulas give averages over random hashes, and use three symbols. N is the number of nodes
 //! before a new node joins. V is the number of points that each node has on the hash ring. K is the

@@ -1,8 +1,5 @@
-//! Defines the messages, commands, timers and notes, and the sentences that describe them as events
-//! of a run. Sets the size of each message in bytes. Also names the item that every cart holds at
-//! the start.
-//!
-//! A note is something that a node reports during a step.
+//! The sharding protocol's messages, commands, timers and notes, and the sentences that describe
+//! them in a run. Message sizes in bytes and the item that every cart starts with are set here.
 
 use super::placement::{APP, Key, Map, name};
 use crate::lesson::{MessageRole, Milestone};

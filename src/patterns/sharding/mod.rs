@@ -1,13 +1,13 @@
 //! Sharding and consistent hashing, illustrated by shopping carts on several nodes. This file
-//! connects the pattern to the lab. It sets the mean delay of an ordinary message and the mean
-//! delay of a handoff. It also limits how long a run waits for carts to finish moving.
+//! connects the pattern to the lab, and sets the mean message delays and how long a run waits for
+//! carts to finish moving.
 //!
 //! A versioned map says which storage node owns each cart. A coordinator publishes a new map when a
 //! node joins or leaves. The old owners then hand the affected carts off to the new owners. An app
 //! server routes requests by its own copy of the map, and that copy may be stale. In this example,
 //! node D joins and takes over cart 63 from node C:
 //!
-//! 1. The coordinator sends `NewMap` to every node. From now on, D owns cart 63.
+//! 1. The coordinator sends `NewMap` to every node. In the new map, D owns cart 63.
 //! 2. C sends the cart to D in a `Handoff`. C stops answering for the cart, but keeps a copy.
 //! 3. The app server, whose map is stale, sends an `Add` for the cart to C. C replies `Moved`, with
 //!    the new map.

@@ -1,10 +1,9 @@
-//! Decides which node owns a cart, using either hash mod N or a hash ring with virtual nodes. Holds
-//! the hash function and the maximum number of carts. Also holds the fixed carts and the fixed ring
-//! points that the story uses. Decides which cart belongs to the shopper Ana, and which cart is the
-//! hot (most requested) cart. Names the storage nodes.
+//! Decides which node owns a cart, by hash mod N or by consistent hashing. The hash function, the
+//! maximum number of carts and the nodes' names are here, as are the story's fixed hashes, Ana's
+//! cart and the hot (most requested) cart.
 //!
-//! The hash ring implements consistent hashing. Each node has several points on the ring. These
-//! points are called virtual nodes.
+//! Consistent hashing arranges the hashes in a ring, on which each node has several points (virtual
+//! nodes). A cart belongs to the node with the next point clockwise from the cart's hash.
 
 use super::settings::{Hashes, Placement, Settings};
 use crate::patterns::kit::names;
@@ -19,8 +18,8 @@ pub(super) const COORDINATOR: NodeId = NodeId(1);
 pub(super) const FIRST_SHARD: u16 = 2;
 
 /// The carts used in the story. The first is Ana's, which the story follows, and the second is
-/// Mia's, the hot cart. They are chosen so that a join moves exactly the share that theory
-/// predicts: 3 of 12 on the ring, and 9 of 12 with mod N.
+/// Mia's, the hot cart. The numbers are chosen so that adding a fourth node moves exactly the share
+/// that theory predicts: 3 of 12 on the ring, and 9 of 12 with mod N.
 const STORY_CARTS: [Key; 12] = [63, 55, 5, 13, 22, 30, 38, 47, 72, 80, 88, 93];
 /// The story's points on the ring, for Nodes A to E.
 const STORY_POINTS: [[u64; 3]; 5] =

@@ -1,10 +1,6 @@
-//! Creates and names the app server and the coordinator. Creates the storage nodes, including the
-//! spare node that can join later. Sets the interval for resending maps and handoffs. If a move of
-//! carts is blocked, this file decides when the run ends. It also ensures that the unfinished move
-//! does not count as a violation of a guarantee.
-//!
-//! This file implements `Protocol`. It dispatches each input to the handler for the receiving
-//! node's role.
+//! Connects the sharding nodes to the simulator: creates and names them, including the spare that
+//! can join later, and dispatches their inputs. Sets the interval for resending maps and handoffs.
+//! If a move of carts is blocked, the run ends without counting that as a violation.
 
 use super::algorithm::Line;
 use super::app_server::AppServer;

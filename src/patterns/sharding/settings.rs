@@ -1,6 +1,5 @@
-//! Declares the settings, with their ranges, defaults, labels and help texts. Also decides when
-//! there are too many carts, nodes or virtual nodes for the story's fixed hashes. In that case, the
-//! run uses random hashes.
+//! The sharding pattern's settings, with their ranges, defaults, labels and help texts. A run with
+//! too many carts, nodes or virtual nodes for the story's fixed hashes gets random ones.
 
 use super::algorithm::{self, Line};
 use super::placement::KEY_MAX;

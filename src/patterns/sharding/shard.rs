@@ -1,9 +1,9 @@
-//! Implements a storage node. The node serves the carts that it owns, and redirects requests for
-//! other carts. If a requested cart has not arrived yet, the node holds the request. When the map
-//! changes, the node sends, receives and acknowledges handoffs. This file also sets how many
-//! requests a node serves per second. The interval for resending a handoff is in `protocol.rs`.
+//! A storage node, which serves the carts that it owns and redirects requests for the others. Its
+//! limit of requests per second is set here, and its resend interval in `protocol.rs`.
 //!
-//! The map assigns carts to nodes. A handoff sends the affected carts to their new owner.
+//! When a new map gives a cart to another node, the old owner sends it there (a handoff) and keeps
+//! a copy until the new owner acknowledges it. The new owner holds requests for the cart until the
+//! handoff has arrived.
 
 use super::algorithm::Line;
 use super::message::{BOOK, Carts, Items, Message, Note, Request, Timer, keys};

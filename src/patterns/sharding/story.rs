@@ -1,7 +1,5 @@
-//! The story that is shown outside the chapters, which have their own text. This file has the
-//! trigger and the text of each part of that story, such as the part about a long queue.
-//!
-//! A story part is a caption that appears when a certain event occurs.
+//! The story that narrates a run outside the chapters: the text of each caption (story part), and
+//! the event that triggers it, such as a queue growing long.
 
 use super::Sharding;
 use super::message::{Note, Origin, describe_carts};

@@ -1,5 +1,5 @@
-//! Has the titles and explanations of the guarantees. Also has the short sentences that report a
-//! run's outcome. Those sentences appear in the run's verdict and in exercises.
+//! The titles and explanations of the guarantees, and the short sentences that report a run's
+//! outcome in its verdict and in exercises.
 
 use super::guarantees::{FRESH, KEPT, MINIMAL, ONE_OWNER, SETTLED};
 use crate::lesson::statement::Unit::{Count, Millis};

@@ -1,6 +1,5 @@
-//! Draws a clinic as a building. A clipboard shows the clinic's copy of the patient's chart. This
-//! file chooses the chart's color and its labels, such as "repaired" or "hint". It also decides how
-//! a crashed clinic looks.
+//! Draws a clinic as a building, with its copy of the patient's chart on a clipboard. The chart's
+//! color and labels ("repaired", "hint") are chosen here, as is the look of a crashed clinic.
 
 use super::cue::NO_QUORUMS;
 use super::labels::{self, first_fitting};
@@ -10,7 +9,7 @@ use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
 use crate::patterns::quorum::record::{Copy, clinic as name, letter};
 use crate::sim::{NodeId, Status};
 
-/// A clinic that is at least this wide has a full name, a window and a door.
+/// Minimum width at which a clinic has a window and a door.
 const FULL_WIDTH: f64 = 140.0;
 
 pub(super) fn clinic(ctx: &SceneContext<'_>, id: NodeId) -> Item {

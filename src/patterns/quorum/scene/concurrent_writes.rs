@@ -1,6 +1,7 @@
-//! Draws an example of two concurrent writes in which the last writer wins. The example replaces
-//! the run's real requests in the scene. Doctor 2's read is redrawn as a second write, which
-//! overwrites Doctor 1's write at every clinic.
+//! Draws a made-up example of two concurrent writes in which the last writer wins.
+//!
+//! The example replaces the run's real requests. Doctor 2's read is redrawn as a second write,
+//! which overwrites Doctor 1's write at every clinic.
 
 use super::labels::{allergies, capitalized};
 use super::requests::{Request, Requests, State};
@@ -15,18 +16,18 @@ use crate::sim::NodeId;
 const LATER_VALUE: &str = "latex";
 
 /// Turns the latest write and read in `requests` into two confirmed writes. The earlier write is
-/// acknowledged by the first W clinics, and the later one by the last W. `clinics` is the number of
-/// clinics. Returns the copy of the later write.
-pub(super) fn apply(requests: &mut Requests, clinics: u16) -> Option<Copy> {
+/// acknowledged by the first W clinics, and the later one by the last W. Returns the copy of the
+/// later write.
+pub(super) fn apply(requests: &mut Requests, clinic_count: u16) -> Option<Copy> {
     let (earlier, later) = (requests.write.as_mut()?, requests.read.as_mut()?);
-    let version = Version { clinic: clinics, ..earlier.version? };
+    let version = Version { clinic: clinic_count, ..earlier.version? };
     let needs = earlier.needs;
     let confirm = |request: &mut Request, first: u16| {
         (request.state, request.needs) = (State::Saved, needs);
         request.counted = (first..first + needs).map(|id| (NodeId(id), None)).collect();
     };
     confirm(earlier, 0);
-    confirm(later, clinics.saturating_sub(needs));
+    confirm(later, clinic_count.saturating_sub(needs));
     later.value = LATER_VALUE.to_string();
     requests.earlier_read = None;
     let value = LATER_VALUE.to_string();

@@ -1,5 +1,5 @@
-//! Defines the scene's cues. A cue is a flag that a part of the story can set. A cue either adds an
-//! explanation to the scene or hides something that would distract from that part.
+//! The flags (cues) with which a chapter changes the quorum scene. Each one adds an explanation to
+//! the picture, or hides something that would distract from the current part of the story.
 
 /// Show no quorums, because the story has not introduced them yet.
 pub(crate) const NO_QUORUMS: &str = "no-quorums";

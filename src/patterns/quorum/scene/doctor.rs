@@ -1,5 +1,5 @@
-//! Draws the two doctors (the writer and the reader). Decides the position, the mood and the
-//! displayed name of each doctor. Also decides what the speech bubbles say.
+//! Draws the two doctors, one who writes and one who reads, with their names, positions, moods and
+//! speech bubbles.
 
 use super::coordinator::coordinator;
 use super::labels::{allergies, capitalized, is_blank, version};
@@ -33,7 +33,7 @@ pub(super) fn items(ctx: &SceneContext<'_>, side: OpKind) -> Vec<Item> {
         OpKind::Write => ("writer", Tail::Left),
         OpKind::Read => ("reader", Tail::Right),
     };
-    let (feet, slot, lines) = match (ctx.layout.room, side) {
+    let (feet, slot, max_lines) = match (ctx.layout.room, side) {
         (Room::Wide, OpKind::Write) => {
             (Point::new(40.0, 80.0), Rect::new(82.0, 12.0, 172.0, 72.0), 3)
         }
@@ -64,7 +64,7 @@ pub(super) fn items(ctx: &SceneContext<'_>, side: OpKind) -> Vec<Item> {
         let max_width = slot.width - 12.0;
         let fits = |wording: &&String| {
             let wrapped = text::wrap(wording, 14.0, max_width);
-            wrapped.len() <= lines
+            wrapped.len() <= max_lines
                 && wrapped.iter().all(|line| text::width(line, 14.0) <= max_width)
         };
         let wording = wordings.iter().find(fits).unwrap_or(&wordings[wordings.len() - 1]);

@@ -1,11 +1,9 @@
-//! Draws the panel below the clinics. The panel has a row for each quorum, and a frame around each
-//! clinic in which the quorums overlap. This file also draws the sum R + W beside the rows, and the
-//! legend that explains the versions. Below a clinic, it draws a label that says whether the write
-//! arrived, such as "missed it".
+//! Draws the panel below the clinics (the inset), which shows who is in each quorum and where the
+//! quorums overlap. The sum R + W, the legend of versions and labels such as "missed it" are here
+//! too.
 //!
-//! This panel is called the inset. It has one row for the write quorum and one for each read
-//! quorum, with a cell below each clinic. A clinic is in the overlap if it is in both the write
-//! quorum and a read quorum.
+//! The inset has one row for the write quorum and one for each read quorum, with a cell below each
+//! clinic. A clinic that is in both the write quorum and the read quorum gets a frame.
 
 use super::clinic::is_current;
 use super::cue::{NO_OVERLAP, NO_QUORUMS};
@@ -121,16 +119,18 @@ fn reply_labels(copy: Option<&Copy>) -> Vec<String> {
 /// Returns a frame around each clinic that both acknowledged the write and replied to the read. If
 /// two reads are shown, the frames refer to the read in the row directly below the write.
 fn overlaps(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
-    let (is_hidden, first) = (ctx.shot.has_cue(NO_OVERLAP), usize::from(ctx.write_back.is_some()));
+    let (is_hidden, write_row) =
+        (ctx.shot.has_cue(NO_OVERLAP), usize::from(ctx.write_back.is_some()));
     let (Some(write), Some(read), false) =
-        (rows[first].request, rows[first + 1].request, is_hidden)
+        (rows[write_row].request, rows[write_row + 1].request, is_hidden)
     else {
         return Vec::new();
     };
     let frame = |id: NodeId| {
-        let top = if rows.len() == 2 { ctx.layout.clinic(id) } else { ctx.layout.cell(id, first) };
+        let top =
+            if rows.len() == 2 { ctx.layout.clinic(id) } else { ctx.layout.cell(id, write_row) };
         let margin = if ctx.layout.room == Room::Wide && rows.len() == 2 { 4.0 } else { 2.5 };
-        let bounds = top.union(ctx.layout.cell(id, first + 1)).grown(margin);
+        let bounds = top.union(ctx.layout.cell(id, write_row + 1)).grown(margin);
         let shape = Shape::rect(bounds, 9.0).tinted(Color::Answer).stroke(Color::Answer, 2.2);
         Item::new(format!("overlap-{}", letter(id.0)), bounds).shape(shape).backdrop()
     };

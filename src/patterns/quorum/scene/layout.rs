@@ -1,6 +1,5 @@
-//! Computes the positions and sizes of the coordinators, the clinics, and the cells below the
-//! clinics. Also computes the paths (tracks) along which messages travel. Limits the number of
-//! clinics in the layouts for phones and for presenting.
+//! The positions and sizes of the coordinators and clinics, and the paths (tracks) of the messages
+//! between them. The layouts for phones and for presenting limit the number of clinics.
 //!
 //! Doctors and coordinators are on top. The clinics form one row. Below that row, one row marks the
 //! clinics in the write quorum, and another marks those in the read quorum. A clinic that is in

@@ -1,6 +1,5 @@
-//! Draws the messages in flight. Each message has a color and a label, such as "ACK" or "late
-//! reply". This file also draws the paths (tracks) from the coordinator to the clinics, but only
-//! for the most recent request.
+//! Draws the messages in flight, with their colors and labels, such as "ACK" or "late reply". The
+//! paths (tracks) from a coordinator to the clinics are drawn only for the most recent request.
 
 use super::clinic::is_current;
 use super::cue::{NO_QUORUMS, NO_REPAIR};
@@ -75,9 +74,9 @@ fn obsolete_label(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Cap
     }
 }
 
-/// Returns whether a message in flight no longer matters to its request. A reply is obsolete if it
-/// comes too late to count. A message from the coordinator is obsolete once its request has
-/// finished and a newer one has begun.
+/// Returns whether a message in flight no longer matters to its request. A reply is obsolete once
+/// its request has finished. A `Write` or `Read` is obsolete only if a newer request has begun as
+/// well.
 fn is_obsolete(ctx: &SceneContext<'_>, delivery: Flight, message: &Message) -> bool {
     let active = ctx.requests.latest(ctx.requests.active());
     let is_open = |op: &OpId| {

@@ -1,6 +1,5 @@
-//! Assembles the quorum scene from the doctors, the coordinators, the clinics and the rows that
-//! show the quorums. Sets the colors of reads and writes. Also decides whether the scene shows the
-//! messages or an illustration in their place, and picks that illustration.
+//! The quorum pattern's picture of one moment in a run. This file assembles the pieces, sets the
+//! colors of reads and writes, and decides when an illustration replaces the messages.
 //!
 //! Two doctors and the coordinators of their requests are on top. Below them is a row of clinics.
 //! At the bottom, a panel shows which clinics are in which quorum.

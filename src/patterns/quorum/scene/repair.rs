@@ -1,8 +1,8 @@
 //! Draws a completed read repair, with an arrow from the read's coordinator to each repaired
 //! clinic. Read repair sends the newest copy to the clinics that replied with an older one.
 //!
-//! This file also looks up the replies that came too late to count toward the quorum, so that the
-//! scene can show those replies.
+//! A reply can trigger a repair even if it came too late to count toward the quorum, so the scene
+//! shows such replies too.
 
 use super::cue::REPAIR;
 use super::requests::Request;

@@ -49,7 +49,7 @@ pub(super) struct Request {
 pub(super) struct Requests {
     pub(super) write: Option<Request>,
     pub(super) read: Option<Request>,
-    /// The read before the latest one, if it began after the latest write and was answered.
+    /// The second-to-last read, if it began after the latest write began and has been answered.
     pub(super) earlier_read: Option<Request>,
     /// The clinics that read repair has reached since the latest write began.
     pub(super) repaired: Vec<NodeId>,

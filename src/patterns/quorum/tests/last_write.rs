@@ -17,8 +17,8 @@ use std::collections::BTreeMap;
 /// For each written value, the events at which its write was invoked and confirmed.
 type Writes = BTreeMap<String, (u32, Option<u32>)>;
 
-/// Returns a random link with R + W > N, random faults and accurate clocks. It gets 4 to 23
-/// additional requests, each a read or a write. Every write has a distinct value.
+/// Returns a random link with R + W > N, random faults and accurate clocks, plus 4 to 23 random
+/// reads and writes. Every write has a distinct value.
 fn random_link(quorum: &dyn AnyLesson, number: u64) -> Link {
     let mut rng = seeded_rng(0x1a57, number);
     let n = 1 + below(&mut rng, 6);

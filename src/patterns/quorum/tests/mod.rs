@@ -251,9 +251,9 @@ fn every_broken_rule_breaks_a_guarantee() {
     }
 }
 
-/// Reproduces the results of Probabilistically Bounded Staleness (PBS, VLDB 2012) for N = 3 and R =
-/// W = 1: the probability that a read is fresh if it starts right after the write is confirmed, and
-/// the 99.9th-percentile latencies in ms.
+/// Reproduces two results of Probabilistically Bounded Staleness (PBS, VLDB 2012) for N = 3 and
+/// R = W = 1. One is the probability that a read is fresh if it starts right after the write is
+/// confirmed. The other is the 99.9th-percentile latency of reads and writes, in ms.
 #[test]
 fn measured_latencies_are_those_of_pbs() {
     const RUNS: u64 = 120_000;

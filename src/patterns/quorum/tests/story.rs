@@ -1,7 +1,9 @@
-//! Tests that the story (the narration of a run) is accurate in random runs. `Oracle` works out
-//! independently what happened, using only the messages and the clinics' copies of the record.
-//! `Oracle` then builds the texts that are true at each step. Every text that the story shows must
-//! be one of those texts.
+//! Tests that the story narrates random runs accurately, and that the texts fit their length
+//! limits.
+//!
+//! `Oracle` works out what happened, mostly from the messages and the clinics' copies of the
+//! record, and builds the texts that are true at each step. Every text that the story shows must be
+//! one of them.
 
 use super::{part_text, run};
 use crate::lesson::{AnyLesson, Entry, Lesson, Moment};
@@ -158,9 +160,9 @@ impl Oracle {
                     let replies = self
                         .read_replies
                         .iter()
-                        .filter(|(at, of, _)| (*at, *of) == (reader, owner));
+                        .filter(|(at, from, _)| (*at, *from) == (reader, owner));
                     let texts: Vec<String> = replies
-                        .map(|(.., replies)| text::repair(reader, owner, replies, copy))
+                        .map(|(.., stale)| text::repair(reader, owner, stale, copy))
                         .collect();
                     texts.into_iter().for_each(|text| self.allow("repair", text));
                 }

@@ -40,7 +40,7 @@ fn a_wrong_clock_loses_the_last_write_and_the_story_says_so() {
     assert_eq!(metric(&trace, "stale_reads"), Some(1.0));
     let (iodine, latex) = (("iodine", v2_by(1)), ("latex", v2_by(3)));
     assert_eq!(part_text(&trace, "clocks"), Some(text::lost_to_clock_skew(iodine, latex)));
-    // A write stamped by a clock that is ahead beats every later write.
+    // A write stamped by a clock that is 1 s ahead beats the write that follows it.
     let ahead = format!(
         "skip=all&latency=constant&do=1ms.clock.C.1s,100%~{}",
         SEQUENTIAL_WRITES.trim_start_matches("do=")

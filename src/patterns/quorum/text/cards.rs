@@ -1,5 +1,5 @@
-//! Has the text on the nodes' cards in the inspector and in the ring view. Also has the labels of
-//! the outlines around groups of clinics, such as "3 have the write".
+//! The text on the clinics' cards, in the inspector and the ring view, and on the outlines around
+//! groups of clinics, such as "3 have the write".
 
 use crate::lesson::Picture;
 use crate::patterns::kit::names::letter;

@@ -1,6 +1,5 @@
-//! Has the names of the messages, and the sentences that describe the events of a run. Also has the
-//! labels of the commands, and the allergies that the "Write" command suggests. The text of the
-//! diagram's flags, such as "W = 3", is here too.
+//! The wording of a run's events: message names, captions, and flags on the diagram, such as
+//! "W = 3". The labels of the commands and the allergies that "Write" suggests are here too.
 
 use super::names::{contents, copy_label, read_result, version_label};
 use super::story::timeout_clause;
@@ -96,7 +95,8 @@ pub(crate) fn message_title(message: &Message) -> String {
 }
 
 /// Describes how a clinic handles a message that it sent to itself. `local` is the clinic's copy
-/// afterward. `is_newer` is true if `local` is newer than the version that the message refers to.
+/// afterward. `is_newer` says whether `local` supersedes the message's version, and matters only if
+/// `local` does not hold that version.
 pub(crate) fn own_message(
     quorum: &Quorum,
     node: NodeId,

@@ -1,5 +1,5 @@
-//! Has the text of each guarantee: what it states, why it may not apply, and how it was violated.
-//! Also has the titles of the model checks.
+//! The wording of each guarantee: what it states, why it may not apply, and how it was violated.
+//! The titles of the model checks are here too.
 
 use super::names::{origin, origins};
 use crate::lesson::phrase::phrase_by_id;

@@ -1,5 +1,5 @@
-//! Has the text of the story that is shown outside the chapters: titles, hints, narration and
-//! questions. The narration includes the explanations of why a read was fresh or stale.
+//! The wording of the story that narrates a run outside the chapters: titles, hints, questions and
+//! captions, including why a read was fresh or stale.
 
 use super::experiments::EXPERIMENTS;
 use super::names::{contents, origin, read_result, version_label};
@@ -121,9 +121,9 @@ pub(crate) fn write(node: NodeId, value: &str, version: Version, to: u16, acks: 
     )
 }
 
-/// Narrates a confirmed write. The coordinator `node` has counted `acks` acknowledgments, and
-/// `lacking` clinics do not have the version yet. If the write is still in flight to any of those
-/// clinics, `late` names one of them.
+/// Narrates a write that the coordinator `node` has confirmed. `lacking` is the number of clinics
+/// that do not have the version yet. `late` is one of them to which the write is still in flight,
+/// if there is any.
 pub(crate) fn confirmed(
     node: NodeId,
     version: Version,
@@ -324,8 +324,8 @@ fn explain_fresh_read(quorum: &Quorum, a_clock_was_wrong: bool) -> String {
 /// A write's value and version.
 pub(crate) type VersionedValue<'w> = (&'w str, Version);
 
-/// Narrates a lost update: of two concurrent writes, `kept` has replaced `lost` at `holders` of the
-/// `n` clinics.
+/// Narrates a lost update: of two concurrent writes, `kept` has replaced `lost`. `holders` is the
+/// number of clinics that have `kept`, out of `n`.
 ///
 /// `read` is set if one writer had read the other's value before writing. It holds that writer's
 /// clinic and the value that it read.

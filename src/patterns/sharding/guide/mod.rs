@@ -1,7 +1,5 @@
-//! Declares the pattern's entry in the catalog of patterns and in the guide (the home page and
-//! other explanatory pages). The entry holds the name and aliases that select the pattern in a URL.
-//! It also holds the pattern's position in the suggested learning order, and its texts for the
-//! guide.
+//! Sharding's entry in the catalog of patterns: its name and aliases in URLs, its place in the
+//! suggested learning order, and its texts for the home page and the rest of the guide.
 
 use crate::patterns::registry::Profile;
 

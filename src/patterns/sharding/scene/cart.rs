@@ -1,6 +1,6 @@
-//! Draws a shopping cart with its number. Where space is short, draws a small tag instead. Arranges
-//! a node's carts in rows, and draws the flame that marks the hot cart (the most requested cart).
-//! The large cart on the shopper's phone is in `shopper.rs`.
+//! Draws shopping carts with their numbers, singly or in rows, and as small tags where space is
+//! short. A flame marks the hot (most requested) cart. The large cart on the shopper's phone is in
+//! `shopper.rs`.
 
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape};

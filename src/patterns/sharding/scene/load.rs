@@ -1,6 +1,5 @@
-//! Draws the bar chart "Requests per second", in which a dashed line marks a node's limit. Computes
-//! each node's load, and decides when a node is overloaded. Also has the text of the chart's
-//! conclusion, such as "Every node keeps up". The limit itself is in `../shard.rs`.
+//! Draws the bar chart "Requests per second" and its conclusion, such as "Every node keeps up". A
+//! node counts as overloaded if its load, computed here, exceeds the limit that `../shard.rs` sets.
 
 use super::cart::{Cart, Size, Style, flame};
 use super::{CACHE, EVEN, View, color, fitting_label};

@@ -1,6 +1,5 @@
-//! Draws the messages, and has the text of their labels, such as "No such cart" and "New map".
-//! Decides where a message pauses on its way. Also decides which paths (tracks) are shown. The
-//! track to an overloaded node is thick and red.
+//! Draws the messages in flight: their labels, such as "No such cart" and "New map", their paths
+//! (tracks), and where they pause on the way. The track to an overloaded node is thick and red.
 
 use super::load::Load;
 use super::{CACHE, EVEN, NO_MOVE, SHOW_ANSWER, View};
@@ -50,8 +49,9 @@ pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
     }
 }
 
-/// Adds three kinds of track: from the app server to each node, between nodes with an unfinished
-/// handoff, and for each of the coordinator's connections that is cut.
+/// Adds the tracks from the app server to each node in the map, and between nodes with an
+/// unfinished handoff. The coordinator's tracks, to the app server and to the nodes that it waits
+/// for, appear only while they are cut.
 fn add_tracks(view: &View<'_>, scene: &mut Scene) {
     let world = view.shot.world;
     let mut pairs: Vec<(NodeId, NodeId)> = view.map.nodes.iter().map(|id| (APP, id)).collect();

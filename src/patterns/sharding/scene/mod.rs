@@ -1,10 +1,10 @@
-//! Assembles the sharding scene and its description for screen readers. Sets the color of each
-//! storage node, and picks the highlighted cart. Decides when a crowd replaces the shopper Ana.
-//! Chooses whether the detail panel shows the hash ring, the table for hash mod N, or the load
-//! chart. Also defines the cues, which are flags that a chapter sets to change the picture.
+//! The sharding pattern's picture of one moment in a run, and its description for screen readers.
+//! This file picks the nodes' colors, the highlighted cart and the detail panel, and decides when a
+//! crowd replaces the shopper Ana.
 //!
-//! Ana (the shopper), the app server and the coordinator are on top. Below them is a row of storage
-//! nodes with their shopping carts. The code calls the detail panel the inset.
+//! Ana, the app server and the coordinator are on top. Below them is a row of storage nodes with
+//! their carts. The detail panel (the inset) shows the hash ring, the table for hash mod N, or the
+//! load chart. A chapter changes the picture by setting the flags (cues) defined here.
 
 mod cart;
 mod status_line;
@@ -32,7 +32,7 @@ pub(super) use shopper::poster;
 
 /// Cue: hide the words about maps and moves, which the story has not introduced yet.
 pub(super) const NO_MOVE: &str = "no-move";
-/// Cue: keep the answer to the request of Ana, the shopper, in view after it has arrived.
+/// Cue: keep showing the answer to Ana's request after it has arrived.
 pub(super) const SHOW_ANSWER: &str = "show-answer";
 /// Cue: mark every cart that is stored on a node that no longer owns it.
 pub(super) const MISPLACED: &str = "misplaced";

@@ -1,6 +1,6 @@
-//! Draws the table "The owner of each cart". The table is for placement by hash mod N, where N is
-//! the number of nodes. It compares the owners before and after the last time that a node joined or
-//! left. A line below the table says how many carts move. This file also limits the number of rows.
+//! Draws the table "The owner of each cart" for placement by hash mod N. It lists a limited number
+//! of carts, with their owners before and after the latest join or leave, and says how many carts
+//! move.
 
 use super::{View, color};
 use crate::draw::text::MIN_SIZE;

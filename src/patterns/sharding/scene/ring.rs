@@ -1,9 +1,9 @@
-//! Draws the hash ring with the nodes' points (virtual nodes), the points' arcs, and the carts.
-//! Limits the number of points, arcs and carts that are drawn. Also has the text of the ring's
-//! title and captions, such as "The next point after cart 12 is B". The narrow layout shows the
-//! ring as a straight line.
+//! Draws the hash ring, with its title and captions such as "The next point after cart 12 is B".
+//! The numbers of carts, points and arcs that it shows are limited. The narrow layout unrolls the
+//! ring into a straight line.
 //!
-//! Each point owns an arc of hashes, and each cart is drawn at its hash.
+//! Each node has points on the ring (virtual nodes), and owns the arc of hashes that ends at each
+//! of them. A cart is drawn at its hash.
 
 use super::cart::{Cart, Size, Style};
 use super::{TRACE_KEY, View, color, fitting_label};
@@ -244,7 +244,8 @@ fn carts(view: &View<'_>, geometry: RingGeometry) -> Vec<Item> {
     items
 }
 
-/// Moves ascending `turns` apart until neighbors are at least `gap` apart, also across the top.
+/// Spreads out `turns`, which must be ascending, until neighbors are at least `gap` apart. The last
+/// and the first count as neighbors too.
 fn spread(turns: &[f64], gap: f64) -> Vec<f64> {
     let mut positions = turns.to_vec();
     let mut limit = gap / 2.0;

@@ -1,8 +1,6 @@
-//! Draws the app server, the coordinator and the storage nodes. Has the text of the status that
-//! each of them shows, such as "old map" or "80% busy". Decides which of a node's carts are drawn
-//! filled, and which are drawn dashed. Draws a node's request queue, and the requests that wait for
-//! a cart or a map. Also draws the spare node as an outline, and dims the coordinator while it is
-//! idle.
+//! Draws the app server, the coordinator and the storage nodes, each with a status such as "old
+//! map" or "80% busy". A node shows its carts (plain, filled or dashed), its queue and the requests
+//! that it holds back. The spare node is an outline, and an idle coordinator is dimmed.
 
 use super::cart::{Cart, Size, Style, arrange_in_grid};
 use super::shopper::Outcome;

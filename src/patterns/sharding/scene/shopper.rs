@@ -1,7 +1,6 @@
-//! Draws the shopper Ana and her phone. The phone shows her cart and a status, such as "Cart is
-//! empty". This file also draws the crowd (the fans of Mia, who owns the most requested cart). It
-//! has the text of the crowd's speech bubble, and sets the queue length at which the crowd
-//! complains. The pattern's picture for the home page is here too.
+//! Draws the shoppers: either Ana, whose phone shows her cart and a status such as "Cart is empty",
+//! or a crowd ("Mia's fans"), whose speech bubble complains once a queue grows long. The pattern's
+//! picture for the home page is here too.
 
 use super::{CACHE, View, fitting_label};
 use crate::draw::things::{self, Mood, Outfit, Tail};

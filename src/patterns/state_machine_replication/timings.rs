@@ -1,5 +1,5 @@
-//! Records two kinds of duration for the metrics: how long the cluster has no leader, and how long
-//! each commit takes. Also decides which elections count as split votes.
+//! Measures, for the metrics, how long the cluster has no leader and how long each commit takes.
+//! Also decides which elections count as split votes.
 
 use super::message::Note;
 use super::rules::Round;
@@ -31,7 +31,8 @@ pub struct Timings {
 pub enum ElectionOutcome {
     /// A candidate won it.
     Won,
-    /// The vote was split, so a later election was needed.
+    /// No candidate won it, so a later election was needed. This counts as a split vote, whatever
+    /// the cause.
     Split,
 }
 

@@ -1,6 +1,5 @@
-//! The short sentences that report a run's outcome, such as "two nodes led the same term". They
-//! appear in the run's verdict and in exercises. This file also decides which broken guarantee is
-//! reported first.
+//! The sentences that tell the learner how a run or an exercise turned out, such as "two nodes led
+//! the same term". Their order decides which broken guarantee is reported first.
 //!
 //! A sentence says whether a guarantee was violated, or gives the value of a metric.
 

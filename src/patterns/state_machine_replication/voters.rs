@@ -1,6 +1,6 @@
-//! Defines the data for cluster membership: the set of voters (called a configuration), and a
-//! leader's queue of pending membership changes. The only remaining voter cannot be removed. The
-//! steps of a membership change are in `membership.rs`.
+//! The types for cluster membership: the set of voters (a configuration), and a leader's queue of
+//! pending changes to it. The last voter cannot be removed. The steps of a membership change are in
+//! `membership.rs`.
 //!
 //! A new configuration is stored as a log entry. Each node uses the latest configuration in its
 //! log, whether or not that entry is committed. If the entry is removed from the log, the previous

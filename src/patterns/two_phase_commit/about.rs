@@ -1,5 +1,5 @@
-//! The text of the **About** section. It has the pattern's title, idea and trade-offs. It also
-//! lists what the model leaves out, and cites the sources.
+//! The pattern's title and the text of **About**: the idea, its trade-offs, what the model leaves
+//! out, and the sources.
 
 use crate::lesson::{About, TradeOff};
 use crate::patterns::kit::tables::{bad, cited, good};

@@ -1,8 +1,8 @@
-//! Lists the rules, which are the pseudocode lines that the learner can switch off. Each rule names
-//! the guarantee that it protects, and has an example run. Many rules also have a search for the
-//! shortest counterexample. This file also defines the ids of the lines, and maps each value of the
-//! `mistake` setting to the rule that the value switches off. The pseudocode itself is in
-//! `pseudocode.rs`.
+//! The ids of the pseudocode's lines, and the rules: the lines that the learner can switch off with
+//! the `off` or `mistake` setting. The pseudocode itself is in `pseudocode.rs`.
+//!
+//! Each rule names the guarantee that it protects and a run that breaks without it. Many also have
+//! a search for the shortest counterexample.
 
 use super::guarantees::{AGREEMENT, ATOMIC, MONEY, OVERDRAFT, TERMINATION};
 use super::text;

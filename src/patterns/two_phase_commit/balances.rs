@@ -1,7 +1,6 @@
-//! Computes the total money in the bank, both at the start of the run and at the current moment.
-//! The total is the sum of the accounts' balances and of the changes that a transfer has not
-//! applied yet. Those changes include money that an unfinished saga has debited but not credited.
-//! `transit.rs` counts the money that exists only in a message in flight.
+//! Computes the total money in the bank, at the start and now: the balances plus the changes that a
+//! transfer has yet to apply, such as money that a saga has debited but not credited. `transit.rs`
+//! counts the money that exists only in a message in flight.
 
 use super::nodes::COORDINATOR;
 use super::participant::Bank;
@@ -37,6 +36,7 @@ pub(super) fn bank_states<'w>(
 
 /// Returns the total amount of money: the sum of all balances, plus outstanding changes. A change
 /// is outstanding if its transaction has committed at another participant, but not yet at this one.
+/// In a saga, the money in transit is added instead.
 pub fn total_money(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i64 {
     let banks = bank_states(lesson, world);
     let mut sum: i64 = banks.iter().map(|(_, bank)| bank.balance).sum();

@@ -1,10 +1,8 @@
-//! Chooses the rows that the inspector shows for a node. Also chooses the node's badge and bars in
-//! the diagram, such as "in doubt". When the scene does not fit on the screen, the page shows a
-//! card for each node instead. This file fills those cards, and limits the number of log records on
-//! each card. The wording is in `text/cards.rs`.
+//! A node's state as the learner sees it: its rows in the inspector, its badge and bars in the
+//! diagram ("in doubt"), and the card with its last few log records that is shown when the scene
+//! does not fit the screen. The wording is in `text/cards.rs`.
 //!
-//! The cards show balances, locks, log records, and states that last for a while, such as
-//! "in doubt". A node is in doubt if it has voted yes and does not know the decision yet.
+//! A node is in doubt if it has voted yes and does not know the decision yet.
 
 use super::TwoPhaseCommit;
 use super::balances::{bank_state, money_in_transit};
@@ -144,7 +142,7 @@ fn account(bank: &Bank) -> Picture {
 fn debit_in_transit(bank: &Bank, in_transit: &[(Tx, i64)]) -> Option<i64> {
     let last = bank.log.records().filter(|record| record.decision().is_some()).last();
     let Some(Record::Moved { tx, change: change @ ..0 }) = last else { return None };
-    let (_, amount) = in_transit.iter().find(|(of, amount)| of == tx && *amount > 0)?;
+    let (_, amount) = in_transit.iter().find(|(id, amount)| id == tx && *amount > 0)?;
     Some(*amount.min(&-change))
 }
 
@@ -219,7 +217,7 @@ fn bank_card(bank: &Bank, id: NodeId, pending: &SortedMap<Tx, i64>) -> Card {
     Card { line, tone, rows, cells: stage_cells(&bank.log), picture, ..Card::default() }
 }
 
-/// Returns the card of a coordinator with `open` unfinished transactions.
+/// Returns the card of the coordinator. `open` is its number of unfinished transactions.
 fn coordinator_card(lesson: &TwoPhaseCommit, coordinator: &Coordinator, open: usize) -> Card {
     let mut rows =
         vec![log_row(&coordinator.log), Row::durable(words::LAST_NUMBER, coordinator.numbered)];

@@ -1,7 +1,6 @@
-//! Defines the story's three chapters, with their runs, text and questions. In the first chapter, a
-//! transfer loses money. In the second, two-phase commit prevents that loss. In the third, a crash
-//! of the coordinator blocks the transfer. This file also chooses the settings that appear above
-//! the scene, the colors of words in the story, and the suggested experiments.
+//! The story's three chapters, with their runs, text and questions: a transfer loses money,
+//! two-phase commit prevents that, and a crash of the coordinator blocks the transfer. Also picks
+//! the settings above the scene, the colors of words in the story, and the suggested experiments.
 
 use super::scene::step_card::{
     ALL_VOTES, CHECK, COMMIT_POINT, LOCK_TIME, PHASE_ONE, PHASE_TWO, PROMISE,

@@ -1,8 +1,6 @@
-//! Lists the commands (`transfer`, `share`, `audit` and `collect`), and says which protocols offer
-//! each command. Sets the range and the default value of a command's amount. Also parses a
-//! command's arguments, and splits the amount among the accounts. The labels are in
-//! `text/commands.rs`. The accounts that a command's form preselects are chosen in
-//! `page/src/stage/command_form.rs`.
+//! The commands that a user can give (`transfer`, `share`, `audit` and `collect`): which protocols
+//! offer them, the amount's range and default, and how it is split among the accounts. Labels are
+//! in `text/commands.rs`, and `page/src/stage/command_form.rs` preselects the accounts.
 
 use super::message::Command;
 use super::record::{Changes, Task};

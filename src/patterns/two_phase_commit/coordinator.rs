@@ -1,8 +1,6 @@
-//! Implements the coordinator. It starts a transfer (unless both accounts are the same) and
-//! collects the votes. It aborts the transfer if a participant votes no or a timeout expires. The
-//! coordinator logs its decision, and resends the decision until the participants acknowledge it.
-//! The coordinator also answers nodes that are in doubt, and forgets finished transfers. This file
-//! includes the coordinator's role in presumed abort and in three-phase commit's precommit round.
+//! The coordinator, which runs a transfer: it collects the votes, aborts on a no or a timeout, logs
+//! its decision and resends it until acknowledged. It answers nodes in doubt, forgets finished
+//! transfers and ignores those within one account. Includes presumed abort and the precommit round.
 //!
 //! To *force* a log record means to write the record and wait for an fsync.
 //!
@@ -224,7 +222,8 @@ impl TwoPhaseCommit {
                     }
                 }
             }
-            // Three-phase: the participants have decided without the coordinator.
+            // A backup or, in three-phase commit, the participants have decided without the
+            // coordinator.
             Message::Commit { tx } => {
                 self.adopt_decision(coordinator, tx, Decision::Commit, from, io)
             }
@@ -335,7 +334,8 @@ impl TwoPhaseCommit {
     }
 
     /// Decides to commit, once the votes are in. The forced COMMIT record is the commit point: no
-    /// node learns the decision before it is durable.
+    /// node learns the decision before it is durable. A coordinator with backups proposes COMMIT to
+    /// them instead.
     fn decide_commit(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
         if self.is_replicated() {
             return self.propose_commit(coordinator, tx, io);
@@ -510,7 +510,7 @@ impl TwoPhaseCommit {
     }
 
     /// Answers a decision request. An undecided transaction gets no answer. A transaction that is
-    /// not in the log is presumed aborted.
+    /// not in the log is presumed aborted, unless the coordinator has backups.
     ///
     /// Presuming an abort is safe. A COMMIT record can be missing for only two reasons. If it was
     /// never durable, the transaction did not commit. If it was removed from the log, every yes
@@ -538,7 +538,8 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Three-phase: adopts a decision that the participants made without the coordinator.
+    /// Adopts a decision that was made without the coordinator: by the participants in three-phase
+    /// commit, or by a backup.
     fn adopt_decision(
         &self,
         coordinator: &mut Coordinator,

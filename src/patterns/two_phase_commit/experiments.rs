@@ -1,6 +1,6 @@
-//! Defines the run of each experiment. Also defines the sweeps, which plot a transfer's cost and
-//! duration against the number of participants. Chooses the defaults of **Compare settings** and
-//! **Many runs**. The titles and descriptions are in `text/experiments.rs`.
+//! The experiments' runs, and the sweeps that plot a transfer's cost and duration against the
+//! number of participants. Also the defaults of **Compare settings** and **Many runs**. The titles
+//! and descriptions are in `text/experiments.rs`.
 
 use super::text::EXPERIMENTS;
 use super::{algorithm, text};
@@ -145,14 +145,14 @@ pub(super) const PRESETS: &[Preset] = &[
     ),
 ];
 
-/// Returns the setting to compare and the run to measure by default.
+/// Returns the defaults of **Compare settings** and **Many runs**.
 pub(super) fn study() -> Study {
     Study { compare: Some("protocol"), measure: "latency=exponential&concurrent=2" }
 }
 
 const PARTICIPANTS: &[&str] = &["2", "3", "4", "5", "6"];
 
-/// Sweeps over many seeds: the cost of a transfer.
+/// Sweeps over many seeds: the cost and the duration of a transfer.
 pub(super) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "cost",

@@ -1,6 +1,5 @@
-//! Lists the fields of a node's state that go into a run's digest. The digest is a hash of the run.
-//! A shared link carries the digest, so the lab can verify that the link still produces the same
-//! run.
+//! The fields of a node's state that are hashed into a run's digest. A shared link carries the
+//! digest, so the lab can verify that the link still produces the same run.
 //!
 //! Changing the lists in this file can invalidate the digests in links that are already shared. So
 //! when a struct gains a field, do not list that field here. When an enum gains a variant, list the

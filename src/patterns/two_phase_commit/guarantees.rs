@@ -57,10 +57,10 @@ pub(super) fn all(lesson: &TwoPhaseCommit) -> Vec<Property<TwoPhaseCommit>> {
         // A saga has no votes or prepared state, so the other guarantees do not apply.
         return vec![
             guarantee(ATOMIC, Always, all_or_nothing).within(none_is_half_done),
-            guarantee(ISOLATED, Always, isolated).of_history().given(nothing_is_locked),
+            guarantee(ISOLATED, Always, isolated).of_history().given(saga_promises_isolation),
             guarantee(MONEY, Always, conserved).within(all_is_in_accounts),
             guarantee(OVERDRAFT, Always, never_overdrawn),
-            guarantee(RESOLVED, Finally, resolved).given(all_are_up),
+            guarantee(RESOLVED, Finally, resolved).given(saga_promises_completion),
             guarantee(PROGRESS, Sometimes, some_transfer_commits),
         ];
     }
@@ -85,11 +85,13 @@ fn has_votes(lesson: &TwoPhaseCommit) -> CheckResult {
     }
 }
 
-fn nothing_is_locked(_: &TwoPhaseCommit) -> CheckResult {
+/// Always fails: a saga locks nothing, so it never promises isolation.
+fn saga_promises_isolation(_: &TwoPhaseCommit) -> CheckResult {
     Err(unless::NOTHING_IS_LOCKED.to_string())
 }
 
-fn all_are_up(_: &TwoPhaseCommit) -> CheckResult {
+/// Always fails: a saga can stay half done for as long as a node is down.
+fn saga_promises_completion(_: &TwoPhaseCommit) -> CheckResult {
     Err(unless::STAYS_HALF_DONE.to_string())
 }
 
@@ -104,7 +106,7 @@ fn has_safe_protocol(lesson: &TwoPhaseCommit) -> CheckResult {
 fn never_blocked(lesson: &TwoPhaseCommit) -> CheckResult {
     match lesson.variant {
         Variant::ThreePhase => Ok(()),
-        Variant::Saga => all_are_up(lesson),
+        Variant::Saga => saga_promises_completion(lesson),
         Variant::None => Err(unless::NO_VOTES.to_string()),
         Variant::Cooperative => Err(unless::ALL_IN_DOUBT.to_string()),
         _ if lesson.is_replicated() => Err(unless::MAJORITY_IS_DOWN.to_string()),

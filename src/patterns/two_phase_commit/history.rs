@@ -1,8 +1,6 @@
-//! Records the votes and decisions of all nodes for each transaction. The guarantees and the
-//! metrics use this history. This file defines the start and end of two periods: a participant's
-//! time in doubt, and a participant's wait for a lock. The file also detects when a node changes
-//! its vote or decision. The history keeps the lowest balance of the run, and the total that each
-//! audit found.
+//! The record of every node's votes and decisions, from which the guarantees and metrics are
+//! computed. Measures a participant's time in doubt and its wait for a lock, detects a changed vote
+//! or decision, and keeps the lowest balance and the total that each audit found.
 
 use super::abort_reasons::UnjustifiedAbort;
 use super::message::{Note, Vote};
@@ -59,7 +57,7 @@ pub struct TxHistory {
     /// The time at which the coordinator had every participant's acknowledgment.
     pub ended: Option<Time>,
     /// The nodes that have crashed and restarted since the transaction began. Includes the
-    /// coordinator only if it crashed before deciding.
+    /// coordinator only if it crashed before announcing a decision.
     pub failed: SortedSet<NodeId>,
     /// Three-phase: the participants that have precommitted.
     pub precommitted: SortedSet<NodeId>,

@@ -1,9 +1,8 @@
-//! Computes the metrics of a run, such as the time that participants spend in doubt. Also has the
-//! formulas that predict a transfer's number of messages, its number of forced writes, and its time
-//! to commit. Decides when each formula applies. The labels are in `text/metrics.rs`. The sweeps,
-//! which plot a metric against a setting, are in `experiments.rs`.
+//! The metrics of a run, such as the time in doubt, and the formulas that predict the messages,
+//! forced writes and time to commit of a transfer without failures. The labels are in
+//! `text/metrics.rs`, and the sweeps that plot the metrics are in `experiments.rs`.
 //!
-//! The time to commit has two parts:
+//! In basic two-phase commit, the time to commit has two parts:
 //!
 //! 1. The coordinator sends PREPARE to its n participants, and waits for the slowest vote. Each of
 //!    these round trips includes one forced write (fsync) at the participant.
@@ -119,7 +118,8 @@ pub(super) fn expected_max_round_trip(n: u32) -> f64 {
 }
 
 /// Returns the predicted metrics of a transfer that commits without failures or retransmissions
-/// (Mohan, Lindsay and Obermarck 1986; Skeen 1981).
+/// (Mohan, Lindsay and Obermarck 1986; Skeen 1981). The result is empty if the settings do not
+/// ensure such a transfer.
 pub(super) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
     let n = u32::from(lesson.participants);
     let trip = match lesson.latency {

@@ -1,8 +1,6 @@
-//! Defines the messages, timers, commands and notes of all nodes. Sets each message's size in
-//! bytes. Also decides whether a message is drawn as a request, an answer or a question. The text
-//! that learners see for these types is in `text/events.rs` and `text/names.rs`.
-//!
-//! A note is something that a node reports during a step. Each kind of note has a stable id.
+//! The messages, timers, commands and notes of all nodes. Sets each message's size in bytes and
+//! whether it is drawn as a request, an answer or a question. The text that learners see is in
+//! `text/events.rs` and `text/names.rs`.
 //!
 //! In the comments below, a prefix such as "Three-phase:" or "Saga:" marks an enum variant that
 //! only the named protocol uses.
@@ -122,8 +120,8 @@ pub enum Why {
     AllYes,
     /// The given node voted no.
     Refused(NodeId),
-    /// The vote timeout expired after `waited`. By then `had` votes had arrived, but `of` were
-    /// needed.
+    /// The vote timeout expired. `had` is the number of yes votes received, `of` is the number of
+    /// participants, and `waited` is the length of the timeout.
     TimedOut { had: u16, of: u16, waited: Span },
     /// The coordinator restarted after a crash and found no decision in its log.
     Recovered,
@@ -156,7 +154,7 @@ pub enum Why {
 pub enum Note {
     /// A transaction begins.
     Begun { tx: Tx, task: Task, changes: Changes },
-    /// `tx` has to wait for the account's lock, which the transaction `behind` holds.
+    /// `tx` has to wait for the account's lock. `behind` is the transaction that holds it.
     Queued { tx: Tx, behind: Tx },
     /// A participant writes PREPARED. `locks` is whether it also locks the account, which it does
     /// unless the `lock` rule is disabled.
@@ -183,7 +181,7 @@ pub enum Note {
     TakesOver { tx: Tx },
     /// The coordinator closes the transaction, because it waits for no further reply.
     Ended { tx: Tx, decision: Decision },
-    /// A node has restarted, with `open` unfinished transactions in its log.
+    /// A node has restarted. `open` is the number of unfinished transactions in its log.
     Recovered { open: u32 },
     /// With `protocol=none` and in a saga: a debit or credit is applied, which leaves the account
     /// with `balance`. A `change` of 0 is a read for an audit.

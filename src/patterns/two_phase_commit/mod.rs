@@ -1,6 +1,5 @@
-//! Two-phase commit, illustrated by transfers between accounts on different nodes. This file
-//! implements `Lesson`, mostly by calling the other files. It decides how long a run continues
-//! after the last intervention. It marks the events at which a transaction starts and ends. It also
+//! Two-phase commit, illustrated by transfers between accounts on different nodes. Also sets how
+//! long a run continues after the last intervention, marks where a transaction starts and ends, and
 //! gives every forced write (fsync) the same duration.
 //!
 //! The participants hold the accounts, and a coordinator runs each transfer. To *force* a record

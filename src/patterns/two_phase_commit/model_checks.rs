@@ -1,10 +1,9 @@
-//! Lists the model checks that the lab offers under **All orderings**. Each check has an expected
-//! result. Each check also limits the number of crashes, lost messages and timeouts. The titles of
-//! the checks are in `text/checks.rs`. The searches for the shortest counterexample when one rule
-//! is switched off are in `algorithm.rs`.
+//! The model checks that **All orderings** offers, each with its expected result and its limits on
+//! crashes, lost messages and timeouts. Their titles are in `text/checks.rs`. The searches for the
+//! shortest counterexample when a rule is switched off are in `algorithm.rs`.
 //!
-//! A model check tests a guarantee in every order of events. Larger model checks would take too
-//! long in the browser, so they run as tests in `tests/runs/checker`.
+//! A model check tests a guarantee in every order of events within those limits. Larger model
+//! checks would take too long in the browser, so they run as tests in `tests/runs/checker`.
 
 use super::guarantees::{AGREEMENT, ATOMIC, ISOLATED, LOCKED, MONEY, TERMINATION};
 use super::text::check;

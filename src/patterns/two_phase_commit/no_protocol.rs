@@ -1,13 +1,12 @@
-//! Runs transfers without a commit protocol (`protocol=none`). The coordinator sends the debits,
-//! waits for the replies, and then sends the credits. This file also decides how a node applies a
-//! debit or a credit, and when the node rejects a debit for lack of money. Audits and the steps of
-//! a saga use the same code.
+//! Transfers without a commit protocol (`protocol=none`): the coordinator sends the debits, waits
+//! for the replies, and then sends the credits. A node applies each one, or rejects a debit for
+//! lack of money. A saga's participants handle their steps with the same code.
 //!
-//! Without a protocol, the coordinator logs nothing. A crash between the debits and the credits
-//! therefore loses the money in transit.
+//! The coordinator logs nothing, so a crash between the debits and the credits loses the money in
+//! transit.
 //!
-//! Under the saga protocol, audits also use this code. An audit only reads balances, so a crash
-//! that loses an audit does no harm.
+//! Under the saga protocol, audits also run this way. An audit only reads balances, so losing it in
+//! a crash does no harm.
 
 use super::algorithm::Line;
 use super::coordinator::{Coordinator, Phase};

@@ -1,7 +1,6 @@
-//! Implements a participant, which holds one account. The participant checks the balance, locks the
-//! account, logs a PREPARED record, and sends its vote. Later, it applies and acknowledges the
-//! decision exactly once. It also queues the transfers that wait for the lock. `termination.rs`
-//! decides what a participant does while it is in doubt.
+//! A participant, which holds one account. It checks the balance, locks the account (queuing other
+//! transfers), logs PREPARED and votes. Later, it applies the decision exactly once and
+//! acknowledges it. `termination.rs` decides what it does while in doubt.
 //!
 //! To *force* a record means to append it to the log and wait for an fsync.
 //!
@@ -237,7 +236,8 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Handles a prepare request. A duplicate gets the same vote as the original. The request is
+    /// Handles a prepare request. A duplicate gets the same vote as the original, or no reply if
+    /// that vote is not on disk yet or the node has since been told the decision. The request is
     /// queued while another transaction holds the lock.
     fn prepare(
         &self,
@@ -374,8 +374,8 @@ impl TwoPhaseCommit {
         self.answer_waiting_peers(bank, tx, io);
     }
 
-    /// Applies a commit. Idempotent: only the first message has an effect, and every duplicate is
-    /// acknowledged.
+    /// Applies a commit. Idempotent: only the first message has an effect, and duplicates are
+    /// acknowledged if the COMMIT record is durable.
     pub(super) fn commit(&self, bank: &mut Bank, tx: Tx, why: Why, io: &mut Context<'_, Self>) {
         let Some(change) = bank.held.get(&tx).map(|prepared_tx| prepared_tx.change) else {
             return self.commit_again(bank, tx, why, io);

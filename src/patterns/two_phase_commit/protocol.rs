@@ -1,7 +1,6 @@
-//! Implements `Protocol` for two-phase commit. Creates the nodes, and gives each node the short
-//! code that identifies it in links, such as `N1`. Restores the state that survives a crash. Passes
-//! each input to the handler for the node's role. Also decides which retries count as background
-//! activity, which does not keep a run going.
+//! Connects two-phase commit to the simulator (`Protocol`). Creates the nodes with their codes in
+//! links, such as `N1`, and passes each input to its handler. Decides what survives a crash, and
+//! which retries are background activity that does not keep a run going.
 
 use super::algorithm::switched_off;
 use super::coordinator::Coordinator;

@@ -1,7 +1,6 @@
-//! Defines the write-ahead log, its records, and the records' names, such as PREPARED. Decides
-//! which records become durable after a forced write (fsync), and which records are lost in a
-//! crash. The `force` setting gives the duration of a forced write, and `mod.rs` applies that
-//! setting.
+//! The write-ahead log and its records, such as PREPARED: which ones a forced write (fsync) makes
+//! durable, and which ones a crash loses. `mod.rs` takes the duration of a forced write from the
+//! `force` setting.
 //!
 //! The log has a durable part on disk and a tail that is only in memory. A forced write makes the
 //! written record and all earlier records durable.
@@ -16,9 +15,9 @@
 //! A crash loses everything to the right of the vertical bar. A forced write moves the bar past the
 //! written record.
 //!
-//! The coordinator removes all records of a transaction once the transaction is finished and the
-//! END record is durable. A participant keeps all its records, because it derives its balance from
-//! them.
+//! The coordinator removes all records of a transaction once its END record is durable (or its
+//! ABORT record, under presumed abort). A coordinator with backups removes nothing. A participant
+//! keeps all its records, because it derives its balance from them.
 
 use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 use crate::sim::{Context, NodeId, Protocol};
@@ -73,11 +72,12 @@ impl fmt::Display for Decision {
 /// An entry of a log.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Record {
-    /// Coordinator: votes are being collected.
+    /// Coordinator: the transaction has begun. In a saga, `changes` lists its steps.
     Begin { tx: Tx, task: Task, changes: Changes },
     /// Participant: has promised to commit or abort as the coordinator decides.
     Prepared { tx: Tx, change: i64, peers: Vec<NodeId> },
-    /// Participant: has refused to prepare and aborts unilaterally.
+    /// Participant: has refused to prepare and aborts unilaterally. With `protocol=none` and in a
+    /// saga: has rejected a debit.
     Refused { tx: Tx },
     /// Three-phase: every node has voted yes. This is announced to all nodes before any of them
     /// commits.

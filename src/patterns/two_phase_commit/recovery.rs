@@ -1,7 +1,10 @@
-//! Crash recovery: what the coordinator and a participant do with their logs after a restart. If
-//! the coordinator's log has the decision for a transfer, the coordinator resends that decision.
-//! Otherwise, the coordinator aborts the transfer. A participant rebuilds its balance and its lock.
-//! If the participant is in doubt, it asks for the decision.
+//! Crash recovery: what a node does with its log after a restart. The coordinator resends each
+//! logged decision, and normally aborts an undecided transfer. A participant rebuilds its balance
+//! and its lock, and asks for the decision if it is in doubt.
+//!
+//! An undecided transfer is not aborted in three cases: a saga is resumed, a coordinator with
+//! backups leaves the outcome to them, and a three-phase coordinator that has logged PRECOMMIT asks
+//! the participants.
 
 use super::algorithm::Line;
 use super::coordinator::{Coordinator, Phase, Transaction};
@@ -34,7 +37,7 @@ impl TwoPhaseCommit {
     }
 
     /// Returns the transactions that recovery must finish. A logged decision is resent, and a
-    /// missing one means abort. Presumed abort needs no recovery for aborted or undecided
+    /// missing one normally means abort. Presumed abort needs no recovery for aborted or undecided
     /// transactions.
     pub(super) fn open_transactions(&self, log: &Log) -> Vec<(Tx, Transaction)> {
         let records: Vec<&Record> = log.durable().collect();

@@ -1,7 +1,6 @@
-//! The names of messages, log entries and the machine's states, such as "Heartbeat", "ALERT" or
-//! "shut down". The scene, the diagram and the captions use these names. This file also formats a
-//! server's name for use in a sentence. The names that appear in the list of a run's nodes are in
-//! `../cast.rs`.
+//! The names that the scene, the diagram and the captions use for messages, log entries, machine
+//! states and servers, such as "Heartbeat", "ALERT" or "shut down". The names in the list of a
+//! run's nodes are in `../cast.rs`.
 
 use crate::patterns::kit::names as cast;
 use crate::patterns::kit::words::{listed, pluralize};

@@ -1,6 +1,5 @@
-//! Declares the pattern's entry in the lab's catalog and guide. The entry holds the name and the
-//! aliases that select the pattern in a URL. The entry also holds the pattern's texts for the
-//! guide, and the pattern's position in the suggested learning order.
+//! This pattern's entry in the catalog and the guide: its name and aliases in URLs, its position in
+//! the learning order, and its guide texts.
 
 use crate::patterns::registry::Profile;
 

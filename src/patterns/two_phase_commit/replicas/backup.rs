@@ -1,15 +1,14 @@
-//! Implements a backup coordinator, which takes over when the main coordinator does not answer.
-//! This file decides how long each backup waits for its turn, and when a backup tries again. The
-//! file also chooses the ballot and the decision that a backup proposes. In Paxos, a ballot is the
-//! number of an attempt to decide.
+//! A backup coordinator, which takes over when the main coordinator does not answer. Decides how
+//! long it waits for its turn, when it tries again, and which decision it proposes under which
+//! ballot (in Paxos, the number of an attempt to decide).
 //!
 //! Normally a backup only stores the coordinator's decisions, as a Paxos acceptor.
 //!
 //! A participant that has voted yes and is still waiting may ask a backup for the decision. If the
 //! backup does not know the decision, it takes over as a Paxos proposer. The backup first asks the
-//! other coordinators what they have accepted. If they report a decision, the backup proposes that
-//! decision. Otherwise, the backup proposes ABORT. The decision is final once a majority accepts
-//! the proposal.
+//! other coordinators what they have accepted. It proposes the reported decision with the highest
+//! ballot, or ABORT if none was reported. The decision is final once a majority accepts the
+//! proposal.
 
 use super::{Backup, Proposer};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;

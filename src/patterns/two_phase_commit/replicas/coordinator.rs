@@ -1,7 +1,6 @@
-//! Implements the coordinator's role in Paxos. The coordinator uses Paxos to replicate its decision
-//! to the backup coordinators. It proposes COMMIT with ballot 0 (a ballot is the number of an
-//! attempt to decide). Once a majority of all coordinators has accepted the proposal, the
-//! coordinator notifies the participants. The coordinator itself counts toward that majority.
+//! The main coordinator's role in Paxos, which replicates its decision to the backups. It proposes
+//! COMMIT, and notifies the participants once a majority of all coordinators, counting itself, has
+//! accepted.
 
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::algorithm::Line;

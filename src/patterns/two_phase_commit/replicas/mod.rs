@@ -1,6 +1,6 @@
-//! The Paxos rules that a replicated coordinator and its backups share. The rules define the size
-//! of a majority, and say which node owns each ballot (a numbered attempt to decide). The rules
-//! also say when a node makes a promise, and when a node accepts a proposal.
+//! A replicated coordinator: the parts of Paxos that the coordinator and its backups share. Defines
+//! the size of a majority, which node owns each ballot, and when a node makes a promise or accepts
+//! a proposal.
 //!
 //! Replication lets a transaction finish even if the coordinator fails. The coordinator and its
 //! backups use Paxos to agree on each decision. A decision is final once a majority of these nodes
@@ -81,8 +81,9 @@ impl Log {
     /// The highest ballot that is promised or accepted for `tx`.
     pub fn promised(&self, tx: Tx) -> u16 {
         let ballots = self.records().filter_map(|record| match record {
-            Record::Promised { tx: of, ballot } | Record::Accepted { tx: of, ballot, .. } => {
-                (*of == tx).then_some(*ballot)
+            Record::Promised { tx: record_tx, ballot }
+            | Record::Accepted { tx: record_tx, ballot, .. } => {
+                (*record_tx == tx).then_some(*ballot)
             }
             _ => None,
         });
@@ -97,7 +98,7 @@ impl Log {
     /// Every proposal accepted for `tx`, in ascending order of ballots.
     fn proposals(&self, tx: Tx) -> impl Iterator<Item = (u16, Decision)> {
         self.records().filter_map(move |record| match record {
-            Record::Accepted { tx: of, ballot, decision } if *of == tx => {
+            Record::Accepted { tx: record_tx, ballot, decision } if *record_tx == tx => {
                 Some((*ballot, *decision))
             }
             _ => None,

@@ -1,8 +1,6 @@
-//! Implements the coordinator of a saga. The coordinator runs the steps of a transfer one at a
-//! time, starting with the debits. It then releases the pending credits, so that the money can be
-//! spent. If a step is rejected or times out, the coordinator sends compensations, which undo the
-//! steps in reverse order. The coordinator also resends requests, and resumes a saga after a
-//! restart.
+//! The coordinator of a saga. It runs a transfer's steps one at a time, debits first, and then
+//! releases the pending credits for spending. If a step is rejected or times out, it undoes
+//! (compensates) the steps in reverse order. It also resends requests and resumes after a restart.
 
 use crate::lesson::algorithm::SECOND_OCCURRENCE;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;

@@ -1,5 +1,5 @@
-//! An overview of the saga (Garcia-Molina and Salem 1987), which runs a transfer without votes or
-//! locks. This file has almost no code. It only says which protocols have a voting phase.
+//! The saga (Garcia-Molina and Salem 1987), which runs a transfer without votes or locks. This file
+//! gives the overview, and says which protocols have a voting phase.
 //!
 //! The transfer is a series of steps, each a debit or a credit at one node. Every node commits its
 //! step immediately. If a later step fails, each completed step is undone by an opposite change,
@@ -23,8 +23,8 @@
 //! and Zahle 1998). Because the money cannot be spent, taking it back never fails. If one node is
 //! down, the coordinator can therefore undo the steps of the other nodes without waiting.
 //!
-//! The coordinator's BEGIN record lists all steps. Steps are idempotent, so after a restart the
-//! coordinator simply runs them again from the beginning.
+//! The coordinator's BEGIN record lists all steps. Steps are idempotent, so a restarted coordinator
+//! that finds no outcome in its log simply runs them again from the beginning.
 
 mod coordinator;
 mod participant;

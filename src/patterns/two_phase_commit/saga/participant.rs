@@ -1,9 +1,6 @@
-//! Implements a participant in a saga. The participant keeps a credit pending, so that the money
-//! cannot be spent until the coordinator releases the credit. The participant undoes a step at most
-//! once. If a step's compensation arrives before the step itself, the participant cancels the step.
-//! The code that applies or rejects a step is in `no_protocol.rs`.
-//!
-//! A compensation is the message with which the coordinator asks a participant to undo its step.
+//! A participant in a saga. It keeps a credit pending (not spendable) until the coordinator
+//! releases it. Asked to undo (compensate) a step, it does so at most once, or cancels the step if
+//! that has not arrived yet. `no_protocol.rs` applies or rejects the step itself.
 
 use crate::patterns::two_phase_commit::algorithm::Line;
 use crate::patterns::two_phase_commit::message::{Message, Note};
@@ -50,7 +47,8 @@ impl TwoPhaseCommit {
         bank.balance - self.pending_credits(bank).values().sum::<i64>()
     }
 
-    /// Marks a saga's credit as pending, unless that rule is disabled.
+    /// Reports a saga's credit as pending, unless that rule is disabled. Nothing is stored, because
+    /// `pending_credits` derives the pending credits from the log.
     pub(crate) fn hold_credit(&self, tx: Tx, change: i64, io: &mut Context<'_, Self>) {
         if self.variant == Variant::Saga && change > 0 && io.line(Line::Pending) {
             io.note(Note::Pending { tx, amount: change });

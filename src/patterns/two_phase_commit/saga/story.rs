@@ -35,7 +35,7 @@ pub(crate) fn left_by_crash(now: &Now) -> String {
 /// Returns the total that in-flight messages of `tx` will credit to accounts.
 fn credits_in_flight(now: &Now, tx: Tx) -> i64 {
     let all = transit::carried(now.protocol, now.world, now.flights);
-    all.iter().filter(|((of, _), change)| *of == tx && **change > 0).map(|(_, it)| it).sum()
+    all.iter().filter(|((id, _), change)| *id == tx && **change > 0).map(|(_, it)| it).sum()
 }
 
 /// Narrates the coordinator closing `tx`.

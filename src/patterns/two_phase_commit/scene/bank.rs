@@ -1,7 +1,6 @@
-//! Draws a participant as a bank, with a balance, banknotes, a padlock, and a state such as
-//! "in doubt". Sets the number of banknotes. Adds a label when a change to the balance is promised
-//! or pending. Also shortens amounts that do not fit, for example to "$12k". `log.rs` draws the log
-//! records.
+//! Draws a participant as a bank, with its balance, banknotes, a padlock, a state such as "in
+//! doubt", and a label for a promised or pending change. Amounts that do not fit are shortened, as
+//! in "$12k". `log.rs` draws the log records.
 
 use super::{SceneContext, log};
 use crate::draw::text::MIN_SIZE;
@@ -150,14 +149,14 @@ fn banknotes(ctx: &SceneContext<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
     let total = initial_total(ctx.lesson).max(1);
     let count = |amount: i64| ((2 * amount * BANKNOTES + total) / (2 * total)).clamp(0, BANKNOTES);
     let prepared: i64 = bank.held.values().map(|prepared_tx| prepared_tx.change).sum();
-    let (now, then) = (count(bank.balance), count(bank.balance + prepared));
-    let step = (row.width / now.max(then).max(1) as f64).min(36.0);
+    let (current, if_committed) = (count(bank.balance), count(bank.balance + prepared));
+    let step = (row.width / current.max(if_committed).max(1) as f64).min(36.0);
     let note = |index: i64| {
         let frame = row.part(step * index as f64, 0.0, step - 3.0, row.height);
         let paper = Shape::rect(frame, 3.0).fill(Color::BANKNOTE).stroke(Color::Ink, 1.2);
-        let (paper, face) = if index >= now {
+        let (paper, face) = if index >= current {
             (paper.fill(Color::Panel).stroke(Color::Warn, 1.4).dash(Dash::Dashed), "")
-        } else if index >= then {
+        } else if index >= if_committed {
             (paper.tinted(Color::Warn).stroke(Color::Warn, 2.2), "$")
         } else {
             (paper, "$")
@@ -165,7 +164,7 @@ fn banknotes(ctx: &SceneContext<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
         let face = Shape::label(frame.center(), face, MIN_SIZE);
         Item::new(format!("note-{index}"), frame).shapes([paper, face])
     };
-    (0..now.max(then)).map(note).collect()
+    (0..current.max(if_committed)).map(note).collect()
 }
 
 /// Draws the compact form of a bank, which has no banknotes and can be as narrow as 66 scene units.

@@ -1,6 +1,6 @@
-//! Draws the coordinator. The drawing shows either a status, such as "Its memory is lost", or the
-//! votes or acknowledgments that the coordinator has collected. This file also draws the backup
-//! coordinators, and the labels "No CREDIT arrived" and "Both nodes depend on it".
+//! Draws the coordinator, with the votes or acknowledgments that it has collected, or a status such
+//! as "Its memory is lost". Also draws the backup coordinators, and the labels "No CREDIT arrived"
+//! and "Both nodes depend on it".
 
 use super::{DEPENDS, GOAL, SceneContext, log};
 use crate::draw::text::MIN_SIZE;

@@ -1,5 +1,5 @@
-//! Draws the customer, and chooses the customer's mood. Also chooses the text of the customer's
-//! speech bubble, such as "Why is my account locked?"
+//! Draws the customer, whose mood and speech bubble follow the latest transfer: "Why is my account
+//! locked?"
 
 use super::{DEPENDS, SceneContext};
 use crate::draw::things::{self, Mood, Outfit, Tail};

@@ -1,6 +1,6 @@
-//! Sets the positions and sizes of the scene's nodes and panels. Sets the paths that messages
-//! follow. Limits the number of nodes that the scene can show on a phone or a projector. Also
-//! decides when banks are drawn at full size.
+//! The geometry of the scene: the positions and sizes of nodes and panels, and the paths of
+//! messages. Decides when banks are drawn at full size, and how many nodes fit on a phone or a
+//! projector.
 //!
 //! The coordinator is at the top, and all other nodes are in one row below it.
 

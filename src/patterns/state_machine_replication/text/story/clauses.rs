@@ -1,8 +1,8 @@
-//! Clauses that several parts of the story share, such as "Its log is safe on disk" or
-//! "which is still a majority". Each clause is true only in some situations.
-
-// Clauses that are true only in some situations. Each clause's doc comment states the condition
-// under which the clause may be shown. Tests check that condition against the actual state.
+//! Clauses that several parts of the story share, such as "Its log is safe on disk" or "which is
+//! still a majority".
+//!
+//! Each clause is true only in some situations. Its doc comment states when it may be shown, and
+//! tests check that condition against the actual state.
 
 /// A new leader has received the stated number of votes. More nodes may have voted for it.
 pub const COUNTED: &str = "has counted the votes of";

@@ -87,15 +87,15 @@ All seven disks have the first entry of term 8 at index 11. So they have the sam
 it, too: a follower takes an entry only if it has the one before.";
 
 /// Narrates the repair of a log in Figure 7. `rejected` is the number of messages that the follower
-/// `who` has rejected. The follower now truncates `count` entries, whose terms are `terms`, and
-/// appends the entries `first` to `last`.
+/// `who` has rejected. `count` and `terms` describe the entries that it now truncates. It then
+/// appends the entries at the indexes `first..=last`.
 pub fn figure_7_repair(
     who: NodeId,
     rejected: usize,
     (count, terms): (usize, &[u32]),
     [first, last]: [u32; 2],
 ) -> String {
-    let asked = match rejected {
+    let reaction = match rejected {
         0 => "has the entry before those that the leader sends",
         1 => "rejected one message and named the last entry that may match",
         _ => "rejected several messages and each time named the last entry that may match",
@@ -108,5 +108,5 @@ pub fn figure_7_repair(
     };
     let appended =
         if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") };
-    format!("{} {asked}. Now it {cut}appends {appended}.", node(who))
+    format!("{} {reaction}. Now it {cut}appends {appended}.", node(who))
 }

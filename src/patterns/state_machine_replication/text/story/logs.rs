@@ -8,7 +8,8 @@ use crate::patterns::state_machine_replication::text::{Cluster, entries, node};
 use crate::sim::NodeId;
 
 /// Narrates that `who` rejects a message because it lacks the entry `at`. `hint` is the last index
-/// at which the logs may match, or 0. `is_in_flight` says whether the missing entry is in flight.
+/// at which the logs may match, or 0. `is_in_flight` is true if another message is still carrying
+/// the missing entry.
 pub fn mismatch(who: NodeId, at: Position, hint: u32, is_in_flight: bool) -> String {
     let (who, Position { term, index }) = (node(who), at);
     let but = if is_in_flight { "that entry is still on its way" } else { "it does not" };

@@ -6,7 +6,7 @@ use crate::patterns::state_machine_replication::text::node;
 use crate::patterns::state_machine_replication::voters::Voters;
 use crate::sim::NodeId;
 
-/// Narrates the start of a learner's catch-up. `last` is the leader's last log index.
+/// Narrates the start of a new node's catch-up. `last` is the leader's last log index.
 pub fn catch_up(new: NodeId, leader: NodeId, last: u32) -> String {
     let (new, leader) = (node(new), node(leader));
     let extent =

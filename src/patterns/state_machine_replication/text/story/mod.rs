@@ -1,5 +1,5 @@
-//! Text for the story that narrates a run. The story is divided into parts. Each part has a title
-//! and a narration. Some parts also ask the learner a question.
+//! Text for the story that narrates a run: each part's title and narration, and the questions that
+//! some parts ask.
 
 mod clauses;
 mod crashes;

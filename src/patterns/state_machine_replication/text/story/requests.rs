@@ -1,6 +1,6 @@
-//! The story's opening text, and the story's wording for how sensor readings and alerts are sent,
-//! appended, committed and applied. This file also has the wording for shutdowns, read requests,
-//! leases, repeated requests and published events.
+//! The story's wording for the life of a request: how a sensor reading or alert is sent, appended,
+//! committed and applied. Also covers the story's opening, shutdowns, reads, leases, repeated
+//! requests and published events.
 
 use super::clauses::{
     ALERT_IS_COMMITTED, ALONE, CHANGE_IS_COMMITTED, COMMIT_IS_KNOWN, CONFIRMED, HAS, IS,
@@ -261,8 +261,8 @@ pub fn all_stopped(Cluster { size, noun }: Cluster, how: AllStopped) -> String {
     }
 }
 
-/// Narrates that only some nodes have acted: `stopped` of the `running` nodes have shut the machine
-/// down, and `missed` nodes never received the alert because they listen to other sensors.
+/// Narrates that only some of the running nodes have shut the machine down. All arguments count
+/// nodes. `missed` counts those that never received the alert because they listen to other sensors.
 pub fn diverged(stopped: usize, running: usize, missed: usize) -> String {
     let others = match missed {
         0 => String::new(),

@@ -1,5 +1,5 @@
-//! Implements `Protocol` for the version vector pattern. Names and boots the warehouses and clerks,
-//! and passes each input to its handler. Also decides which state survives a crash.
+//! Connects the warehouses and clerks to the simulator (`Protocol`): their names, their initial
+//! state, what survives a crash, and which handler gets each input.
 
 use super::algorithm::{Line, switched_off};
 use super::clerk::Clerk;

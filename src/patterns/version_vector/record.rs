@@ -1,6 +1,6 @@
-//! Defines a warehouse's stock record under each of the three versioning schemes, and computes the
-//! record's size in bytes. Implements last-writer-wins, including the tie-break between equal
-//! timestamps. The writes and merges of the other two schemes are in `vectors.rs` and `dvvset.rs`.
+//! A warehouse's stock record under each of the three versioning schemes, and its size in bytes.
+//! Last-writer-wins is implemented here, including the tie-break between equal timestamps. The
+//! other two schemes write and merge in `vectors.rs` and `dvvset.rs`.
 //!
 //! Suppose that warehouse A's second write sets the stock to 130. Concurrently, warehouse B's first
 //! write sets it to 60. A record that has received both writes holds the following:
@@ -124,7 +124,9 @@ impl Record {
         Vector::new(self.warehouses, counts)
     }
 
-    /// Returns the timestamp, vector or dot of the version `dot`.
+    /// Returns the timestamp, vector or dot of the version `dot`. Only plain version vectors check
+    /// that the record holds that version. Last-writer-wins returns the timestamp of whichever
+    /// version it holds.
     pub fn tag(&self, dot: Dot) -> Option<Tag> {
         match &self.kind {
             Kind::Newest(newest) => newest.as_ref().map(|stamped| Tag::Time(stamped.at)),
@@ -149,8 +151,8 @@ impl Record {
         Vector::new(self.warehouses, counts.clone())
     }
 
-    /// Stores a write. Under last-writer-wins, the write is discarded if its timestamp is older
-    /// than that of the stored version.
+    /// Stores a write. Under last-writer-wins, the write is discarded unless it is later than the
+    /// stored version (see `is_later`).
     pub fn write(&mut self, write: Write) {
         let Write { version, context, at } = write;
         let Dot { who, count } = version.dot;

@@ -1,8 +1,7 @@
-//! Implements the rules of the **On conflict** setting. Each rule derives one stock from
-//! conflicting versions. A rule either counts every delivery and shipment once, prefers Warehouse A
-//! over B, keeps the highest stock, or waits for a person to decide. This file also has two broken
-//! rules: one adds up the stocks, and the other prefers a warehouse's own version. `writes.rs`
-//! handles a person's decision.
+//! The rules of the **On conflict** setting, which derive one stock from conflicting versions:
+//! count every delivery and shipment once, prefer Warehouse A, keep the highest stock, or wait for
+//! a person's decision (see `writes.rs`). Two broken variants add up the stocks or prefer one's
+//! own.
 //!
 //! A *movement* is a delivery or a shipment. Suppose that the opening stock is 100. Warehouse A
 //! receives 20 and then 10, so its version says 130. Meanwhile, B ships 40, so its version says 60.
@@ -13,9 +12,9 @@
 //! - `keep-highest` takes the higher stock, which is also 130.
 //! - `keep-siblings` keeps both 130 and 60, for manual resolution.
 //!
-//! A rule's result depends only on the versions. It does not depend on which node applies the rule,
-//! or on the order in which the versions arrived. All nodes that hold the same versions therefore
-//! derive the same stock.
+//! The result of these four rules depends only on the versions. It does not depend on which node
+//! applies the rule, or on the order in which the versions arrived. All nodes that hold the same
+//! versions therefore derive the same stock.
 
 use super::algorithm::Line;
 use super::version::{Value, Version};

@@ -1,6 +1,5 @@
-//! Schedules the deliveries, shipments and syncs that happen without any action by the learner.
-//! Sets their times and amounts. There is one script for the default story and one for the busy
-//! workload.
+//! The deliveries, shipments and syncs that happen without the learner, with their times and
+//! amounts. There is one script for the default story and one for the busy workload.
 
 use super::guarantees::have_same_record;
 use super::message::Command;

@@ -1,7 +1,6 @@
-//! Declares the settings, such as the sync interval, with their options, ranges and defaults.
-//! Decides when the page offers each setting, and each option of the `mistake` setting. Also limits
-//! the number of sync rounds before a run ends. The labels and help texts are in
-//! `text/settings.rs`.
+//! The pattern's settings, such as the sync interval: their options, ranges and defaults, and when
+//! the page offers each setting and each `mistake`. The limit on sync rounds before a run ends is
+//! here too. The labels and help texts are in `text/settings.rs`.
 
 use super::algorithm;
 use super::algorithm::Line;

@@ -1,13 +1,12 @@
-//! Defines the facts that the guarantees need about a stock count. The warehouse that makes the
-//! count may have missed some earlier writes. This file decides whether those missed writes explain
-//! a wrong stock. `writes.rs` handles the command that enters a count.
+//! Stock counts, in which a person counts the items on the shelves, as the guarantees see them. A
+//! count that missed earlier writes can explain a wrong stock. `writes.rs` handles the command that
+//! enters a count.
 //!
-//! In a stock count, a person counts the items on the shelves. The guarantees assume that a count
-//! gives the true stock at that moment.
+//! The guarantees assume that a count gives the true stock at that moment.
 //!
 //! A warehouse stores a stock count as a movement (a change in stock), like a delivery or a
-//! shipment. The movement's size is the counted stock minus the stock in the warehouse's own
-//! record.
+//! shipment. The movement's size is the counted stock minus the stock that results from all
+//! movements in the warehouse's own record.
 //!
 //! This movement merges correctly only if the record already included every earlier write. If the
 //! record missed a write, the shelves still reflect that write, so the merge applies it twice. For

@@ -1,7 +1,6 @@
-//! Decides when each part of the story appears in a run that does not belong to a chapter.
-//! Determines the right answer to each question. Also picks the cause that the story gives for a
-//! lost write. The default run is scheduled in `script.rs`, and the story's text is in
-//! `text/story.rs`.
+//! The logic of the story outside the chapters: when each part appears, the right answer to each
+//! question, and the cause that is given for a lost write. The default run is scheduled in
+//! `script.rs`, and the text is in `text/story.rs`.
 //!
 //! In the default story, two warehouses write concurrently. Some parts of the story ask the learner
 //! to predict what happens next.
@@ -270,11 +269,11 @@ fn converged(now: &Now) -> Option<String> {
         return None;
     }
     let held = now.protocol.summary(warehouse_at(now, A), A);
-    let is_one = now.protocol.ids().all(|id| shown_stock(now, id) == held.shows);
+    let is_same_stock = now.protocol.ids().all(|id| shown_stock(now, id) == held.shows);
     // Once a user has discarded siblings, the sum of the movements no longer defines the right
     // stock, so the text does not judge it.
     let expected = (history.picks() == 0).then(|| history.expected_stock(now.protocol.opening));
-    Some(text::converged(now.protocol.warehouses, &held, is_one, expected.as_ref()))
+    Some(text::converged(now.protocol.warehouses, &held, is_same_stock, expected.as_ref()))
 }
 
 fn has_siblings(now: &Now) -> bool {
@@ -495,9 +494,9 @@ fn oversold(now: &Now) -> Option<String> {
     if now.world.history().true_stock(now.protocol.opening) >= 0 {
         return None;
     }
-    // Let the text say that each shipment was checked against the record only if the settings rule
-    // out blind writes. A blind write has read nothing, so it is checked only against the opening
-    // stock.
+    // The text may claim that each shipment was checked against the record only if `check-stock` is
+    // on and the settings rule out blind writes. A blind write has read nothing, so it is checked
+    // only against the opening stock.
     let VersionVectors { resolve, clerks, .. } = now.protocol;
     let was_checked = *clerks == 0
         && *resolve != Resolve::KeepSiblings

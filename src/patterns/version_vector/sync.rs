@@ -1,6 +1,6 @@
-//! Sends a warehouse's record to its peers, and resends the record until they acknowledge it. Sets
-//! the random jitter of the sync timer, and decides whether ACKs are sent. This file also handles a
-//! received record, but `record.rs` merges the records and `warehouse.rs` picks the reply.
+//! Syncing between warehouses: sending the record, resending it on a timer with random jitter until
+//! the peers acknowledge it, and handling a received record. ACKs are sent only if periodic syncs
+//! are on. `record.rs` merges the records, and `warehouse.rs` picks the reply.
 
 use super::algorithm::Line;
 use super::message::{CompareBy, Comparison, Message, Note, Revision, Timer};
@@ -43,7 +43,8 @@ impl VersionVectors {
         }
     }
 
-    /// Keeps the sync timer armed while any warehouse is behind, and disarms it otherwise.
+    /// Keeps the sync timer armed while any peer is not known to have the current record, and
+    /// disarms it otherwise.
     pub(super) fn update_sync_timer(&self, warehouse: &mut Warehouse, io: &mut Context<'_, Self>) {
         let Some(period) = self.sync_period() else { return };
         let next = if self.stale_peers(warehouse, io.me()).is_empty() {

@@ -1,9 +1,9 @@
-//! Compares plain version vectors, and decides which versions survive a write or a merge. Also
-//! implements pruning, which chooses the oldest entries to drop from a vector.
+//! Plain version vectors: how they compare, which versions survive a write or a merge, and pruning,
+//! which drops a vector's oldest entries.
 //!
-//! Plain version vectors are due to Parker and others (1983). Every version has its own vector,
-//! with an entry for each replica that accepted (coordinated) a write. One vector *descends from*
-//! another if it is at least as large in every entry.
+//! They are due to Parker and others (1983). Every version has its own vector, with an entry for
+//! each replica that accepted (coordinated) a write. One vector *descends from* another if it is at
+//! least as large in every entry.
 //!
 //! For example, neither of `[2, 0, 0]` and `[0, 1, 0]` descends from the other. Their versions are
 //! concurrent, which is a conflict. `[2, 1, 0]` descends from both, so its version replaces them.
@@ -60,7 +60,8 @@ pub fn from_increments<K: Ord + Copy>(increments: impl IntoIterator<Item = K>) -
 pub struct Pruning {
     /// A vector with at most this many entries is not pruned.
     pub small: usize,
-    /// A vector with more than this many entries loses its oldest ones.
+    /// A vector with more than this many entries loses its oldest ones, unless `small` or `young`
+    /// protects it.
     pub big: usize,
     /// A vector whose oldest entry is younger than this is not pruned.
     pub young: Span,
@@ -69,7 +70,8 @@ pub struct Pruning {
 }
 
 impl Pruning {
-    /// Returns Dynamo's policy: keep the `most` entries that were updated last, regardless of age.
+    /// Returns Dynamo's policy: keep the most recently updated entries, regardless of age. `most`
+    /// is their maximum number.
     pub const fn to(most: usize) -> Pruning {
         Pruning { small: most, big: most, young: Span(0), old: Span(u64::MAX) }
     }

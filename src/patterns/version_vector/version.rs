@@ -1,6 +1,6 @@
-//! Defines the types for a version of the stock record and for a version vector, and computes their
-//! sizes in bytes. Formats vectors, signed amounts, warehouse names and clerk names. Also formats
-//! and parses version names such as "A.2".
+//! A version of the stock record and a version vector, with their sizes in bytes. Includes the
+//! formatting of vectors, signed amounts and the names of warehouses, clerks and versions ("A.2"),
+//! and the parser for version names.
 //!
 //! A version records who wrote it and how many items are in stock. It also lists the *movements*
 //! (deliveries and shipments) that led to that number.

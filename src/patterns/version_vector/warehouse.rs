@@ -1,11 +1,11 @@
-//! Defines the warehouse, which is a replica, and handles each of its inputs. Decides how a
-//! warehouse replies to a sync or to a clerk's read. Also decides which ACKs are valid.
+//! A warehouse, which is a replica of the stock record: its state and how it handles each input. It
+//! replies to syncs and to clerks' reads, and ignores stale ACKs.
 //!
 //! A warehouse sends its record on a `Sync` command. It also sends the record periodically until
-//! every other warehouse has acknowledged the record (Parker and others 1983, Demers and others
-//! 1987). The receiver merges that record into its own. If the merged record differs from the
-//! received one, the receiver sends the merged record back. Sending and merging are in `sync.rs`,
-//! and the write path is in `writes.rs`.
+//! all other warehouses have acknowledged it (Parker and others 1983, Demers and others 1987). The
+//! receiver merges that record into its own. If the merged record differs from the received one,
+//! the receiver sends the merged record back. Sending and merging are in `sync.rs`, and the write
+//! path is in `writes.rs`.
 
 use super::algorithm::Line;
 use super::clerk::Clerk;
@@ -51,7 +51,7 @@ pub struct Warehouse {
 /// Whether a sync round is scheduled.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Round {
-    /// No round is scheduled. If periodic syncs are on, every other warehouse is known to have the
+    /// No round is scheduled. If periodic syncs are on, all other warehouses are known to have the
     /// current record.
     Idle,
     /// At least one warehouse may lack the current record and will be sent it.

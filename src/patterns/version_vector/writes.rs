@@ -1,10 +1,9 @@
-//! Handles the writes at a warehouse: receiving a delivery, shipping items, keeping one sibling,
-//! merging siblings, and entering a stock count. Rejects a shipment that exceeds the stock. If a
-//! clerk's request arrives twice, it is recorded only once. This file also starts the pruning of
-//! vectors, and sets the default limit on the entries in a vector.
+//! The writes at a warehouse: a delivery, a shipment, a stock count, and picking or merging
+//! conflicting versions (siblings). A shipment beyond the stock is rejected, and a clerk's
+//! duplicate request counts once. Pruning starts here, with a default limit on a vector's entries.
 //!
 //! A movement is a delivery or a shipment. It is entered either by the warehouse's own workers or
-//! by a clerk, which is a remote client. Siblings are conflicting versions.
+//! by a clerk, which is a remote client.
 //!
 //! A warehouse accepts a movement immediately and without coordination. The new version gets the
 //! warehouse's next dot (its write id, such as `A.2`) and replaces the versions that its writer had
@@ -93,8 +92,9 @@ impl VersionVectors {
         self.store(warehouse, WriteKind::Merged, Read::Here(warehouse.record.dots()), base, io);
     }
 
-    /// Records that a person counted `stock` items on the shelves. The count is stored as one more
-    /// movement: the difference between `stock` and the result of merging all known movements.
+    /// Records a stock count, where `stock` is the number of items found on the shelves. The count
+    /// is stored as one more movement: the difference between `stock` and the result of merging all
+    /// known movements.
     pub(super) fn count(&self, warehouse: &mut Warehouse, stock: i64, io: &mut Context<'_, Self>) {
         let versions = warehouse.record.versions();
         let base = merge_movements(self.opening, &versions);

@@ -1,6 +1,6 @@
-//! Draws the piles of crates, and the legend "1 crate = … items". Items that do not really exist
-//! are drawn as dashed outlines. This file also sets the number of items per crate, and the maximum
-//! number of crates in a pile.
+//! Draws a stock as a pile of crates, with the legend "1 crate = … items". A pile has a maximum
+//! number of crates, so a larger stock puts more items in each. Items that are recorded but do not
+//! exist are dashed outlines.
 
 use super::SceneContext;
 use super::labels::caption;
@@ -30,8 +30,8 @@ pub(super) struct Pile {
 }
 
 impl Pile {
-    /// Draws a pile that represents `items` items, of which only `existing` really exist. Crates
-    /// for the others are dashed red outlines. A partly full crate is drawn shorter.
+    /// Draws a pile for the amount `items`. Crates beyond the amount `existing` are dashed red
+    /// outlines. A partly full crate is drawn shorter.
     pub fn item(&self, items: i64, existing: i64) -> Item {
         let in_crates = |items: i64| (items as f64 / self.unit as f64).min(CAPACITY as f64);
         let (all, real) = (in_crates(items), in_crates(existing.clamp(0, items.max(0))));

@@ -1,9 +1,8 @@
-//! Decides what the inset (the scene's explanatory panel) reports about the latest write or sync.
-//! Has the text of that report: a verdict, its reason, and the rule that resolves a conflict.
-//! Examples of verdicts are "newer" and "false conflict". This file also builds the sum that gives
-//! the merged stock, and the note that appears if a stock is wrong.
+//! The report on the latest write or sync in the inset (the scene's explanatory panel): a verdict
+//! such as "newer" or "false conflict", its reason, the rule that resolves a conflict, the sum that
+//! gives the merged stock, and a note if the stock is wrong.
 //!
-//! The result is a `Finding`, which reports one of four things:
+//! A report is a `Finding`, and is about one of four things:
 //!
 //! - Conflicting versions, called siblings.
 //! - A write that replaced siblings.
@@ -76,8 +75,8 @@ impl Relation {
 }
 
 /// Returns a warehouse and the finding about it. Normally this is the warehouse that last wrote,
-/// sent or received a record. But the story's current text may be about other warehouses only. The
-/// first of those is then used instead.
+/// sent or received a record. If the story's current text names only other warehouses, it is the
+/// first one named.
 pub(super) fn latest(ctx: &SceneContext<'_>) -> (NodeId, Finding) {
     let Some((id, note)) = ctx.latest() else { return (NodeId(0), Finding::StockVsTruth) };
     let named = ctx.shot.named().find(|it| *it == id).or_else(|| ctx.shot.named().next());

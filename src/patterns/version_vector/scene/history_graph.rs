@@ -1,7 +1,6 @@
-//! Arranges the record's version history as a graph. Draws a card for each version, and the arrows
-//! between the cards. Decides on which side of the graph a branch is drawn, and which cards are
-//! dropped if there is not enough space. The limits on the number of rows and columns are in
-//! `inset.rs` and `narrow_inset.rs`.
+//! The record's version history as a graph of cards and arrows. A branch stays on one side, and old
+//! cards are dropped if space runs out. The limits on rows and columns are in `inset.rs` and
+//! `narrow_inset.rs`.
 //!
 //! A version's *parents* are the versions that its writer had read, and an arrow leads from each
 //! parent to the version.
@@ -35,9 +34,10 @@ pub(super) struct Graph {
 }
 
 impl Graph {
-    /// Arranges as many `cards` as fit in `rows` rows of at most `lanes` cards each. If they do not
-    /// all fit, cards are dropped, starting with the oldest versions that no record holds anymore.
-    /// The conflicting versions in `siblings` are placed side by side in the last row.
+    /// Arranges the cards in a grid. `rows` limits the number of rows, and `lanes` the number of
+    /// cards in a row. If they do not all fit, cards are dropped, starting with the oldest versions
+    /// that no record holds anymore. The conflicting versions in `siblings` are placed side by side
+    /// in the last row.
     pub fn new(mut cards: Vec<VersionCard>, siblings: &[Dot], rows: u32, lanes: usize) -> Graph {
         const CARDS_MAX: usize = 16;
         cards.drain(..cards.len().saturating_sub(CARDS_MAX));

@@ -1,10 +1,8 @@
-//! Draws the inset, which is the panel "History of the record" beside the warehouses. Limits the
-//! number of rows and columns in the history, and labels versions as kept or overwritten. Below the
-//! history, the inset shows a conflict, a comparison of two vectors, or the recorded stock beside
-//! the true stock. Narrow screens use `narrow_inset.rs` instead.
+//! Draws the inset, the panel "History of the record" beside the warehouses. On top is the version
+//! history, with limited rows and columns and the labels "kept" and "overwritten". Below it is a
+//! conflict, a comparison of two vectors, or the recorded stock beside the true stock.
 //!
-//! The version history runs from top to bottom. The lower part shows the outcome of the latest
-//! write or sync (a `Finding`).
+//! `finding.rs` chooses what the lower part shows. Narrow screens use `narrow_inset.rs` instead.
 
 use super::finding::{self, Conflict, Finding, VectorComparison};
 use super::history_graph::{Graph, PlacedCard, edge, tag_frame, with_stock};
@@ -162,9 +160,9 @@ impl Panel<'_> {
             };
             labels.push(chip("branches", center, &text, ink, None));
         }
-        let rule = [-1.0, 1.0].map(|side| self.middle(256.0).offset(side * 120.0, 0.0));
-        let rule = Shape::line(&rule).stroke(Color::Edge, 1.0);
-        labels.push(Item::new("rule", self.frame).shape(rule).backdrop());
+        let ends = [-1.0, 1.0].map(|side| self.middle(256.0).offset(side * 120.0, 0.0));
+        let divider = Shape::line(&ends).stroke(Color::Edge, 1.0);
+        labels.push(Item::new("rule", self.frame).shape(divider).backdrop());
         labels
     }
 

@@ -1,6 +1,6 @@
-//! Has the text of the notes that chapters add to the inset (the scene's explanatory panel). Two
-//! notes introduce the record and its version vector. A third note lists the deliveries and
-//! shipments that another warehouse sent along with its version.
+//! The notes that chapters add to the inset (the scene's explanatory panel). Two introduce the
+//! record and its version vector. A third lists the deliveries and shipments that another warehouse
+//! sent with its version.
 //!
 //! A note appears only if the current part of the story requests it with a cue (an instruction to
 //! the scene).
@@ -10,7 +10,7 @@ use crate::patterns::version_vector::version::{letter, number, signed};
 use crate::sim::NodeId;
 
 /// Returns a heading and a line of text that introduce the record or its vector. They appear while
-/// the version history is still short, in the space that it fills later.
+/// the version history is still short, in the space that the history fills later.
 pub(super) fn introduction(ctx: &SceneContext<'_>) -> Option<[String; 2]> {
     if ctx.shot.has_cue(cue::COPIES) {
         let total = format!("{} items in the whole company", number(ctx.true_stock));

@@ -1,5 +1,5 @@
-//! Draws a version vector as colored cells, and abbreviates large stock numbers, as in "12k". Also
-//! draws the scene's captions, arrowheads and multicolored lines of text.
+//! The scene's small building blocks: a version vector as colored cells, stock numbers (abbreviated
+//! if large, as in "12k"), captions, arrowheads and multicolored lines of text.
 //!
 //! Numbers, vectors and lines of text are each fitted to an available width.
 
@@ -75,7 +75,8 @@ pub(super) fn width(spans: &TextSpans, size: f64) -> f64 {
     spans.iter().map(|(span, _)| text::width(span, size) + 0.3 * size).sum::<f64>() - 0.3 * size
 }
 
-/// Returns a centered line of text on a panel-colored background, shrunk to fit in `max_width`.
+/// Returns a centered line of text on a panel-colored background, shrunk to fit in `max_width`, but
+/// not below `MIN_SIZE`.
 pub(super) fn line(key: &str, center: Point, spans: &TextSpans, size: f64, max_width: f64) -> Item {
     let size = size.min(size * max_width / width(spans, size).max(1.0)).max(MIN_SIZE);
     let frame = Rect::around(center, width(spans, size).max(0.0), size + 2.0);

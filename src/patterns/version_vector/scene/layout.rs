@@ -1,6 +1,5 @@
-//! Computes the positions and sizes of the warehouses, the clerks, the trucks and the inset (the
-//! scene's explanatory panel). Routes the tracks on which messages travel. Also decides whether
-//! there are too many nodes for the scene. In that case, the page shows the nodes as a ring of
+//! The positions and sizes of the warehouses, clerks, trucks, message tracks and the inset (the
+//! scene's explanatory panel). With too many nodes there is no layout, and the page shows a ring of
 //! cards instead.
 
 use crate::draw::{Point, Rect, Room, Track};

@@ -1,7 +1,5 @@
-//! Builds the label of a message in flight, such as "Sync 130" or "2 siblings". Also builds the
-//! vector entries that the message shows. An ACK has no label.
-//!
-//! The result is the message's `CapsuleContent`.
+//! The content of a message in flight: a label such as "Sync 130" or "2 siblings", and the entries
+//! of its vector. An ACK has no label.
 
 use super::labels::amount;
 use super::{SceneContext, color};

@@ -1,9 +1,8 @@
-//! Assembles the version vector scene, and writes its description for screen readers. Sets the
-//! colors of the warehouses. Decides when a stock is marked as right or wrong. Also lists the cues,
-//! which are the instructions that a chapter can give to the scene.
+//! The version vector scene: the warehouses with their stock records, the people and trucks around
+//! them, and a panel with the record's history (the inset). The warehouses' colors, the text for
+//! screen readers and the test of whether a stock is marked right or wrong are here.
 //!
-//! The scene shows the warehouses with their stock records, and the people and trucks around the
-//! warehouses. An explanatory panel, called the inset, shows the record's version history.
+//! The module `cue` lists the instructions that a chapter can give to the scene.
 
 mod messages;
 mod crate_piles;
@@ -40,7 +39,7 @@ use layout::Layout;
 pub(super) mod cue {
     /// Shows the conflicting versions (siblings) of a new conflict, but not yet the resolved stock.
     pub(crate) const UNRESOLVED: &str = "unresolved";
-    /// Labels a stock that was calculated from siblings as merged from them.
+    /// Adds a label such as "merged from 130 and 60" to a stock that was calculated from siblings.
     pub(crate) const RESOLVED: &str = "resolved";
     /// Hides the reply that this event sends.
     pub(crate) const NO_REPLY: &str = "no-reply";

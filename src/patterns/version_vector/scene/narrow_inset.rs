@@ -35,7 +35,7 @@ pub(super) fn strip(ctx: &SceneContext<'_>) -> Item {
             ("second", 78.0, "Customer 2: sold out", Color::Warn),
             ("price", 98.0, "Orders fail while the leader is unreachable.", Color::Soft),
         ];
-        let lines = lines.map(|(key, y, spans, ink)| (key, y, vec![(spans.to_string(), ink)]));
+        let lines = lines.map(|(key, y, words, ink)| (key, y, vec![(words.to_string(), ink)]));
         return strip.children(lines.into_iter().filter_map(line));
     }
     let [first, second] = lines(ctx, id, &finding, max_width);
@@ -45,7 +45,7 @@ pub(super) fn strip(ctx: &SceneContext<'_>) -> Item {
 }
 
 fn lines(ctx: &SceneContext<'_>, id: NodeId, finding: &Finding, max_width: f64) -> [TextSpans; 2] {
-    let span = |spans: &str, color: Color| (spans.to_string(), color);
+    let span = |words: &str, color: Color| (words.to_string(), color);
     let (stock, name) = (ctx.stock(id), letter(id));
     let shown = stock.shown.map_or("?".to_string(), |shown| amount(shown, 48.0));
     let sign = if stock.shown == Some(ctx.true_stock) { '=' } else { '·' };

@@ -1,6 +1,6 @@
-//! Draws the connections between nodes. Draws a network partition as a jagged crack with a label.
-//! Hides idle connections if the number of nodes exceeds a limit. Also places the messages in
-//! flight, and stops a message at the point where its connection is cut.
+//! Draws the connections between nodes and the messages on them. A partition is a jagged crack with
+//! a label, and a message stops where its connection is cut. With many nodes, idle connections are
+//! hidden.
 
 use super::layout::Arrangement;
 use super::messages::capsule_content;

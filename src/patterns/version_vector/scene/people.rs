@@ -1,6 +1,5 @@
-//! Draws the workers and customers with their speech bubbles, such as "But I paid for it!". Also
-//! draws the clerks, and shows what each clerk has read. Draws the trucks that deliver and collect
-//! items.
+//! Draws the people and trucks: workers and customers with speech bubbles such as "But I paid for
+//! it!", clerks with what they have read, and the trucks that deliver and collect items.
 
 use super::crate_piles::Pile;
 use super::labels::{amount, arrowhead, caption, cells};

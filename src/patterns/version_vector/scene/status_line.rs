@@ -1,12 +1,10 @@
-//! Builds the status line that appears above the scene. The code calls this line the verdict. The
-//! line compares the true stock with each warehouse's record. This file also sets the line's color
-//! and maximum length.
+//! The colored status line above the scene (`Scene::verdict`), which compares the true stock with
+//! each warehouse's record. If the line gets too long, it summarizes the records.
 
 use super::{Accuracy, SceneContext, labels};
 use crate::draw::Color;
 
-/// Maximum length, in characters, of `Scene::verdict`, the summary that appears beside the
-/// settings.
+/// Length of the line, in characters, above which the records are summarized instead of listed.
 pub(super) const VERDICT_MAX: usize = 32;
 
 impl SceneContext<'_> {

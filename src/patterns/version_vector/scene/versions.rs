@@ -1,6 +1,6 @@
-//! Selects the versions that appear in the graph of the record's history, and limits the number of
-//! recent writes in that graph. Decides which versions count as overwritten. Also chooses the label
-//! of each arrow, such as "+20" or "merge".
+//! Selects the versions for the graph of the record's history: the last few writes, and any that a
+//! record still holds. Each gets a label for its arrow, such as "+20" or "merge", and counts as
+//! overwritten if it was replaced unread.
 //!
 //! Each version becomes a `VersionCard`. The card also lists the version's parents, which are the
 //! earlier versions that the writer had read.
@@ -12,7 +12,7 @@ use crate::patterns::version_vector::stock_counts::items_counted;
 use crate::patterns::version_vector::version::{Vector, signed};
 use crate::sim::{Dot, NodeId, VectorClock};
 
-/// Number of recent writes to include, besides those that a record still holds.
+/// Number of recent writes to include. An older write is included only if it is still held.
 const RECENT: usize = 8;
 
 type Notes<'s> = &'s [(u32, NodeId, Note)];
@@ -33,7 +33,8 @@ pub(super) struct VersionCard {
     /// The dots of the versions that its author had read. `None` refers to the nearest earlier card
     /// without a dot, which is the opening stock or a merged stock.
     pub parents: Vec<Option<Dot>>,
-    /// Whether a record still holds it.
+    /// Whether a record still holds it. In the graph of a conflict, only the siblings count as
+    /// held.
     pub is_held: bool,
     /// Whether a warehouse replaced this version with another one, although the other's author had
     /// not read this version.

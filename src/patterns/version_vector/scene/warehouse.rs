@@ -1,6 +1,5 @@
-//! Draws a warehouse: its building, its stock, and its version vector or timestamp. Also chooses
-//! the warehouse's status label, and has the text of that label. Examples are "order rejected",
-//! "vector pruned" and the list of siblings (conflicting versions).
+//! Draws a warehouse: its building, its stock, its version vector or timestamp, and a status label
+//! such as "order rejected", "vector pruned" or the list of siblings (conflicting versions).
 
 use super::crate_piles::{Pile, crate_shapes};
 use super::labels::{self, caption, cells, letters};

@@ -1,6 +1,6 @@
-//! Has the labels, the values and the summary line for the card of a warehouse or a clerk in
-//! **Inspect**. Also has the text that represents siblings (conflicting versions). Siblings appear
-//! in a badge, as in "130 | 60", and on a warehouse's lane in the diagram.
+//! The text on the card of a warehouse or a clerk in **Inspect**: labels, values and the summary
+//! line. Includes how siblings (conflicting versions) are written in a badge, as in "130 | 60", and
+//! on a warehouse's lane in the diagram.
 
 use super::VERSION;
 use crate::patterns::kit::words::pluralize;

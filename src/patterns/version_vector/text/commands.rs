@@ -1,5 +1,5 @@
-//! Has the labels of the commands and of their arguments. Also has the errors for commands that are
-//! not understood.
+//! The labels of the commands and their arguments, and the errors for commands that are not
+//! understood.
 
 pub const ITEMS: &str = "items";
 pub const WAREHOUSE: &str = "warehouse";

@@ -1,9 +1,6 @@
-//! Has the sentences that describe each event of a run, and the names of the messages. Also chooses
-//! the diagram's flags, which are short labels such as "conflict" or "pruned". Decides when a flag
-//! includes the vector. Lists the symbols that the legend explains.
-//!
-//! The events are messages, commands and notes. A note is something that a node reports during a
-//! step.
+//! The text for the events of a run: sentences about commands and notes, the names of messages, and
+//! the diagram's flags (short labels such as "conflict" or "pruned") with their symbols for the
+//! legend. A flag includes the vector only if that is short.
 
 use super::cards::stocks;
 use super::formatting::{
@@ -42,9 +39,9 @@ pub fn command_caption(who: Writer, command: &Command) -> String {
 
 // Flags: the short labels beside events in the diagram.
 
-/// Returns the diagram flag for a note. A comparison of records gives a flag such as `own ∥ [2, 0,
-/// 0]`, or just a word such as "conflict" if the vector is too long. A received record with nothing
-/// new gets no flag.
+/// Returns the diagram flag for a note. A comparison of records gives a flag such as
+/// `own ∥ [2, 0, 0]`, or just a word such as "conflict" if the vector is too long. A received
+/// record with nothing new gets no flag.
 pub fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Compared(comparison) => comparison_flag(comparison),

@@ -1,6 +1,6 @@
-//! Formats the phrases that several texts share, such as "ships 40 items", "60 or 130" and
-//! shortened lists of versions. Also has the sentence that states the correct stock. Another
-//! sentence explains why a stock count caused a delivery or a shipment to be applied twice.
+//! Phrases that several texts share, such as "ships 40 items", "60 or 130" and shortened lists of
+//! versions. Two longer ones state the correct stock, and explain why a stock count caused a
+//! delivery or shipment to be applied twice.
 
 use crate::patterns::kit::words::{listed, pluralize};
 use crate::patterns::version_vector::message::ShownStock;

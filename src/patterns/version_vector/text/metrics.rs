@@ -1,4 +1,4 @@
-//! Has the labels of a run's metrics, and the text that explains each metric's predicted value.
+//! The labels of a run's metrics, and the explanations of the sizes that theory predicts.
 
 /// The metrics of a run, each as its name in exports and its label on the page.
 pub const METRICS: &[(&str, &str)] = &[

@@ -1,5 +1,5 @@
-//! Has the label and help text of each setting and of each option. Above the scene, the page shows
-//! shorter names for the settings and options. Those names are in `../chapters.rs`.
+//! The label and help text of each setting and option. The shorter names that appear above the
+//! scene are in `../chapters.rs`.
 
 use crate::lesson::{Phrase, phrase};
 

@@ -1,6 +1,5 @@
-//! The text of the story for any run outside the chapters. Each part of the story has a title, a
-//! text, and a hint on how to trigger the part. This file also has the story's questions and their
-//! options. The chapters' text is in `../chapters.rs`.
+//! The text of the story outside the chapters: each part's title and text, hints on how to trigger
+//! a part, and the questions with their options. The chapters' text is in `../chapters.rs`.
 
 use super::formatting::{
     counted_twice, describe_correct_stock, describe_movement, items, letters, shipment, short_list,

@@ -1,8 +1,6 @@
-//! Defines the types for messages, timers, user commands and notes. Computes a message's size in
-//! bytes. Also gives each note the name that chapters and exercises use for it. The text that
-//! learners see is in `text/events.rs`.
-//!
-//! A note is something that a server reports during a step.
+//! The servers' messages (with their sizes in bytes), timers, user commands and notes, and the
+//! names by which chapters and exercises refer to notes. The text that learners see is in
+//! `text/events.rs`.
 //!
 //! This file's documentation uses three terms. A server's *copy* is its replica of a post in the
 //! social feed. The copy's *version* is its version vector, which counts likes and unlikes. The
@@ -121,8 +119,8 @@ pub enum Note {
     Unliked(CountedClick),
     /// The server has no like by this user to remove.
     NotLiked { user: String },
-    /// The server sent its state to the servers in `to`. That state has the version vector `clock`,
-    /// `count` likes and `comments` comments.
+    /// The server sent its state to the servers in `to`. The other fields are that state's version
+    /// vector, like count and number of comments.
     Pushed { to: Vec<NodeId>, clock: PostClock, count: i128, comments: u32 },
     /// The server received a copy and compared its version with the local one.
     Compared(Comparison),
@@ -158,7 +156,7 @@ impl Note {
         }
     }
 
-    /// Returns the start or completion of an operation that the note reports, if any.
+    /// Returns the completion of an operation, if the note reports a like or an unlike.
     pub(super) fn milestone(&self) -> Option<Milestone> {
         match self {
             Note::Liked(counted) | Note::Unliked(counted) => Some(Milestone::Completes(counted.op)),

@@ -1,9 +1,6 @@
-//! The vector clock pattern. Its example counts the likes of a post that is replicated on several
-//! servers. This file implements `Lesson`, mostly by calling the other modules. It also decides
-//! which runs the model checker covers.
-//!
-//! Users can like the social media post at any server, and the servers must agree on the number of
-//! likes.
+//! The vector clock pattern: users like a social media post at any of several servers, which must
+//! agree on the number of likes. This file implements `Lesson`, including which runs the model
+//! checker covers.
 //!
 //! In this example, servers S1 and S2 each count a like and then exchange their state. `[1, 0]` is
 //! a version vector, with one entry for S1 and one for S2.

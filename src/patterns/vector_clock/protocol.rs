@@ -1,6 +1,6 @@
-//! Implements `Protocol` for the vector clock pattern. Boots each server, and passes each input to
-//! its handler. Also decides which state survives a crash. After losing its disk, a server switches
-//! to a new entry of the version vector.
+//! Connects the servers to the simulator (`Protocol`): passes each input to its handler, and
+//! decides which state survives a crash. After losing its disk, a server switches to a new entry of
+//! the version vector.
 
 use super::algorithm::{Line, switched_off};
 use super::causal_broadcast::HoldBackQueue;

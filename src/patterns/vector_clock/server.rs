@@ -1,5 +1,5 @@
-//! Defines a server's state, and its handlers for likes, unlikes and restarts. The server advances
-//! its vector clock on every event. `protocol.rs` passes the inputs to the handlers.
+//! A server's state, and how it handles likes, unlikes and restarts and advances its vector clock.
+//! `protocol.rs` passes the inputs to these handlers.
 //!
 //! A server counts a like immediately and without coordination, in its own entry of the post's
 //! version vector.
@@ -51,7 +51,7 @@ pub struct Server {
 /// Whether a gossip round is scheduled.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Round {
-    /// Every neighbor is known to have the current state.
+    /// Gossip is off, or every neighbor is known to have the current state.
     Idle,
     /// At least one neighbor may lack the current state and will be sent it.
     Armed,
@@ -145,9 +145,10 @@ impl Server {
         Revision { boots: self.boots, changes: self.changes }
     }
 
-    /// Returns a unique operation id for the current event. The id's number is the server's own
-    /// entry of the event clock. If the `count-events` rule is off, that entry stays 0. The number
-    /// is then derived from the restart count and the number of changes since the last boot.
+    /// Returns the operation id for the current event. Its number is the server's own entry of the
+    /// event clock, so both likes of a double click get the same id. If the `count-events` rule is
+    /// off, that entry stays 0. The number is then derived from the restart count and the number of
+    /// changes since the last boot.
     fn op_id(&self, me: NodeId) -> OpId {
         let number = match self.events.get(me) as u32 {
             0 => u32::from(self.boots) << 16 | self.changes,

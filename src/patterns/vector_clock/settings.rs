@@ -1,6 +1,5 @@
-//! Declares the settings, such as the gossip interval, with their options, ranges and defaults.
-//! Lists the names of the users. The first user is the author of the post. This file also limits
-//! the number of gossip rounds before a run ends. The labels and help texts are in
+//! The settings, such as the gossip interval, with their options, ranges and defaults. The users'
+//! names and the limit on a run's gossip rounds are here too. Labels and help texts are in
 //! `text/settings.rs`.
 
 use super::algorithm;

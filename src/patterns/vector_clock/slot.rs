@@ -1,6 +1,5 @@
-//! Defines the post's version vector and its slots (entries), and computes the vector's size in
-//! bytes. Formats a vector in full or in short form. Also formats the name of a server
-//! ("Server 1"), the name of an entry ("S1#2"), and a like count ("2 likes").
+//! The post's version vector and its entries, called slots. Has the vector's size in bytes, and the
+//! formatting of vectors, servers ("Server 1"), slots ("S1#2") and like counts ("2 likes").
 //!
 //! A server increments only its own slot. If it loses its disk, it no longer knows that slot's
 //! count, so it continues in a new slot: S1, then S1#2.
@@ -105,8 +104,8 @@ impl PostClock {
         firsts.chain(self.counts.0.entries().filter(|(slot, _)| slot.life > 0)).collect()
     }
 
-    /// Returns the sum of all counts. Only a deliberately broken variant compares clocks by their
-    /// sums.
+    /// Returns the sum of all counts. Comparing clocks by their sums is a mistake, which servers
+    /// make only if the `by-entry` rule is off.
     pub fn sum(&self) -> u64 {
         self.counts.0.entries().map(|(_, count)| count).sum()
     }

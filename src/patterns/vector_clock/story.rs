@@ -1,8 +1,5 @@
-//! Decides when each part of the story appears in a run that does not belong to a chapter.
-//! Determines the right answer to each question. The story's text is in `text/story.rs`.
-//!
-//! In the default run, users like a post at different servers. Some parts of the story ask the
-//! learner to predict what happens next.
+//! The story of a run outside the chapters: when each part appears, and the right answer to each
+//! question about what happens next. The text is in `text/story.rs`.
 //!
 //! Each part is a function. If the part applies to the current step, the function returns the
 //! part's text. A part depends only on the events of the run, so it can narrate any run.

@@ -1,5 +1,5 @@
-//! Has plain-language sentences that report the outcome of each guarantee and the value of each
-//! metric. These sentences appear in the summary of a run and in exercises.
+//! The plain-language sentences that report guarantees and metrics in a run's summary and in
+//! exercises.
 
 use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

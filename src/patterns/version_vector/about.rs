@@ -1,5 +1,5 @@
-//! Holds the pattern's title and the text of **About**. That text explains the idea and its
-//! trade-offs, says what the model leaves out, and cites the sources.
+//! The pattern's title and the text of **About**: the idea, its trade-offs, what the model leaves
+//! out, and the sources.
 
 use crate::lesson::{About, TradeOff};
 use crate::patterns::kit::tables::{bad, cited, good};

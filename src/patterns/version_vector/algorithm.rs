@@ -1,8 +1,6 @@
-//! Declares the rules, which are the lines of pseudocode that the learner can switch off. Each rule
-//! names the guarantee that it protects, and gives a run that breaks without the rule. This file
-//! also decides which lines are switched off by a setting, and lists the minor lines. The page
-//! highlights a minor line only if a step ran nothing but minor lines. The text of the lines is in
-//! `pseudocode.rs`.
+//! The lines of pseudocode that the learner or a setting can switch off (the rules), each with the
+//! guarantee that it protects and a run that breaks without it. `MINOR_LINES` affects which line a
+//! step highlights. The text of the lines is in `pseudocode.rs`.
 //!
 //! The settings choose a versioning scheme and a way to resolve conflicts. Each of these choices
 //! has its own lines. If a line does not apply under the current settings, the listing leaves it

@@ -1,10 +1,6 @@
-//! Chooses the rows on the card of a warehouse or a clerk in **Inspect**. Decides when the stock on
-//! a card is colored as right or wrong. Also builds each node's badge, and the diagram's bar for
-//! conflicting versions. The labels of the rows are in `text/cards.rs`.
-//!
-//! Each node has a short badge and a card. The card appears in the main view and in the inspector.
-//! While a warehouse holds conflicting versions, it also has a bar in the diagram. A clerk is a
-//! client of the warehouses.
+//! The state of a warehouse or a clerk (a client), prepared for display: its card in **Inspect**,
+//! its badge, and the diagram's bar for conflicting versions. The stock is colored as right or
+//! wrong. The labels of the rows are in `text/cards.rs`.
 
 use super::algorithm::Line;
 use super::clerk::{Clerk, Reading};
@@ -138,8 +134,8 @@ fn warehouse_card(
     Card { line, tone, rows, cells: vector_cells, picture, ..Card::default() }
 }
 
-/// Returns the row for one version of a record that holds `total` versions. If there are several
-/// and each has its own vector, the row also shows that vector as cells.
+/// Returns the row for one version of a record (`total` is its number of versions). If there are
+/// several versions and each has its own vector, the row also shows that vector as cells.
 fn version_row(record: &Record, version: &Version, total: usize) -> Row {
     let tag = record.tag(version.dot);
     let row =

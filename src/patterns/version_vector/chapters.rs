@@ -1,7 +1,8 @@
-//! Holds the runs, text and questions of the three chapters. In these chapters, last-writer-wins
-//! loses a shipment, version vectors preserve the shipment, and two warehouses still sell the same
-//! last item. This file also lists the settings that appear above the scene, and gives them short
-//! names. It also lists the story's colored words and the suggested experiments.
+//! The three chapters, with their runs, text and questions, and the story's colored words,
+//! suggested experiments and short names for the settings above the scene.
+//!
+//! First, last-writer-wins loses a shipment. Then version vectors preserve it. Finally, two
+//! warehouses still sell the same last item.
 
 use super::scene::cue::{
     ABSORBED, CHANGES, COPIES, CUSTOMERS, ENTRIES, LEADER, MERGED, NO_ACKS, NO_REPLY, RESOLVED,

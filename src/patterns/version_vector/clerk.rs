@@ -1,7 +1,6 @@
-//! Implements the clerk, which is a client of the warehouses. A clerk reads the stock record at one
-//! warehouse, and writes a delivery or a shipment through any warehouse. The clerk caches what it
-//! has read, and ignores late replies. This file also decides whether a write carries the version
-//! vector that the clerk has read.
+//! A clerk: a client that reads the stock at one warehouse, and writes a delivery or a shipment
+//! through any warehouse, with or without the version vector that it read. It caches its last read,
+//! and ignores late replies.
 //!
 //! A write replaces only the versions that its clerk had read. To identify those versions, the
 //! write carries the version vector that the clerk had read. That vector is called the causal

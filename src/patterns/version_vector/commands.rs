@@ -1,6 +1,6 @@
-//! Lists and parses the commands in the menus of warehouses and clerks. Sets the limits and the
-//! suggested amounts for a delivery, a shipment and a stock count. The amount that is suggested for
-//! a shipment never exceeds the warehouse's stock. The labels are in `text/commands.rs`.
+//! The commands in the menus of warehouses and clerks, with their parsing, limits and suggested
+//! amounts. A warehouse's suggested shipment never exceeds its stock. The labels are in
+//! `text/commands.rs`.
 
 use super::message::Command;
 use super::{VersionVectors, text, version};

@@ -1,6 +1,5 @@
-//! Implements dotted version vector sets (DVVSets). A DVVSet keeps all concurrent values of a
-//! record under one version vector. This file decides which values survive a write or a merge when
-//! the versioning scheme is `dotted`.
+//! Dotted version vector sets (DVVSets), which keep all concurrent values of a record under one
+//! version vector. With `scheme=dotted`, they determine which values survive a write or a merge.
 //!
 //! The design is by Almeida, Baquero, Gonçalves, Preguiça and Fonte (2012, 2014).
 //!
@@ -150,8 +149,8 @@ impl<I: Ord + Copy, V: Clone> DvvSet<I, V> {
         self.len() == 0
     }
 
-    /// Compares the causal histories, ignoring the values. `Less` means that every value in `self`
-    /// is outdated, and `None` means that the sets are concurrent.
+    /// Compares the causal histories, ignoring the values. `Less` means that `other` has seen every
+    /// write that `self` has seen and more, and `None` means that the sets are concurrent.
     pub fn ordering(&self, other: &Self) -> Option<Ordering> {
         self.join().partial_cmp(&other.join())
     }

@@ -1,11 +1,5 @@
-//! Defines the run behind each experiment. For each sweep, defines the values, the plots and the
-//! number of seeds. Also sets the defaults of **Compare settings** and **Many runs**.
-//!
-//! An experiment is a prepared run. A sweep is a series of runs over the values of one setting. The
-//! `Study` holds the two defaults: a setting whose values are worth comparing, and a workload to
-//! measure over many runs.
-//!
-//! The wording of the experiments and sweeps is in `text/experiments.rs`.
+//! The runs behind the experiments, the values, plots and seeds of the sweeps, and the defaults of
+//! **Compare settings** and **Many runs**. The wording is in `text/experiments.rs`.
 
 use super::text;
 use crate::lesson::phrase::phrase_by_id;

@@ -38,8 +38,8 @@ pub const STOCK: &str = "stock";
 
 pub(super) fn all() -> Vec<Property<VersionVectors>> {
     vec![
-        // The first four guarantees depend only on the history (`of_history`), so they are checked
-        // only when a node emits a note that changes the history. That suffices, because every step
+        // The first four guarantees are marked `of_history`, so they are checked only when a note
+        // changes the history. `LAWS` reads the records rather than the history, but every step
         // that changes a record emits a note.
         guarantee(KEEPS, Always, no_lost_update).of_history().given(prevents_lost_updates),
         guarantee(TRUE_CONFLICTS, Always, no_false_conflict).of_history().given(not_pruned),

@@ -1,6 +1,6 @@
-//! Tracks what the writer of each version had really read. This history is the ground truth for the
-//! guarantees and metrics. This file also computes the true stock and counts the conflicts. It
-//! detects lost writes, false conflicts, and any version vector that goes backward.
+//! The ground truth for the guarantees and metrics: what the writer of each version had really
+//! read. It yields the true stock and the number of conflicts, and reveals lost writes, false
+//! conflicts and version vectors that go backward.
 //!
 //! The history uses plain sets of write ids, and no version vectors.
 //!
@@ -80,8 +80,8 @@ impl History {
                 if self.requests.insert(*op) {
                     // If the `number-once` rule is off, a warehouse can reuse a dot that already
                     // has a movement. Add to that movement instead of replacing it.
-                    let all = self.deltas.entry(*dot).or_insert(0);
-                    *all = all.saturating_add(*delta);
+                    let total = self.deltas.entry(*dot).or_insert(0);
+                    *total = total.saturating_add(*delta);
                     self.add_to_counts(*op, *dot, *delta);
                 }
             }

@@ -1,6 +1,5 @@
-//! Computes the metrics of a run. Examples are the time to converge, the error in the recorded
-//! stock, and the number of bytes that syncs send. Also computes the theoretical size of a record's
-//! vectors.
+//! The metrics of a run, such as the time to converge, the error in the recorded stock and the
+//! bytes that syncs send, and the theoretical size of a record's vectors.
 
 use super::message::{Message, ShownStock};
 use super::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload, text};

@@ -1,7 +1,6 @@
-//! Defines the types for messages, timers, user commands and notes. A note is something that a node
-//! reports during a step. This file also computes a message's size in bytes, and gives each note
-//! its name in exports. It decides when a write counts as complete. The text that learners see is
-//! in `text/events.rs`.
+//! The nodes' messages (with their sizes in bytes), timers, user commands and notes. Each note has
+//! a name for exports, and some mark a write as complete. The text that learners see is in
+//! `text/events.rs`.
 //!
 //! A *movement* is a delivery or a shipment. A *dot* is an id that identifies both a write and the
 //! version that the write creates. *Siblings* are conflicting versions that a record holds side by

@@ -1,6 +1,6 @@
-//! The version vector pattern. Its example tracks the stock of one item in several warehouses. This
-//! file implements `Lesson`, mostly by calling the other modules. It also decides which runs the
-//! model checker covers.
+//! The version vector pattern: several warehouses change the stock of one item, and detect when
+//! their changes conflict. This file implements `Lesson`, including which runs the model checker
+//! covers.
 //!
 //! Each warehouse keeps a replica of the stock, called a *record*.
 //!
@@ -143,7 +143,7 @@ impl Lesson for VersionVectors {
     }
 
     fn checker_covers(&self, _guarantee: &str) -> bool {
-        // Pruning and last-writer-wins both compare timestamps.
+        // Exclude pruning and last-writer-wins, because both compare timestamps.
         let prunes = self.prune.is_some() || !self.is_enabled(Line::KeepEntries);
         self.scheme != Scheme::LastWriterWins && !prunes
     }

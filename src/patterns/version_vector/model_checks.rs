@@ -18,10 +18,12 @@ const BLIND: &[&str] = &["in.K1.A.10", "in.K1.A.20", "look.K1.A", "out.K1.A.5", 
 const CHAIN: &[&str] = &["receive.A.20", "sync.A", "receive.B.10", "sync.B", "ship.C.30", "sync.C"];
 const LAST_ITEM: &[&str] = &["ship.A.1", "ship.B.1", "sync.A"];
 
-/// The model checks. Each either proves a guarantee by exhaustive search, or finds the shortest
-/// counterexample under settings that break the guarantee. Periodic syncs are off so that runs
-/// terminate. Commands keep their order, but each may happen at any time. Messages may arrive in
-/// any order, before or after later commands.
+/// The model checks. `holds` proves a guarantee by exhaustive search, and `breaks` finds a shortest
+/// counterexample. The last argument is the expected number of states (`holds`) or steps
+/// (`breaks`).
+///
+/// Periodic syncs are off so that runs terminate. Commands keep their order, but each may happen at
+/// any time. Messages may arrive in any order, before or after later commands.
 pub(super) const CHECKS: &[Check] = &[
     holds(check("keeps"), "warehouses=2&sync=off", CONFLICT, LOSS_AND_DUPLICATE, KEEPS, 125),
     holds(

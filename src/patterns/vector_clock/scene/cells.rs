@@ -1,8 +1,5 @@
-//! Draws a version vector as a row of cells with column labels. A label such as "+3" stands for the
-//! entries that do not fit. This file also abbreviates large like counts anywhere in the scene, as
-//! in "12k".
-//!
-//! A version vector is a `PostClock`, and has one cell per entry.
+//! Draws a version vector as a row of labeled cells, one per entry, with "+3" for entries that do
+//! not fit. Large like counts anywhere in the scene are abbreviated here too, as in "12k".
 
 use super::color;
 use crate::draw::text::{self, MIN_SIZE, first_fitting};
@@ -26,8 +23,8 @@ pub(super) struct Columns {
 }
 
 /// Returns the slots that need a column, sorted and without duplicates. These are the slots of all
-/// `clocks` and the slots in `own`. `own` has the slots in which servers currently count, which may
-/// not appear in any clock yet.
+/// `clocks` and the slots in `own`. The latter are the slots in which servers currently count. A
+/// new one may not appear in any clock yet.
 pub(super) fn slots(clocks: &[&PostClock], own: &[Slot]) -> Vec<Slot> {
     let used = clocks.iter().flat_map(|clock| clock.slots()).map(|(slot, _)| slot);
     used.chain(own.iter().copied()).collect::<SortedSet<Slot>>().into_iter().collect()
@@ -35,8 +32,8 @@ pub(super) fn slots(clocks: &[&PostClock], own: &[Slot]) -> Vec<Slot> {
 
 impl Columns {
     /// Lays out the columns for `clocks` and for the slots in `own`. They are centered in `area`,
-    /// and each is at most `widest` wide.
-    pub(super) fn new(clocks: &[&PostClock], own: &[Slot], area: Rect, widest: f64) -> Columns {
+    /// and each is at most `max_width` wide.
+    pub(super) fn new(clocks: &[&PostClock], own: &[Slot], area: Rect, max_width: f64) -> Columns {
         let mut slots = slots(clocks, own);
         let values = clocks.iter().flat_map(|clock| clock.counts().entries());
         let largest = values.map(|(_, value)| value).max().unwrap_or_default();
@@ -46,9 +43,9 @@ impl Columns {
         let omitted = if column_count < slots.len() { slots.len() + 1 - column_count } else { 0 };
         slots.truncate(slots.len() - omitted);
         let column_count = column_count as f64;
-        let spare = (area.width - column_count * widest) / (column_count - 1.0).max(1.0);
+        let spare = (area.width - column_count * max_width) / (column_count - 1.0).max(1.0);
         let gap = spare.clamp(2.0, 10.0);
-        let width = ((area.width + gap) / column_count - gap).min(widest);
+        let width = ((area.width + gap) / column_count - gap).min(max_width);
         let left = area.center().x - (column_count * (width + gap) - gap) / 2.0;
         Columns { slots, omitted, left, width, gap }
     }
@@ -115,13 +112,13 @@ impl Columns {
 /// "12k" or "3e9" if necessary. With `merge=add`, repeated merges can produce numbers of any
 /// length.
 pub(super) fn fit_number(count: i128, max_width: f64) -> String {
-    let (sign, size) = (if count < 0 { "−" } else { "" }, count.unsigned_abs());
-    let digits = size.to_string();
+    let (sign, magnitude) = (if count < 0 { "−" } else { "" }, count.unsigned_abs());
+    let digits = magnitude.to_string();
     let mut wordings = vec![format!("{sign}{digits}")];
     for (unit, letter) in [(1_000, 'k'), (1_000_000, 'M')] {
-        wordings.extend((size >= unit).then(|| format!("{sign}{}{letter}", size / unit)));
+        wordings.extend((magnitude >= unit).then(|| format!("{sign}{}{letter}", magnitude / unit)));
     }
-    if size >= 10_000_000 {
+    if magnitude >= 10_000_000 {
         wordings.push(format!("{sign}{}e{}", &digits[..1], digits.len() - 1));
     }
     first_fitting(&wordings, MIN_SIZE, max_width).to_string()

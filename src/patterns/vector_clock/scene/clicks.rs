@@ -1,6 +1,6 @@
-//! Draws a like as a heart that contains the user's initial, and an unlike as a dashed heart. Sets
-//! the minimum size of the hearts in a row. Also collects a run's likes and unlikes, which the code
-//! calls clicks. The heart's outline is in `src/draw/sign.rs`.
+//! Collects a run's likes and unlikes ("clicks"), and draws each as a heart with the user's
+//! initial. An unlike is dashed, and a row of hearts is left out if they would be too small. The
+//! heart's outline is in `src/draw/sign.rs`.
 
 use super::{SceneContext, color};
 use crate::draw::text::{self, MIN_SIZE};

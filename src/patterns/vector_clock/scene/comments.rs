@@ -1,9 +1,8 @@
-//! Draws a server's comments beside the phone and in the inset (the scene's explanatory panel). The
-//! inset marks each comment as shown, waiting or too early. This file also decides the order of the
-//! comments, and limits the number that are listed.
+//! Draws a server's latest comments in causal order, beside the phone and in the inset (the scene's
+//! explanatory panel). The inset marks each as "shown", "waiting" or "too early".
 //!
-//! Some comments are visible to users. The server holds back the others until an earlier comment
-//! arrives.
+//! A comment is waiting while the server holds it back until an earlier comment arrives. A reply is
+//! too early if it is shown without its parent.
 
 use super::{INSET, SceneContext, color};
 use crate::draw::text::{MIN_SIZE, first_fitting};
@@ -129,8 +128,8 @@ pub(super) fn inset(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     item
 }
 
-/// Splits `all` so that it fits in `rows` rows. Returns the number of leading elements to omit, and
-/// the remaining elements. If any are omitted, one row is reserved to show their number.
+/// Shortens a list to fit the given number of rows. Returns the number of leading elements to omit,
+/// and the remaining elements. If any are omitted, one row is reserved to show their number.
 fn latest<T>(all: &[T], rows: usize) -> (usize, &[T]) {
     let omitted = if all.len() > rows { all.len() + 1 - rows } else { 0 };
     (omitted, &all[omitted..])

@@ -1,7 +1,6 @@
-//! Draws how a server compares a received vector with its own vector, entry by entry. Also draws
-//! the verdict, such as "newer" or "concurrent". These drawings form the title and the upper half
-//! of the inset (the scene's explanatory panel). `merge.rs` draws the lower half, which shows the
-//! result of the merge.
+//! Draws how a server compares a received vector with its own, entry by entry, and finds it
+//! "newer", "concurrent" and so on. This is the title and upper half of the inset (the scene's
+//! explanatory panel). `merge.rs` draws the lower half.
 
 use super::cells::{Columns, caption, divider, slots};
 use super::{Accuracy, INSET, SceneContext, color, cue, merge};

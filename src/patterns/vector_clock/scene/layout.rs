@@ -1,10 +1,8 @@
-//! Chooses how the servers are arranged, depending on the number of servers and the screen size.
-//! Places the inset (the scene's explanatory panel), or leaves it out. Routes the tracks on which
-//! messages travel. Also positions the servers and phones in the arrangements that
-//! `server_layout.rs` does not cover.
+//! The scene's layout for each number of servers and each screen size: the servers and phones, the
+//! tracks on which messages travel, and the inset (the explanatory panel) if it fits. For some
+//! arrangements, the servers' coordinates are in `server_layout.rs`.
 //!
-//! The layout depends only on the settings and on the room. A room is one of the scene's three
-//! sizes: wide, presenting or narrow.
+//! The layout depends only on the settings and the room: wide, presenting or narrow.
 
 use super::server_layout::{
     Mirror, ServerLayout, narrow_columns, pair, presented_pair, presented_rows, presented_square,

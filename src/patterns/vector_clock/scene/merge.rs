@@ -1,10 +1,8 @@
-//! Draws the result of a merge in the lower half of the inset (the scene's explanatory panel). The
-//! result can be the "Max of each" row, or a sentence such as "No new likes". It can also be the
-//! sum of two totals, with a mark on the like that is counted twice. `compare.rs` draws the upper
-//! half.
+//! Draws the result of merging a received copy of the post with a server's own: the "Max of each"
+//! row, a sentence such as "No new likes", or a sum in which a like is marked as counted twice.
 //!
-//! The merge combines a received copy of the post with the server's own copy. The upper half of the
-//! inset compares the version vectors of the two copies.
+//! This is the lower half of the inset (the scene's explanatory panel). `compare.rs` draws the
+//! upper half, which compares the two version vectors.
 
 use super::cells::{caption, fit_likes, fit_number};
 use super::clicks::{Click, HEART_MIN, heart_row, hidden};
@@ -147,7 +145,7 @@ impl<'s> ComparisonPanel<'_, 's> {
     }
 
     /// Shows the entrywise maximum of the two vectors, the hearts of the likes that it includes,
-    /// and the resulting like count `count`.
+    /// and the resulting like count.
     fn maximum(&self, count: i128, color: Color) -> Vec<Item> {
         let (layout, top) = (&self.ctx.layout, self.tops[2]);
         let mut items = self.merged_row(top);
@@ -224,13 +222,13 @@ impl<'s> ComparisonPanel<'_, 's> {
     }
 
     /// Shows the sum of the two like counts under `merge=add`, either as one heart per like or in
-    /// digits. Hearts are used only if there is enough space for them, and if each copy's count
-    /// equals the number of clicks in its vector.
+    /// digits. Hearts are used only if they fit, the server's own copy has at least one click, and
+    /// each copy's count equals the number of clicks in its vector.
     fn addition(&self) -> Vec<Item> {
         let Comparison { had: own_count, count, .. } = *self.comparison;
         let (layout, frame) = (&self.ctx.layout, self.frame);
         let (received, own) = (self.received(), self.own());
-        let (indent, sign, largest) = layout.pick((16.0, 28.0, 46.0), (8.0, 17.0, 30.0));
+        let (indent, operator_width, largest) = layout.pick((16.0, 28.0, 46.0), (8.0, 17.0, 30.0));
         let area = frame.part(
             indent,
             layout.pick(188.0, 100.0),
@@ -245,11 +243,11 @@ impl<'s> ComparisonPanel<'_, 's> {
             items.push(self.footnote(text));
         }
         let hearts = (received.len() + own.len()) as f64;
-        let pitch = ((area.width - 2.0 * sign) / hearts).min(largest);
-        let is_plain =
+        let pitch = ((area.width - 2.0 * operator_width) / hearts).min(largest);
+        let counts_match_clicks =
             own.len() as i128 == own_count && received.len() as i128 == count - own_count;
         let size = layout.pick(22.0, 16.0);
-        if !is_plain || pitch < HEART_MIN || own.is_empty() {
+        if !counts_match_clicks || pitch < HEART_MIN || own.is_empty() {
             let sum = format!(
                 "{} + {} =",
                 fit_number(count - own_count, 50.0),
@@ -259,7 +257,7 @@ impl<'s> ComparisonPanel<'_, 's> {
             items.push(Item::of_text("sum", sum.anchor(Anchor::End).fit(area.width - 4.0)));
             return items;
         }
-        let mut x = area.right() - 2.0 * sign - hearts * pitch;
+        let mut x = area.right() - 2.0 * operator_width - hearts * pitch;
         let mut marks = Vec::new();
         let operands = [("+", &received, &own), ("=", &own, &received)];
         for (index, (operator, clicks, others)) in operands.into_iter().enumerate() {
@@ -278,9 +276,9 @@ impl<'s> ComparisonPanel<'_, 's> {
             }
             items.push(Item::of_text(
                 operator,
-                Shape::label(Point::new(x + sign / 2.0, y), operator, size),
+                Shape::label(Point::new(x + operator_width / 2.0, y), operator, size),
             ));
-            x += sign;
+            x += operator_width;
         }
         items.extend(self.same_like_label(&marks));
         items

@@ -1,8 +1,6 @@
-//! Builds the label of a message in flight. For a copy of the post, the label shows the like count
-//! and the vector. Other labels quote a comment or say "ACK". This file also decides when an ACK
-//! has no label, and limits the width of a quoted comment.
-//!
-//! The label is the message's `CapsuleContent`.
+//! The label of a message in flight. A copy of the post shows its like count and vector, and a
+//! comment is quoted if it is short enough. An acknowledgment says "ACK", but travels unlabeled if
+//! there are more than two servers.
 
 use super::cells::fit_number;
 use super::{SceneContext, color};

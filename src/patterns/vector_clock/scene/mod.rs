@@ -1,7 +1,6 @@
-//! Assembles the vector clock scene, and writes its description for screen readers. Chooses which
-//! explanatory panel (the inset) appears, and which connections are drawn. Sets the colors of the
-//! servers and of the heart icon for likes. Also decides when an ACK is hidden, and when a like
-//! count is marked as wrong.
+//! Assembles the vector clock scene and its description for screen readers. Chooses the explanatory
+//! panel (the inset), the visible connections and ACKs, the colors of servers and hearts, and when
+//! a like count is marked as wrong.
 //!
 //! The scene shows the servers with their version vectors, and the users with their phones. The
 //! inset shows, for example, what each server has seen, or how two copies of the post are compared
@@ -74,7 +73,8 @@ struct SceneContext<'s> {
 /// The accuracy of a server's like count, relative to the likes that users gave.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 enum Accuracy {
-    /// The server is down or has not seen every like yet.
+    /// The server is down or has not seen every like yet. While the vectors are hidden, all servers
+    /// count as behind until each has seen every like.
     Behind,
     Right,
     Wrong,

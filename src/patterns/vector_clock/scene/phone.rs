@@ -1,6 +1,5 @@
-//! Draws a user's phone, which shows the post's text and photo. The phone also shows either its
-//! server's like count or "no connection". This file also draws the heart that travels from the
-//! phone to the server.
+//! Draws a user's phone, with the post and either the like count or "no connection", and the heart
+//! that travels from the phone to its server.
 
 use super::cells::{caption, fit_likes, fit_number};
 use super::clicks::{heart, hidden};

@@ -1,6 +1,6 @@
-//! Draws a server with its like count. The server also shows either its version vector or the time
-//! of its last write. This file highlights the vector entries that have just grown, and draws the
-//! "disk lost" label.
+//! Draws a server with its like count and either its version vector or the time of its last write.
+//! Entries that have just grown are highlighted. A server without its disk shows "disk lost"
+//! instead.
 
 use super::cells::{Columns, caption, fit_number};
 use super::{HEART, SceneContext, color};

@@ -1,6 +1,6 @@
-//! Positions a server with its phone, users, speech bubble and comments. This file covers two
-//! servers on a wide screen, and many servers in two columns on a narrow screen. It also covers
-//! every arrangement that is used for presenting. The other arrangements are in `layout.rs`.
+//! The coordinates of a server and its phone, users, speech bubble and comments. Covers presenting,
+//! two servers on a wide screen, and five or six on a narrow one. The other arrangements are in
+//! `layout.rs`.
 
 use crate::draw::{Point, Rect, Track};
 

@@ -1,12 +1,11 @@
-//! Builds the status line that appears above the scene. The code calls this line the verdict. The
-//! line shows how many likes the users gave, and the like count of each running server. This file
-//! also sets the line's color and maximum length.
+//! The status line above the scene (`Scene::verdict`), such as "Likes given 2 · shown 1, 1". Its
+//! color says whether the running servers' counts are right. A long list of counts is shortened to
+//! a range.
 
 use super::{Accuracy, SceneContext, cells};
 use crate::draw::Color;
 
-/// Maximum length, in characters, of `Scene::verdict`, the summary that appears beside the
-/// settings.
+/// Maximum length of the status line, in characters.
 pub(super) const VERDICT_MAX: usize = 32;
 
 impl SceneContext<'_> {

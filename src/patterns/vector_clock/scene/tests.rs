@@ -65,8 +65,9 @@ fn every_part_shows_the_counts_clocks_and_verdict_that_its_text_states() {
             let scene = part(id, room);
             assert_eq!(counts(&scene), shown, "{id}");
             assert_eq!(clocks(&scene), entries, "{id}");
-            let found = scene.item("inset").map(|_| texts(&scene, "inset", "verdict").concat());
-            assert_eq!(found.unwrap_or_default(), verdict, "{id}");
+            let drawn_verdict =
+                scene.item("inset").map(|_| texts(&scene, "inset", "verdict").concat());
+            assert_eq!(drawn_verdict.unwrap_or_default(), verdict, "{id}");
         }
     }
 }

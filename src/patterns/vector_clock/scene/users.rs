@@ -40,9 +40,9 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
             let tag = Shape::text(center.offset(0.0, 5.0), name(user), MIN_SIZE).fill(Color::Soft);
             items.push(Item::of_text(format!("user-{user}"), tag.anchor(Anchor::Middle)));
         }
-        if let Some(slot) = layout.speech.filter(|_| mood == Mood::Sad) {
+        if let Some(area) = layout.speech.filter(|_| mood == Mood::Sad) {
             let key = format!("speech-{}", id.0 + 1);
-            items.push(things::bubble(&key, slot, &speech_text(ctx, id), Color::Bad, Tail::Down));
+            items.push(things::bubble(&key, area, &speech_text(ctx, id), Color::Bad, Tail::Down));
         }
     }
     items

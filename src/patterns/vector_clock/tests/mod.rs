@@ -1,5 +1,4 @@
-//! Tests the pattern's claims. A claim is a numbered statement that the pattern's experiments
-//! demonstrate. Each test runs the experiment for one claim and asserts the expected outcome.
+//! Tests each of the pattern's numbered claims by running its experiment and asserting the outcome.
 //! Statistical claims are asserted over many seeds.
 
 mod algorithm;

@@ -1,6 +1,5 @@
-//! Has the labels and values of the rows on a server's card in **Inspect**. Also has the
-//! description of each vector entry, and the label of the diagram's bar for a comment that is held
-//! back.
+//! The text on a server's card in **Inspect**: its rows, and the description of each vector entry.
+//! The label of the diagram's bar for a held-back comment is here too.
 
 use super::formatting::{dotted, named};
 use crate::patterns::kit::words::pluralize;

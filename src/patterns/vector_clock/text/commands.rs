@@ -1,5 +1,5 @@
-//! Has the labels of the commands and of their arguments. Also has the suggested comments (such as
-//! "Where to?"), and the error for a command that is not understood.
+//! The text of the commands: their labels and arguments, the suggested comments (such as "Where
+//! to?"), and the error for a command that is not understood.
 
 pub const USER: &str = "user";
 pub const COMMENT: &str = "comment";

@@ -1,9 +1,6 @@
-//! Has the sentences that describe each event of a run, and the names of the messages. Also chooses
-//! the diagram's flags, which are short labels such as "concurrent" or "too early". Decides when a
-//! flag includes the vectors. Lists the symbols that the legend explains.
-//!
-//! The events are messages, commands and notes. A note is something that a node reports during a
-//! step.
+//! The text that describes a run's messages, commands and notes. It includes the diagram's flags
+//! (short labels such as "concurrent", "too early" or two compared vectors), and the choice of
+//! symbols for the legend.
 
 use super::formatting::{copy_summary, dotted, missing_comments, named, servers};
 use crate::lesson::Symbol;

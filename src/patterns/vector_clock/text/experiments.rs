@@ -1,8 +1,5 @@
-//! Has the titles of the experiments and sweeps, and their hints on what to watch for. Also has the
-//! headings under which the experiments are grouped. The runs themselves are in
-//! `../experiments.rs`.
-//!
-//! An experiment is a prepared run. A sweep is many runs over the values of one setting.
+//! The text of the experiments and sweeps: titles, hints on what to watch for, and group headings.
+//! The runs themselves are in `../experiments.rs`.
 
 use crate::lesson::{Phrase, phrase};
 

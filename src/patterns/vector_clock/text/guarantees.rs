@@ -1,7 +1,6 @@
-//! Has the titles and explanations of the guarantees. Also has the sentences that say how a
-//! guarantee was violated, or why it is not promised. This file also explains why each rule of the
-//! algorithm is needed, and has the titles of the model checks. The sentences in a run's summary
-//! are in `../verdicts.rs`.
+//! The text of the guarantees: what each means, how it was violated, or why it is not promised. The
+//! reason for each rule of the algorithm and the titles of the model checks are here too. The
+//! sentences in a run's summary are in `../verdicts.rs`.
 
 use super::formatting::{named, with_comments};
 use crate::lesson::phrase::phrase_by_id;

@@ -1,5 +1,5 @@
-//! Has the labels and help texts of the settings and their options. Some settings also appear above
-//! the scene. The short names for those settings and their options are in `../chapters.rs`.
+//! The labels and help texts of the settings and their options. The shorter names that appear above
+//! the scene are in `../chapters.rs`.
 
 use crate::lesson::{Phrase, phrase};
 

@@ -1,6 +1,5 @@
-//! Has the story's text for runs that do not belong to a chapter. Each part of the story has a
-//! title, a text, and a hint on how to trigger the part. This file also has the questions and their
-//! answer options. The chapters' text is in `../chapters.rs`.
+//! The story's text for runs outside the chapters: each part's title, narration and hint on how to
+//! trigger it, and the questions with their options. The chapters' text is in `../chapters.rs`.
 
 use super::formatting::{copy_summary, missing_comments, named, servers};
 use crate::lesson::{Phrase, phrase};
@@ -120,8 +119,8 @@ pub fn sends(
 /// Explains the event clock (the vector clock that counts all events). `sent` is the message's
 /// event clock, and `after` is the event clock of the receiver `to` after the arrival.
 ///
-/// `comparison` optionally compares the version vectors. The text starts with it, because only the
-/// version vectors show which copy is newer.
+/// If a `comparison` of the version vectors is given, the text starts with its result, because only
+/// the version vectors show which copy is newer.
 pub fn clock(sent: &[u64], to: NodeId, after: &[u64], comparison: Option<&Comparison>) -> String {
     let newer =
         comparison.map_or(String::new(), |Comparison { found, mine, theirs, .. }| match found {
@@ -242,10 +241,16 @@ pub const SPLIT: &str = "\
 Some servers cannot reach each other. A running server can still count likes, because a like \
 needs no other server.";
 
-/// Describes a restart. `is_new` says whether the server now counts in a new version vector entry.
-pub fn restart(who: NodeId, slot: Slot, version: &PostClock, disk: Disk, is_new: bool) -> String {
+/// Describes a restart. `has_new_slot` says whether the server now counts in a new vector entry.
+pub fn restart(
+    who: NodeId,
+    slot: Slot,
+    version: &PostClock,
+    disk: Disk,
+    has_new_slot: bool,
+) -> String {
     let who = server(who);
-    match (disk, is_new) {
+    match (disk, has_new_slot) {
         (Disk::Kept, _) => {
             format!("{who} is back. Its disk still has version {version}, so it goes on in {slot}.")
         }

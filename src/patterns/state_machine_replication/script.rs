@@ -1,6 +1,6 @@
-//! Defines the default script, which lists what happens without user input: sensor readings, an
-//! alert, crashes and restarts. The script also sets the time of each event. If the cluster has a
-//! standby (spare) node, the script replaces the crashed leader with that node.
+//! The script: what happens without user input, and when. By default, it has sensor readings, an
+//! alert, crashes and a restart. If the cluster has a standby (spare) node, that node replaces the
+//! crashed leader.
 
 use super::machine::{Action, Quantity};
 use super::message::{Command, Note};
@@ -11,10 +11,10 @@ use crate::lesson::Cue;
 use crate::patterns::kit::faults::crashed;
 use crate::sim::{Event, Fault, Intervention, NodeId, Span, Status as NodeStatus};
 
-/// Returns the default script. A sensor sends a reading, and a node fails. The same sensor then
-/// sends an alert while a second sensor sends a reading, and the machine shuts down. The failed
-/// node restarts and catches up, and the operators read the machine's state. Then the leader fails,
-/// and the first sensor sends a reading to the next leader.
+/// Returns the script for the workload. In the default story, a sensor sends a reading, and a node
+/// fails. The same sensor then sends an alert while a second sensor sends a reading, and the
+/// machine shuts down. The failed node restarts and catches up, and the operators read the
+/// machine's state. Then the leader fails, and the first sensor sends a reading to the next leader.
 pub(super) fn script(raft: &Raft) -> Vec<Cue<Raft>> {
     let initial_voters = raft.initial_voters().count() as u16;
     let last = NodeId(initial_voters - 1);

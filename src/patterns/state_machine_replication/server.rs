@@ -1,7 +1,5 @@
-//! A server's event loop, which passes each input to the matching handler. Decides when a server
-//! adopts a newer term, and what happens when a server steps down. Applies committed entries to the
-//! state machine, and skips requests that were already applied. Also decides when to take a
-//! snapshot and compact the log.
+//! A Raft server's event loop. It dispatches each input, adopts newer terms and steps down. It
+//! applies committed entries, skipping duplicate requests, and takes snapshots to compact the log.
 //!
 //! After every step, the loop does the work that has become possible, such as committing and
 //! applying entries.
@@ -88,9 +86,10 @@ impl Raft {
         }
     }
 
-    /// Returns the message's term, if a receiver with a lower term must adopt it. There are two
-    /// exceptions. A PreVote request or grant carries a term that no node has entered yet. And a
-    /// node that has heard from a leader recently ignores vote requests, including their term.
+    /// Returns the message's term, which a receiver with a lower term must adopt. Returns `None`
+    /// for a message without a term, and in two special cases. A PreVote request or grant carries a
+    /// term that no node has entered yet. And a node that has heard from a leader recently ignores
+    /// vote requests, including their term.
     fn term_to_adopt(&self, s: &Server, message: &Message, io: &Context<'_, Self>) -> Option<u32> {
         match message {
             Message::Vote { round: Round::Pre, .. }

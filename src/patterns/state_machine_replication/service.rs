@@ -1,7 +1,6 @@
-//! Handles a client's request on a server. The server redirects the client to the leader,
-//! recognizes the request as a retry, or appends the request to the log. Without replication, the
-//! server applies the request at once. This file also makes the leader publish each transition (a
-//! change of the machine's status) to the event stream.
+//! A server's interface to its clients and the event stream. It redirects a request to the leader,
+//! recognizes it as a retry, or appends it to the log (without replication, applies it at once).
+//! The leader publishes each transition, which is a change of the machine's status.
 //!
 //! The steps that keep a read from being stale are in `read_index.rs` and `lease.rs`.
 

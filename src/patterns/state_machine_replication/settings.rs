@@ -1,6 +1,6 @@
-//! Declares the settings, with their options, ranges and defaults. Derives three defaults from the
-//! shortest election timeout: the heartbeat interval, the longest election timeout, and a client's
-//! retry interval. The labels and help texts are in `text/settings.rs`.
+//! The pattern's settings, with their options, ranges and defaults. The defaults for the heartbeat
+//! interval, the longest election timeout and a client's retry interval follow the shortest
+//! election timeout. The labels and help texts are in `text/settings.rs`.
 
 use super::algorithm::{self, Line};
 use super::text::{MISTAKE, READS, REPLICATION, SETTINGS, WORKLOAD};
@@ -51,7 +51,7 @@ settings! {
         /// The clock drift that leases tolerate: the percentage by which one clock may be slower
         /// than another.
         drift: u32 = drift_param(), |it: &Values| it.count("drift");
-        /// Number of applied entries between snapshots.
+        /// Number of applied entries between snapshots, or `None` for no snapshots.
         snapshot: Option<u32> = snapshot_param(),
             |it: &Values| it.number_or_off("snapshot").map(|every| every as u32);
         /// The distribution of message delays.

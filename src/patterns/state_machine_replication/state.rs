@@ -1,5 +1,5 @@
-//! Defines the state of each kind of node: servers, clients, the event stream, and the stream's
-//! subscribers. A server's state includes the server's role and the contents of its disk.
+//! The state of each kind of node: servers with their roles and disks, clients, the event stream
+//! and its subscribers.
 
 use super::lease::Lease;
 use super::log::{Log, Position};
@@ -40,7 +40,8 @@ pub struct Disk {
     pub health: Health,
     /// The last position of a lost log, kept until the new log is at least as up-to-date.
     pub lost: Option<Position>,
-    /// Number of times that the node has found its log unreadable, which numbers its reports.
+    /// Number of times that the node has found its log unreadable. Its reports to the event stream
+    /// carry this count as their sequence number.
     pub reports: u32,
 }
 

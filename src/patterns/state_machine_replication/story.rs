@@ -1,15 +1,13 @@
-//! Lists, in order, the story parts that can occur outside the chapters. The list depends on the
-//! settings. This file also lists runs in which the right answer to a question differs from the
-//! answer in the default run. The conditions that trigger the parts are in `story/`, and the
-//! wording is in `text/story/`.
+//! The narration of runs outside the chapters: which story parts can occur under the settings, and
+//! in which runs a question has another right answer than by default. The conditions that trigger
+//! the parts are in `story/`, and their wording is in `text/story/`.
 //!
-//! The story narrates a run of the Raft pattern, and takes place in a factory. `script.rs` supplies
-//! the run's requests and faults. Each story part is a short text that appears when a certain event
-//! occurs. Some parts also ask the learner to predict what happens next.
+//! A story part is a short text about one kind of event in the factory. Its function examines each
+//! step, and returns the text if the step matches. Some parts also ask the learner to predict what
+//! happens next.
 //!
-//! Story parts depend on the events of the run, not on the script. The parts can therefore narrate
-//! any run. The learner can switch off rules of the algorithm, so a part names a rule as a cause
-//! only if that rule was on.
+//! Parts depend on a run's events, not on `script.rs`, so they can narrate any run. The learner can
+//! switch off rules of the algorithm, so a part names a rule as a cause only if that rule was on.
 
 mod captions;
 mod crashes;

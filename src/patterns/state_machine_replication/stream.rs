@@ -1,9 +1,9 @@
-//! Implements the event stream and its two subscribers: the database and the operators. The stream
-//! accepts subscriptions, drops duplicate events, and resends each event until the subscriber
-//! acknowledges it. The code with which the leader publishes events is in `service.rs`.
+//! The event stream, a node that forwards events to two subscribers: the database and the
+//! operators. It accepts subscriptions, drops duplicates, and resends each event until it is
+//! acknowledged. The leader's side of publishing is in `service.rs`.
 //!
-//! The stream is a node that forwards transitions to its subscribers. A transition is a change of
-//! the factory machine's status.
+//! An event is either a transition (a change of the factory machine's status) or a node's report
+//! that its log is unreadable.
 //!
 //! Leaders publish the transitions with sequence numbers. The stream can therefore store each
 //! transition once and in order, even when the leader changes. The stream sends one event at a time

@@ -1,6 +1,6 @@
-//! Draws the frame of the table of logs: the title, the headings and the highlighted column. Also
-//! draws the vertical line after the last committed entry. Limits the number of status lines below
-//! the table. `footer_lines.rs` has the text of those status lines, and `row.rs` draws the entries.
+//! Draws the table of logs: its title, headings, highlighted column, the vertical line after the
+//! last committed entry, and up to two status lines below. The text of those lines is in
+//! `footer_lines.rs`, and `row.rs` draws the entries.
 
 use super::cue::OVERWRITTEN;
 use super::factory_state::OperatorUpdate;

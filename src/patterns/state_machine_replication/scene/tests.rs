@@ -1,6 +1,5 @@
-//! Tests that each scene agrees with the text of its chapter. Some variants of the protocol have
-//! extra state, such as a snapshot or a lease. Other tests check that the scenes show this extra
-//! state.
+//! Tests that the scenes agree with the text of their chapters, show optional state such as a
+//! snapshot or a lease, and can be laid out for every cluster size.
 
 use crate::draw::{Color, Item, Room, Scene};
 use crate::lesson::{Direction, Lesson};

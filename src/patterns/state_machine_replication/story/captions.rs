@@ -1,9 +1,6 @@
-//! Decides which steps of a run get a custom caption. These steps are commands, replies to alerts,
-//! and crashes that make a node forget requests. The wording is in `text/events.rs` and
+//! Custom captions for commands, replies to alerts, and crashes that make a node forget requests.
+//! All other steps are described by a generic sentence. The wording is in `text/events.rs` and
 //! `text/commands.rs`.
-//!
-//! A caption is the sentence that describes a step. Most steps get a generic caption. The custom
-//! captions depend on the state of the cluster.
 
 use super::requests::applied_by;
 use super::{Now, name};

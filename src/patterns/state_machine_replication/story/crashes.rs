@@ -1,11 +1,8 @@
-//! Decides when the story describes crashes, failovers, restarts, lost logs, duplicate requests and
-//! broken rules. Also picks the right answers to two questions for the learner. One question asks
-//! how a restarted node catches up. The other asks which entries survive the leader's crash. The
-//! wording is in `text/story/`.
+//! The story parts about crashes, failovers, restarts, lost logs, duplicate requests and broken
+//! rules, with the right answers to two questions: how a restarted node catches up, and which
+//! entries survive the leader's crash. The wording is in `text/story/`.
 //!
-//! A story part is a short text that narrates one kind of event. Each part has a function that
-//! examines the current step. The function returns the text if the step is such an event, and
-//! `None` otherwise.
+//! A part's function returns its text if the current step matches, and `None` otherwise.
 
 use super::{Now, cluster, name};
 use crate::lesson::Beat;
@@ -180,9 +177,9 @@ fn takes_over(now: &Now<'_>) -> Option<String> {
     let history = now.world.history();
     let (_, before) = history.leaders.iter().rev().find(|(earlier, _)| **earlier < term)?;
     let committed = history.committed().len();
-    let answered_only_those = now.protocol.is_enabled(Line::CommittedOnly)
+    let answered_only_committed = now.protocol.is_enabled(Line::CommittedOnly)
         && !history.wrong.contains_key(&Violation::Applied);
-    let inherits = match (has_all_committed(now, who), answered_only_those) {
+    let inherits = match (has_all_committed(now, who), answered_only_committed) {
         (true, true) => InheritedEntries::Everything,
         (true, false) => InheritedEntries::Committed,
         (false, _) => InheritedEntries::NotAll,
@@ -190,8 +187,8 @@ fn takes_over(now: &Now<'_>) -> Option<String> {
     (*before != who).then(|| text::takes_over(who, term, committed, inherits))
 }
 
-/// Matches when a leader other than the run's first one commits a client request. The request's
-/// entry must be from this leader's own term.
+/// Matches when a leader commits a client request from its own term, and an earlier term also had a
+/// leader.
 fn new_leader_commits(now: &Now<'_>) -> Option<String> {
     let (who, term, last, entries) = now.notes().find_map(|(who, note)| match note {
         Note::Committed { index, term, entries } => Some((who, *term, *index, entries)),

@@ -1,10 +1,7 @@
-//! Decides when the story describes candidates, election winners, refused votes, and leaders that
-//! step down. Also picks the right answer to the question "How will the election end?" The wording
-//! is in `text/story/`.
+//! The story parts about candidates, election winners, refused votes and leaders that step down,
+//! with the right answer to "How will the election end?" The wording is in `text/story/`.
 //!
-//! A story part is a short text that narrates one kind of event. Each part has a function that
-//! examines the current step. The function returns the text if the step is such an event, and
-//! `None` otherwise.
+//! A part's function returns its text if the current step matches, and `None` otherwise.
 
 use super::{Now, cluster};
 use crate::lesson::Beat;

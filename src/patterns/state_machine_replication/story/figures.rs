@@ -1,8 +1,8 @@
-//! Decides when the story describes each panel of Figures 7 and 8 in the Raft paper. To decide,
-//! this file compares the logs on the nodes' disks with the logs in the panel. The runs that
-//! reproduce the figures are in `paper.rs`. The wording is in `text/story/figures.rs`.
+//! The story parts for Figures 7 and 8 of the Raft paper. The runs that reproduce the figures are
+//! in `paper.rs`, and the wording is in `text/story/figures.rs`.
 //!
-//! The story describes a panel in any run whose logs match that panel.
+//! A panel of a figure is narrated when the nodes' logs match it. This works in any run with
+//! suitable settings; see `panels`.
 
 use super::Now;
 use crate::lesson::Beat;
@@ -189,10 +189,10 @@ fn repaired(now: &Now<'_>, at: usize) -> Option<String> {
     }
     let rejects = |message: &Message| matches!(message, Message::Rejected { term: 8, .. });
     let rejected = now.flights.iter().filter(|it| it.name.from == id && rejects(&it.message));
-    let mut of_terms: Vec<u32> = cut.iter().map(|entry| entry.term).collect();
-    of_terms.dedup();
+    let mut cut_terms: Vec<u32> = cut.iter().map(|entry| entry.term).collect();
+    cut_terms.dedup();
     let appended_range = [prev + 1, prev + appended];
-    Some(text::figure_7_repair(id, rejected.count(), (cut.len(), &of_terms), appended_range))
+    Some(text::figure_7_repair(id, rejected.count(), (cut.len(), &cut_terms), appended_range))
 }
 
 fn all_equal(now: &Now<'_>) -> bool {

@@ -1,10 +1,8 @@
-//! Decides when the story describes how entries are appended, committed and applied. Does the same
-//! for log repair and snapshots. Also decides when the story asks "When will the leader act on this
-//! entry?", and picks the right answer. The wording is in `text/story/`.
+//! The story parts about appending, committing and applying entries, log repair and snapshots,
+//! including the question "When will the leader act on this entry?" and its right answer. The
+//! wording is in `text/story/`.
 //!
-//! A story part is a short text that narrates one kind of event. Each part has a function that
-//! examines the current step. The function returns the text if the step is such an event, and
-//! `None` otherwise.
+//! A part's function returns its text if the current step matches, and `None` otherwise.
 
 use super::elections::voters_of;
 use super::{Now, cluster, name};

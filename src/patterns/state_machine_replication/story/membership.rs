@@ -1,12 +1,8 @@
-//! Decides when the story describes a membership change: a new node copies the log, or a leader
-//! adds or removes a voter. The wording is in `text/story/membership.rs`.
+//! The three story parts about membership changes: a new node copies the log, a leader adds a
+//! voter, and a leader removes one. The wording is in `text/story/membership.rs`.
 //!
-//! A story part is a short text that narrates one kind of event.
-//!
-//! This file defines three story parts. The first appears when a new node starts to copy the log,
-//! which the node must do before it may vote. The second appears when a leader adds a voter. The
-//! third appears when a leader removes a voter. To add or remove a voter, the leader appends the
-//! new set of voters to its log. That set takes effect before it is committed.
+//! A new node must copy the log before it may vote. To add or remove a voter, the leader appends a
+//! configuration (the new set of voters) to its log. That takes effect before it is committed.
 
 use super::Now;
 use crate::lesson::Beat;

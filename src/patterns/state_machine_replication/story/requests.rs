@@ -1,6 +1,6 @@
-//! Decides when the story describes sensor readings, alerts, shutdowns, requests to read the
-//! machine's state, leases, and published events. The story also asks the learner how many nodes
-//! will have applied the alert. This file picks the right answer. The wording is in `text/story/`.
+//! The story parts about sensor readings, alerts, shutdowns, reads of the machine's state, leases
+//! and published events, with the right answer to the question of how many nodes will have applied
+//! the alert. The wording is in `text/story/`.
 
 use super::{Now, cluster, name, shutdown_counts};
 use crate::patterns::state_machine_replication::Replication;
@@ -124,9 +124,9 @@ pub(super) fn diverged(now: &Now<'_>) -> Option<String> {
         Note::Answered { ask: Action::Alert, .. } => Some(who),
         _ => None,
     })?;
-    let (up, down) = shutdown_counts(now);
+    let (up, shut_down) = shutdown_counts(now);
     let heard = now.protocol.listeners(sensor).filter(|id| now.world.is_up(*id)).count();
-    (0 < down && down < up).then(|| text::diverged(down, up, up - heard))
+    (0 < shut_down && shut_down < up).then(|| text::diverged(shut_down, up, up - heard))
 }
 
 pub(super) fn published(now: &Now<'_>) -> Option<String> {

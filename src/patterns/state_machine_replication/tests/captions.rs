@@ -1,7 +1,6 @@
-//! Checks that the captions and the story's texts are true. Most tests are regression cases. The
-//! last test checks the texts at each step of random runs. Those runs have partitions, pauses and
-//! membership changes, and they switch off several rules. The fault injector in `nemesis.rs`
-//! generates the runs.
+//! Checks that the captions and the story's texts are true, in regression cases and in random runs
+//! from `nemesis.rs`. Those runs have partitions, pauses and membership changes, with up to four
+//! rules switched off.
 
 use super::narration::{GRAMMAR_ERRORS, PREMISES, Premise, one_of_each_kind};
 use super::nemesis::NemesisRun;

@@ -21,7 +21,7 @@ fn experiment(id: &str) -> Observed {
     Observed::new(link(id))
 }
 
-/// Returns the terms of the entries in the log of node `code`, `ms` milliseconds into the run.
+/// Returns the terms in the log of node `code` at the given time, in milliseconds.
 fn log(trace: &Trace, code: &str, ms: u64) -> String {
     let at = trace.event_at(crate::sim::Time(ms * 1_000));
     let card = trace.stage().card(at, trace.node(code).expect("a node of this code"));
@@ -179,8 +179,8 @@ fn claim_5_a_restarted_node_replays_and_catches_up() {
     assert_eq!(back.times("E", second).len(), 2, "before the crash and again");
 }
 
-/// Returns the names and values of the inspector rows of node `code`, `ms` milliseconds into the
-/// run.
+/// Returns the names and values of the inspector rows of node `code` at the given time, in
+/// milliseconds.
 fn rows(trace: &Trace, code: &str, ms: u64) -> Vec<(String, String)> {
     let at = trace.event_at(crate::sim::Time(ms * 1_000));
     let card = trace.stage().card(at, trace.node(code).expect("a node of this code"));

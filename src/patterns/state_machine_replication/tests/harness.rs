@@ -1,5 +1,5 @@
-//! A test harness that runs one server without a cluster. The harness captures the server's
-//! effects, such as the messages that the server sends.
+//! A test harness that runs one server without a cluster, and captures its effects, such as the
+//! messages that it sends.
 
 use super::raft;
 use crate::patterns::state_machine_replication::Raft;

@@ -1,9 +1,8 @@
 //! Tests of lease reads. A leader that holds a lease answers reads without contacting its
 //! followers.
 //!
-//! Some tests compare the lease's expiry time with values that were computed by hand. Other tests
-//! check the effects of slow clocks, delayed responses and restarts. The last tests simulate random
-//! runs with clock drift. The lease tolerates the drift in some of those runs, but not in others.
+//! They cover the lease's expiry time, slow clocks, delayed responses and restarts. The last tests
+//! simulate random runs with clock drift, both within and beyond what the lease tolerates.
 
 use super::harness::TestNode;
 use super::{Observed, announces, has_part, link, run};
@@ -367,7 +366,8 @@ fn play(number: u64, scenario: &Scenario) -> Result<u32, String> {
     Ok(lease_reads)
 }
 
-/// Clocks drift by the maximum that the lease tolerates, combined with every other kind of fault.
+/// Clocks drift by the maximum that the lease tolerates, combined with partitions, crashes, pauses
+/// and message faults.
 #[test]
 fn no_read_is_stale_while_clocks_drift_within_the_bound() {
     let scenario = Scenario { drift: 30, slowest: 700_000, off: "none" };

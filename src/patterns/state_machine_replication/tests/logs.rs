@@ -110,8 +110,8 @@ fn entries_covered_by_a_snapshot_are_skipped() {
 #[test]
 fn the_first_conflicting_entry_is_found() {
     // `TestFindConflict`: the log is 1 2 3. Each row has the index of the first entry sent and the
-    // terms of the entries sent. The last column is the index of the first sent entry that the log
-    // lacks.
+    // terms of the entries sent. The last column is the index of the first sent entry that is
+    // missing from the log or conflicts with it.
     let log = Log::of_terms(&[1, 2, 3]);
     for (first, terms, expected) in [
         (1, &[][..], None),

@@ -1,6 +1,5 @@
-//! Tests of membership changes. Some tests check one server in isolation. Some reproduce the
-//! examples in chapter 4 of Ongaro's thesis on Raft. Others simulate random runs that add and
-//! remove voters while faults occur.
+//! Tests of membership changes: on one server in isolation, in the examples from chapter 4 of
+//! Ongaro's thesis on Raft, and in random runs that add and remove voters during faults.
 
 use super::harness::TestNode;
 use super::{Observed, announces, has_part, link, raft, run};

@@ -4,9 +4,9 @@
 //! Each part of the story is triggered by a certain kind of event. The lab shows the part only at
 //! the first such event, but these tests check the part at every such event.
 //!
-//! The runs in these tests include crashes, partitions, lost logs and repairs. Each run switches
-//! off at most one rule of the algorithm. The runs are repeated with and without each of these
-//! features: fsync, PreVote, CheckQuorum and replication.
+//! The runs in these tests include crashes, partitions, lost logs and repairs. Each scenario is
+//! played with one rule after another switched off, and repeated without fsync, without PreVote and
+//! CheckQuorum, and with frequent snapshots. It is also played without replication.
 
 use super::stepper::Script;
 use crate::lesson::Lesson;
@@ -296,7 +296,8 @@ fn the_story_uses_every_raft_term() {
     }
 }
 
-/// Runs the same check on every experiment, also combined with each of the `settings`.
+/// Checks the sentences of every experiment. An experiment that sets neither `mistake` nor
+/// `replication` is also combined with each of the `settings`.
 #[test]
 fn every_sentence_of_an_experiment_is_true() {
     let mut failures = Vec::new();

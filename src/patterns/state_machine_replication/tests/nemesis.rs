@@ -1,10 +1,10 @@
 //! A fault injector for tests. It is called a nemesis, as in the Jepsen testing tool. The nemesis
 //! watches a run and aims random faults at the current leader, while clients keep sending requests.
 //!
-//! The nemesis holds messages back. It releases a message after the message's term has ended, or
-//! after the receiver has restarted. The nemesis also restarts leaders and lets them be elected
-//! again. To provoke stale reads, the nemesis isolates a new leader together with the client that
-//! sends the reads. Every run ends with all faults healed.
+//! The nemesis holds messages back. It releases some of them whenever a node campaigns, wins an
+//! election or restarts, so that they tend to arrive in a later term. The nemesis also restarts
+//! leaders and lets them be elected again. To provoke stale reads, the nemesis isolates a new
+//! leader together with the client that sends the reads. Every run ends with all faults healed.
 
 use crate::lesson::Lesson;
 use crate::patterns::state_machine_replication::Raft;
@@ -133,7 +133,7 @@ impl<'r> Nemesis<'r> {
         below(&mut self.rng, cases) == 0
     }
 
-    /// Returns a random moment after `time` and before `self.end`. The wait is at most `tenths`
+    /// Returns a random moment after `time` and before `self.end`. `tenths` is the longest wait, in
     /// tenths of an election timeout.
     fn within(&mut self, time: Time, tenths: u64) -> Time {
         let wait = Span(1 + below(&mut self.rng, self.raft.election.0 * tenths / 10));

@@ -1,6 +1,6 @@
 //! Simulates runs with faults from the nemesis, which is the random fault injector in `nemesis.rs`.
-//! No run may violate a guarantee. By the end of each run, the event stream's subscribers must have
-//! received every change of the factory machine's status.
+//! No run may violate a guarantee. If a run ends with a leader, the event stream's subscribers must
+//! have received every change of the factory machine's status.
 //!
 //! The environment variable `STORMS` overrides the number of runs.
 

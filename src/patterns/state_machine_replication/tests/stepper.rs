@@ -27,7 +27,7 @@ impl Script {
     }
 
     /// Returns the run before its first step. Only the link's interventions are scheduled, not
-    /// those of the story.
+    /// those of the story. The seed is always 1.
     pub(super) fn play(&self) -> Stepper<'_> {
         let raft = &self.raft;
         let bounds = limits(raft.settle());

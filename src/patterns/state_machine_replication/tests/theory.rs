@@ -64,7 +64,7 @@ fn the_measured_split_vote_rate_matches_theory() {
 
 /// Split votes are common here, because the election timeouts differ by at most 40 ms and a message
 /// takes 8 ms. The test needs thousands of runs: with a few hundred, the measured share of split
-/// votes varies between 0.07 and 0.13.
+/// votes varies by several percentage points.
 #[test]
 fn the_closed_form_holds_for_a_narrow_range() {
     const RUNS: u64 = 4_000;

@@ -175,7 +175,8 @@ fn the_commit_index_follows_the_match_indexes() {
 
 #[test]
 fn an_entry_needs_acknowledgments_from_a_majority() {
-    // `TestLeaderAcknowledgeCommit`: the leader and `others` followers have the entry.
+    // `TestLeaderAcknowledgeCommit`: each row has the cluster size, the number of followers that
+    // have the leader's entry, and whether it is committed.
     for (nodes, others, committed) in [
         (1, 0, true),
         (3, 0, false),

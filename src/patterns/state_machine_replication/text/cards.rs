@@ -1,6 +1,5 @@
-//! The text of the nodes' cards, which appear in the inspector and in the ring view. This file also
-//! has the text of the nodes' badges and bars in the diagram, and sets the range of the temperature
-//! gauge.
+//! The text of the nodes' cards in the inspector and the ring view, and of their badges and bars in
+//! the diagram. The range of the temperature gauge is here too.
 
 use super::{entries, letter, letters, names, node};
 use crate::lesson::{Cell, Durability, Picture};

@@ -1,10 +1,6 @@
-//! The sentences that describe each event of a run. They include the reasons why a node refuses a
-//! vote or a membership change. This file also has the text of the flags that mark events in the
-//! diagram, such as "steps down". It has the labels of messages in exported files too. The names
-//! that the page shows for messages are in `names.rs`.
-//!
-//! The events are messages, timers, commands and notes. A `Note` is something that a node reports
-//! during a step.
+//! The text of a run's messages, timers, commands and notes, including why a node refuses a vote or
+//! a membership change, and the diagram's flags, such as "steps down". The message labels here are
+//! for exported files; the names on the page are in `names.rs`.
 
 use super::names::{self, nodes};
 use super::{entries, letter, letters, node};
@@ -59,7 +55,7 @@ pub fn forgets_in_step(step: &str, forgotten: &Forgotten<'_>) -> String {
 }
 
 /// Describes the reply to a sensor's alert. `applied_by` lists the nodes that have applied the
-/// alert, out of `running` nodes.
+/// alert, and `running` is the number of running nodes.
 pub fn alert_answered(
     sensor: &str,
     message: &Message,

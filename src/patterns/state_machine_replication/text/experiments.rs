@@ -1,5 +1,5 @@
 //! Text for experiments and sweeps: their titles, the hints on what to watch for, and the topics
-//! under which they are grouped. A sweep repeats a run for several values of one setting.
+//! under which the experiments are grouped.
 
 use crate::lesson::{Phrase, phrase};
 

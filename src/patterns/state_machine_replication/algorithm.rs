@@ -1,9 +1,8 @@
-//! Defines the rules, which are the lines of pseudocode that the user can switch off. Each rule
-//! names the guarantee that it protects, and an example run in which that guarantee breaks. This
-//! file also decides which lines are turned off by a setting such as "PreVote". The pseudocode's
-//! text is in `pseudocode.rs`.
+//! The ids of the pseudocode lines, and the lines that the user can switch off (the rules),
+//! directly or through a setting such as "PreVote". The pseudocode's text is in `pseudocode.rs`.
 //!
-//! All lines are named here, so that the engine can report which lines a step ran.
+//! The engine uses the ids to report which lines a step ran. Each rule names the guarantee that it
+//! protects, and an example run in which that guarantee breaks without the rule.
 
 use super::guarantees::{
     ALONE, CAN_COMMIT, COMPLETE, COPIED, DURABLE, ELECTED, HEARD, IN_ORDER, LINEARIZABLE,

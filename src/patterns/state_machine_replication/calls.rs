@@ -1,7 +1,6 @@
-//! Records the clients' requests and the replies to them. Checks that this history is linearizable,
-//! which means that a single machine could have given all the replies. Decides how the check treats
-//! unanswered requests, and replies that contradict each other. Skips the check if the history is
-//! too long.
+//! The linearizability check: could a single machine have given all the replies that the clients
+//! got? This file records the requests and replies, including unanswered requests and contradictory
+//! replies. A history that is too long is not checked.
 
 use super::machine::{Action, View};
 use super::message::Note;

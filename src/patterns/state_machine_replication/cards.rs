@@ -1,10 +1,6 @@
-//! Decides what each node's badge and card show. This includes the node's log in the inspector, and
-//! the markers on that log. Also picks the bars that the diagram shows, such as a leader's term or
-//! lease. Picks the timer whose countdown is shown for each node. The wording is in
-//! `text/cards.rs`.
-//!
-//! A badge is a short label. The nodes are the servers, the clients, the event stream and its
-//! subscribers.
+//! A node's state for display: its badge, its card in the inspector with the log and its markers,
+//! the timer that counts down, and its bars in the diagram, such as a leader's term or lease. The
+//! wording is in `text/cards.rs`.
 
 use super::log::{Log, Payload, Position};
 use super::machine::{Machine, QUANTITIES, Quantity, Session, Status};
@@ -235,8 +231,8 @@ fn server_rows(raft: &Raft, server: &Server, clock: &Clock) -> Vec<Row> {
     rows
 }
 
-fn vote(of: Option<NodeId>) -> String {
-    of.map_or(words::NO_VOTE.to_string(), node)
+fn vote(candidate: Option<NodeId>) -> String {
+    candidate.map_or(words::NO_VOTE.to_string(), node)
 }
 
 /// Returns the rows of a crashed node, which has only its disk.

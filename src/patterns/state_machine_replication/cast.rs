@@ -1,6 +1,6 @@
-//! Lists the nodes of a run: the servers, the sensors, the event stream, the database and the
-//! operators. Gives each node a name and a short code, such as "S1". Also decides which sensor each
-//! server listens to when replication is off.
+//! The nodes of a run, with their names and short codes such as "S1": the servers, the sensors, the
+//! event stream, the database and the operators. When replication is off, each server listens to
+//! one sensor, which is chosen here.
 
 use super::Raft;
 use super::text::letter;

@@ -1,5 +1,5 @@
-//! Defines the three chapters of the Raft story, with their runs, texts and quiz questions. Also
-//! picks the suggested experiments, and the settings that appear above the scene.
+//! The three chapters of the Raft story, with their runs, texts and quiz questions, plus the
+//! suggested experiments and the settings that appear above the scene.
 //!
 //! In the first chapter, two nodes disagree because they do not replicate their inputs. In the
 //! second, Raft keeps five nodes consistent. In the third, a partition cuts the leader off from the

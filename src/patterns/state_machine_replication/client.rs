@@ -1,7 +1,6 @@
-//! Implements the clients, which are the sensors and the operators. A client sends one request at a
-//! time, follows redirects, and retries at the next node. This file limits the number of retries
-//! that can keep a run from ending. It also generates the sensor readings of the "steady" workload,
-//! and sets the number of those readings.
+//! The clients: the sensors and the operators. Each sends one request at a time, with redirects and
+//! retries, of which only the first 20 keep a run from ending. The 100 sensor readings of the
+//! "steady" workload are generated here.
 //!
 //! A client sends each request to the node that it believes is the leader. If that node replies
 //! with a redirect, the client follows the redirect. After a timeout, the client tries the next

@@ -1,6 +1,5 @@
-//! Lists the commands in the order in which they appear in a node's menu, and parses their
-//! arguments. Sets the range and the default value of a sensor reading. The commands' labels are in
-//! `text/commands.rs`.
+//! The user's commands: their order in a node's menu, and their arguments, including the range and
+//! default of a sensor reading. The labels are in `text/commands.rs`.
 
 use super::machine::{Action, QUANTITIES};
 use super::message::Command;

@@ -1,6 +1,6 @@
-//! Records the events that the event stream has published. Most of these events report a change in
-//! the status of the factory machine. This file also tracks each subscriber's progress, and detects
-//! events that are published or consumed out of order.
+//! The record of which events the event stream has published, and how far each subscriber has
+//! consumed them. It detects events that are out of order. Most events report a change in the
+//! factory machine's status.
 
 use super::message::Item;
 use super::text::broken;

@@ -1,6 +1,6 @@
-//! Writes a server's state to disk (fsync), and batches several changes into one write. Holds back
-//! each message until the state that the message depends on is durable. Also implements the command
-//! that damages the disk on which the log is stored. `recovery.rs` restarts a server from its disk.
+//! A server's disk writes (fsync): changes are batched, and each message is held back until the
+//! state that it depends on is durable. The command that damages the log disk is here too.
+//! `recovery.rs` restarts a server from its disk.
 //!
 //! A change to the term, the vote or the log starts a write. Responses are held until the fsync of
 //! that write completes. Only one write runs at a time, so later changes are batched into the next
@@ -57,8 +57,8 @@ impl Disk {
 }
 
 impl Raft {
-    /// Sends `message` once all earlier changes are durable. A node's vote for itself is counted at
-    /// that point instead of being sent.
+    /// Sends `message` once all earlier changes are durable. With the `disk-first` rule off, sends
+    /// it at once. A node's vote for itself is counted instead of being sent.
     pub(super) fn send_when_durable(
         &self,
         s: &mut Server,

@@ -1,7 +1,6 @@
-//! Implements leader election: the random election timer, PreVote, RequestVote and CheckQuorum. A
-//! node ignores candidates for a while after it has heard from a leader or has restarted. This file
-//! decides how long that period lasts. The conditions for granting a vote and for winning an
-//! election are in `rules/voting.rs`.
+//! Leader election: the random election timer, PreVote, RequestVote, CheckQuorum, and how long a
+//! node ignores candidates after it has heard from a leader or has restarted. The conditions for
+//! granting a vote and for winning are in `rules/voting.rs`.
 //!
 //! See Ongaro 2014, 3.4, 4.2.3 and 9.6.
 //!
@@ -222,7 +221,7 @@ impl Raft {
         self.reset_election_timer(s, io);
     }
 
-    /// Steps down unless a majority has responded since the last check, because the others may have
+    /// Steps down if no majority has responded since the last check, because the others may have
     /// elected a new leader.
     pub(super) fn check_quorum(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let (voters, me) = (self.voters(s), io.me());

@@ -1,10 +1,6 @@
-//! Defines the link of each experiment. For each sweep, defines the setting's values, the plots and
-//! the number of seeds. Also sets the defaults for **Compare settings** and **Many runs**. The
-//! titles are in `text/experiments.rs`. The links of some experiments are in `paper.rs` and
-//! `lease_runs.rs`.
-//!
-//! An experiment (preset) is a prepared run. The `Study` holds the defaults for
-//! **Compare settings** and **Many runs**.
+//! The experiments (prepared runs) as links, the sweeps with their values, plots and seeds, and the
+//! defaults of **Compare settings** and **Many runs**. The titles are in `text/experiments.rs`, and
+//! some links are in `paper.rs` and `lease_runs.rs`.
 
 use super::text::EXPERIMENTS;
 use super::{lease, paper, text};

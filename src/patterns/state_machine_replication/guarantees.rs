@@ -1,6 +1,6 @@
-//! Checks Raft's guarantees, and decides under which settings each guarantee is promised. Also
-//! decides when a violation does not count because a disk was damaged or a clock drifted.
-//! `history.rs` detects some of the violations, such as two leaders in one term.
+//! Raft's guarantees: how each is checked, under which settings it is promised, and when a damaged
+//! disk or a drifting clock excuses a violation. Some violations, such as two leaders in one term,
+//! are detected in `history.rs`.
 //!
 //! Five guarantees come from Figure 3 of the Raft paper. The others cover elections, clients and
 //! the event stream. The event stream tells its subscribers when the factory machine's status
@@ -243,10 +243,10 @@ fn complete(raft: &Raft, world: &World<Raft>) -> Outcome {
     let history = world.history();
     for (id, server) in leaders(raft, world) {
         let earlier = history.frontier.iter().rev().find(|(term, _)| **term < server.term);
-        let Some((by, position)) = earlier else { continue };
+        let Some((commit_term, position)) = earlier else { continue };
         let has = server.log.term(position.index) == Some(position.term);
         if !has && server.log.base().index < position.index {
-            return Err(broken::complete(id, server.term, position.index, *by));
+            return Err(broken::complete(id, server.term, position.index, *commit_term));
         }
     }
     Ok(())

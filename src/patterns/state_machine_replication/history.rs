@@ -1,7 +1,6 @@
-//! Records the facts that the guarantees need: a run's leaders, votes, committed entries and
-//! applied entries. Also detects violations as they happen. Examples are two leaders in one term, a
-//! double vote, and a request that is applied twice. Another example is a replaced leader that
-//! still uses its lease to serve a read.
+//! The record of a run from which the guarantees are judged: leaders, votes, and committed and
+//! applied entries. Some violations are detected while recording, such as two leaders in one term,
+//! a double vote, a request applied twice, or a lease read by a replaced leader.
 //!
 //! An observer that sees all nodes records the history. The history also holds the replies to
 //! clients and the deliveries of events. Its timestamps are in simulation time, and do not come
@@ -74,9 +73,9 @@ pub struct History {
     /// nodes test whether the leader is deposed, so they must not merge states that differ in this
     /// field.
     deposed_after_removal: Option<(NodeId, u32)>,
-    /// The leader that has just changed the configuration. Equality can safely ignore this field.
-    /// The field is used to detect a new voter with an empty log, and such a state can only be
-    /// reached through the step that added that voter.
+    /// The leader that has just changed the configuration. It is used to detect a new voter with an
+    /// empty log. Equality can ignore this field, because such a state can only be reached through
+    /// the step that added that voter.
     changed_voters: DisplayOnly<Option<NodeId>>,
     /// Whether an intervention has scheduled a crash in the middle of a step. That crash may happen
     /// much later than the intervention.
@@ -229,7 +228,7 @@ impl History {
 
     /// Returns the most PreVotes that any candidate for `term` received, including its own.
     pub(super) fn prevote_count(&self, term: u32) -> usize {
-        let of_term = self.prevotes.0.iter().filter(|((of, _), _)| *of == term);
+        let of_term = self.prevotes.0.iter().filter(|((prevote_term, _), _)| *prevote_term == term);
         1 + of_term.map(|(_, who)| who.len()).max().unwrap_or(0)
     }
 
@@ -261,7 +260,7 @@ impl History {
     }
 
     /// Returns the slowest and fastest rate that these nodes' clocks ever had, in parts per
-    /// million.
+    /// million. The range always includes the true rate.
     pub(super) fn rates(&self, nodes: impl Iterator<Item = NodeId>) -> (u32, u32) {
         let rates = nodes.filter_map(|id| self.rates.get(&id));
         rates.fold((TRUE_RATE_PPM, TRUE_RATE_PPM), |(least, most), (slowest, fastest)| {
@@ -277,8 +276,8 @@ impl History {
     /// Returns why `voter` refused `candidate` for `term`, if the reason was an earlier vote or a
     /// stale log.
     pub(super) fn refusal(&self, candidate: NodeId, term: u32, voter: NodeId) -> Option<Refusal> {
-        let (refused, why) = self.refusals.0.get(&(candidate, voter))?;
-        (*refused == term).then_some(*why)
+        let (refused_term, why) = self.refusals.0.get(&(candidate, voter))?;
+        (*refused_term == term).then_some(*why)
     }
 
     /// Whether this node has installed a leader's snapshot since it last started.

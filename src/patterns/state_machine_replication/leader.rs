@@ -1,12 +1,11 @@
-//! Implements the leader. The leader appends a no-op entry when it is elected, sends heartbeats,
-//! and tracks each follower's progress. It decides whether a follower gets a probe, a batch of
-//! entries or a snapshot. This file also decides when the leader crashes in the "election"
-//! workload. The commit rule is in `rules/commitment.rs`.
+//! The leader's side of log replication: the no-op after an election, heartbeats, and whether each
+//! follower gets a probe, a batch of entries or a snapshot. The leader's crash in the "election"
+//! workload is timed here. The commit rule is in `rules/commitment.rs`.
 //!
-//! See Ongaro 2014, 3.5 and 3.6.
+//! A probe is a single AppendEntries that tests where the follower's log matches the leader's. See
+//! Ongaro 2014, 3.5 and 3.6.
 //!
-//! Elections and CheckQuorum are in `election.rs`. CheckQuorum makes a leader step down when the
-//! leader no longer hears from a majority.
+//! CheckQuorum, by which a leader without a majority steps down, is in `election.rs`.
 
 use super::algorithm::Line;
 use super::log::{Entry, Payload, Position};
@@ -146,10 +145,10 @@ impl Raft {
                 return;
             }
         }
-        let before = peer.next - 1;
-        let prev = match (peer.pace, log.term(before)) {
+        let prev_index = peer.next - 1;
+        let prev = match (peer.pace, log.term(prev_index)) {
             (ProgressState::Probe(_) | ProgressState::Stream, Some(term)) => {
-                Position::new(term, before)
+                Position::new(term, prev_index)
             }
             _ => {
                 peer.pace = ProgressState::Snapshot(snapshot.last.index);

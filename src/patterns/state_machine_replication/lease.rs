@@ -1,6 +1,5 @@
-//! Implements lease reads, which let a leader answer a read without asking a majority. Decides when
-//! a lease starts, and when a read may use the lease. Also computes the lease's duration, which is
-//! shortened by a margin for clock drift.
+//! Lease reads, which let a leader answer a read without asking a majority: when a lease starts,
+//! when a read may use it, and how much it is shortened to allow for clock drift.
 //!
 //! A lease is a period in which the leader knows that no other leader can be elected (Ongaro 2014,
 //! 6.4.1).
@@ -130,7 +129,8 @@ impl Raft {
     ///
     /// `rules::vote` protects a leader only from candidates whose term is later than the voter's.
     /// That is not enough. Suppose a follower has just acknowledged a heartbeat. A delayed response
-    /// with a higher term can then move that follower into the candidate's term.
+    /// with a higher term can then move that follower into the candidate's term. With equal terms,
+    /// `rules::vote` would grant the vote while the lease still runs.
     pub(super) fn protect_lease(&self, s: &Server, contact: LeaderContact) -> Result<(), Refusal> {
         let is_undecided = s.vote.is_none() && matches!(s.role, Role::Follower(None));
         match contact {

@@ -1,7 +1,5 @@
-//! Holds the links of the experiments that test the limits of lease reads. The experiments involve
-//! a slow clock, a restart and a late response.
-//!
-//! Each run is written as the query string of a link.
+//! The experiments that test the limits of lease reads: a slow clock, a restart and a late
+//! response. Each is written as the query string of a link.
 
 /// Builds a link query with a slow leader: Node C, whose clock runs at 40%. A partition separates
 /// Node C and the operators from everyone else. Node D is elected and shuts the machine down at 613
@@ -24,7 +22,7 @@ pub const SLOW_LEADER_ALLOWED: &str = slow_leader!("&drift=60%");
 /// The same run as `SLOW_LEADER_ALLOWED`, but with the lease's safety margin switched off.
 pub const SLOW_LEADER_MISTAKE: &str = slow_leader!("&drift=60%&off=lease-margin");
 
-/// Builds a link query in which Node A has not heard from the leader, Node C, for a while. It
+/// Builds a link query in which Node A has not heard from the leader, Node C, for a while. Node A
 /// requests a vote from Node B, which has just acknowledged a heartbeat from Node C and then
 /// restarted.
 macro_rules! restarted {

@@ -1,7 +1,6 @@
-//! Implements the replicated state machine, which defines how sensor readings, alerts and resets
-//! change the factory machine. Lists the quantities that the sensors measure. Each quantity has a
-//! unit, an initial value, and a threshold above which the factory machine slows down. This file
-//! also holds the session table, which recognizes repeated requests.
+//! The replicated state machine: how sensor readings, alerts and resets change the factory machine,
+//! and how repeated requests are recognized. Each measured quantity has its unit, its initial value
+//! and the threshold above which the machine slows down.
 //!
 //! Every node applies the same requests in the same order, so all nodes reach the same state. Each
 //! request carries a sequence number from its client. The session table keeps each client's last

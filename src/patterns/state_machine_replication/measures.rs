@@ -1,5 +1,5 @@
-//! Computes the metrics of a run. Also computes the theoretical values for split votes, election
-//! time and commit latency. Decides under which settings those theoretical values apply.
+//! The metrics of a run, and the values that theory predicts for split votes, election time and
+//! commit latency, with the settings under which each prediction applies.
 //!
 //! `experiments.rs` has the sweeps, which compare measured and predicted values over many seeds.
 //!
@@ -63,8 +63,8 @@ fn choose(n: u32, k: u32) -> f64 {
     (0..k).map(|i| f64::from(n - i) / f64::from(i + 1)).product()
 }
 
-/// Returns the probability that at least `least` of `n` independent events occur, each with
-/// probability `p`.
+/// Returns P(X ≥ `least`), where X counts the successes in `n` independent trials that each succeed
+/// with probability `p`.
 pub fn at_least(least: u32, n: u32, p: f64) -> f64 {
     let one = |k: u32| {
         let (yes, no) = (libm::pow(p, f64::from(k)), libm::pow(1.0 - p, f64::from(n - k)));
@@ -97,8 +97,8 @@ pub fn split_vote(nodes: u32, alive: u32, latency: f64) -> f64 {
 
 /// Returns the probability that a round trip takes at most `t`, where `t` is in units of the mean
 /// one-way delay.
-fn round_trip(latency: Latency, t: f64) -> f64 {
-    match latency {
+fn round_trip(distribution: Latency, t: f64) -> f64 {
+    match distribution {
         Latency::Constant => f64::from(u8::from(t >= 2.0)),
         // The sum of two uniform draws from 0.5 to 1.5.
         Latency::Uniform => match t {
@@ -121,7 +121,7 @@ pub fn quorum_round_trip(nodes: u32, latency: Latency) -> f64 {
     }
     const END: f64 = 40.0;
     const STEPS: u32 = 4_000;
-    let waits = |t: f64| 1.0 - at_least(needed, nodes - 1, round_trip(latency, t));
+    let survival = |t: f64| 1.0 - at_least(needed, nodes - 1, round_trip(latency, t));
     if latency == Latency::Constant {
         return 2.0;
     }
@@ -131,7 +131,7 @@ pub fn quorum_round_trip(nodes: u32, latency: Latency) -> f64 {
         _ if k % 2 == 1 => 4.0,
         _ => 2.0,
     };
-    let sum: f64 = (0..=STEPS).map(|k| weight(k) * waits(f64::from(k) * width)).sum();
+    let sum: f64 = (0..=STEPS).map(|k| weight(k) * survival(f64::from(k) * width)).sum();
     sum * width / 3.0
 }
 
@@ -175,18 +175,24 @@ fn elections(raft: &Raft) -> Vec<Theory> {
         return Vec::new();
     }
     let split = split_vote(nodes, alive, request_latency / range);
-    // `round` is the mean time until the first of the `alive` nodes times out. `win_time` is how
-    // long a candidate then needs to win: two delays and two fsyncs.
+    // `timer_offset` is the mean time from the crash until the election timers start. It can be
+    // negative, because the last heartbeat left before the crash. `first_timeout` is the mean time
+    // from then until the first of the `alive` nodes times out. `win_time` is how long a candidate
+    // then needs to win: two delays and two fsyncs.
     //
     // `split_time` is the time lost to split votes. It assumes that the next timeouts start roughly
     // when the candidates campaigned. That approximation is too coarse when split votes are
     // frequent, so no election time is predicted then.
-    let round = raft.election.as_ms() + range / f64::from(alive + 1);
+    let first_timeout = raft.election.as_ms() + range / f64::from(alive + 1);
     let win_time = 2.0 * request_latency;
-    let before = raft.delay.as_ms() - raft.heartbeat.as_ms() / 2.0;
-    let split_time = split / (1.0 - split) * (round + request_latency / 2.0);
+    let timer_offset = raft.delay.as_ms() - raft.heartbeat.as_ms() / 2.0;
+    let split_time = split / (1.0 - split) * (first_timeout + request_latency / 2.0);
     let theory = |metric, mean, source| Theory { metric, mean, source };
     let shares = theory("split_share", split, text::SPLIT_SHARE);
-    let time = theory("election_ms", before + round + win_time + split_time, text::ELECTION_TIME);
+    let time = theory(
+        "election_ms",
+        timer_offset + first_timeout + win_time + split_time,
+        text::ELECTION_TIME,
+    );
     [shares].into_iter().chain((split < 0.1).then_some(time)).collect()
 }

@@ -1,8 +1,6 @@
-//! Implements membership changes, which add or remove one voter at a time. Decides which nodes are
-//! voters at the start, and which nodes are on standby. Decides when the leader queues a change,
-//! refuses it, or appends it to the log. Decides whether a removed node may still campaign in an
-//! election. Also limits the time and the number of replication rounds that a new node gets to
-//! catch up on the log.
+//! Membership changes, which add or remove one voter at a time: which nodes start on standby, when
+//! the leader queues, refuses or appends a change, how much time and how many rounds a new node
+//! gets to catch up, and whether a removed node may still campaign.
 //!
 //! The set of voting nodes is called the configuration. The leader changes it by appending a new
 //! configuration to the log (Ongaro 2014, 4.1 to 4.3).
@@ -49,9 +47,9 @@ impl Raft {
         self.voters(s).iter().filter(move |id| *id != me)
     }
 
-    /// Whether a node may campaign. A voter always may. A removed node may also campaign until it
-    /// knows that its removal is committed, because it could be the only node that can win (Figure
-    /// 4.6 of Ongaro's thesis).
+    /// Whether a node may campaign. A voter always may. Any other node may while it does not know
+    /// that its latest configuration is committed, because a node that is being removed could be
+    /// the only one that can win (Figure 4.6 of Ongaro's thesis).
     pub(super) fn may_campaign(&self, s: &Server, me: NodeId) -> bool {
         let is_uncommitted = s.log.voters().is_some_and(|(index, _)| index > s.commit);
         is_uncommitted || self.voters(s).has(me)
@@ -120,11 +118,12 @@ impl Raft {
     /// on the raft-dev mailing list).
     fn change_blocker(&self, s: &Server) -> Option<ChangeStatus> {
         let is_uncommitted = s.log.voters().is_some_and(|(index, _)| index > s.commit);
-        let is_new = s.log.term(s.commit) != Some(s.term);
+        let lacks_own_commit = s.log.term(s.commit) != Some(s.term);
         if is_uncommitted && self.is_enabled(Line::OneChange) {
             return Some(ChangeStatus::AfterLastChange);
         }
-        (is_new && self.is_enabled(Line::CommitFirst)).then_some(ChangeStatus::AfterOwnCommit)
+        (lacks_own_commit && self.is_enabled(Line::CommitFirst))
+            .then_some(ChangeStatus::AfterOwnCommit)
     }
 
     /// Appends the queued changes that are ready, and steps down once the leader's own removal is
@@ -170,8 +169,11 @@ impl Raft {
     }
 
     /// Whether a learner has caught up: it has the whole log, or has finished a catch-up round
-    /// within one election timeout. If a round took longer than that, this function starts the next
-    /// round.
+    /// within one election timeout.
+    ///
+    /// This function also drives the catch-up. The first call starts it. After a round that took
+    /// too long, it starts the next round, or aborts after `MAX_CATCH_UP_ROUNDS`. With the
+    /// `copy-first` rule off, every node counts as caught up.
     fn has_caught_up(&self, s: &mut Server, node: NodeId, io: &mut Context<'_, Self>) -> bool {
         let (now, last) = (io.monotonic_now(), s.log.last().index);
         let Role::Leader(lead) = &mut s.role else { return false };

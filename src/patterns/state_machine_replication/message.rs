@@ -1,8 +1,6 @@
-//! Defines Raft's messages, timers, commands and notes. Sets the size of each message in bytes, and
-//! the stable id of each note. Also decides whether a message is drawn as a request or as an
-//! answer. The text that learners see is in `text/events.rs` and `text/names.rs`.
-//!
-//! A note is a fact that a node reports during a step.
+//! Raft's messages, timers, commands and notes, with each message's size in bytes, whether it is
+//! drawn as a request, an answer or a question, and each note's stable id. The text that learners
+//! see is in `text/events.rs` and `text/names.rs`.
 
 use super::log::{Entry, Position};
 use super::machine::{Action, Machine, Occurrence, Request, Status, Transition, View};

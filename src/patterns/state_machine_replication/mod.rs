@@ -1,7 +1,6 @@
 //! State machine replication with Raft, illustrated by replicas that control a factory machine.
-//! This file connects the pattern to the lab. It decides which participants are drawn with a
-//! connection between them, and which participants are shown from the start. It also marks
-//! heartbeats as routine traffic, which is drawn behind other messages.
+//! This file connects the pattern to the lab. It says which participants are linked, which are
+//! shown from the start, and that heartbeats are routine traffic, drawn behind other messages.
 //!
 //! The replicas must agree on the machine's state: either all of them consider it shut down or none
 //! does.
@@ -34,7 +33,7 @@
 //! that it has queued is dropped, with a notice. A snapshot is sent as one message. The event
 //! stream, the database and the operators write to disk instantly.
 //!
-//! This file connects the other files to the lab:
+//! The pattern's files, by topic:
 //!
 //! | Part | Files |
 //! |---|---|

@@ -1,5 +1,5 @@
-//! Defines the model checks that **All orderings** offers. Each check has its bounds, a starting
-//! state and an expected number of states. The titles of the checks are in `text/checks.rs`.
+//! The model checks that **All orderings** offers, each with its bounds, its starting state and its
+//! expected result. The titles are in `text/checks.rs`.
 //!
 //! Some checks show that a guarantee holds, and the others find the shortest counterexample when a
 //! rule is disabled.

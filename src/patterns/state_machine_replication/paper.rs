@@ -1,6 +1,5 @@
-//! Defines runs that reproduce examples from the Raft paper and from Ongaro's thesis. The examples
-//! are Figures 7 and 8 of the paper, and the membership change failures in chapter 4 of the thesis.
-//! Each run is written as the query string of a link.
+//! Runs that reproduce Figures 7 and 8 of the Raft paper, and the membership change failures in
+//! chapter 4 of Ongaro's thesis. Each run is written as the query string of a link.
 //!
 //! The runs reach each figure's state through crashes, cut connections, clock changes and requests,
 //! never by setting a node's state directly. Servers S1 to S5 of Figure 8 are Nodes A to E. Logs

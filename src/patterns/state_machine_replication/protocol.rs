@@ -1,7 +1,6 @@
-//! Implements `Protocol`, which boots each node and passes inputs to the node. Decides which node a
-//! client asks first, and who subscribes to the event stream at the start. Also decides which
-//! messages and timers are background activity. A run can end while background activity is still
-//! pending.
+//! Connects Raft's nodes to the simulator: boots each node and passes it its inputs. Sets which
+//! node a client asks first, who subscribes to the event stream at the start, and which messages
+//! and timers are background activity that does not keep a run going.
 //!
 //! `cast.rs` lists the nodes of a run.
 //!

@@ -1,6 +1,5 @@
-//! Restarts a server from its disk after a crash. If a node's log is damaged, the node halts. It
-//! reports the damage until the report is acknowledged, and rejoins the cluster when it gets a new
-//! disk. This file also decides when such a node has recovered.
+//! Crash recovery: how a server restarts from its disk, and how a server with a damaged log halts,
+//! reports the damage, and rejoins after a repair.
 //!
 //! A node has two disks. One disk holds the node's term, its vote and the position of its last log
 //! entry. The other disk holds the snapshot and the log, and can be damaged. A node that restarts

@@ -1,15 +1,10 @@
-//! Decides when a run ends, although Raft's heartbeats never stop. Sets how long a run usually
-//! continues after the last intervention, and how long it may continue at most. Also decides which
-//! unfinished work keeps a run going.
+//! Decides when a run ends: how long it continues after the last intervention, usually and at most,
+//! and which unfinished work keeps it going.
 //!
-//! Because of the heartbeats, the simulator cannot simply wait until it has nothing left to
-//! process.
-//!
-//! The simulator therefore treats some messages as background activity, which does not keep a run
-//! going. Examples are the messages that replicate log entries or that publish events to the event
-//! stream. But a run must not end while replication or publishing can still finish. The run also
-//! must not wait for work that is blocked by a crash or a partition. This module inspects the
-//! nodes' state to decide whether the remaining work can finish or is blocked.
+//! Raft's heartbeats never stop, so the simulator cannot wait until it has nothing left to process.
+//! It treats replication and publishing to the event stream as background activity, which does not
+//! keep a run going. But a run must not end while such work can still finish, nor wait for work
+//! that a crash or a partition blocks. This module tells the two cases apart from the nodes' state.
 
 use super::algorithm::Line;
 use super::state::{Node, Role, Server, Stream, Subscription};
@@ -66,7 +61,9 @@ impl Raft {
         Some(if self.has_converged(world) { self.election_most } else { self.usual_wait() })
     }
 
-    /// Whether all voters follow one leader and have applied its whole log.
+    /// Whether all voters are connected to one leader, follow it and have applied its whole log. In
+    /// addition, no membership change may be queued, and no running non-voter may be able to
+    /// campaign.
     fn has_converged(&self, world: &World<Raft>) -> bool {
         let first_leader = self.servers().find_map(|id| {
             let server = world.node(id).server()?;

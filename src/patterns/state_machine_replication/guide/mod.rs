@@ -1,7 +1,5 @@
-//! Declares the pattern's entry in the catalog and in the learner's guide (the home page and other
-//! explanatory pages). The entry holds the name and aliases that select the pattern in a URL. It
-//! also holds the pattern's position in the suggested learning order, and the pattern's texts for
-//! the guide.
+//! This pattern's entry in the catalog and the learner's guide: the name and aliases that select it
+//! in a URL, its position in the suggested learning order, and its guide texts.
 
 use crate::patterns::registry::Profile;
 

@@ -1,5 +1,5 @@
-//! Decides whether a follower accepts AppendEntries. Also decides at which log index the leader
-//! retries after a mismatch.
+//! The AppendEntries consistency check: whether a follower accepts the entries, and how far the
+//! leader moves nextIndex back after a mismatch.
 
 use crate::patterns::state_machine_replication::log::{Entry, Log, Position};
 

@@ -1,8 +1,8 @@
-//! Collects Raft's decisions as pure functions. This file itself defines the size of a majority. It
-//! also decides whether a leader has heard from enough voters to stay leader (CheckQuorum).
+//! Raft's decisions as pure functions, which the nodes call and table-driven tests cover. The size
+//! of a majority, and whether a leader has heard from enough voters to stay leader (CheckQuorum),
+//! are in this file.
 //!
-//! The nodes make their decisions by calling these functions, and table-driven tests cover the
-//! functions. These are the main ones, by topic:
+//! The main functions, by topic:
 //!
 //! - Elections: `vote` and `tally`.
 //! - Commitment: `acknowledged` and `commit_index`.

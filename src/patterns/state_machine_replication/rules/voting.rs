@@ -1,6 +1,5 @@
-//! Decides whether a node grants its vote or PreVote to a candidate. That includes checking whether
-//! the candidate's log is up to date. This file also counts the votes to decide whether a candidate
-//! has won or lost.
+//! The rules of voting: whether a node grants its vote or PreVote, whether a candidate's log is up
+//! to date, and whether a candidate has won or lost.
 
 use super::majority;
 use crate::patterns::state_machine_replication::log::Position;
@@ -118,15 +117,15 @@ pub fn vote(voter: &Voter, candidacy: &Candidacy) -> Result<(), Refusal> {
     if candidacy.term < voter.term {
         return Err(Refusal::OldTerm);
     }
-    let same = candidacy.term == voter.term;
-    if !same || candidacy.round == Round::Pre {
+    let is_same_term = candidacy.term == voter.term;
+    if !is_same_term || candidacy.round == Round::Pre {
         match voter.hears {
             LeaderContact::Leader => return Err(Refusal::HearsLeader),
             LeaderContact::Forgotten => return Err(Refusal::Restarted),
             LeaderContact::Nobody => {}
         }
     }
-    if let Some(other) = voter.vote.filter(|other| same && *other != candidacy.from) {
+    if let Some(other) = voter.vote.filter(|other| is_same_term && *other != candidacy.from) {
         return Err(Refusal::Voted(other));
     }
     if up_to_date(candidacy.last, voter.last) { Ok(()) } else { Err(Refusal::LogBehind) }

@@ -1,6 +1,6 @@
-//! Draws the factory machine, its gears, and the icon for each of the machine's states. Also draws
-//! the sensors. Each sensor shows its last request and how many times it has sent that request. An
-//! hourglass marks a sensor that is waiting for a reply.
+//! Draws the factory machine, with its gears and an icon for each of its states, and the sensors.
+//! Each sensor shows its last request, how often it has sent it, and an hourglass while it waits
+//! for the reply.
 
 use super::SceneContext;
 use super::factory_state::{Condition, FactoryState};

@@ -1,14 +1,12 @@
-//! Derives the state of the factory from a run, for `factory.rs` and `observers.rs` to draw.
-//! Decides when the machine is overheating, and how fast its gears turn. Chooses the color for each
-//! state of the machine. Counts how many times a sensor has sent its request. Also decides when the
-//! answer to the operator's read is shown as stale.
+//! The state of the physical factory, for `factory.rs` and `observers.rs` to draw: whether the
+//! machine overheats, its color and the speed of its gears, how often each sensor has sent its
+//! request, and whether the operator's last read was stale.
 //!
-//! The engine does not model the physical machine. It models only each node's copy of the machine's
-//! state. This module therefore derives the state of the physical machine. The module also finds
-//! the last messages that the sensors and the operator sent and received.
+//! The engine models only each node's copy of the machine's state, so this module derives the
+//! physical machine from the run's notes.
 //!
 //! A request, such as a sensor's alert, takes effect on the machine as soon as any node applies the
-//! request. The machine overheats from the moment a sensor sends an alert until that alert takes
+//! request. The machine overheats from the moment a sensor sends an alert until any alert takes
 //! effect.
 
 use crate::draw::Color;
@@ -74,7 +72,7 @@ pub(super) enum OperatorUpdate {
 
 pub(super) struct FactoryState {
     view: View,
-    /// The send time of the earliest alert that has not been applied yet.
+    /// The send time of the alert that began the current overheating period, if there is one.
     overheating_since: Option<Time>,
     /// The duration of the last overheating period that has ended.
     pub overheated: Option<Span>,
@@ -90,8 +88,9 @@ pub(super) struct FactoryState {
 
 impl FactoryState {
     pub fn of(raft: &Raft, shot: &Shot<'_, Raft>) -> FactoryState {
-        let (cast, operator) = (shot.world.slots().len(), raft.operators());
-        let (view, last_request, tries) = (View::default(), vec![None; cast], vec![0; cast]);
+        let (node_count, operator) = (shot.world.slots().len(), raft.operators());
+        let (view, last_request, tries) =
+            (View::default(), vec![None; node_count], vec![0; node_count]);
         let mut factory = FactoryState {
             view,
             overheating_since: None,
@@ -101,7 +100,7 @@ impl FactoryState {
             tries,
             update: None,
         };
-        let (mut applied, mut since) = (vec![0; cast], Time(0));
+        let (mut applied, mut since) = (vec![0; node_count], Time(0));
         // For each `Status`, whether the machine has had it since the operator's last request.
         let mut had_status = [false; 3];
         for (event, who, note) in shot.notes() {

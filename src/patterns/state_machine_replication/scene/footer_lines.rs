@@ -1,9 +1,6 @@
-//! Builds the lines of text below the table of logs, and decides which lines appear in which order.
-//! Some lines show a count: a candidate's votes, the copies of an entry, the confirmations for a
-//! read, or the running nodes. Other lines report a removed entry, a missing leader, or the time
-//! that remains on a lease.
-//!
-//! A confirmation tells the leader that it is still in charge. `table.rs` draws the lines.
+//! The lines of text below the table of logs, and their order. Some count votes, copies of an
+//! entry, confirmations for a read, voters or running nodes. Others report a removed entry, a
+//! missing leader, or the time left on a lease. `table.rs` draws them.
 
 use super::SceneContext;
 use super::cue::OVERWRITTEN;
@@ -170,10 +167,10 @@ fn elections(ctx: &SceneContext<'_>) -> Vec<StatusLine> {
     ctx.servers().filter(|(id, _)| !ctx.is_down(*id)).filter_map(election).collect()
 }
 
-fn copies(ctx: &SceneContext<'_>, count: &ReplicaCount, leaders: usize) -> Option<StatusLine> {
+fn copies(ctx: &SceneContext<'_>, count: &ReplicaCount, leader_count: usize) -> Option<StatusLine> {
     let server = ctx.shot.world.node(count.leader).server()?;
     let (voters, entry) = (ctx.raft.voters(server), server.log.get(count.index));
-    if count.stored.is_empty() && leaders == 1 && votes(ctx, server).is_some() {
+    if count.stored.is_empty() && leader_count == 1 && votes(ctx, server).is_some() {
         // Until the new leader has its no-op on disk, show its votes instead of a replica count.
         return None;
     }
@@ -197,7 +194,7 @@ fn copies(ctx: &SceneContext<'_>, count: &ReplicaCount, leaders: usize) -> Optio
     let named = entry.filter(|entry| !matches!(entry.what, Payload::Voters(_)));
     let name = named.map_or_else(|| format!("entry {}", count.index), names::entry);
     let mut figure = share(count.stored.len(), voters);
-    if leaders > 1 {
+    if leader_count > 1 {
         // Identify the leader by its term. From term 10 on, use its letter instead, because the
         // narrow layout has no room for two digits.
         figure = match server.term {

@@ -1,6 +1,6 @@
-//! Computes the positions and sizes of the scene's elements. Bends the tracks (the paths of
-//! messages) around obstacles. Sets the number of columns in the table of logs. Also limits the
-//! number of nodes and sensors that the scene can show on a phone.
+//! The positions and sizes of the scene's elements, the number of columns in the table of logs, and
+//! the paths of messages (tracks), which bend around obstacles. On a phone, the scene fits at most
+//! five nodes and two sensors.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::state_machine_replication::{Raft, Replication};

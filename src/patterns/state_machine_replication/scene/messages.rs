@@ -1,6 +1,6 @@
-//! Draws important messages as labeled capsules, and routine messages as dots. Chooses the label of
-//! each capsule. Decides which messages are hidden in a chapter, and how long a lost message stays
-//! in view. Also limits the number of messages that are drawn at once.
+//! Draws the messages, at most 80 at once: important ones as labeled capsules, and routine ones as
+//! dots. The labels, the messages that a chapter hides, and how long a lost message stays in view
+//! are chosen here.
 
 use super::footer_lines::{self, ReplicaCount};
 use super::network::PartitionLine;

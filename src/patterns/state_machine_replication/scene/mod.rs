@@ -1,6 +1,6 @@
-//! Assembles the Raft scene from the factory machine, the ring of nodes and the table of logs.
-//! Gives each Raft term a color. Writes the scene's summary for screen readers. Also draws the
-//! picture for the pattern's card on the home page.
+//! The Raft scene: the factory machine, the ring of nodes and the table of logs. This file
+//! assembles it, and has the colors of the terms, the summary for screen readers, and the picture
+//! for the home page.
 
 mod factory;
 mod factory_state;
@@ -30,7 +30,8 @@ use layout::Layout;
 pub(super) use remarks::cue;
 
 /// Cue that simplifies the scene for chapters. Messages that a chapter does not explain become
-/// dots. The operator, the event stream and the database are hidden unless they take part.
+/// dots. The operator, the event stream and the database are hidden, except that the operator
+/// appears after sending a request in a run without replication.
 pub(super) const GUIDED: &str = "guided";
 /// Cue: label one of the election timers.
 pub(super) const TIMER: &str = "timer";

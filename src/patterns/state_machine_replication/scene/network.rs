@@ -1,7 +1,6 @@
-//! Draws the connections between the participants in the scene. A cross marks a connection that is
-//! cut. A check mark on a follower's connection shows that the follower has stored an entry. This
-//! file also draws a partition as a jagged line, and labels each side as the majority or the
-//! minority.
+//! Draws the connections between the participants, with a cross if one is cut and a check mark if a
+//! follower has stored an entry. A partition is a jagged line, whose sides are labeled as majority
+//! and minority.
 
 use super::footer_lines::ReplicaCount;
 use super::{BACKGROUND, SceneContext, cue, observers};
@@ -122,8 +121,8 @@ impl PartitionLine {
 /// Returns the y coordinate at which the partition line continues from `end` to the left edge of
 /// the scene, so that it also separates a sensor.
 ///
-/// This applies only if there are two sensors. The sensor on the same side as `end` must be cut off
-/// from the leftmost node.
+/// This applies only if there are two sensors. `end` must be in the left half of the ring, and the
+/// sensor at its height (upper or lower) must be cut off from the leftmost node.
 fn beside_sensor(ctx: &SceneContext<'_>, end: Point) -> Option<f64> {
     let layout = &ctx.layout;
     let [upper, lower] = layout.sensors[..] else { return None };

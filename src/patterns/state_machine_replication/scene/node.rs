@@ -1,7 +1,6 @@
-//! Draws a node in the ring, with its letter, its term and a label for its role, such as
-//! "timed out". A leader gets a crown. An arc around the node counts down the node's election timer
-//! or lease. This file also draws the node's clock rate, and the dots that count the votes for the
-//! node.
+//! Draws a node in the ring: its letter, term, role (such as "timed out") and clock rate, a
+//! leader's crown, the dots that count its votes, and the arc that counts down its election timer
+//! or lease.
 
 use super::factory_state::Condition;
 use super::layout::SMALL;

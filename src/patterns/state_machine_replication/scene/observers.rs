@@ -1,9 +1,9 @@
-//! Draws the event stream, the database and the operator, and decides when a chapter hides them.
-//! Has the text of the card beside the operator, such as "stale read". Also has the text of the
-//! speech bubble that appears when the operator gets two different answers.
+//! Draws the observers of the cluster, unless a chapter hides them: the event stream, the database
+//! and the operator. The operator has a card ("stale read"), and a speech bubble after two
+//! different answers.
 //!
-//! The stream, the database and the operator observe the cluster. The stream carries the changes of
-//! the factory machine's status. The database and the operator subscribe to the stream.
+//! The stream carries the changes of the factory machine's status. The database and the operator
+//! subscribe to it.
 
 use super::factory_state::{Condition, OperatorUpdate};
 use super::{GUIDED, SceneContext, factory};

@@ -1,6 +1,5 @@
-//! Draws a chapter's remark below the table of logs. Has the text of each remark, such as
-//! "Same log, same state". Also supplies the tags "restarted" and "steps down", which appear under
-//! a node.
+//! A chapter's remarks below the table of logs, such as "Same log, same state", and the tags
+//! "restarted" and "steps down" under a node.
 //!
 //! Each part of a chapter selects its remark with a cue, which is a named instruction to the scene.
 

@@ -1,7 +1,6 @@
-//! Draws one node's row in the table of logs. The row shows the node's log entries, its snapshot,
-//! and its copy of the machine's state. Each entry is a tile, which has a dashed outline until the
-//! entry is committed. This file also decides which log indexes are in view, and when tiles shrink
-//! to show only their term. The names of the entries are in `../text/names.rs`.
+//! Draws one node's row in the table of logs: its snapshot, its entries as tiles (dashed until
+//! committed), and its copy of the machine's state. Chooses which indexes are in view, and when
+//! tiles shrink to show only their term. Entries are named in `../text/names.rs`.
 
 use super::cue::OVERWRITTEN;
 use super::factory_state::Condition;

@@ -9,9 +9,9 @@ use crate::sim::{Intervention, NodeId, Time};
 /// The time at which the scripted transfers are requested.
 const REQUEST_TIME: Time = Time(5_000);
 
-/// Returns the default script: `concurrent` identical transfers at the same time. With two accounts
-/// they go from A to B. With more, A pays all others in equal parts, so that every node
-/// participates.
+/// Returns the default script: identical transfers that start together, as many as the setting
+/// `concurrent` says. With two accounts they go from A to B. With more, A pays all others in equal
+/// parts, so that every node participates.
 pub(super) fn script(lesson: &TwoPhaseCommit) -> Vec<Cue<TwoPhaseCommit>> {
     let (from, amount) = (NodeId(1), lesson.amount);
     let command = match lesson.participants {

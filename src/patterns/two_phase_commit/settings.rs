@@ -1,7 +1,6 @@
-//! Declares the settings, with their options, ranges and defaults. Derives two defaults: the vote
-//! timeout and the retry interval. Both depend on how long messages and forced writes take. This
-//! file also says which protocols can have backup coordinators. The labels and help texts are in
-//! `text/settings.rs`.
+//! Two-phase commit's settings, with their options, ranges and defaults. The default vote timeout
+//! and retry interval follow from how long messages and fsyncs take. Only some protocols allow
+//! backup coordinators. The labels and help texts are in `text/settings.rs`.
 
 use super::algorithm::{self, Line};
 use super::text::{MISTAKE, PROTOCOL, SETTINGS};
@@ -82,8 +81,8 @@ fn timeout_param(id: &str, default: fn(&Values) -> Value) -> Param {
     span_param(id).group(Group::More).range(|_| (1_000, 60_000_000)).default(default)
 }
 
-/// Returns the duration of `delays` mean delays plus `writes` forced writes, clamped to the range
-/// of a timeout.
+/// Returns the time that the given numbers of message delays and forced writes take on average,
+/// clamped to the range of a timeout.
 fn default_timeout(values: &Values, delays: u64, writes: u64) -> Value {
     let (delay, force) = (values.span("delay"), values.span("force"));
     Value::Span(Span((delay.0 * delays + force.0 * writes).clamp(1_000, 60_000_000)))

@@ -1,14 +1,10 @@
-//! Lists the story parts that each protocol can show outside the chapters. Lists runs in which the
-//! right answer to a question differs from the answer in the default run. Also chooses which events
-//! get a custom caption.
+//! The story that narrates a run outside the chapters. This file lists each protocol's story parts
+//! and the runs in which a question has another answer. It also picks the events that get a custom
+//! caption. The wording is in the `text` module.
 //!
-//! The story narrates a run as a series of short parts. The submodules decide when each part is
-//! shown. If a part asks the learner a question, the submodules also determine the right answer.
-//!
-//! Each part is a function that examines the current step. The function returns the part's
-//! narration if the part applies to that step, and `None` otherwise. Parts depend only on the
-//! events of the run, so they can narrate any run. The wording of the parts is in the `text`
-//! module.
+//! Each part is a function that examines the current step, and returns its narration if it applies.
+//! Parts depend only on the run's events, so they can narrate any run. Most of them are in the
+//! submodules, along with the answers to the questions that they ask.
 
 mod failures;
 pub(super) mod no_vote;

@@ -1,14 +1,13 @@
-//! Implements the termination protocols, by which a participant in doubt learns the decision.
-//! Decides when the participant asks the coordinator, the other participants or the backup
-//! coordinators. Also decides how another participant answers. For three-phase commit, this file
-//! decides how a participant precommits, and how long each participant waits before it takes over
-//! from the coordinator. The file also decides whether the participant commits after taking over.
+//! The termination protocols, by which a participant learns a decision that has not reached it:
+//! when it asks the coordinator, its peers or the backups, and how a peer answers. The
+//! participant's side of three-phase commit is here too: precommit, and when and how it takes over.
 //!
 //! A participant is *in doubt* if it has voted yes and has not learned the decision.
 //!
-//! A participant in doubt asks the coordinator for the decision. In the cooperative and three-phase
-//! protocols, it also asks the other participants (its peers), normally after the vote timeout has
-//! passed. The participant then acts on the states of the peers that reply:
+//! Such a participant asks the coordinator for the decision. In the cooperative protocol, it also
+//! asks the other participants (its peers) once the vote timeout has passed. In three-phase commit,
+//! it normally takes over from a silent coordinator instead, and asks only its peers. The
+//! participant then acts on the states of the peers that reply:
 //!
 //! - If a peer has committed, the participant commits.
 //! - If a peer has aborted, the participant aborts.
@@ -19,9 +18,10 @@
 //! - In three-phase commit, if the participant or a peer is precommitted, the participant tells the
 //!   remaining peers to precommit. The participant then commits.
 //!
-//! The two rules for three-phase commit assume that a silent node has crashed. If a partition has
-//! merely cut off the node, the two sides of the partition may decide differently. See Skeen
-//! (1981), and the termination protocol of Bernstein, Hadzilacos and Goodman (1987).
+//! The two rules for three-phase commit apply only to a participant that has taken over. They
+//! assume that a silent node has crashed. If a partition has merely cut off the node, the two sides
+//! of the partition may decide differently. See Skeen (1981), and the termination protocol of
+//! Bernstein, Hadzilacos and Goodman (1987).
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Why};
@@ -70,14 +70,14 @@ impl TwoPhaseCommit {
             return self.abort(bank, tx, Why::Impatience, io);
         }
         let Some(prepared_tx) = bank.held.get_mut(&tx) else { return };
-        let peers = match self.variant {
+        let asks_peers = match self.variant {
             Variant::Cooperative => prepared_tx.asked,
             Variant::ThreePhase => true,
             Variant::None | Variant::Basic | Variant::PresumedAbort | Variant::Saga => false,
         };
-        io.note(Note::InDoubt { tx, peers });
+        io.note(Note::InDoubt { tx, peers: asks_peers });
         io.send(COORDINATOR, Message::Ask { tx });
-        if peers {
+        if asks_peers {
             io.line(Line::AskPeers);
             prepared_tx.uncertain.clear();
             for peer in prepared_tx.others(me) {
@@ -94,7 +94,7 @@ impl TwoPhaseCommit {
         // Asking a peer that has not voted yet makes it abort the transfer. That peer may only be
         // waiting for its lock, so let the vote timeout pass before asking the peers for the first
         // time.
-        let wait = match (self.variant, peers) {
+        let wait = match (self.variant, asks_peers) {
             (Variant::Cooperative, false) => self.vote_timeout.max(self.retry),
             // Likewise, wait before asking the backups. One of them would take over, although the
             // coordinator may still be waiting for votes.
@@ -271,8 +271,9 @@ impl TwoPhaseCommit {
     }
 
     /// Three-phase: decides the outcome from this participant's stage and the stages that its peers
-    /// reported. If no node is precommitted, aborts. Otherwise sends PRECOMMIT to the peers that
-    /// lack it. Commits once those peers are ready, or once the wait for them times out.
+    /// reported. If none of them is precommitted, aborts. Otherwise sends PRECOMMIT to the peers
+    /// that reported being only prepared. Commits once those peers are ready, or once the wait for
+    /// them times out.
     pub(super) fn apply_termination_rule(
         &self,
         bank: &mut Bank,
@@ -311,7 +312,7 @@ impl TwoPhaseCommit {
         io.arm(Timer::Tally(tx), self.retry);
     }
 
-    /// Three-phase: decides, and sends the decision to every node.
+    /// Three-phase: sends the decision to the peers and the coordinator, and applies it.
     fn decide_and_broadcast(
         &self,
         bank: &mut Bank,

@@ -94,9 +94,9 @@ fn carried_by(
     world: &World<TwoPhaseCommit>,
     messages: &[(NodeId, &Message)],
 ) -> SortedMap<(Tx, NodeId), i64> {
-    let is_cancelled = |of: Tx, at: NodeId| {
+    let is_cancelled = |credit_tx: Tx, at: NodeId| {
         messages.iter().any(|(to, message)| {
-            *to == at && matches!(message, Message::Compensate { tx, .. } if *tx == of)
+            *to == at && matches!(message, Message::Compensate { tx, .. } if *tx == credit_tx)
         })
     };
     let mut all = SortedMap::new();
@@ -109,7 +109,8 @@ fn carried_by(
     all
 }
 
-/// Returns the bank's total money, including amounts that are recorded only in messages in flight.
+/// Returns the bank's total money. If the nodes' own total differs from the initial one, this adds
+/// the amounts that are recorded only in messages in flight.
 pub(super) fn total(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,

@@ -1,6 +1,5 @@
-//! Has the short sentences that appear in a run's verdict and in the goals of exercises, such as
-//! "money was lost or created". Each sentence says whether a guarantee was violated, or what value
-//! a metric had. The guarantees are ordered by how directly a user would notice a violation.
+//! The short sentences that report a run's guarantees and metrics in its verdict and in the goals
+//! of exercises, such as "money was lost or created". The most noticeable violations come first.
 
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

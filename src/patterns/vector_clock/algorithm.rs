@@ -1,7 +1,6 @@
-//! Declares the line ids of the pseudocode, and the rules. A rule is a line that the learner can
-//! switch off. Each rule names the guarantee that it protects, and gives a run that breaks without
-//! the rule. This file also decides which line is switched off by a setting such as `mistake`. The
-//! listing is in `pseudocode.rs`.
+//! The ids of the pseudocode's lines, and the rules that the learner can switch off, directly or
+//! through a setting such as `mistake`. Each rule names the guarantee that it protects, and a run
+//! that breaks that guarantee when the rule is off. The listing itself is in `pseudocode.rs`.
 
 use super::guarantees::{CAUSAL, COMPLETE, CONVERGED, GROWS, ORDERED, OWNER, SAME};
 use super::{Delivery, Mistake, VectorClocks, text};

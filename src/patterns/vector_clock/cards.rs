@@ -1,9 +1,6 @@
-//! Chooses the rows of a server's card in **Inspect**. Decides when the server's like count is
-//! colored as right or wrong. Also builds the server's badge, and the diagram's bar for a comment
-//! that is held back. The labels of the rows are in `text/cards.rs`.
-//!
-//! The badge is a short label with the server's version vector. A bar shows how long a comment is
-//! held back while the server waits for earlier comments.
+//! A server's state, prepared for display: its card in **Inspect** (with the like count colored as
+//! right or wrong), the badge with its version vector, and the diagram's bar for a comment that it
+//! holds back. The labels are in `text/cards.rs`.
 
 use super::crdt::GCounter;
 use super::history::expected_likes;

@@ -1,6 +1,5 @@
-//! Implements causal delivery of users' comments. A server posts, broadcasts and forwards comments.
-//! If a reply arrives before the comment that it answers, the server holds the reply back.
-//! `feed.rs` picks the comment that a reply answers.
+//! Causal broadcast of users' comments: servers post and forward them, and hold back a reply that
+//! arrives before the comment that it answers. `feed.rs` picks which comment a reply answers.
 //!
 //! Each comment carries a vector clock, which records the comments that came before it. For
 //! example:

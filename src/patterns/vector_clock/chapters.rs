@@ -1,7 +1,6 @@
-//! Holds the runs, text and questions of the three chapters. In these chapters, a like is lost,
-//! vector clocks preserve the like, and a bad merge counts a like twice. This file also lists the
-//! settings that appear above the scene, and gives them short names. It also lists the story's
-//! colored words and the suggested experiments.
+//! The three chapters, with their runs, text and questions: a like is lost, vector clocks preserve
+//! it, and a bad merge counts a like twice. The settings above the scene (with their short names),
+//! the story's colored words and the suggested experiments are listed here too.
 
 use super::scene::cue::{COMPARE, NO_CLOCKS, SAFE_MERGE, SEEN, SETUP};
 use crate::draw::Color;

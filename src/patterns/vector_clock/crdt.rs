@@ -1,14 +1,13 @@
-//! Implements the three CRDTs that store likes, with their updates and merges. The grow-only
-//! counter (G-Counter) and the counter with decrements (PN-Counter) keep one count per server. The
-//! observed-remove set (OR-Set) keeps a set of users. In that set, a like wins over a concurrent
-//! unlike.
+//! Three conflict-free replicated data types (CRDTs) that store likes: a grow-only counter
+//! (G-Counter), a counter with decrements (PN-Counter), and an observed-remove set of users
+//! (OR-Set), in which a like wins over a concurrent unlike.
 //!
-//! CRDT stands for conflict-free replicated data type. All three CRDTs here are state-based.
+//! All three are state-based: each replica updates its own copy, and merges it with the copies of
+//! other replicas. The merge, written ⊔, is the least upper bound of two states (Shapiro and others
+//! 2011).
 //!
-//! Each replica updates its own copy, and merges that copy with the copies of other replicas. The
-//! merge, written ⊔, is the least upper bound of two states (Shapiro and others 2011). In a
-//! counter, a *slot* holds one replica's count. In the set, a *dot* is the unique id of one update.
-//! A dot consists of a replica id and a sequence number.
+//! In a counter, a *slot* holds one replica's count. In the set, a *dot* is the unique id of one
+//! addition, made of a replica id and a sequence number.
 //!
 //! - A G-Counter has one slot per replica. A merge keeps the larger count of each slot, so with
 //!   replicas S1 and S2, `{S1:7, S2:6} ⊔ {S1:4, S2:10} = {S1:7, S2:10}`.
@@ -155,8 +154,8 @@ impl<K: Ord + Copy> PNCounter<K> {
 
     /// Returns the increments minus the decrements, which may be negative.
     pub fn value(&self) -> i128 {
-        let wide = |counter: &GCounter<K>| i128::try_from(counter.value()).unwrap_or(i128::MAX);
-        wide(&self.up) - wide(&self.down)
+        let signed = |counter: &GCounter<K>| i128::try_from(counter.value()).unwrap_or(i128::MAX);
+        signed(&self.up) - signed(&self.down)
     }
 
     /// Merges the increments and the decrements separately, by taking the maximum of each slot.

@@ -1,9 +1,6 @@
-//! Defines the run behind each experiment. For each sweep, defines the values, the plots and the
-//! number of seeds. Also sets the defaults of **Compare settings** and **Many runs**.
-//!
-//! An experiment is a prepared run. A sweep is a series of runs over the values of one setting.
-//!
-//! The text that learners see is in `text/experiments.rs`.
+//! The prepared runs (experiments), and one series of runs (a sweep) with its values, plots and
+//! number of seeds. The defaults of **Compare settings** and **Many runs** are here too. The
+//! wording is in `text/experiments.rs`.
 
 use super::text;
 use crate::lesson::phrase::phrase_by_id;
@@ -121,7 +118,8 @@ pub(super) const SWEEPS: &[Sweep] = &[Sweep {
     seeds: 60,
 }];
 
-/// Returns the study: the setting to compare, and the settings under which to measure.
+/// Returns the defaults for **Compare settings** and **Many runs**: the setting to compare, and the
+/// run to measure.
 pub(super) fn study() -> Study {
     // These settings lose, delay and duplicate messages, so that the study measures the
     // convergence time on an unreliable network.

@@ -1,10 +1,6 @@
-//! Defines one server's copy of the post, with its likes and comments. Decides whether a received
-//! copy is newer, older or concurrent, and whether that copy is merged or ignored. Also decides
-//! which comment a new comment replies to, and which earlier comments must be shown first. Computes
-//! the size of a comment in bytes.
-//!
-//! All servers replicate the same social media post. A copy holds the post's likes, the version
-//! vector of those likes, and the comments under the post.
+//! One server's copy of the social media post: its likes, their version vector, and the comments. A
+//! received copy's likes are merged if newer or concurrent, and otherwise ignored. For a comment,
+//! this file decides what it replies to, what must be shown before it, and its size in bytes.
 
 use super::Merge;
 use super::algorithm::Line;

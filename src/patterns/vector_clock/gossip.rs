@@ -1,7 +1,6 @@
-//! Sends a server's copy of the post to its neighbors, and resends the copy until they acknowledge
-//! it. Decides which servers are neighbors in each topology, and which ACKs are accepted. Sets the
-//! random jitter of the gossip timer. This file also handles a received copy, but `feed.rs`
-//! compares and merges the copies.
+//! Gossip: a server resends its copy of the post, on a timer with random jitter, until its
+//! neighbors acknowledge the current state. Each topology's neighbors are defined here. A received
+//! copy is handled here too, but `feed.rs` compares and merges it.
 
 use super::algorithm::Line;
 use super::feed::{Feed, VersionOrder};
@@ -18,7 +17,7 @@ impl VectorClocks {
 
     /// Returns the neighbors of `me` in the configured topology.
     pub fn neighbours(&self, me: NodeId) -> Vec<NodeId> {
-        let distance = |other: &NodeId| {
+        let is_neighbor = |other: &NodeId| {
             let distance = me.0.abs_diff(other.0);
             match self.topology {
                 _ if distance == 0 => false,
@@ -27,7 +26,7 @@ impl VectorClocks {
                 Topology::Line => distance == 1,
             }
         };
-        self.ids().filter(distance).collect()
+        self.ids().filter(is_neighbor).collect()
     }
 
     /// Returns the neighbors that are not known to have this server's current state.

@@ -11,12 +11,12 @@ use crate::patterns::kit::guarantees::guarantee;
 use crate::sim::When::{Always, Finally, Sometimes};
 use crate::sim::{NodeId, Property, World};
 
-/// No entry of a version vector ever decreases.
+/// No entry of a version vector ever decreases, except when a server loses its disk.
 pub const GROWS: &str = "grows";
 /// Only an entry's owner increments it: no server has a higher count in the entry than its owner. A
 /// larger count is therefore always a newer one.
 pub const OWNER: &str = "owner";
-/// No like is counted twice.
+/// No like is counted twice: no server shows more likes than users have given.
 pub const NO_MORE: &str = "no_more";
 /// Strong eventual consistency: servers with equal versions have equal likes.
 pub const SAME: &str = "same";

@@ -1,10 +1,9 @@
-//! Records the facts that the guarantees and metrics need, such as which likes were acknowledged
-//! and which replies were shown too early. Computes the correct like count. Detects a version
-//! vector that goes backward. Also detects an event whose vector clock is not larger than the clock
-//! of an event that caused it.
+//! An outside observer's record of a run, for the guarantees and metrics. It tracks the correct
+//! like count, replies that were shown too early, version vectors that go backward, and events
+//! whose vector clock is not larger than that of their cause.
 //!
-//! The facts include each server's latest version vector and latest vector clock. The version
-//! vector counts likes and unlikes, while the vector clock counts all events.
+//! Each server has two vectors. Its version vector counts likes and unlikes, while its vector clock
+//! (the event clock) counts all events.
 
 use super::crdt::Dot;
 use super::message::{Comparison, CountedClick, Early, Note};

@@ -1,7 +1,6 @@
-//! Stores the likes in the form that the `merge` setting chooses, and computes their size in bytes.
-//! Implements two of the four merge rules. One rule adds the totals. The other is last-writer-wins,
-//! which includes a tie-break. The remaining two rules are in `crdt.rs`. They store the likes as
-//! one count per server, or as a set of users.
+//! A post's likes under each of the four rules of the `merge` setting, and their size in bytes. Two
+//! rules are implemented here: adding the totals, and last-writer-wins with its tie-break. The
+//! other two, one count per server and a set of users, use the types in `crdt.rs`.
 //!
 //! For example, user B likes the post at server S1, and user C likes it at server S2. Each server
 //! has counted one like, and the correct count is 2. S2 merges the state of S1 and sends the result
@@ -97,9 +96,9 @@ impl Likes {
         }
     }
 
-    /// Records a like by `user` at the server that owns `slot`. Only a last-writer-wins register
-    /// uses `ordinal`, the sequence number of this change in the slot, and `now`, the server's
-    /// local time.
+    /// Records a like by `user` at the server that owns `slot`. `ordinal` is the sequence number of
+    /// this change in the slot, and `now` is the server's local time. Both matter only for
+    /// last-writer-wins.
     pub fn like(&mut self, user: &str, slot: Slot, ordinal: u64, now: LocalTime) -> Change {
         match self {
             Likes::PerSlot(counter) => counter.increment(slot),

@@ -1,6 +1,6 @@
-//! Draws a node's newest log records, and chooses their colors. The available space limits the
-//! number of records. A record that is only in memory has a dashed outline. A label says "on disk",
-//! "not on disk yet" or "nothing on disk".
+//! Draws the end of a node's log: as many of its newest records as fit, colored by kind. A record
+//! that is only in memory has a dashed outline. A label says "on disk", "not on disk yet" or
+//! "nothing on disk".
 
 use super::SceneContext;
 use crate::draw::text::MIN_SIZE;
@@ -25,8 +25,8 @@ fn label_and_color(record: &Record) -> (String, Color) {
 pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
     let is_down = ctx.shot.status(node) == Status::Down;
     let lines = ctx.shot.world.node(node).wal().lines();
-    let has_disk = slot.width >= 118.0;
-    let indent = if has_disk { DISK_WIDTH } else { 0.0 };
+    let has_disk_icon = slot.width >= 118.0;
+    let indent = if has_disk_icon { DISK_WIDTH } else { 0.0 };
     let (mut newest, mut used) = (Vec::new(), indent - GAP);
     for (number, line, is_durable) in lines.rev().filter(|(.., durable)| *durable || !is_down) {
         if matches!(line.record, Record::Moved { change: 0, .. }) {
@@ -42,7 +42,7 @@ pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item
         newest.push((number, name, color, storage));
     }
     let mut items = Vec::new();
-    if has_disk && !newest.is_empty() {
+    if has_disk_icon && !newest.is_empty() {
         items.push(disk(slot));
     }
     let storage_labels = newest.first().map(|(.., storage)| match storage {

@@ -1,9 +1,6 @@
-//! Assembles the scene from the customer, the coordinator, the banks and the inset (a small panel).
-//! Decides which nodes are connected by a line. Chooses which inset is shown. Also writes the
-//! scene's summary for screen readers.
-//!
-//! The scene is the picture of one moment of a run. The inset normally shows the total of all the
-//! money.
+//! Two-phase commit's picture of one moment in a run, and its summary for screen readers. This file
+//! assembles the customer, the coordinator, the banks and the lines between them, and picks the
+//! small panel (the inset), which normally adds up all the money.
 
 mod bank;
 mod coordinator;

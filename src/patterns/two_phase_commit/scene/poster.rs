@@ -18,11 +18,11 @@ pub(in crate::patterns::two_phase_commit) fn poster(
     shot: &Shot<'_, TwoPhaseCommit>,
 ) -> Vec<Item> {
     let missing = initial_total(lesson) - total_money(lesson, shot.world);
-    let left = BANKNOTES - missing * BANKNOTES / lesson.balance.max(1);
+    let remaining = BANKNOTES - missing * BANKNOTES / lesson.balance.max(1);
     let note = |(index, (x, y)): (i64, (f64, f64))| {
         let frame = Rect::new(x, y, 34.0, 22.0);
         let (paper, item) = (Shape::rect(frame, 3.0), Item::new(format!("note-{index}"), frame));
-        if index < left {
+        if index < remaining {
             item.shape(paper.fill(Color::BANKNOTE).stroke(Color::Ink, 1.2)).shape(Shape::label(
                 frame.center(),
                 "$",

@@ -1,6 +1,5 @@
-//! Draws the panel "All money in the bank", with a bar that shows where the money is. Has the text
-//! that describes the total, such as "$1,000 is gone". The panel turns red only if the current
-//! total differs from the initial total.
+//! Draws the panel "All money in the bank": a bar that shows where the money is, and a line such as
+//! "$1,000 is gone". The panel turns red only if the total differs from the initial total.
 
 use super::SceneContext;
 use super::bank::{color, fit_amount};

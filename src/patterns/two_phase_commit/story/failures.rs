@@ -1,6 +1,6 @@
-//! Decides when the story describes a crash, a restart, a node in doubt, a wait for a lock, or a
-//! switched-off rule. Also decides when the story asks a question about these situations, and which
-//! answer is right. The wording is in `text/story/`.
+//! Detects the failures that the story narrates: a crash, a restart, a node in doubt, a wait for a
+//! lock, or a skipped rule. Also decides when to ask the learner about them, and which answer is
+//! right. The wording is in `text/story/`.
 
 use super::{Now, find_note, in_doubt, name, tx_history};
 use crate::patterns::kit::faults::crashed;
@@ -31,7 +31,8 @@ pub(super) fn crash(now: &Now) -> Option<String> {
     Some(text::crash(who, &doubt) + &left)
 }
 
-/// Whether the coordinator's crash leaves nodes in doubt, with no decision in flight to them.
+/// Whether the coordinator has just crashed and left nodes in doubt, with no decision in flight to
+/// any node.
 pub(super) fn leaves_doubt(now: &Now) -> bool {
     let decision_in_flight = now.flights.iter().any(|envelope| {
         envelope.journey.is_in_flight()

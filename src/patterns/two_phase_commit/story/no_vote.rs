@@ -1,6 +1,7 @@
-//! Determines why a participant refused a transaction, so that the story can explain the refusal.
-//! The participant's balance may have changed since the refusal, so the current balance does not
-//! show the reason. The reason is instead reconstructed from the participant's log.
+//! Works out why a participant refused a transaction, so that the story can explain the refusal.
+//!
+//! The balance may have changed since then, so this file replays the participant's log up to the
+//! REFUSED record.
 
 use super::Now;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;

@@ -1,6 +1,6 @@
-//! Decides when the story describes an audit or a stage of a transfer. The stages are the request,
-//! the votes, and the commit or abort. This file also decides when the story asks a question about
-//! these events, and which answer is right. The wording is in `text/story/transfer.rs`.
+//! Detects the stages of a transfer that the story narrates (the request, the votes, the commit or
+//! abort), and audits. Also decides when to ask the learner about them, and which answer is right.
+//! The wording is in `text/story/transfer.rs`.
 
 use super::{Now, find_note, forced, is_decision_final, name, no_vote, tx_history, typed_name};
 use crate::patterns::kit::faults::crashed;
@@ -126,13 +126,13 @@ pub(super) fn vote_outcome_answer(now: &Now) -> Option<usize> {
     const ALL_YES: usize = 0;
     const A_NO: usize = 1;
     const TIMED_OUT: usize = 2;
-    let (_, asked) = first_yes(now)?;
-    if last_yes(now) == Some(asked) {
+    let (_, voted_tx) = first_yes(now)?;
+    if last_yes(now) == Some(voted_tx) {
         return Some(ALL_YES);
     }
     find_note(now, |_, note| match note {
-        Note::Voted { tx, vote: Vote::No } if *tx == asked => Some(A_NO),
-        Note::Verdict { tx, why: Why::TimedOut { .. }, .. } if *tx == asked => Some(TIMED_OUT),
+        Note::Voted { tx, vote: Vote::No } if *tx == voted_tx => Some(A_NO),
+        Note::Verdict { tx, why: Why::TimedOut { .. }, .. } if *tx == voted_tx => Some(TIMED_OUT),
         _ => None,
     })
 }

@@ -1,6 +1,5 @@
-//! Tests the code that checks one guarantee: every abort must have a valid reason. Each test
-//! replays a scripted sequence of notes. A note is an event that a node reports. Some sequences
-//! abort for a valid reason, and others abort for an invalid reason.
+//! Tests the check that every abort has a valid reason. Each test feeds the history a scripted
+//! sequence of notes, such as votes and decisions, and checks whether an abort is flagged.
 
 use super::{N1, N2, T1};
 use crate::patterns::two_phase_commit::abort_reasons::{ReasonFlaw, UnjustifiedAbort};

@@ -1,7 +1,6 @@
-//! Regression tests for the story's narration. For example, the narration must report the commit
-//! point of a replicated coordinator at the right event. It must also give the right reason why a
-//! node refuses a transfer. `tests/runs/story_oracles` checks the narration of random runs in the
-//! same way.
+//! Regression tests for the story's narration, such as the event at which a replicated coordinator
+//! commits and the reason why a node refuses a transfer. Random runs are checked in
+//! `tests/runs/story_oracles`.
 
 use super::{N1, N2, SECOND, TRANSFER, part_text, run};
 use crate::patterns::testing::{metric, property_status};

@@ -1,6 +1,5 @@
-//! Tests of the pattern's claims. A claim is a numbered statement that the pattern's experiments
-//! demonstrate. This file covers claims 1 to 10 and claim 12. The other claims are tested in
-//! `costs.rs` (11), `saga.rs` (13 and 14) and `replicas.rs` (15).
+//! Tests that the experiments demonstrate the pattern's claims 1 to 10 and 12. The other claims are
+//! tested in `costs.rs` (11), `saga.rs` (13 and 14) and `replicas.rs` (15).
 
 use super::{
     N1, N2, T1, T2, TRANSFER, applied, commit_point, has_note, link, run, sent, time_of, verdicts,

@@ -155,7 +155,7 @@ fn the_slowest_of_several_round_trips() {
         let runs = 40_000;
         let mut trip = || leg() + leg();
         let total: f64 = (0..runs).map(|_| (0..n).map(|_| trip()).fold(0.0, f64::max)).sum();
-        let off = total / f64::from(runs) - expected_max_round_trip(n);
-        assert!(off.abs() < 0.006, "{n}: {off}");
+        let error = total / f64::from(runs) - expected_max_round_trip(n);
+        assert!(error.abs() < 0.006, "{n}: {error}");
     }
 }

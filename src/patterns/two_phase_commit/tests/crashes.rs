@@ -80,8 +80,8 @@ fn a_commit_that_was_never_forced_is_gone_at_the_crash() {
     assert_eq!((card.badge.as_str(), card.line), ("", words::unfinished(0)));
 }
 
-/// Covers every protocol and node, with crashes just before, at and just after each moment at which
-/// a record is written or becomes durable.
+/// For every protocol, crashes a node just before, at and just after each moment at which an fsync
+/// starts or completes. The three nodes take turns, so not every node is tried at every time.
 #[test]
 fn every_crash_around_a_forced_write_leaves_what_was_forced() {
     let mut finished = 0;

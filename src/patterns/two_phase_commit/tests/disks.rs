@@ -11,8 +11,8 @@ use crate::sim::{NodeId, Time};
 /// The duration of a forced write without an override.
 const DEFAULT_FORCE_US: u64 = 10_000;
 
-/// Parses the `disk` interventions in `acts`, in order. Returns the time, the node, and the new
-/// duration of a forced write for each, with times in microseconds.
+/// Returns the `disk` interventions in order, each as its time, its node and the new duration of a
+/// forced write. Times and durations are in microseconds.
 fn disk_overrides(interventions: &str) -> Vec<(u64, NodeId, u64)> {
     let one = |intervention: &str| {
         let parts: Vec<&str> = intervention.split('.').collect();
@@ -28,7 +28,7 @@ fn disk_overrides(interventions: &str) -> Vec<(u64, NodeId, u64)> {
 /// write at `requested_at`. An override during the write changes its total duration, but cannot
 /// move its end into the past.
 fn durable_at(requested_at: u64, node: NodeId, settings: &[(u64, NodeId, u64)]) -> u64 {
-    let overrides = settings.iter().filter(|(_, of, _)| *of == node);
+    let overrides = settings.iter().filter(|(_, target, _)| *target == node);
     let before = overrides.clone().rfind(|(time, ..)| *time < requested_at);
     let mut due = requested_at + before.map_or(DEFAULT_FORCE_US, |(.., duration)| *duration);
     for (time, _, duration) in overrides.filter(|(time, ..)| *time >= requested_at) {

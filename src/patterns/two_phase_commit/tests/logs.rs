@@ -1,5 +1,5 @@
 //! Tests which log records survive a crash. Before the crash, the node's card must already show
-//! which records are durable. A card is a node's state as the page displays it.
+//! which records are durable.
 
 use super::{N1, N2, link, run};
 use crate::lesson::{Durability, Tone};

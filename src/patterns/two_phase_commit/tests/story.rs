@@ -305,8 +305,8 @@ fn predictions_of_the_story_hold() {
                     format!("Audit {}", tx.0),
                 ];
                 if names.iter().any(|name| part.text == text::commit_point(name, Finality::Final)) {
-                    let early = |(event, of, how): &(u32, Tx, Decision)| {
-                        of == tx && (*how == Decision::Abort || *event < at)
+                    let early = |(event, event_tx, how): &(u32, Tx, Decision)| {
+                        event_tx == tx && (*how == Decision::Abort || *event < at)
                     };
                     assert!(!seen.applied.iter().any(early), "{link}\n{}", part.text);
                     finals += 1;
@@ -316,7 +316,7 @@ fn predictions_of_the_story_hold() {
                     part.text.starts_with(common_prefix(&kept, &lost))
                 };
                 if part.name == "end" && names.iter().any(is_final) {
-                    let later = |(event, of): &(u32, Tx)| of == tx && *event > at;
+                    let later = |(event, event_tx): &(u32, Tx)| event_tx == tx && *event > at;
                     assert!(!seen.asked.iter().any(later), "{link}\n{}", part.text);
                     ends += 1;
                 }

@@ -1,6 +1,5 @@
-//! Has the text that describes a node's state, such as "voted yes, in doubt". This text appears in
-//! the inspector and on the node's card. This file also has the text of the diagram's badges and
-//! bars.
+//! The words for a node's state, such as "voted yes, in doubt". They appear in the inspector, on
+//! the node's card, and on the diagram's badges and bars.
 
 use super::names::{account as letter_of, node, signed};
 use crate::patterns::kit::words::pluralize;

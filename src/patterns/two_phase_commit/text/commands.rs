@@ -1,6 +1,5 @@
-//! Has the labels of the commands in the coordinator's menu, such as "Add up all balances", and the
-//! labels of their arguments. Also has each command's caption ("A customer orders a transfer…"),
-//! and the error for a command that is not understood.
+//! The wording of the commands in the coordinator's menu: their labels ("Add up all balances"),
+//! arguments and captions ("A customer orders a transfer…"), and the error for an unknown command.
 
 use super::names::account;
 use crate::patterns::two_phase_commit::message::Command;

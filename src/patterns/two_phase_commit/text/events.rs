@@ -1,9 +1,6 @@
-//! Has the captions of events. A caption says what a node did, why the node made a decision, which
-//! timer fired, or which records reached the disk. This file also has the diagram's flags (short
-//! labels such as "blocked"), and the labels of messages in exports. The labels of messages on the
-//! page are in `names.rs`.
-//!
-//! Most captions describe a note, which is something that a node reports during a step.
+//! The captions of events: what a node did and why, which timer fired, or which records reached the
+//! disk. The diagram's flags, such as "blocked", and the message labels for exports are here too.
+//! The message labels on the page are in `names.rs`.
 
 use super::names::{COORDINATOR, Names, account, node, signed};
 use crate::lesson::text::{capitalize, timer_fired};
@@ -27,8 +24,6 @@ pub fn flag(note: &Note) -> Option<String> {
         _ => None,
     }
 }
-
-// Names.
 
 // Events.
 

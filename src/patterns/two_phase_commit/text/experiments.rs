@@ -1,5 +1,5 @@
-//! Has the text of the experiments and sweeps: their titles, their hints on what to watch for, and
-//! the topics under which they are grouped.
+//! The wording of the experiments and sweeps: their titles, their hints on what to watch for, and
+//! the topics that group them.
 
 use crate::lesson::{Phrase, phrase};
 

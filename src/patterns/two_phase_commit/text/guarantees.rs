@@ -1,6 +1,5 @@
-//! Has the titles and explanations of the guarantees, for the page and for exports. Also has the
-//! sentences that say why a guarantee is not promised, why it is still undetermined, or how it was
-//! violated.
+//! The wording of each guarantee: its title and explanation, why it is not promised or still
+//! undetermined, and how it was violated. The titles for exports are here too.
 
 use super::names::{account, node};
 use crate::lesson::{Phrase, phrase};

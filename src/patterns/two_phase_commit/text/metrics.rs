@@ -1,4 +1,4 @@
-//! Has the labels of the metrics, and describes the formulas that predict the metrics' values.
+//! The labels of the metrics, and descriptions of the formulas that predict them.
 
 /// The metrics of a run, as pairs of the name in exports and the label on the page.
 pub const METRICS: &[(&str, &str)] = &[

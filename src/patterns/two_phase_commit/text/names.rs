@@ -1,7 +1,6 @@
-//! Has the names that the page displays for nodes, accounts and transactions, such as "Node 1" and
-//! "Transfer 2". Also has the labels of messages in the scene and the diagram, and the phrases that
-//! refer to a log record within a sentence. The names of the log records themselves are in
-//! `record.rs`.
+//! The names that the page gives to nodes, accounts, transactions and messages, such as "Node 1"
+//! and "Transfer 2". Phrases such as "PREPARED for Transfer 2" are built here too, but the log
+//! records' own names are in `record.rs`.
 
 use crate::patterns::kit::names::letter;
 use crate::patterns::kit::words::listed;

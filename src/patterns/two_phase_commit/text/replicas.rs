@@ -1,4 +1,4 @@
-//! Has the story's sentences about a run with a replicated coordinator.
+//! The story's sentences about a run with a replicated coordinator.
 
 use super::TxName;
 use super::names::node;

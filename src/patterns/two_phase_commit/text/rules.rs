@@ -1,4 +1,4 @@
-//! Has the text that explains why each rule of the algorithm is needed.
+//! Explains why each rule of the algorithm is needed.
 
 pub const RULES: &[(&str, &str)] = &[
     (

@@ -1,4 +1,4 @@
-//! Has the story's sentences about a saga.
+//! The story's sentences about a saga.
 
 use super::names::{account, node, signed};
 use super::story::{refusal_clause, total_sentence};

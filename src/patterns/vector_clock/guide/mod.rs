@@ -1,6 +1,5 @@
-//! Declares this pattern's entry in the catalog and the guide. The entry holds the name and aliases
-//! that select the pattern in a URL. It also holds the pattern's position in the learning order,
-//! and the pattern's texts for the guide.
+//! The vector clock pattern's entry in the catalog: its name and aliases in URLs, its place in the
+//! learning order, and its texts for the guide.
 
 use crate::patterns::registry::Profile;
 

@@ -1,6 +1,5 @@
-//! Has the story's sentences about crashes and restarts. Other sentences describe nodes that are in
-//! doubt, a takeover in three-phase commit, and transfers that wait for a lock. This file also
-//! limits the number of log records that are listed in the sentence about a restart.
+//! The story's sentences about crashes, restarts, nodes in doubt, takeovers in three-phase commit
+//! and waits for a lock. The sentence about a restart lists only the last few log records.
 
 use crate::patterns::kit::words::{capitalize, listed};
 use crate::patterns::two_phase_commit::record::Decision;

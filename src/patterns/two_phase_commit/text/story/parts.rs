@@ -1,5 +1,5 @@
-//! Has the titles of the story's parts, for runs that do not belong to a chapter. Also has the
-//! hints that tell the learner how to trigger a part that did not occur.
+//! The titles of the story's parts outside the chapters, and the hints that tell the learner how to
+//! trigger a part that did not occur.
 
 use crate::lesson::{Phrase, phrase};
 

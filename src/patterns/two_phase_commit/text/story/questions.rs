@@ -1,5 +1,5 @@
-//! Has the text and the answer options of the story's questions. Each question asks the learner to
-//! predict what happens next. The chapters have their own questions, in `chapters.rs`.
+//! The story's questions and their answer options. Each asks the learner to predict what happens
+//! next. The chapters have their own questions, in `chapters.rs`.
 
 use crate::patterns::kit::story::Question;
 

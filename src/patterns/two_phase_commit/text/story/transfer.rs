@@ -1,6 +1,5 @@
-//! Has the story's sentences about the steps of a transfer, for runs that do not belong to a
-//! chapter. The sentences cover the request, the votes, the decision to commit or abort, and the
-//! end of the transfer. They also describe an audit, and give the reason why a node votes no.
+//! The story's sentences about audits and the stages of a transfer: the request, the votes (with
+//! the reason for a no), the commit or abort, and the end. The chapters have their own text.
 
 use crate::patterns::kit::words::capitalize;
 use crate::patterns::two_phase_commit::message::{Command, Why};

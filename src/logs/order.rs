@@ -1,5 +1,5 @@
 //! Sorts a log's events so that every cause comes before its effects, and breaks ties between
-//! concurrent events. If arrows form a cycle, arrows are dropped and reported until it is broken.
+//! concurrent events. If arrows form a cycle, one of them is dropped and reported.
 //!
 //! This is a topological sort with Kahn's algorithm. Concurrent events are ordered by the caller's
 //! keys, which are usually timestamps. Without keys, they are ordered by depth: the length of the
@@ -14,8 +14,8 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 /// Returns the entry indexes in topological order. `keys` has a sort key for each entry, which
-/// breaks ties. Whenever a cycle blocks the sort, the edges that `blocked_entry` still waits for
-/// are removed from `edges` and reported. Duplicate edges are removed silently.
+/// breaks ties. Whenever a cycle blocks the sort, one of its edges is removed from `edges` and
+/// reported. Duplicate edges are removed silently.
 pub(super) async fn topological_sort(
     entries: &[Entry],
     lanes: &[Vec<u32>],
@@ -30,22 +30,16 @@ pub(super) async fn topological_sort(
     loop {
         yield_now().await;
         sorter.run(edges);
-        let Some(stuck) = sorter.blocked_entry(lanes) else { break };
-        for at in sorter.incoming(edges, stuck) {
-            let from = edges[at].from;
-            if sorter.is_done[from as usize] || sorter.dropped[at] {
-                continue;
-            }
-            sorter.drop_edge(at, stuck);
-            let (one, other) = (entries[stuck as usize].line, entries[from as usize].line);
-            notes.add_contradiction(one, || {
-                format!(
-                    "this line and {} each seem to happen before the other, so one arrow between \
-                     them is left out.",
-                    files.describe_line(other)
-                )
-            });
-        }
+        let Some(at) = sorter.edge_on_cycle(lanes, edges) else { break };
+        let Edge { from, to, .. } = edges[at];
+        sorter.drop_edge(at, to);
+        notes.add_contradiction(entries[to as usize].line, || {
+            format!(
+                "this line and {} each seem to happen before the other, so one arrow between \
+                 them is left out.",
+                files.describe_line(entries[from as usize].line)
+            )
+        });
     }
     let mut at = 0;
     edges.retain(|_| {
@@ -63,6 +57,8 @@ struct Sorter<'k> {
     in_degree: Vec<u32>,
     /// For each entry, the next entry at the same host.
     next: Vec<Option<u32>>,
+    /// For each entry, the index of its host's lane.
+    lane: Vec<usize>,
     /// The indexes of all edges, sorted by the entry at which they start.
     outgoing: Vec<u32>,
     ready: BinaryHeap<Reverse<(i64, u32)>>,
@@ -88,6 +84,7 @@ impl<'k> Sorter<'k> {
             depth: vec![0; count],
             in_degree: vec![0; count],
             next: vec![None; count],
+            lane: vec![0; count],
             outgoing: out,
             ready: BinaryHeap::new(),
             dropped: vec![false; edges.len()],
@@ -98,6 +95,9 @@ impl<'k> Sorter<'k> {
         for pair in lanes.iter().flat_map(|lane| lane.windows(2)) {
             sorter.next[pair[0] as usize] = Some(pair[1]);
             sorter.in_degree[pair[1] as usize] += 1;
+        }
+        for (index, lane) in lanes.iter().enumerate() {
+            lane.iter().for_each(|at| sorter.lane[*at as usize] = index);
         }
         for edge in edges {
             sorter.in_degree[edge.to as usize] += 1;
@@ -146,9 +146,31 @@ impl<'k> Sorter<'k> {
         }
     }
 
-    /// Returns the entry at which to break a cycle, or `None` if all entries have been emitted. The
-    /// candidates are the first remaining entries of the lanes, and the one with the lowest key is
-    /// chosen.
+    /// Returns the index of an edge that is part of a cycle, or `None` if all entries have been
+    /// emitted. Of the cycle's edges, it chooses the one whose target has the lowest key.
+    fn edge_on_cycle(&mut self, lanes: &[Vec<u32>], edges: &[Edge]) -> Option<usize> {
+        // A blocked entry may only be waiting for a cycle elsewhere. To find that cycle, go from
+        // each lane to a lane that it waits for, until a lane repeats.
+        let blocked = self.blocked_entry(lanes)?;
+        let mut lane = self.lane[blocked as usize];
+        let mut path = Vec::new();
+        let mut position_in_path = vec![None; lanes.len()];
+        let cycle_start = loop {
+            if let Some(position) = position_in_path[lane].replace(path.len()) {
+                break position;
+            }
+            let edge = self
+                .incoming(edges, lanes[lane][self.heads[lane]])
+                .find(|at| !self.dropped[*at] && !self.is_done[edges[*at].from as usize])
+                .expect("only an edge can block the first remaining entry of a lane");
+            path.push(edge);
+            lane = self.lane[edges[edge].from as usize];
+        };
+        path.drain(cycle_start..).min_by_key(|at| (self.key(edges[*at].to), edges[*at].to))
+    }
+
+    /// Looks at the first remaining entry of each lane, and returns the one with the lowest key.
+    /// Returns `None` if all entries have been emitted.
     fn blocked_entry(&mut self, lanes: &[Vec<u32>]) -> Option<u32> {
         if self.done.len() == self.is_done.len() {
             return None;

@@ -132,6 +132,21 @@ fn cycles_through_many_hosts_end() {
 }
 
 #[test]
+fn a_cycle_loses_one_arrow_and_arrows_that_leave_it_are_kept() {
+    // `a` and `b` wait for each other. `c` waits for `a`, but is not part of the cycle.
+    let hosts = [&["c 1 a 2 b 1"][..], &["a 1 b 1", "a 2 b 1"], &["b 1 a 1"]];
+    for first in 0..hosts.len() {
+        let mut hosts = hosts;
+        hosts.rotate_left(first);
+        let text: String = hosts.concat().into_iter().map(line).collect();
+        let execution = only_execution(&text);
+        assert_consistent(&execution);
+        assert!(super::arrows(&execution).contains(&"a 2 → c 1".to_string()), "{text}");
+        assert_eq!(execution.notes.iter().filter(|note| note.is_wrong).count(), 1, "{text}");
+    }
+}
+
+#[test]
 fn an_oversized_log_is_refused_with_a_reason() {
     assert_eq!(size_error("a.log", BYTES_MAX), None);
     let why = size_error("a.log", 50 * 1024 * 1024).expect("refused");

@@ -198,15 +198,15 @@ pub fn is_message_shown(plot: &Plot<'_>, message: &Message) -> bool {
     shown(message.name.from) || shown(message.name.to)
 }
 
-/// Draws the band, with a tick for each event that is not drawn individually.
+/// Draws the band, with a tick for each revealed event that is not drawn individually.
 pub fn band(plot: &Plot<'_>) -> Option<Shape> {
     let folded = plot.lanes.folded();
     if folded == 0 {
         return None;
     }
     let (scale, top) = (&plot.scale, plot.band_top());
-    let events: Vec<u32> =
-        scale.events(plot.trace).filter(|at| !is_drawn_individually(plot, *at)).collect();
+    let revealed = scale.events(plot.trace).filter(|at| *at <= plot.last_revealed);
+    let events: Vec<u32> = revealed.filter(|at| !is_drawn_individually(plot, *at)).collect();
     let mut shapes = vec![
         Shape::Rect {
             at: Point::new(scale.left, top),
@@ -251,6 +251,32 @@ mod tests {
             active_nodes_within(&trace, part, None, 600.0),
             active_nodes(&trace, part, None)
         );
+    }
+
+    #[test]
+    fn the_band_has_no_ticks_for_events_that_are_not_revealed() {
+        let trace = catalog().run(&Link::of("quorum")).expect("a pattern");
+        let has_future_ticks = |until| {
+            let lanes = Some([NodeId(0)].into());
+            let options = SpacetimeOptions { lanes, until, ..Default::default() };
+            let Some(Shape::Group(band)) = band(&Plot::new(&trace, 1, &options)) else {
+                panic!("no band");
+            };
+            let mut shapes = band.shapes.iter();
+            shapes.any(|it| matches!(it, Shape::Path { class, .. } if class.contains("future")))
+        };
+        assert!(has_future_ticks(None));
+        assert!(!has_future_ticks(Some(1)));
+    }
+
+    #[test]
+    fn crowded_lanes_are_named_by_row() {
+        let trace = catalog().run(&Link::parse("quorum?n=9")).expect("a pattern");
+        let nodes = [1, 3, 5, 7].map(NodeId);
+        let options = SpacetimeOptions { lanes: Some(nodes.into()), ..Default::default() };
+        let mut plot = Plot::new(&trace, 0, &options);
+        plot.gap = 8.0;
+        assert_eq!(nodes.map(|node| plot.lane_name(node).is_some()), [true, false, true, false]);
     }
 
     #[test]

@@ -242,7 +242,7 @@ impl<'t> Plot<'t> {
     /// one.
     pub fn lane_name(&self, node: NodeId) -> Option<String> {
         let every = (NAME_GAP / self.gap).ceil().max(1.0) as u16;
-        let shown = node.0.is_multiple_of(every);
+        let shown = self.lanes.row(node).unwrap_or(node.0).is_multiple_of(every);
         let max_width = self.scale.left - 18.0;
         let name = lane_text(self.trace, self.options, node);
         let is_too_wide = |text: &str| text_width(text, NAME_SIZE, Face::Sans) > max_width;

@@ -176,6 +176,7 @@ impl TraceBuilder {
                 intervention.void = Some(why);
             }
         }
+        let chip = node.zip(details.badge).and_then(|(id, badge)| self.update_badge(id, badge));
         let chained = self.records.last().map_or(0, |record| record.chain);
         self.records.push(Record {
             time: step.time,
@@ -187,7 +188,7 @@ impl TraceBuilder {
             message: step.message,
             sent: step.sent.to_vec(),
             notes: details.notes,
-            chip: details.badge,
+            chip,
             clock: details.clock,
             act: step.intervention,
             lines: step.lines,
@@ -209,7 +210,7 @@ impl TraceBuilder {
 
     /// Updates the badge of `node` (the short text that sums up its state), and returns the badge
     /// if its text changed.
-    pub(super) fn update_badge(
+    fn update_badge(
         &mut self,
         node: NodeId,
         (badge, tone): (String, Tone),

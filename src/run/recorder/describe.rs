@@ -16,6 +16,7 @@ use crate::sim::sorted::sort_by_key;
 use crate::sim::world::{Event, Outcome, World};
 
 impl<L: Lesson> Recorder<'_, L> {
+    /// Returns the details of a step. Must be idempotent, because a slow pattern's step is retried.
     pub(super) fn describe(
         &mut self,
         moment: &Moment<'_, L>,
@@ -28,7 +29,7 @@ impl<L: Lesson> Recorder<'_, L> {
             self.builder.badges = badges.collect();
         }
         let up = node.filter(|id| world.is_up(*id));
-        let badge = up.and_then(|id| self.builder.update_badge(id, lesson.badge(world, id)));
+        let badge = up.map(|id| lesson.badge(world, id));
         let stepped = node.filter(|_| step.outcome == Outcome::Done && kind.is_a_step());
         let clock = stepped.and_then(|node| lesson.clock(world, node));
         let title = || match &moment.step.event {

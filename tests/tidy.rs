@@ -111,11 +111,10 @@ fn sources(folder: &str) -> Vec<Source> {
     fn walk(folder: &Path, found: &mut Vec<PathBuf>) {
         let entries = fs::read_dir(folder).expect("a folder of sources");
         for path in entries.map(|entry| entry.expect("an entry").path()) {
-            match path.is_dir() {
-                true if path.ends_with("target") => {}
-                true => walk(&path, found),
-                false if path.extension().is_some_and(|end| end == "rs") => found.push(path),
-                false => {}
+            if path.is_dir() && !path.ends_with("target") {
+                walk(&path, found);
+            } else if path.extension().is_some_and(|end| end == "rs") {
+                found.push(path);
             }
         }
     }
@@ -166,7 +165,7 @@ fn each_folder_uses_only_its_allowed_dependencies() {
         for (number, line) in source.code() {
             for word in words.iter().filter(|word| contains_word(line, word)) {
                 if !EXCEPTIONS.contains(&(source.path.as_str(), word)) {
-                    problems.push(format!("{}:{number} says {word}: {line}", source.path));
+                    problems.push(format!("{}:{number} uses {word}: {line}", source.path));
                 }
             }
         }
@@ -252,12 +251,44 @@ fn no_pattern_knows_another() {
             let others =
                 patterns.iter().filter(|other| **other != own && !SHARED.contains(&other.as_str()));
             for other in others.filter(|other| contains_word(line, &format!("patterns::{other}"))) {
-                problems.push(format!("src/patterns/{}:{number} says {other}", source.path));
+                problems.push(format!("src/patterns/{}:{number} uses {other}", source.path));
             }
             if line.contains("super::super::") || line.contains("patterns::catalog") {
                 problems.push(format!("src/patterns/{}:{number} leaves its folder", source.path));
             }
         }
+    }
+    assert_no_problems(&problems);
+}
+
+/// The files that every pattern has. CONTRIBUTING.md says what belongs in each.
+const PATTERN_FILES: &[&str] = &[
+    "about.rs",
+    "algorithm.rs",
+    "cards.rs",
+    "chapters.rs",
+    "commands.rs",
+    "experiments.rs",
+    "fingerprint.rs",
+    "guarantees.rs",
+    "measures.rs",
+    "message.rs",
+    "model_checks.rs",
+    "protocol.rs",
+    "pseudocode.rs",
+    "script.rs",
+    "settings.rs",
+    "verdicts.rs",
+];
+
+#[test]
+fn all_patterns_share_one_layout() {
+    let mut problems = Vec::new();
+    for lesson in patternscope::patterns::catalog().iter() {
+        let folder = format!("src/patterns/{}", lesson.about().name.replace('-', "_"));
+        let paths = PATTERN_FILES.iter().map(|file| format!("{folder}/{file}"));
+        let missing = paths.filter(|path| !root().join(path).is_file());
+        problems.extend(missing.map(|path| format!("{path} is missing")));
     }
     assert_no_problems(&problems);
 }
@@ -302,12 +333,37 @@ fn files_have_a_header_and_fit_in_100_columns() {
     for folder in ["src", "page/src", "tests", "xtask/src", "examples"] {
         for Source { path, text } in sources(folder) {
             if !text.starts_with("//! ") {
-                problems.push(format!("{folder}/{path} does not open with //! and its idea"));
+                problems.push(format!("{folder}/{path} has no //! header"));
             }
             for (number, line) in (1..).zip(text.lines()) {
                 let columns = line.chars().count();
                 if columns > COLUMNS {
                     problems.push(format!("{folder}/{path}:{number} has {columns} columns"));
+                }
+            }
+        }
+    }
+    assert_no_problems(&problems);
+}
+
+#[test]
+fn no_code_matches_on_a_bool() {
+    assert_no_problems(&offending(|_, line| line.trim_start().starts_with("true =>")));
+}
+
+/// Comments often point to other files, and the compiler does not notice when those move. A path
+/// in backticks must be relative to the comment's module or to a folder above it.
+#[test]
+fn files_named_in_comments_exist() {
+    let mut problems = Vec::new();
+    for source in &product() {
+        let module = root().join(&source.path).with_extension("");
+        let lines = (1..).zip(source.text.lines());
+        for (number, line) in lines.filter(|(_, line)| line.trim_start().starts_with("//")) {
+            for path in line.split('`').skip(1).step_by(2).filter(|span| span.ends_with(".rs")) {
+                let mut folders = module.ancestors().filter(|folder| folder.starts_with(root()));
+                if !folders.any(|folder| folder.join(path).is_file()) {
+                    problems.push(format!("{}:{number}: cannot find {path}", source.path));
                 }
             }
         }

@@ -27,7 +27,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
-use support::{Rules, random_link, seeded_rng, stories, with_random_acts};
+use support::{Rules, random_link, seeded_rng, stories, with_random_interventions};
 
 /// Returns the folder of golden files, which has one subfolder per pattern.
 fn folder() -> PathBuf {
@@ -173,7 +173,7 @@ fn links_to_pin(lesson: &dyn AnyLesson, random: u64) -> Vec<Link> {
         let mut rng = seeded_rng(0x601d, number);
         let base = random_link(lesson, Rules::MaybeOff, &mut rng);
         let trace = lesson.run_within(&base, EVENTS);
-        links.push(with_random_acts(lesson, &base, &trace, 12, &mut rng));
+        links.push(with_random_interventions(lesson, &base, &trace, 12, &mut rng));
     }
     links
 }

@@ -183,7 +183,7 @@ fn every_moment_of_random_runs_is_laid_out() {
             let mut rng = support::seeded_rng(40, number);
             let base = support::random_link(lesson, Rules::MaybeOff, &mut rng);
             let trace = lesson.run_within(&base, EVENTS);
-            let link = support::with_random_acts(lesson, &base, &trace, 8, &mut rng);
+            let link = support::with_random_interventions(lesson, &base, &trace, 8, &mut rng);
             problems.check_run(lesson, &link, Room::ALL.len());
         }
     }

@@ -38,7 +38,7 @@ pub use inspect::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Symbol, T
 pub use interface::{Lesson, Run};
 pub use message_role::MessageRole;
 pub use metric::{Costs, Measured, Metric, Milestone, Theory, format_number, format_rounded};
-pub(crate) use number_format::with_thousands_separators;
+pub(crate) use number_format::{group_digits, with_thousands_separators};
 pub use outline::Outline;
 pub use phrase::{AlternateAnswer, Phrase, Phrases, phrase};
 pub use preset::{Preset, Shows};

@@ -18,14 +18,19 @@ pub(super) fn format_grouped(value: f64, separator: char) -> String {
         Some(digits) => ("−", digits),
         None => ("", whole),
     };
-    let mut out = sign.to_string();
+    format!("{sign}{}{rest}", group_digits(digits, separator))
+}
+
+/// Inserts `separator` between the thousands of `digits`.
+pub(crate) fn group_digits(digits: &str, separator: char) -> String {
+    let mut out = String::with_capacity(digits.len() + 4);
     for (at, digit) in digits.chars().enumerate() {
         if at > 0 && (digits.len() - at).is_multiple_of(3) {
             out.push(separator);
         }
         out.push(digit);
     }
-    out + rest
+    out
 }
 
 /// Formats a mean over many runs with about three significant digits. It keeps all digits before
@@ -42,10 +47,7 @@ pub fn format_rounded(value: f64) -> String {
 
 /// Formats a number with commas between thousands: "1,234,567".
 pub(crate) fn with_thousands_separators(number: usize) -> String {
-    let digits = number.to_string();
-    let comma = |at: usize| at > 0 && (digits.len() - at).is_multiple_of(3);
-    let parts = digits.char_indices().flat_map(|(at, c)| [comma(at).then_some(','), Some(c)]);
-    parts.flatten().collect()
+    group_digits(&number.to_string(), ',')
 }
 
 #[cfg(test)]

@@ -22,7 +22,8 @@ fn random_runs(rules: Rules) -> impl Iterator<Item = (Link, Trace)> {
     (0..100).map(move |number| {
         let mut rng = support::seeded_rng(46, number);
         let base = support::random_link(LESSON, rules, &mut rng);
-        let link = support::with_random_acts(LESSON, &base, &LESSON.run(&base), 8, &mut rng);
+        let link =
+            support::with_random_interventions(LESSON, &base, &LESSON.run(&base), 8, &mut rng);
         let trace = LESSON.run(&link);
         (link, trace)
     })

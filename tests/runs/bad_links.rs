@@ -4,7 +4,7 @@
 //! complaints.
 
 use crate::support::{
-    Rules, check_invariants, pick, random_link, seeded_rng, stories, with_random_acts,
+    Rules, check_invariants, pick, random_link, seeded_rng, stories, with_random_interventions,
 };
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
@@ -139,7 +139,7 @@ fn seed_corpus() -> Vec<String> {
             let mut rng = seeded_rng(0xbad, number);
             let base = random_link(lesson, Rules::MaybeOff, &mut rng);
             let trace = lesson.run_within(&base, 500);
-            corpus.push(with_random_acts(lesson, &base, &trace, 8, &mut rng).to_string());
+            corpus.push(with_random_interventions(lesson, &base, &trace, 8, &mut rng).to_string());
         }
     }
     corpus

@@ -1,7 +1,7 @@
 //! Tests cuts on random runs of every pattern: a cut is consistent exactly when it is closed under
 //! happened-before, and the causal order of events matches the records.
 
-use crate::support::{Rules, pick, random_link, seeded_rng, with_random_acts};
+use crate::support::{Rules, pick, random_link, seeded_rng, with_random_interventions};
 use patternscope::patterns::catalog;
 use patternscope::run::trace::{Ending, RecordKind, Relation};
 use patternscope::run::{Cut, Trace};
@@ -22,7 +22,7 @@ fn runs(each: u64) -> Vec<(String, Trace)> {
             let rng = &mut seeded_rng(SEED, number * 1_000 + round);
             let base = random_link(lesson, Rules::MaybeOff, rng);
             let trace = lesson.run_within(&base, EVENTS + 1);
-            let link = with_random_acts(lesson, &base, &trace, 8, rng);
+            let link = with_random_interventions(lesson, &base, &trace, 8, rng);
             let trace = lesson.run_within(&link, EVENTS + 1);
             if trace.records.len() <= EVENTS as usize {
                 runs.push((link.to_string(), trace));

@@ -4,7 +4,7 @@
 //! at a node, and a send before its receipt. `Trace::relation` also has causal edges through users.
 //! Those edges are omitted here, because no message carries them.
 
-use crate::support::{Rules, random_link, seeded_rng, stories, with_random_acts};
+use crate::support::{Rules, random_link, seeded_rng, stories, with_random_interventions};
 use patternscope::lesson::AnyLesson;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
@@ -95,7 +95,7 @@ fn clocks_agree_with_happened_before_over_random_runs() {
             if ["merge-clock", "count-events"].iter().any(|rule| off.contains(rule)) {
                 continue;
             }
-            let link = with_random_acts(lesson, &base, &lesson.run(&base), 14, &mut rng);
+            let link = with_random_interventions(lesson, &base, &lesson.run(&base), 14, &mut rng);
             let trace = lesson.run(&link);
             let (more_ordered, more_concurrent) = compare(&link.to_string(), &trace);
             ordered += more_ordered;

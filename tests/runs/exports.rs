@@ -1,6 +1,6 @@
 //! Checks each export format against the rules of the tool that reads it.
 
-use crate::support::{Rules, random_link, seeded_rng, stories, with_random_acts};
+use crate::support::{Rules, random_link, seeded_rng, stories, with_random_interventions};
 use patternscope::export::mermaid::mermaid;
 use patternscope::export::shiviz::shiviz;
 use patternscope::lesson::AnyLesson;
@@ -32,7 +32,7 @@ fn for_each_random_run(lesson: &dyn AnyLesson, each: &impl Fn(&Link, &Trace)) {
         let mut rng = seeded_rng(0x5e4d, number);
         let base = random_link(lesson, Rules::MaybeOff, &mut rng);
         let trace = lesson.run_within(&base, EVENTS);
-        let link = with_random_acts(lesson, &base, &trace, 12, &mut rng);
+        let link = with_random_interventions(lesson, &base, &trace, 12, &mut rng);
         each(&link, &lesson.run_within(&link, EVENTS));
     }
 }

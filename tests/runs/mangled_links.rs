@@ -3,7 +3,7 @@
 #[path = "../support/pasted.rs"]
 mod forms;
 
-use crate::support::{Rules, pick, random_link, seeded_rng, with_random_acts};
+use crate::support::{Rules, pick, random_link, seeded_rng, with_random_interventions};
 use forms::{AROUND, Form, SHARED, WITHIN};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
@@ -99,7 +99,7 @@ fn random_links_survive_mangling() {
             let mut rng = seeded_rng(0x9a57e, number);
             let base = random_link(lesson, Rules::MaybeOff, &mut rng);
             let trace = lesson.run_within(&base, 200);
-            let link = with_random_acts(lesson, &base, &trace, 6, &mut rng);
+            let link = with_random_interventions(lesson, &base, &trace, 6, &mut rng);
             let link = Link { at: Some(below(&mut rng, 50).to_string()), ..link };
             let run = |link: &Link| -> Trace { lesson.run_within(link, 200) };
             let address = format!("https://example.org/lab/#{}", link.address());

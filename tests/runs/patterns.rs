@@ -7,7 +7,7 @@
 
 use crate::support::{
     Rules, check_invariants, event_limit, random_link, random_time, seeded_rng, stories,
-    violated_guarantee, with_random_acts,
+    violated_guarantee, with_random_interventions,
 };
 use patternscope::export::json::transcript;
 use patternscope::lesson::{AnyLesson, Kind, Preset, Shows, Value, Values};
@@ -43,7 +43,7 @@ fn experiment(lesson: &dyn AnyLesson, rules: Rules, number: u64) -> Experiment {
     let (mut rng, events_max) = (seeded_rng(0xd2a3, number), event_limit(number));
     let base = random_link(lesson, rules, &mut rng);
     let before = lesson.run_within(&base, events_max);
-    let faulty = with_random_acts(lesson, &base, &before, ACTS, &mut rng);
+    let faulty = with_random_interventions(lesson, &base, &before, ACTS, &mut rng);
     let after = lesson.run_within(&faulty, events_max);
     Experiment { base, before, faulty, after, events_max }
 }
@@ -205,7 +205,7 @@ fn links_round_trip_through_text() {
             let base = random_link(lesson, Rules::MaybeOff, &mut rng);
             // Interventions need a run from which to draw their nodes and messages.
             let prefix = lesson.run_within(&base, 200);
-            let mut link = with_random_acts(lesson, &base, &prefix, ACTS, &mut rng);
+            let mut link = with_random_interventions(lesson, &base, &prefix, ACTS, &mut rng);
             link.at = (number % 2 == 0).then(|| number.to_string());
             link.select = (number % 3 == 0).then(|| format!("event.{number}"));
             link.run = (number % 5 == 0).then(|| "3-aZ_-09".to_string());

@@ -71,7 +71,7 @@ pub fn random_link(lesson: &dyn AnyLesson, rules: Rules, rng: &mut Pcg32) -> Lin
 }
 
 /// Returns `base` with up to `most` random interventions that are based on the events of `trace`.
-pub fn with_random_acts(
+pub fn with_random_interventions(
     lesson: &dyn AnyLesson,
     base: &Link,
     trace: &Trace,

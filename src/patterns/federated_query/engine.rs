@@ -370,11 +370,9 @@ impl Federation {
         }
         reply.latency = now.since(sub.attempts[0].sent);
         let (source, count) = (sub.query.source, reply.rows.rows().len() as u64);
-        for (at, attempt) in (1..).zip(&sub.attempts) {
-            let id = SubId { attempt: at, ..id };
-            if !attempt.is_closed || at == id.attempt {
-                io.disarm(Timer::Timeout(id));
-            }
+        for attempt in (1..).take(sub.attempts.len()) {
+            let id = SubId { attempt, ..id };
+            io.disarm(Timer::Timeout(id));
             io.disarm(Timer::Hedge(id));
         }
         let age = io.now().since(reply.as_of);

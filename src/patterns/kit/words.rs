@@ -1,6 +1,7 @@
 //! Formats whole dollar amounts ("$1,250") and lists of names ("A, B and C") for the patterns.
 //! Plurals and capitalization are in `src/lesson/text.rs`.
 
+use crate::lesson::group_digits;
 pub use crate::lesson::text::{capitalize, pluralize};
 
 #[doc(hidden)]
@@ -21,14 +22,7 @@ pub fn listed<S: AsRef<str>>(names: &[S]) -> String {
 /// Formats whole dollars: `$1,250`, `−$40`.
 pub fn dollars(amount: i64) -> String {
     let sign = if amount < 0 { "−" } else { "" };
-    let digits = amount.unsigned_abs().to_string();
-    let mut grouped = String::with_capacity(digits.len() + 4);
-    for (at, digit) in digits.chars().enumerate() {
-        if at > 0 && (digits.len() - at).is_multiple_of(3) {
-            grouped.push(',');
-        }
-        grouped.push(digit);
-    }
+    let grouped = group_digits(&amount.unsigned_abs().to_string(), ',');
     format!("{sign}${grouped}")
 }
 

@@ -21,7 +21,9 @@ mod vector_clock;
 mod version_vector;
 
 use crate::support::nemesis::{settings, with_faults};
-use crate::support::{Rules, link, pick, random_link, seeded_rng, stories, with_random_acts};
+use crate::support::{
+    Rules, link, pick, random_link, seeded_rng, stories, with_random_interventions,
+};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
@@ -129,7 +131,7 @@ fn check_story(suite: &Suite) {
             None => (suite.adjust)(random_link(lesson, Rules::MaybeOff, &mut rng), number),
         };
         let baseline = lesson.run_within(&base, suite.events);
-        let link = with_random_acts(lesson, &base, &baseline, INTERVENTIONS, &mut rng);
+        let link = with_random_interventions(lesson, &base, &baseline, INTERVENTIONS, &mut rng);
         tally.compare(suite, &base, &baseline);
         tally.compare(suite, &link, &lesson.run_within(&link, suite.events));
     }

@@ -4,7 +4,7 @@
 use super::queries::{announced, downtimes, first_violation, number_after, of_kind};
 use super::{DEFAULTS, Oracle, Suite, check_story};
 use crate::support::nemesis::schedule;
-use crate::support::{Rules, link, seeded_rng, stories, with_random_acts};
+use crate::support::{Rules, link, seeded_rng, stories, with_random_interventions};
 use patternscope::lesson::Tone;
 use patternscope::patterns::catalog;
 use patternscope::patterns::state_machine_replication::message::Why;
@@ -423,7 +423,13 @@ fn the_story_omits_nothing_that_happened() {
     for (number, link) in (0..).zip(known) {
         let base = link.with_param("mistake", None);
         let baseline = lesson.run_within(&base, EVENTS);
-        let other = with_random_acts(lesson, &base, &baseline, 12, &mut seeded_rng(0x5eed, number));
+        let other = with_random_interventions(
+            lesson,
+            &base,
+            &baseline,
+            12,
+            &mut seeded_rng(0x5eed, number),
+        );
         let faulty = lesson.run_within(&other, EVENTS);
         for (link, trace) in [(&base, &baseline), (&other, &faulty)] {
             for (id, oracle) in OPTIONAL_ORACLES {

@@ -8,7 +8,8 @@ use crate::patterns::failure_detector::guarantees::SERVED;
 use crate::patterns::failure_detector::message::FIRST;
 use crate::patterns::failure_detector::{FailureDetector, swim, text};
 use crate::patterns::testing::support::{
-    Rules, link, pick, random_link, seeded_rng, stories, violated_guarantee, with_random_acts,
+    Rules, link, pick, random_link, seeded_rng, stories, violated_guarantee,
+    with_random_interventions,
 };
 use crate::run::trace::Trace;
 use crate::sim::{End, NodeId, Time};
@@ -208,7 +209,7 @@ fn guarantees_hold_under_random_interventions() {
         };
         let base = base.with_param("mistake", None).with_param("detector", None);
         let baseline = detector.run_within(&base, 600);
-        let link = with_random_acts(&detector, &base, &baseline, 10, &mut rng);
+        let link = with_random_interventions(&detector, &base, &baseline, 10, &mut rng);
         let trace = detector.run_within(&link, 2_000);
         assert_eq!(violated_guarantee(&trace), None, "{link}");
         let occurred = baseline.beats.iter().chain(&trace.beats).filter(|part| part.at.is_some());

@@ -1,7 +1,7 @@
 //! The story text and questions for runs with a monitor, and the formatting of φ and its odds ("1
 //! gap in 1,000"). The chapters have their own text in `../chapters.rs`.
 
-use crate::lesson::{Phrase, phrase};
+use crate::lesson::{Phrase, group_digits, phrase};
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::patterns::failure_detector::gaps::Gaps;
 use crate::patterns::failure_detector::message::{GapHandling, Level, SilenceStart, name};
@@ -65,16 +65,7 @@ pub fn format_level(level: f64) -> String {
 pub fn odds(phi: f64) -> String {
     let precision = libm::pow(10.0, libm::floor(phi) - 2.0).max(1.0);
     let odds = libm::round(libm::pow(10.0, phi) / precision) * precision;
-    with_commas(odds as i64)
-}
-
-/// Formats a nonnegative number with commas between thousands. Odds reach 10^16, which on wasm32
-/// overflows the `usize` that `with_thousands_separators` takes.
-fn with_commas(number: i64) -> String {
-    match number / 1_000 {
-        0 => number.to_string(),
-        thousands => format!("{},{:03}", with_commas(thousands), number % 1_000),
-    }
+    group_digits(&(odds as i64).to_string(), ',')
 }
 
 /// Formats a phrase such as "φ reaches 3.0: only about 1 gap in 1,000 should last this long".

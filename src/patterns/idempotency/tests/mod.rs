@@ -10,7 +10,9 @@ use super::Idempotency;
 use super::algorithm::RULES;
 use super::guarantees::{ONCE, ONE_PARCEL, PAID, SHIPPED};
 use crate::lesson::{AnyLesson, Entry};
-use crate::patterns::testing::support::{Rules, random_link, seeded_rng, with_random_acts};
+use crate::patterns::testing::support::{
+    Rules, random_link, seeded_rng, with_random_interventions,
+};
 use crate::patterns::testing::{
     self, assert_holds, assert_no_violations, assert_violated, is_upheld, measure_and_check,
     promised, rules, times_of,
@@ -76,7 +78,8 @@ fn two_thousand_runs_with_random_faults_keep_every_guarantee() {
         if number % 10 != 0 {
             base = base.with_param("customers", None);
         }
-        let link = with_random_acts(&lesson, &base, &lesson.run_within(&base, 60), 12, &mut rng);
+        let link =
+            with_random_interventions(&lesson, &base, &lesson.run_within(&base, 60), 12, &mut rng);
         let run = measure_and_check::<Idempotency>(&link);
         for (guarantee, held) in [ONCE, PAID, SHIPPED, ONE_PARCEL].into_iter().zip(&mut held) {
             *held += u32::from(is_upheld(&run, guarantee));

@@ -8,7 +8,7 @@ use crate::lesson::{AnyLesson, Entry, Moment};
 use crate::link::Link;
 use crate::patterns::quorum::Quorum;
 use crate::patterns::quorum::message::Note;
-use crate::patterns::testing::support::{link, pick, seeded_rng, with_random_acts};
+use crate::patterns::testing::support::{link, pick, seeded_rng, with_random_interventions};
 use crate::run::watch;
 use crate::sim::OpId;
 use crate::sim::random::below;
@@ -31,7 +31,7 @@ fn random_link(quorum: &dyn AnyLesson, number: u64) -> Link {
     let query = format!("n={n}&r={r}&w={w}&latency={latency}{extra_params}&seed={seed}&skip=all");
     let base = link(quorum, &query);
     let busy = quorum.run(&link(quorum, &format!("n={n}&workload=busy")));
-    let mut all = with_random_acts(quorum, &base, &busy, 12, &mut rng);
+    let mut all = with_random_interventions(quorum, &base, &busy, 12, &mut rng);
     all.acts.retain(|it| !it.contains(".clock.") && !it.contains(".write."));
     let code = |at: u64| char::from(b'A' + at as u8);
     for at in 0..4 + below(&mut rng, 20) {

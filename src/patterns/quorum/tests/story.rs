@@ -14,7 +14,7 @@ use crate::patterns::quorum::text::{self, CrashLoss, MissReason};
 use crate::patterns::quorum::{Handoff, Line, Quorum};
 use crate::patterns::testing::support::nemesis::schedule;
 use crate::patterns::testing::support::{
-    Rules, link, pick, random_link, seeded_rng, stories, with_random_acts,
+    Rules, link, pick, random_link, seeded_rng, stories, with_random_interventions,
 };
 use crate::run::watch;
 use crate::sim::simulation::DeliveryStatus;
@@ -312,7 +312,13 @@ fn story_texts_match_the_facts_of_the_run() {
         };
         // Runs from number 500 on have partitions, pauses and several rules off at once.
         let link = match number {
-            0..500 => with_random_acts(&quorum, &base, &quorum.run_within(&base, 400), 8, &mut rng),
+            0..500 => with_random_interventions(
+                &quorum,
+                &base,
+                &quorum.run_within(&base, 400),
+                8,
+                &mut rng,
+            ),
             _ => schedule(&quorum, Rules::MaybeOff, number, 400),
         };
         let trace = quorum.run(&link);

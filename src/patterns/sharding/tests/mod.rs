@@ -82,7 +82,8 @@ fn random_faults_break_no_promised_guarantee() {
         let base = busy_store(number);
         let nodes: usize = base.param("nodes").and_then(|it| it.parse().ok()).expect("a size");
         let mut rng = seeded_rng(0x5a4e, number);
-        let link = support::with_random_acts(&lesson, &base, &samples[nodes - 2], 12, &mut rng);
+        let link =
+            support::with_random_interventions(&lesson, &base, &samples[nodes - 2], 12, &mut rng);
         settled += u32::from(is_upheld(&measure_and_check::<Sharding>(&link), SETTLED));
     }
     assert!(settled > 500, "only {settled} runs finished their moves");

@@ -4,7 +4,7 @@
 use super::{N1, N2, SECOND, TRANSFER, link, part_text, run};
 use crate::lesson::{AnyLesson, Entry, Lesson};
 use crate::patterns::testing::support::{
-    Rules, link as linked, pick, random_link, seeded_rng, stories, with_random_acts,
+    Rules, link as linked, pick, random_link, seeded_rng, stories, with_random_interventions,
 };
 use crate::patterns::testing::wording::{assert_only_in, common_prefix, common_suffix};
 use crate::patterns::testing::{moments, notes};
@@ -271,7 +271,8 @@ fn predictions_of_the_story_hold() {
             }
             None => random_link(&lesson, Rules::MaybeOff, &mut rng),
         };
-        let link = with_random_acts(&lesson, &base, &lesson.run_within(&base, 400), 8, &mut rng);
+        let link =
+            with_random_interventions(&lesson, &base, &lesson.run_within(&base, 400), 8, &mut rng);
         let trace = lesson.run(&link);
         let query = link.to_string();
         let query = query.split_once('?').map_or("", |(_, query)| query);

@@ -5,7 +5,7 @@ use super::super::phrases::UnseenPhrases;
 use super::super::queries::announced;
 use crate::support::grammar::{disagreement, texts};
 use crate::support::nemesis::{with_faults, with_rules_off};
-use crate::support::{link, pick, seeded_rng, with_random_acts};
+use crate::support::{link, pick, seeded_rng, with_random_interventions};
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
 use patternscope::sim::Status;
@@ -75,7 +75,9 @@ fn captions_state_what_happened() {
         }
         let link = match number % 2 {
             0 => with_faults(lesson, &base, EVENTS, &mut rng),
-            _ => with_random_acts(lesson, &base, &lesson.run_within(&base, 30), 6, &mut rng),
+            _ => {
+                with_random_interventions(lesson, &base, &lesson.run_within(&base, 30), 6, &mut rng)
+            }
         };
         let trace = lesson.run_within(&link, EVENTS);
         unseen.remove_seen(&trace);

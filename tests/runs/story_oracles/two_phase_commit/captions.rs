@@ -6,7 +6,7 @@ use super::super::queries::{announced, announces, name_of, number_after, of_kind
 use super::{C, has_one_ballot, log, majority_has_commit, transaction, transaction_named_in};
 use crate::support::grammar::{disagreement, texts};
 use crate::support::nemesis::{with_faults, with_rules_off};
-use crate::support::{link, pick, seeded_rng, with_random_acts};
+use crate::support::{link, pick, seeded_rng, with_random_interventions};
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
 use patternscope::run::trace::{Ending, Message, PropertyStatus};
@@ -105,7 +105,9 @@ fn captions_state_what_happened() {
         }
         match number % 2 {
             0 => with_faults(lesson, &base, EVENTS, &mut rng),
-            _ => with_random_acts(lesson, &base, &lesson.run_within(&base, 30), 6, &mut rng),
+            _ => {
+                with_random_interventions(lesson, &base, &lesson.run_within(&base, 30), 6, &mut rng)
+            }
         }
     });
     for link in random.chain(EXTRA_LINKS.iter().map(|query| link(lesson, query))) {

@@ -275,7 +275,11 @@ impl<I: Ord + Copy, V: Clone + Ord> DvvSet<I, V> {
     }
 
     /// Applies a client's write at replica `id`, whose current set is `server`. `self` holds the
-    /// new value and its context. The value replaces exactly the values that the context covers.
+    /// new value and its context. The value replaces the values whose dots the context covers.
+    ///
+    /// As in `dvvset.erl`, the server's anonymous values are dropped only if the context is
+    /// strictly greater than the server's vector. A value from [`reconcile`](Self::reconcile)
+    /// therefore survives a write whose context equals that vector.
     ///
     /// # Panics
     ///

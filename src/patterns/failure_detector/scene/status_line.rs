@@ -16,6 +16,9 @@ use crate::patterns::failure_detector::message::{
 impl Fleet<'_> {
     pub(super) fn verdict(&self, subject: &Row<'_>) -> (String, Color) {
         let Some(view) = &subject.view else {
+            if self.rows.iter().any(|row| row.view.is_some()) {
+                return (format!("{} is not being watched", name(subject.id)), Color::Bad);
+            }
             return ("No service is being watched".to_string(), Color::Bad);
         };
         let limit = seconds(self.detector.crossing(&view.watch.gaps, self.detector.threshold()));

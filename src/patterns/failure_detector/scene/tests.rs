@@ -182,6 +182,17 @@ fn a_monitor_that_is_not_running_measures_nothing() {
 }
 
 #[test]
+fn the_status_line_names_an_unwatched_service_if_others_are_watched() {
+    let names_service = |query: &str| {
+        let trace = run(query);
+        scene_at(&trace, trace.last()).verdict.expect("a status line").0.contains("Service 1")
+    };
+    let query = "workload=empty&off=first-heartbeat&do=0.crash.S1";
+    assert!(names_service(query));
+    assert!(!names_service(&format!("{query}~2s.crash.M")));
+}
+
+#[test]
 fn swim_shows_the_probe_and_the_spreading_update() {
     let trace = run("detector=swim");
     let suspicion = ["Ping: no ack", "Ping-req", "Suspects Member 8", "Ping + “8 is suspect”"];

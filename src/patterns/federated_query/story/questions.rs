@@ -34,16 +34,17 @@ pub(super) fn is_faster(now: &Now) -> Option<usize> {
     Some(if waited.0 * 20 >= sum.0 * 19 { NO } else { YES })
 }
 
+/// Returns whose rows count for the run's first hedged sub-query, once its query has a result.
 pub(super) fn whose_rows(now: &Now) -> Option<usize> {
     const OF_THE_FASTER: usize = 0;
     const OF_BOTH: usize = 1;
     const OF_NEITHER: usize = 2;
-    let result = computed_result(now)?;
-    let is_twice = result.reads.windows(2).any(|two| two[0].sub_query == two[1].sub_query);
-    Some(match (is_twice, result.absent.is_empty()) {
-        (true, _) => OF_BOTH,
-        (false, true) => OF_THE_FASTER,
-        (false, false) => OF_NEITHER,
+    let hedge = now.world.history().first_hedge.0?;
+    let result = computed_result(now).filter(|result| result.number == hedge.query)?;
+    Some(match result.reads.iter().filter(|read| read.sub_query == hedge.sub_query).count() {
+        0 => OF_NEITHER,
+        1 => OF_THE_FASTER,
+        _ => OF_BOTH,
     })
 }
 

@@ -1,11 +1,12 @@
 //! Tests of the story, its questions, and the effects of switching off a rule.
 
-use super::{metric, narrated, part_event, run, run_experiment};
+use super::{metric, narrated, part_event, results, run, run_experiment};
 use crate::lesson::text::command_issued;
 use crate::lesson::{ArgKind, Lesson, Picture, Shows, Tone};
 use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::guarantees::{BOUND, EQUAL, MISSING_REPORTED, MOMENT, ONCE};
 use crate::patterns::federated_query::message::{Command, Note};
+use crate::patterns::federated_query::text::plan::{SubQueryStatus, status_text};
 use crate::patterns::federated_query::text::{self, broken};
 use crate::patterns::testing::wording::common_prefix;
 use crate::patterns::testing::{assert_no_violations, assert_violated, notes, property_status};
@@ -50,6 +51,30 @@ fn questions_are_answered_by_the_run() {
     assert_eq!(answers(""), all(0, 0, 1));
     assert_eq!(answers("execution=sequential"), all(1, 0, 1));
     assert_eq!(answers("freshness=3s"), all(0, 1, 0));
+}
+
+/// The primary of Feed B answers the hedged request, and Feed A is missing without a hedge.
+#[test]
+fn the_hedge_question_ignores_other_missing_sources() {
+    let query = "hedge=p95&freshness=1s&skip=all&do=1.9s.crash.FB2~1.9s.crash.FA1~2s.ask.M";
+    assert_eq!(results(query)[0].1.absent.len(), 1);
+    let trace = run(query);
+    let hedge = trace.beats.iter().find(|part| part.name == "hedge").expect("the part occurs");
+    let answer = hedge.predict.as_ref().and_then(|question| question.answer);
+    assert_eq!(answer.map(|(option, _)| option), Some(0));
+}
+
+#[test]
+fn a_sub_query_waits_for_keys_only_while_they_are_unknown() {
+    let shows = |query: &str, status: SubQueryStatus<'_>| {
+        let trace = run(query);
+        let at = part_event(&trace, "split").expect("the part occurs");
+        let remark = status_text("Feed B", status);
+        (0..trace.tree(at).operators.len())
+            .any(|op| trace.operator(at, op).remarks.contains(&remark))
+    };
+    assert!(shows("execution=sequential&join=hash", SubQueryStatus::WaitingForTurn));
+    assert!(shows("execution=sequential&join=bind", SubQueryStatus::WaitingForKeys));
 }
 
 /// The story asks whether parallel sub-queries are faster, and reveals the answer at the `result`

@@ -278,6 +278,8 @@ pub enum SubQueryStatus<'s> {
     WillReadCopy,
     /// The sub-query waits for its bind join keys.
     WaitingForKeys,
+    /// The sub-query is ready, but execution is sequential and another one is running.
+    WaitingForTurn,
     /// The sub-query has been sent to the source.
     Sent,
     /// No replica returned rows.
@@ -297,6 +299,9 @@ pub fn status_text(source: &str, status: SubQueryStatus<'_>) -> String {
         }
         SubQueryStatus::WaitingForKeys => {
             format!("{source} is queried when the keys for it are known.")
+        }
+        SubQueryStatus::WaitingForTurn => {
+            format!("{source} is queried when the earlier sub-queries have finished.")
         }
         SubQueryStatus::Sent => {
             format!("{source} has the sub-query and has not sent its rows yet.")

@@ -103,6 +103,12 @@ impl View<'_> {
         }
     }
 
+    /// Returns whether a sub-query that supplies the bind join keys of `part` is unfinished.
+    fn awaits_keys(&self, part: u32) -> bool {
+        let suppliers = &self.protocol.split.parts[part as usize].depends_on;
+        suppliers.iter().any(|at| !self.sub_queries[usize::from(*at)].is_closed())
+    }
+
     fn remarks(&self, op: &FlatOperator, has_no_output: bool) -> Vec<String> {
         let mut all = Vec::new();
         if let Site::Part(part) = op.node.site {
@@ -112,7 +118,8 @@ impl View<'_> {
             let status = match sub.map(|sub| &sub.stage) {
                 None if self.protocol.centralised == Switch::On => SubQueryStatus::WillReadCopy,
                 None => SubQueryStatus::NotSent,
-                Some(Stage::Waiting) => SubQueryStatus::WaitingForKeys,
+                Some(Stage::Waiting) if self.awaits_keys(part) => SubQueryStatus::WaitingForKeys,
+                Some(Stage::Waiting) => SubQueryStatus::WaitingForTurn,
                 Some(Stage::Sent) => SubQueryStatus::Sent,
                 Some(Stage::Missing) => SubQueryStatus::Missing,
                 Some(Stage::Skipped) => SubQueryStatus::Skipped,

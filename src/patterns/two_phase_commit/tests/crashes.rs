@@ -80,8 +80,8 @@ fn a_commit_that_was_never_forced_is_gone_at_the_crash() {
     assert_eq!((card.badge.as_str(), card.line), ("", words::unfinished(0)));
 }
 
-/// For every protocol, crashes a node just before, at and just after each moment at which an fsync
-/// starts or completes. The three nodes take turns, so not every node is tried at every time.
+/// For every protocol, crashes each node just before, at and just after each moment at which an
+/// fsync starts or completes.
 #[test]
 fn every_crash_around_a_forced_write_leaves_what_was_forced() {
     let mut finished = 0;
@@ -98,11 +98,12 @@ fn every_crash_around_a_forced_write_leaves_what_was_forced() {
             .collect();
         times.dedup();
         assert!(times.len() > 12, "{protocol}: {times:?}");
-        for (at, time) in times.iter().enumerate() {
-            let (node, code) = [(0, "C"), (1, "N1"), (2, "N2")][at % 3];
-            let link = format!("{link}~{time}us.crash.{code}~2s.restart.{code}");
-            finished += check(&run(&link), NodeId(node), &link);
+        for time in times {
+            for (node, code) in [(0, "C"), (1, "N1"), (2, "N2")] {
+                let link = format!("{link}~{time}us.crash.{code}~2s.restart.{code}");
+                finished += check(&run(&link), NodeId(node), &link);
+            }
         }
     }
-    assert!(finished > 5, "the disk finished {finished} records in a crash");
+    assert!(finished > 15, "the disk finished {finished} records in a crash");
 }

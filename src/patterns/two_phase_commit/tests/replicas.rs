@@ -73,14 +73,15 @@ fn guarantees_hold_in_chaos_runs_with_backups() {
     let mut committed = 0.0;
     for number in 0..400 {
         let protocol = ["basic", "presumed-abort"][number as usize % 2];
-        let query =
-            format!("coordinators={}&{}", 3 + 2 * (number % 2), chaos_query(protocol, number));
-        let trace = run(&query);
-        assert_no_violations(&trace);
-        assert_eq!(metric(&trace, "undecided"), Some(0.0), "{query}");
-        committed += metric(&trace, "committed").expect("a count");
+        for coordinators in [3, 5] {
+            let query = format!("coordinators={coordinators}&{}", chaos_query(protocol, number));
+            let trace = run(&query);
+            assert_no_violations(&trace);
+            assert_eq!(metric(&trace, "undecided"), Some(0.0), "{query}");
+            committed += metric(&trace, "committed").expect("a count");
+        }
     }
-    assert!(committed > 300.0, "{committed} committed");
+    assert!(committed > 600.0, "{committed} committed");
 }
 
 #[test]

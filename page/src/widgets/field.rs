@@ -280,8 +280,9 @@ fn step_button(editor: &Editor, value: Value, step: Step) -> Html {
 /// The smallest of 1, 2, 5, 10, 20, 50, … that is above `amount`.
 fn next_round(amount: i64) -> i64 {
     let below = round_down(amount).max(1);
-    let all = [1, 2, 5, 10].map(|step| below.saturating_mul(step));
-    all.into_iter().find(|next| *next > amount && round_down(*next) == *next).unwrap_or(amount)
+    let power = 10_i64.pow(below.ilog10());
+    let all = [1, 2, 5, 10].map(|step| power.saturating_mul(step));
+    all.into_iter().find(|next| *next > amount).unwrap_or(amount)
 }
 
 /// The largest of 1, 2, 5, 10, 20, 50, … that is not above `amount`, or 0 if `amount` is below 1.

@@ -305,3 +305,21 @@ fn many_seeds_are_measured_beside_theory() {
     page.wait_for("[data-test=guarantee].broken");
     page.assert_no_console_errors();
 }
+
+#[test]
+fn plus_and_minus_visit_every_round_duration() {
+    let page = Page::open("#/quorum?delay=10ms&at=5");
+    page.wait_event(5);
+    panels::open(&page, "settings");
+    for (button, values) in
+        [("more", ["20ms", "50ms", "100ms"]), ("less", ["50ms", "20ms", "10ms"])]
+    {
+        for value in values {
+            page.click(&format!("[data-test=param-delay] button[aria-label$={button}]"));
+            page.wait_until(
+                value,
+                &format!("document.querySelector('#param-delay').value == '{value}'"),
+            );
+        }
+    }
+}

@@ -106,7 +106,12 @@ impl Handlers {
             state.fingers.push((event.pointer_id(), at));
             let (grip, target) = (read_grip(&event), read_target(&event));
             let drag = Drag { phase: Phase::Moving, grip, target, from: at, last: at, to: at };
+            let interrupted = state.drag.take();
             state.drag = (state.fingers.len() == 1).then_some((drag, false));
+            drop(state);
+            if let Some((drag, true)) = interrupted {
+                me.gestures.drag.emit(Drag { phase: Phase::Canceled, last: drag.to, ..drag });
+            }
         })
     }
 

@@ -188,3 +188,28 @@ fn a_command_offers_the_node_that_its_pattern_suggests() {
         page.wait_until(expected, &format!("location.hash.includes('{expected}')"));
     }
 }
+
+#[test]
+fn a_second_finger_cancels_the_drag_of_an_arrow() {
+    let page = open(&format!("{WRITE}&at=2"));
+    let head = "[data-test=diagram] .letter[data-target=l1] .grip";
+    let lane = "[data-test=diagram] .lane";
+    let preview = "[data-test=diagram] .letter.dragged";
+    let (x, y) = page.center(head);
+    let touch = |css: &str, event: &str, finger: u32, x: f64| {
+        page.exec(&format!(
+            "document.querySelector('{css}').dispatchEvent(new PointerEvent('{event}', {{
+                bubbles: true, pointerType: 'touch', pointerId: {finger},
+                clientX: {x}, clientY: {y} }}))"
+        ));
+    };
+    touch(head, "pointerdown", 11, x);
+    touch(lane, "pointermove", 11, x + 80.0);
+    page.wait_for(preview);
+    touch(lane, "pointerdown", 12, x);
+    page.wait_gone(preview);
+    touch(lane, "pointerup", 12, x);
+    touch(lane, "pointerup", 11, x + 80.0);
+    assert!(!page.link().contains("delay"));
+    page.assert_no_console_errors();
+}

@@ -371,3 +371,13 @@ fn a_link_without_a_known_pattern_opens_the_home_page() {
         }
     }
 }
+
+#[test]
+fn a_long_list_of_options_is_read_to_its_end() {
+    let params = catalog().get("quorum").expect("a pattern").params();
+    let (off, values) = (params.get("off").expect("a setting"), params.resolve(&[]).0);
+    let both = off.parse("give-up~save-first", &values).expect("two rules");
+    let repeated = "give-up,".repeat(70);
+    assert_eq!(off.parse(&format!("{repeated}save-first"), &values), Ok(both));
+    assert!(off.parse(&format!("{repeated}nonsense"), &values).is_err());
+}

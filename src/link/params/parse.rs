@@ -174,8 +174,7 @@ fn guess_option_list(text: &str, options: &'static [(&'static str, &'static str)
     }
     let match_option =
         |one| find_equivalent(one, names()).or_else(|| expand_abbreviation(one, names()));
-    let all: Option<Vec<&str>> =
-        split_options(text).take(options.len() + 1).map(match_option).collect();
+    let all: Option<Vec<&str>> = split_options(text).map(match_option).collect();
     let needs_warning = split_options(text).any(|one| find_equivalent(one, names()).is_none());
     all.map(|all| Guess { text: all.join("~"), needs_warning }).into_iter().collect()
 }

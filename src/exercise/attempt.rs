@@ -8,7 +8,6 @@ use crate::lesson::statement::Statements;
 use crate::link::Link;
 use crate::run::trace::{Trace, Verdict};
 use crate::sim::simulation::End;
-use std::borrow::Borrow;
 
 /// The results of a run that goals are evaluated against.
 #[derive(Copy, Clone)]
@@ -36,19 +35,12 @@ impl Attempt {
         self.missing.is_none()
     }
 
-    /// Checks the extra conditions (`need` lines) of `exercise`, if its goals are reached. The
-    /// trace is passed as a closure, because it is expensive and only these conditions need it.
-    pub(super) fn check_conditions<T: Borrow<Trace>>(
-        self,
-        exercise: &Exercise,
-        trace: impl FnOnce() -> T,
-    ) -> Attempt {
-        if !self.is_solved() || exercise.conditions.is_empty() {
+    /// Checks the extra conditions (`need` lines) of `exercise`, if its goals are reached.
+    fn check_conditions(self, exercise: &Exercise, trace: &Trace) -> Attempt {
+        if !self.is_solved() {
             return self;
         }
-        let trace = trace();
-        let unmet =
-            exercise.conditions.iter().find(|it| !it.holds(trace.borrow(), self.spent.count));
+        let unmet = exercise.conditions.iter().find(|it| !it.holds(trace, self.spent.count));
         Attempt { missing: unmet.map(|condition| condition.reason.clone()), ..self }
     }
 }
@@ -61,8 +53,7 @@ impl Exercise {
         let complaint = trace.complaints.first().map(|it| format!("not understood: {it}"));
         let outcome =
             Outcome { metrics: &trace.metrics, verdicts: &trace.verdicts, end: trace.end };
-        attempt(self, spent, complaint, &outcome, trace.statements())
-            .check_conditions(self, || trace)
+        attempt(self, spent, complaint, &outcome, trace.statements()).check_conditions(self, trace)
     }
 }
 

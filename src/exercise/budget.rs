@@ -259,7 +259,11 @@ impl Spent {
         let is_matching_fault = |&(fault_verb, to): &(&str, &str)| {
             let target = |text: &str| text.split('.').next().map(str::to_string);
             repairs.is_some_and(|fault_verbs| fault_verbs.contains(&fault_verb))
-                && (verb == "heal" || verb == "deliver" && to == args || target(to) == target(args))
+                && match verb {
+                    "heal" => true,
+                    "deliver" => to == args,
+                    _ => target(to) == target(args),
+                }
         };
         if interventions.iter().any(is_matching_fault) {
             return;

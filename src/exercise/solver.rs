@@ -147,7 +147,11 @@ impl Solver {
         let Measured { metrics, verdicts, end } = lesson.measure(&link);
         let outcome = Outcome { metrics: &metrics, verdicts: &verdicts, end };
         let attempt = attempt::attempt(&self.exercise, spent, None, &outcome, lesson.statements());
-        let attempt = attempt.check_conditions(&self.exercise, || lesson.run(&link));
+        if !attempt.is_solved() {
+            return None;
+        }
+        // Forbidden repairs and extra conditions show only in a full trace, which is expensive.
+        let attempt = self.exercise.judge(&link, &lesson.run(&link), &vocabulary);
         attempt.is_solved().then_some((attempt.spent.count, link))
     }
 }

@@ -233,3 +233,26 @@ fn a_verdict_is_not_reused_for_another_order_of_interventions() {
         grade_lines(exercise, &links.join("\n")).iter().map(|it| it.solved).collect();
     assert_eq!(together, alone);
 }
+
+#[test]
+fn only_a_held_message_is_delivered_for_free() {
+    let held = "quorum?goal=least.writes.1&may=hold.1&do=0.hold.A-B.2";
+    for (message, expected) in [("A-B.2", (1, 0)), ("A-B.1", (2, 1))] {
+        let spent = attempt(&format!("{held}~7ms.deliver.{message}")).spent;
+        assert_eq!((spent.count, spent.refused.len()), expected, "{message}");
+    }
+}
+
+/// The write can only succeed after a `heal`, which also ends the exercise's own split.
+#[test]
+fn the_solver_does_not_undo_a_fault_of_the_exercise() {
+    let catalog = catalog();
+    let link = Link::parse(
+        "quorum?n=3&r=2&w=2&latency=constant&skip=all&given=1ms.split.A~20ms.write.A.latex\
+         &goal=least.writes.1&may=cut.1",
+    );
+    let lesson = catalog.get("quorum").expect("a pattern");
+    let mut solver = Solver::new(lesson, catalog.exercise(&link).expect("an exercise"));
+    while solver.advance(lesson) {}
+    assert_eq!(solver.found, None);
+}

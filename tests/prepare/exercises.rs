@@ -168,3 +168,14 @@ fn every_goal_is_described_without_its_name() {
     let both = [Goal::Least("writes".into(), 2.0), Goal::Most("writes".into(), 2.0)];
     assert_eq!(describe_goals(&both, &open("quorum").trace).len(), 1);
 }
+
+#[test]
+fn a_delivery_is_budgeted_unless_its_message_is_held() {
+    for (message, is_budgeted) in [("A-B.2", false), ("A-B.1", true)] {
+        let author = exercise(&format!(
+            "quorum?skip=all&do=0.hold.A-B.2~5ms.write.A.latex~6ms.deliver.{message}"
+        ));
+        let budget = author.link().may.expect("a budget");
+        assert_eq!(budget.split('~').any(|it| it == "deliver.1"), is_budgeted, "{budget}");
+    }
+}

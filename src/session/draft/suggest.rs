@@ -21,15 +21,16 @@ impl Draft {
             return rows.clone();
         }
         let interventions = self.solution(session).acts;
-        let verbs: Vec<&str> = interventions
-            .iter()
-            .filter_map(|intervention| split_time(intervention)?.1.split('.').next())
-            .collect();
+        let untimed = || interventions.iter().filter_map(|it| Some(split_time(it)?.1));
+        let verbs: Vec<&str> = untimed().filter_map(|it| it.split('.').next()).collect();
+        let is_held = |message| untimed().any(|it| it.strip_prefix("hold.") == Some(message));
+        let delivers_only_held =
+            untimed().filter_map(|it| it.strip_prefix("deliver.")).all(is_held);
         let row = |(verb, _): (&str, String)| {
             let count = verbs.iter().filter(|it| **it == verb).count();
             // A repair, such as `restart`, needs no budget entry. `deliver` counts as a repair only
-            // if the solution also uses `hold`, the fault that it undoes.
-            let is_free = is_repair(verb) && (verb != "deliver" || verbs.contains(&"hold"));
+            // if the solution also holds each message that it delivers.
+            let is_free = is_repair(verb) && (verb != "deliver" || delivers_only_held);
             (count > 0 && !is_free).then(|| BudgetRow::new(verb, count))
         };
         budget_verbs(session).into_iter().filter_map(row).collect()

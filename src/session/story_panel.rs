@@ -18,7 +18,7 @@ pub struct GradedAnswer<'s> {
 impl GradedAnswer<'_> {
     /// If the reader's answer is wrong, returns another run in which that answer would be right.
     /// The run is given as a link's query, without the pattern's name. It comes from the pattern's
-    /// `ELSEWHERE` table.
+    /// `ALTERNATE_ANSWERS` table.
     pub fn elsewhere(&self) -> Option<&'static str> {
         let Some(Guess::Chose(chosen)) = self.question.guess else { return None };
         let runs = &self.question.puzzle.elsewhere;

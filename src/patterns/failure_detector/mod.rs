@@ -113,7 +113,8 @@ use text::{PHRASES, both};
 
 /// Alternative runs in which a question of the story has a different answer than in the default
 /// run.
-const ELSEWHERE: &[AlternateAnswer] = both!(story::ELSEWHERE, swim::ELSEWHERE);
+const ALTERNATE_ANSWERS: &[AlternateAnswer] =
+    both!(story::ALTERNATE_ANSWERS, swim::ALTERNATE_ANSWERS);
 
 impl Lesson for FailureDetector {
     fn about() -> About {
@@ -125,7 +126,7 @@ impl Lesson for FailureDetector {
     }
 
     fn phrases() -> Phrases {
-        Phrases { elsewhere: ELSEWHERE, ..PHRASES }
+        Phrases { elsewhere: ALTERNATE_ANSWERS, ..PHRASES }
     }
 
     fn exercises() -> &'static str {

@@ -51,7 +51,7 @@ pub(super) fn parts() -> Vec<Beat<FailureDetector>> {
 /// Alternative runs in which a question has a different answer than in the default story. Each
 /// entry gives the story part that asks the question, the index of the correct answer, and a link
 /// that opens the run at the question.
-pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
+pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("slows", 0, "slow=100ms&at=33"),
     when("slows", 2, "model=timeout&timeout=1.5s&at=33"),
     when("crash", 2, "pause=1s&at=73"),

@@ -155,7 +155,7 @@ impl Lesson for Federation {
     }
 
     fn phrases() -> Phrases {
-        Phrases { elsewhere: story::ELSEWHERE, ..text::PHRASES }
+        Phrases { elsewhere: story::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {

@@ -5,8 +5,8 @@
 //! is the experiment's link, which skips the story's own interventions and crashes node D at 1 ms.
 //!
 //! ```text
-//! const EXPERIMENT: Experiments = Experiments(EXPERIMENTS);
-//! const PRESETS: &[Preset] = &[EXPERIMENT.claim(1, "two-down", "skip=all&do=1ms.crash.D")];
+//! const BUILDER: Experiments = Experiments(EXPERIMENTS);
+//! const PRESETS: &[Preset] = &[BUILDER.claim(1, "two-down", "skip=all&do=1ms.crash.D")];
 //! ```
 
 use crate::lesson::phrase::phrase_by_id;

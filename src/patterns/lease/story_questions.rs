@@ -15,7 +15,7 @@ use crate::sim::Envelope;
 
 /// Runs in which a question has a different answer than in the default story. Each link opens at
 /// the event where the question is asked.
-pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
+pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("holds", 1, "off=one-at-a-time&at=2"),
     when("update", 1, "coordination=none&at=1"),
     when("update", 2, "do=1.2s.crash.B&at=10"),

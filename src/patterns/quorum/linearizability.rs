@@ -1,5 +1,5 @@
 //! Checks whether a run is linearizable: whether the store behaved like a single copy, allowing for
-//! failed and unfinished requests. A history that exceeds the maximum length in `kit/history.rs` is
+//! failed and unfinished requests. A history that exceeds the maximum length in `kit/linearizability.rs` is
 //! not checked.
 
 use super::history::{Entry, History, Outcome};

@@ -108,7 +108,7 @@ impl Lesson for Quorum {
     }
 
     fn phrases() -> Phrases {
-        Phrases { elsewhere: story_questions::ELSEWHERE, ..text::PHRASES }
+        Phrases { elsewhere: story_questions::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {

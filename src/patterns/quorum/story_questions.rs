@@ -12,7 +12,7 @@ use crate::sim::Status;
 
 /// For each question, runs in which the correct answer differs from that of the default run. Each
 /// link opens at the moment of the question.
-pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
+pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("write", 1, "w=5&do=0.delay.A-E.1.40ms~20ms.restart.E&at=3"),
     when("write", 2, "w=5&at=2"),
     when("restart", 1, "anti_entropy=10ms&skip=5&at=23"),

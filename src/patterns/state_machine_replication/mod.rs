@@ -142,7 +142,7 @@ impl Lesson for Raft {
     }
 
     fn phrases() -> Phrases {
-        Phrases { elsewhere: story::ELSEWHERE, ..text::PHRASES }
+        Phrases { elsewhere: story::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {

@@ -92,7 +92,7 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
 
 /// Runs in which a prediction question has a different correct answer than in the default story.
 /// Each link opens at the event where the question is asked.
-pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
+pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("stands", 1, "do=225ms.crash.C&at=1"),
     when("stands", 2, "do=230ms.split.C.A,B,D,E~450ms.heal&at=1"),
     when("alert", 0, "do=552ms.crash.C&at=101"),

@@ -131,7 +131,7 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn phrases() -> Phrases {
-        Phrases { elsewhere: story::ELSEWHERE, ..text::PHRASES }
+        Phrases { elsewhere: story::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {

@@ -109,7 +109,7 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
 
 /// Runs in which a question has a different correct answer than in the story. Each gives the story
 /// part that asks, the index of the correct option, and a link that opens at the question.
-pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
+pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("order", 1, "protocol=none&at=1"),
     when("order", 2, "protocol=none&amount=3000&at=1"),
     when("yes", 1, "latency=constant&amount=3000&do=0.delay.C-N1.1.30ms&at=4"),
@@ -168,7 +168,7 @@ pub(super) fn name(now: &Now, tx: Tx) -> String {
 }
 
 /// Returns the name of `tx` for a text whose wording depends on the form of the name.
-pub(super) fn typed_name(now: &Now, tx: Tx) -> text::TxName {
+pub(super) fn name_form(now: &Now, tx: Tx) -> text::TxName {
     text::Names::Words(now.protocol, now.world.history()).name(tx)
 }
 

@@ -91,7 +91,7 @@ impl Lesson for VectorClocks {
     }
 
     fn phrases() -> Phrases {
-        Phrases { elsewhere: story::ELSEWHERE, ..text::PHRASES }
+        Phrases { elsewhere: story::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {

@@ -62,7 +62,7 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
 /// Runs in which a question has a different correct answer than in the default story. Each row
 /// gives the story part that asks, the index of the answer, and a link that opens at the event
 /// where the question is asked.
-pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
+pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("sends", 0, "mistake=compare-by-sum&do=20ms.like.S2.B&at=4"),
     when("sends", 1, "mistake=compare-by-sum&users=4&at=4"),
     when("sends", 3, "mistake=compare-by-sum&at=3"),

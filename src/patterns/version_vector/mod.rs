@@ -107,7 +107,7 @@ impl Lesson for VersionVectors {
     }
 
     fn phrases() -> Phrases {
-        Phrases { elsewhere: story::ELSEWHERE, ..text::PHRASES }
+        Phrases { elsewhere: story::ALTERNATE_ANSWERS, ..text::PHRASES }
     }
 
     fn exercises() -> &'static str {

@@ -71,7 +71,7 @@ pub(super) fn parts() -> Vec<Beat<VersionVectors>> {
 /// Runs in which a question has a different correct answer than in the default story. Each row
 /// gives the story part that asks, the index of the answer, and a link that opens at the event
 /// where the question is asked.
-pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
+pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("apart", 0, "mistake=compare-by-sum&at=2"),
     when("apart", 2, "scheme=last-writer-wins&at=2"),
     when("sends", 1, "resolve=priority&at=4"),

@@ -66,7 +66,7 @@ pub(super) use model_checks::CHECKS;
 pub(super) use protocol::{boot, cast, step};
 pub(super) use script::script;
 pub(super) use settings::{params, read};
-pub(super) use story::{ELSEWHERE, describe_step, parts};
+pub(super) use story::{ALTERNATE_ANSWERS, describe_step, parts};
 
 #[doc(hidden)]
 pub use compat::*;

@@ -59,7 +59,7 @@ pub fn parts() -> Vec<Beat<FailureDetector>> {
 /// Alternative runs in which a question has a different answer than in the default story. Each
 /// entry gives the story part that asks the question, the index of the correct answer, and a link
 /// that opens the run at the question.
-pub const ELSEWHERE: &[AlternateAnswer] = &[
+pub const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("member-crash", 1, "detector=swim&seed=2&at=49"),
     when("member-crash", 2, "detector=swim&seed=3&at=48"),
     when(

@@ -11,7 +11,7 @@ mod planning;
 mod questions;
 mod results;
 
-pub(super) use questions::ELSEWHERE;
+pub(super) use questions::ALTERNATE_ANSWERS;
 
 use super::algorithm::{Line, broken_rules};
 use super::answer::Answer;

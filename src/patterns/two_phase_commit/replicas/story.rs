@@ -11,7 +11,7 @@ use crate::patterns::two_phase_commit::coordinator::Phase;
 use crate::patterns::two_phase_commit::message::{Message, Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::story::{
-    Now, committed_at, find_note, is_decision_final, name, typed_name,
+    Now, committed_at, find_note, is_decision_final, name, name_form,
 };
 use crate::patterns::two_phase_commit::text::replicas as text;
 use crate::sim::Event;
@@ -53,7 +53,7 @@ pub(crate) fn takes_over(now: &Now) -> Option<String> {
 pub(crate) fn backup_decides(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
         Note::Verdict { tx, decision, why: Why::Majority } => {
-            Some(text::backup_decides(who, typed_name(now, *tx), *decision, committed_at(now, *tx)))
+            Some(text::backup_decides(who, name_form(now, *tx), *decision, committed_at(now, *tx)))
         }
         _ => None,
     })

@@ -2,7 +2,7 @@
 //! abort), and audits. Also decides when to ask the learner about them, and which answer is right.
 //! The wording is in `text/story/transfer.rs`.
 
-use super::{Now, find_note, forced, is_decision_final, name, no_vote, tx_history, typed_name};
+use super::{Now, find_note, forced, is_decision_final, name, name_form, no_vote, tx_history};
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::two_phase_commit::algorithm::Line;
 use crate::patterns::two_phase_commit::balances::{bank_state, initial_total};
@@ -85,7 +85,7 @@ pub(super) fn prepare(now: &Now) -> Option<String> {
         };
         Some(text::prepare(
             who,
-            typed_name(now, *tx),
+            name_form(now, *tx),
             role,
             *locks,
             now.protocol.is_enabled(Line::LogThenVote),
@@ -224,14 +224,14 @@ pub(in crate::patterns::two_phase_commit) fn committed_at(now: &Now, tx: Tx) -> 
 pub(super) fn abort(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
         Note::Verdict { tx, decision: Decision::Abort, why } => {
-            Some(text::aborted(typed_name(now, *tx), *why, committed_at(now, *tx)))
+            Some(text::aborted(name_form(now, *tx), *why, committed_at(now, *tx)))
         }
         // A restarted coordinator emits no `Verdict` note for a presumed abort, so narrate the
         // abort when a participant applies it.
         Note::Applied { tx, decision: Decision::Abort, why, .. } if *why != Why::OwnWill => {
             let silent = now.world.node(COORDINATOR).coordinator()?.decision(*tx).is_none();
             let presumed = *why == Why::Told(COORDINATOR) && silent;
-            Some(text::aborts(who, typed_name(now, *tx), *why, presumed, committed_at(now, *tx)))
+            Some(text::aborts(who, name_form(now, *tx), *why, presumed, committed_at(now, *tx)))
         }
         _ => None,
     })

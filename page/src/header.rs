@@ -60,6 +60,7 @@ fn mode_tabs(panel: &Panel, modes: &Modes) -> Html {
     let (is_free_play, is_solving) = (free && browsing.is_none(), session.exercise.is_some());
     let is_following = !is_free_play && !is_solving && browsing.is_none();
     let experiments = is_following && session.experiment().is_some();
+    // `on_select` is `Ok` for an action to send, or `Err` for a list to show. It is never an error.
     let tab = |label: &'static str,
                test: &'static str,
                is_current: bool,

@@ -31,7 +31,7 @@ pub fn set_renderer(render: fn(&LazyView) -> Html) {
     RENDERER.set(Some(render));
 }
 
-/// The chunk's name in static/boot.js.
+/// The name, in static/boot.js, of the chunk that most lazy views share.
 pub const CHUNK: &str = "later";
 /// The name of the chunk with the ring view, which draws the nodes as a ring of cards.
 pub const RING: &str = "ring";
@@ -62,7 +62,8 @@ pub enum LazyView {
     /// The menu for the node or message that is selected on the stage. The fields are the arguments
     /// of `stage::selection_menu::selection_menu`.
     SelectionMenu(Panel, Side, Option<Place>, Callback<()>),
-    /// The analysis of the selected event or the cut.
+    /// The analysis of the selected event, or of the cut (a line across the diagram that separates
+    /// past from future).
     Selection(Panel),
     /// The section below the story at the last event.
     End(Panel),

@@ -54,7 +54,7 @@ pub fn Page(props: &Props) -> Html {
     let session = &props.session;
     let panel = props.panel();
     // Chapters and exercises show only the running handler even while a rule is off, because they
-    // need the column for their own text.
+    // need the left column for their own text.
     let shows_switches =
         session.story.is_some() || (session.breaks_a_rule() && session.chapter().is_none());
     let is_whole = chosen_code.unwrap_or(shows_switches && session.exercise.is_none());

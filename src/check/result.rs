@@ -16,7 +16,8 @@ use serde::{Deserialize, Serialize};
 pub struct Checked {
     /// Number of distinct states visited.
     pub states: u32,
-    /// The search depth: the distance to the farthest visited state, in moves.
+    /// The search depth: the distance to the farthest visited state, in moves. A move is one step
+    /// of the model checker, such as delivering a message.
     pub depth: u32,
     /// The result, or `None` while the search is still running.
     pub found: Option<CheckResult>,

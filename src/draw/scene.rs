@@ -165,6 +165,7 @@ impl Scene {
     /// space is short, labels get shorter, and then messages become dots. Messages beyond
     /// `CAPSULES_MAX` are removed.
     pub fn place_capsules(&mut self) {
+        // Sort by importance, because earlier messages get the first choice of place and label.
         sort_by_key(&mut self.capsules, |capsule| match capsule.flight.progress {
             _ if capsule.form == Form::Dot => (3, 0),
             Progress::Arrived => (0, 0),

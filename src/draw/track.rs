@@ -47,7 +47,7 @@ impl Track {
     }
 
     /// Draws messages at this fixed distance from the end of the track, however far they have
-    /// traveled. On tracks that fan out from one sender, the capsules then line up side by side.
+    /// traveled. On tracks that fan out from one sender, the messages then line up side by side.
     pub fn resting_before_end(mut self, distance: f64) -> Track {
         self.fixed_position = Some(1.0 - distance / self.length());
         self

@@ -78,7 +78,7 @@ fn every_closing_has_the_required_sections() {
     }
 }
 
-/// An answer should take about a minute to say aloud.
+/// The answer to an interview question should take about a minute to say aloud.
 #[test]
 fn answers_take_a_minute() {
     for (name, text) in texts() {

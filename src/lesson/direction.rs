@@ -12,7 +12,8 @@ pub struct Direction {
     /// The keys of the items to highlight. If the scene has none of them, it highlights the node at
     /// which the current event happened.
     pub focus: &'static [&'static str],
-    /// The codes of the nodes that the text on the page names, in the order of the text.
+    /// The short names, such as "A", of the nodes that the story's text mentions, in order of
+    /// mention.
     pub named: Vec<&'static str>,
     /// The number of an event. Messages that were lost after that event stay visible in the scene.
     /// With `None`, a lost message is visible only at the event in which it is lost.

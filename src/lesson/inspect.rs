@@ -127,9 +127,9 @@ pub fn has_groups(cells: &[Cell]) -> bool {
 pub struct Mark {
     /// The name, such as "commit". Marks with the same name are drawn alike.
     pub name: String,
-    /// The code of the node that the mark describes, such as a follower. Empty if the mark
-    /// describes the node that owns the row. In that case, the mark covers every cell up to its
-    /// position, as a commit index does.
+    /// The short name of the node that the mark describes, such as "B" for a follower. Empty if the
+    /// mark describes the node that owns the row. In that case, the mark covers every cell up to
+    /// its position, as a commit index does.
     pub whose: String,
     /// The position in the pattern's own terms, such as a log index.
     pub value: String,

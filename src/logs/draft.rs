@@ -1,6 +1,6 @@
 //! `Draft`, the parsed but unordered events of one execution (one run of the logged system).
-//! Several files become one execution unless they look like separate runs, and a log with too many
-//! events is truncated. Notes tell the user about both.
+//! Several files become one execution unless they look like separate runs. A log with too many
+//! events is truncated. The user gets a note when files are merged or split, or events are cut.
 //!
 //! `merge_files.rs` collects the drafts of the files.
 

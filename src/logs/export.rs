@@ -1,6 +1,6 @@
 //! Saves an imported log as JSON, as a table (CSV) with a column for each field, or in the format
-//! of the log viewer ShiViz. CSV and ShiViz include vector clocks, so their size and number of
-//! hosts are limited.
+//! of the log viewer ShiViz. Exports to CSV and ShiViz limit the file size and the number of hosts,
+//! because they write a vector clock for every event.
 //!
 //! An export holds one `Execution`, which is one run of the logged system. For CSV and ShiViz, the
 //! vector clocks are recomputed, because other tools require clocks that count from 1.
@@ -85,8 +85,8 @@ pub fn table(execution: &Execution) -> Result<String, String> {
 /// Returns an event's text and announcements as a single line.
 fn text(execution: &Execution, at: u32) -> String {
     let record = execution.trace.record(at);
-    // Leave out marks, which are the announcements that have a `fact`. They are derived again when
-    // the export is read.
+    // Leave out the marks that the importer added, such as the one for an error. They are derived
+    // again when the export is read. Only these notes have a `fact`.
     let notes = record.notes.iter().filter(|note| note.fact.is_empty()).map(|it| it.text.as_str());
     let texts: Vec<&str> = std::iter::once(record.text.as_str()).chain(notes).collect();
     single_line(texts.join(" ").trim())

@@ -54,6 +54,7 @@ pub fn run_all_checks(
             1 => run_on_threads(lesson, check, STATES_MAX, threads),
             _ => run_with_spare(lesson, check, STATES_MAX, &spare),
         };
+        // If no check is left for this thread to start, offer its core to the running checks.
         if unfinished.fetch_sub(1, Relaxed) <= threads.get() {
             spare.fetch_add(1, Relaxed);
         }

@@ -1,5 +1,6 @@
 //! The statistics that **Many runs** shows for a metric: the mean, its 95% confidence interval and
-//! the 99.9th percentile. The interval is Student's t for an amount, and Wilson's for a proportion.
+//! the 99.9th percentile. The interval is Wilson's for a proportion, such as the share of fresh
+//! reads, and Student's t for any other metric.
 
 use crate::sim::sorted::sort_by;
 
@@ -67,8 +68,9 @@ impl Summary {
     }
 }
 
-/// Returns the two-sided 95% quantile of Student's t for the given degrees of freedom. Beyond the
-/// table, it uses the Cornish-Fisher (1937) expansion, whose error is then below 0.001.
+/// Returns the two-sided 95% quantile of Student's t for the given degrees of freedom. Above 8,
+/// where `SMALL_T` ends, it uses the Cornish-Fisher (1937) expansion, whose error is then below
+/// 0.001.
 fn t_quantile(freedom: f64) -> f64 {
     if let Some(t) = SMALL_T.get(freedom as usize - 1) {
         return *t;

@@ -168,7 +168,7 @@ pub enum StretchKind {
     Skewed(NodeId),
     /// The node's fsync latency is overridden, usually with a longer one.
     Slow(NodeId),
-    /// These directed links are cut.
+    /// These network connections are cut, each in the direction (sender, receiver).
     Cut(Vec<(NodeId, NodeId)>),
 }
 
@@ -199,8 +199,8 @@ pub struct Question {
     /// The index of the correct option, and the event that reveals it. `None` while the run has not
     /// revealed it. The recorder drops a question that is still unanswered at the end.
     pub answer: Option<(usize, u32)>,
-    /// Runs in which another option is correct. Each has the index of that option, and the run's
-    /// link without the pattern's name.
+    /// Other runs, in which the correct option differs from the one in this run. Each has the index
+    /// of its correct option, and its link without the pattern's name.
     pub elsewhere: Vec<(usize, &'static str)>,
 }
 
@@ -382,7 +382,8 @@ impl Trace {
         self.record(self.last()).chain
     }
 
-    /// Returns the outlined groups after event `at`.
+    /// Returns the groups of nodes, such as quorums, that are drawn with an outline after event
+    /// `at`.
     pub fn outlines(&self, at: u32) -> Vec<Outline> {
         self.stage.outlines(at.min(self.last()))
     }

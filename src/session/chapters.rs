@@ -72,8 +72,8 @@ impl Session {
     /// Returns whether the last part of a chapter is showing.
     pub fn ends_chapter(&self) -> bool {
         let is_last = |(_, chapter): (usize, &Chapter)| self.parts_shown() == chapter.parts.len();
-        // Going to the next chapter opens another link, which drops this link's notes. So the
-        // chapter does not end until all of them have been shown.
+        // Going to the next chapter opens another link, which drops the notes that a teacher
+        // attached to this one. So the chapter does not end until all notes have been shown.
         self.follows() && self.chapter().is_some_and(is_last) && self.next_note().is_none()
     }
 

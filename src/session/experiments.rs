@@ -25,7 +25,8 @@ impl Preset {
 /// Returns the experiment that has the same run as `link`, if any.
 pub(super) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Preset> {
     let is_match = |preset: &&Preset| preset.opening(&link.pattern).same_experiment(link);
-    // Parsing every experiment's interventions would slow down each step of a slider.
+    // If `link` has no interventions, skip the experiments that have some, without parsing them.
+    // This runs at each step of a slider, and parsing them all would be slow.
     let has_interventions =
         |preset: &Preset| preset.link.split('&').any(|part| part.starts_with("do="));
     let may_match =

@@ -40,9 +40,10 @@ impl Session {
     /// Returns the heading of the [running handler](Session::running_handler), such as "The
     /// coordinator runs this".
     ///
-    /// A numbered listing, in which every line has an id, may use `Row::Role` for section titles.
-    /// Naming the role would then give headings like "The sync runs this". So in such a listing,
-    /// the heading names the node instead: "Clinic A runs this".
+    /// The heading normally names the role, taken from the `Row::Role` above the line. But a
+    /// listing in which every line has an id may use those rows as section titles, which would give
+    /// "The sync runs this". For such a listing, the heading names the node instead: "Clinic A runs
+    /// this".
     pub fn running_heading(&self) -> Option<String> {
         let (algorithm, now) = (&self.trace.algorithm, self.line_now()?);
         if !algorithm.is_pseudocode() {

@@ -89,9 +89,9 @@ impl Session {
             let part = fresh.trace.beats.iter().find(|part| part.name == name);
             part.and_then(|part| part.at).is_some_and(|at| at < until)
         };
-        // The reader may already have seen the verdict on an answer in the old run, at an event
-        // that differs in the new run. Mark such an answer as skipped, instead of grading it
-        // against the new run.
+        // Whether the reader has already seen this question's outcome, in the part of the old run
+        // that has now changed. The reader's answer is then marked as skipped, instead of being
+        // graded again in the new run.
         let judged = |name: &str| {
             let part = self.trace.beats.iter().find(|part| part.name == name);
             let answer = part.and_then(|part| part.predict.as_ref()?.answer);

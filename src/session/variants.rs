@@ -1,6 +1,6 @@
 //! The **Compare settings** table, which repeats the current run with other values of one setting.
-//! Decides which settings are offered and which is preselected, orders the rows, and words the
-//! findings ("With every value, …") and the remarks about settings that change along with it.
+//! Decides which settings are offered and which is preselected, and orders the rows. Words the
+//! findings ("With every value, …"), and the remarks when a value changes other settings too.
 //!
 //! Each column is one run, with the same seed, script and interventions. This example compares the
 //! values `off`, `hints` and `sloppy`:
@@ -92,7 +92,7 @@ pub struct Line {
     pub topic: Topic,
     /// The line's label.
     pub label: String,
-    /// One cell per variant. `None` if its run is pending, or has no such fact.
+    /// One cell per variant. `None` if its run is pending, or has no value for this line.
     pub cells: Vec<Option<Cell>>,
     /// Whether the finished runs differ in this line.
     pub differs: bool,

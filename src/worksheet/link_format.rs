@@ -66,7 +66,8 @@ pub(super) fn starts_with_field(text: &str, first: &str) -> bool {
     find(&text[..text.floor_char_boundary(PASTED_MAX)], first).is_some()
 }
 
-/// Refuses a text that is too long to search for a link. `what` names the expected kind of link.
+/// Rejects a pasted text of more than `PASTED_MAX` bytes. `what` names the expected kind of link in
+/// the error.
 pub(super) fn check_size(text: &str, what: &str) -> Result<(), String> {
     if text.len() > PASTED_MAX {
         return Err(format!("the link is too long to be a {what}"));

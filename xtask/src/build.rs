@@ -20,9 +20,9 @@ pub const BUILD_TOOLS: &[Tool] =
 const RELEASE_OPTIONS: (&str, &str) =
     ("--cargo-profile page --features chunks", "--profile page --features chunks");
 
-/// Starts compiling the page in the background, with the cargo `options` that trunk will use. The
-/// page's last crate occupies only one core, so other work can run meanwhile. Trunk later reuses
-/// the artifacts and reports any compile errors.
+/// Starts compiling the page in the background, with the cargo `options` that trunk will use. Once
+/// the dependencies are built, the compiler uses only one core, so other work can run meanwhile.
+/// Trunk later reuses the artifacts and reports any compile errors.
 pub fn compile_in_background(toolbox: &Toolbox, options: &str) -> Option<Child> {
     let line = "build --quiet --target wasm32-unknown-unknown --package page";
     let mut command = toolbox.shell.cargo(&format!("{line} {options}"));

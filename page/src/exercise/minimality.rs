@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub struct Props {
     /// The exercise.
     pub link: Link,
-    /// The smaller number of interventions to check.
+    /// The number of interventions to check: one less than the learner used.
     pub count: u32,
 }
 
@@ -25,7 +25,8 @@ pub enum Msg {
 
 /// The button that starts the check, and its result.
 pub struct MinimalityCheck {
-    /// The kind of proof, or `None` if there is none for this exercise.
+    /// Whether the search tries every setting or every order of events. `None` if neither works for
+    /// this exercise.
     method: Option<Method>,
     job: Option<Job>,
     checked: Option<Checked>,

@@ -65,8 +65,8 @@ pub async fn record(
     let mut due = 0.0;
     let mut remaining = plan.frames.iter().peekable();
     while let Some(frame) = remaining.next() {
-        // Skip motion frames if the browser draws too slowly, so that the video keeps the duration
-        // that the form showed.
+        // If the browser draws too slowly, skip the brief frames that animate a movement. The video
+        // then keeps the duration that the user was shown before recording.
         let is_late = played > 0.0 && due + f64::from(frame.ms) < Date::now();
         if is_late && frame.is_brief() && remaining.peek().is_some() {
             due += f64::from(frame.ms);

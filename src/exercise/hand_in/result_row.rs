@@ -9,14 +9,14 @@ pub const HEAD: &str = "line,name,solved,interventions,reason,same_as,link";
 /// The result for one hand-in.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// The hand-in's line in the list, from 1.
+    /// The hand-in's 1-based line number in the list of hand-ins that is being graded.
     pub line: u32,
     /// The student's name: the name columns of a table, or else the text around the link.
     pub name: String,
     /// Whether the exercise is solved.
     pub solved: bool,
-    /// Number of interventions used, or `None` if the line has no link that can be judged against
-    /// this exercise.
+    /// Number of interventions used, or `None` if the line has no link that can be graded as a
+    /// solution of the exercise.
     pub interventions: Option<u32>,
     /// The reason that the exercise is not solved.
     pub reason: String,

@@ -15,6 +15,7 @@ super::lines! {
 static RULES: [Rule; 1] =
     [Rule { line: "check", on: None, off: None, why: "", breaks: "", run: "", check: None }];
 
+/// A listing with every kind of tag. The header of `pseudocode.rs` explains the tags.
 const CODE: &str = "\
 ## Node: any node
 state:

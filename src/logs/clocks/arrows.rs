@@ -2,8 +2,9 @@
 //! up to a work limit. It reports clocks that decrease, contradict a sender's clock, or refer to an
 //! event beyond the end of a host's log.
 //!
-//! If b's count for a rises to 3 at some event, then b has just learned of a's third event. That
-//! event is a possible sender: it either sent b a message, or b heard of it through another host.
+//! Suppose that in host B's clock, the count for host A rises to 3. Then B has just learned of A's
+//! third event. That event is a *possible sender*: either it sent B a message, or B heard of it
+//! through another host.
 
 use super::EdgeFinder;
 use crate::lesson::pluralize;
@@ -12,8 +13,8 @@ use crate::logs::entry::excerpt;
 use crate::logs::notes::Notes;
 use crate::logs::time_slices::checkpoint;
 
-/// Maximum number of clock components to compare in one execution. Once it is exceeded, redundant
-/// arrows are no longer removed.
+/// Maximum number of clock components to compare for one execution (one run recorded in the log).
+/// Once it is exceeded, redundant arrows are no longer removed.
 pub(super) const WORK_MAX: usize = 200_000_000;
 
 impl EdgeFinder<'_> {
@@ -55,6 +56,7 @@ impl EdgeFinder<'_> {
                     advanced.extend(self.find_sender(at, *other as usize, *count, notes));
                 }
             }
+            // A host that has disappeared from the clock counts as a decrease to 0.
             if listed_hosts < known_hosts && decreased.is_none() && self.work < WORK_MAX {
                 self.work += known.len();
                 let lost = (0..).zip(known.iter()).find(|(other, previous)| {
@@ -124,6 +126,7 @@ impl EdgeFinder<'_> {
         notes: &mut Notes,
     ) {
         let mut is_implied = vec![false; advanced.len()];
+        // `slots` maps a host to its 1-based position in `advanced`, or to 0 if it is not there.
         for (index, (other, ..)) in (1..).zip(advanced) {
             slots[*other as usize] = index;
         }

@@ -1,5 +1,6 @@
-//! Infers what each column of a log means, from its name and a sample of the rows. If several
-//! columns could give arrows, such as clocks and request IDs, the more exact ones are used.
+//! Infers what each column of a log means, from its name and a sample of the rows. Also chooses the
+//! columns from which the diagram's arrows are drawn. Request IDs are used only if there are no
+//! vector clocks, message IDs or receivers, which identify a message more exactly.
 
 use super::names::{AMBIGUOUS_NAMES, SENDERS, meanings};
 use super::{Columns, Meaning};
@@ -19,6 +20,7 @@ impl Columns {
     /// a column's contents instead of its name.
     pub(in crate::logs) async fn infer(table: &Table, notes: &mut Notes) -> Columns {
         let mut columns = Columns { meanings: meanings(&table.names), names: table.names.clone() };
+        // An odd step samples both kinds of row if they alternate, as sends and receipts may.
         let step = table.rows.len().div_ceil(SAMPLE).max(1) | 1;
         let sample = Sample(table.rows.iter().step_by(step).collect());
         columns.check_clock(&sample, notes);

@@ -176,10 +176,13 @@ impl Part<'_> {
         self.lines.get(at)?.clock.is_none().then_some(at)
     }
 
-    /// Returns `given` if it is set, and otherwise detects the layout. If there is no text directly
-    /// above the first clock line, the clock comes first. If there is, that text could be an event
-    /// or a title, so the layout with the higher `layout_score` wins. A note reports this guess,
-    /// unless the text comes first and no text follows the last clock line.
+    /// Returns `given` if it is set, and otherwise detects the layout.
+    ///
+    /// If there is no text directly above the first clock line, the clock comes first. If there is,
+    /// that text could be an event or a title, so the layout with the higher `layout_score` wins.
+    ///
+    /// The user is told about this guess, except in the clear case: `TextFirst` wins, and no text
+    /// follows the last clock line.
     fn layout(&self, given: Option<Layout>, notes: &mut Notes) -> Layout {
         let has_text = |at: Option<usize>, layout| {
             let text = at.and_then(|at| self.text_of(at, layout));

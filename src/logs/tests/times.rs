@@ -8,7 +8,8 @@ const SECOND: i64 = 1_000_000;
 const HOUR: i64 = 3_600 * SECOND;
 const DAY: i64 = 24 * HOUR;
 
-/// Returns the times in microseconds, and the notes.
+/// Parses `texts` as one column of a log. Returns the times in microseconds, and the notes that
+/// tell the user what was guessed.
 fn read(texts: &[&str]) -> (Vec<Option<i64>>, Vec<String>) {
     let (texts, mut notes) =
         ((1..).zip(texts.iter().copied()).collect::<Vec<_>>(), Notes::default());

@@ -23,8 +23,9 @@ impl Federation {
         all.map(|replica| self.replica(source, replica)).collect()
     }
 
-    /// Sends sub-query `at` of query `number` to the next replica that has not been tried. If there
-    /// is none and no attempt is outstanding, marks the sub-query as missing.
+    /// Sends a sub-query to the next node of its source that has not been tried. If there is none
+    /// and no attempt is outstanding, marks the sub-query as missing. `number` identifies the
+    /// query, and `at` is the sub-query's index in it.
     pub(super) fn send_next(
         &self,
         node: &mut Engine,

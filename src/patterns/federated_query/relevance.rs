@@ -54,8 +54,9 @@ impl Federation {
         })
     }
 
-    /// Returns whether every sub-query to this source is the second half of a bind join, so that it
-    /// fetches only the rows for given keys.
+    /// Returns whether every sub-query to this source fetches only the rows for keys that an
+    /// earlier sub-query returned (a bind join). For example, it fetches only the prices of a
+    /// client's stocks.
     fn is_read_by_keys(&self, source: u8) -> bool {
         let mut parts = self.split.parts.iter().filter(|part| part.query.source == source);
         parts.all(|part| !part.depends_on.is_empty())

@@ -102,8 +102,8 @@ impl Lesson for LeaderFollower {
         Network { legs, ..Network::calm(Delay::Constant(HOP)) }
     }
 
-    /// Sets no practical limit, because `Protocol::rests` ends the run as soon as resending can
-    /// change nothing more.
+    /// Lets a run continue for up to a day after its last intervention. No tighter limit is needed,
+    /// because `Protocol::rests` ends the run as soon as resending can change nothing more.
     fn settle(&self) -> Span {
         Span::seconds(86_400)
     }

@@ -1,5 +1,5 @@
 //! Connects the users, replicas and failover manager to the simulator by implementing `Protocol`.
-//! This includes when a run ends, and which messages the replication lag delays.
+//! Decides when a run ends, and which messages are delayed by the replication lag.
 
 use super::cast::{FIRST_LEADER, USERS};
 use super::history::History;

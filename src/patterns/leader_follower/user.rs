@@ -29,7 +29,8 @@ pub struct User {
     // In memory
     /// The unanswered saves, by request number.
     pub(super) saves: SortedMap<u32, Address>,
-    /// The number of the unanswered reload. Any new request abandons it, as in a browser.
+    /// The request number of the unanswered reload. Any new request abandons that reload, as in a
+    /// browser.
     pub(super) reload: Option<u32>,
 }
 

@@ -80,7 +80,8 @@ impl LeaseRecord {
 pub struct Reservation {
     /// The node that the lease is reserved for.
     pub holder: NodeId,
-    /// The sequence number of the holder's request that was last granted or promised.
+    /// The sequence number of the holder's latest request that this coordinator granted or
+    /// promised.
     pub request: u32,
     /// The fencing token. It is `None` after a replicated coordinator has promised the lease and
     /// before the holder confirms its token.
@@ -339,8 +340,9 @@ impl Lease {
         self.send_grant(from, (request, token), io);
     }
 
-    /// Handles `Confirm`, the second round with replicated coordinators: a node that has a majority
-    /// of promises announces its token.
+    /// Handles `Confirm`, which only replicated coordinators receive. They grant a lease in two
+    /// rounds. First, each answers `Acquire` with a `Promise`. Then the node that has a majority of
+    /// promises announces its token in `Confirm`.
     fn confirm(
         &self,
         coordinator: &mut Coordinator,

@@ -1,9 +1,9 @@
-//! The story that narrates a run outside the chapters: which event triggers each part, and which
-//! question the part asks. The wording is in `text/story.rs`, and the answers are in
-//! `story_questions.rs`.
+//! The narration of any run that is not a chapter, such as an experiment: which event triggers each
+//! story part, and which question the part asks. The wording is in `text/story.rs`, and the answers
+//! are in `story_questions.rs`.
 //!
-//! A part is a short caption. It depends only on what happens in the run, not on the script, so it
-//! can narrate any run.
+//! A part is a short caption. It depends only on what happens in the run, not on the story's
+//! scripted commands and faults, so it can narrate any run.
 
 use super::cards::harmful_write;
 use super::guarantees::holders;
@@ -258,8 +258,8 @@ fn stale_trade(now: &Now) -> Option<String> {
     Some(text::stale_trade(first, trades.off) + if is_unfenced { text::UNFENCED } else { "" })
 }
 
-/// Returns a custom description for two kinds of step: a user command, and a trader's receipt of a
-/// price that its node fetched from the store.
+/// Returns a custom caption for two kinds of step. One is a user's command. In the other, a trader
+/// receives a price from a node that had to fetch it from the store.
 pub(super) fn caption(now: &Now) -> Option<String> {
     let Some((who, command)) = now.command() else { return fetched_caption(now) };
     let trader = who.0.saturating_sub(now.protocol.store().0);

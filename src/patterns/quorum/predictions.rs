@@ -109,6 +109,9 @@ fn simulate_wars(quorum: &Quorum, after: Span, runs: u32, mut each: impl FnMut(u
     let (network, has_near) = (quorum.network(), quorum.latency == Latency::Wan);
     let mut rng = Random::stream(0, Tag::Test, [0; 3]);
     let mut spans = vec![[Span(0); 2]; quorum.n.into()];
+    // Draws a round trip to each clinic. `first` is the index of the request's delay distribution
+    // in `network.legs`: 0 for a write, 2 for a read. The reply uses the next index. For the one
+    // nearby clinic of `latency=wan`, both indexes are 4 higher.
     let mut sample_trips = |first: usize, trips: &mut [RoundTrip]| {
         let near_index = below(&mut rng, quorum.n.into()) as usize;
         if let [every] = &*network.legs {

@@ -1,6 +1,9 @@
 //! Connects the sharding nodes to the simulator: creates and names them, including the spare that
-//! can join later, and dispatches their inputs. Sets the interval for resending maps and handoffs.
-//! If a move of carts is blocked, the run ends without counting that as a violation.
+//! can join later, and dispatches their inputs. Sets the interval for resending shard maps and
+//! handoffs (carts sent to their new owner).
+//!
+//! A move of carts is blocked while a node that takes part is down, paused or cut off. The run then
+//! ends, and the unfinished move does not count as a violation.
 
 use super::algorithm::Line;
 use super::app_server::AppServer;

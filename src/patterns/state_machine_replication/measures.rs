@@ -54,8 +54,8 @@ pub(super) fn metrics(run: &Run<'_, Raft>) -> Vec<Metric> {
         Some(run.costs.forced_writes as f64),
         count(history.deliveries.items().len()),
     ];
-    let timings = text::METRICS.iter().zip(values);
-    timings.map(|((name, label), value)| Metric::new(name, label, value)).collect()
+    let named = text::METRICS.iter().zip(values);
+    named.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
 /// Returns the binomial coefficient C(n, k).
@@ -162,9 +162,9 @@ pub fn commit_ms(raft: &Raft) -> f64 {
         + force
 }
 
-/// Returns the expected share of split votes and the election time. The followers' timeouts start
-/// at the failed leader's last message, and a candidate's request arrives after one fsync and one
-/// delay.
+/// Predicts the share of split votes and the election time after the leader crashes. The model
+/// assumes that a follower's election timer starts when the leader's last message arrives. It also
+/// assumes that a vote request takes one fsync plus one message delay.
 fn elections(raft: &Raft) -> Vec<Theory> {
     let nodes = raft.initial_voters().count() as u32;
     let alive = nodes - 1;

@@ -5,8 +5,8 @@
 //! rule is disabled.
 //!
 //! The checks do not model time, so a timer may fire at any moment. The number of timers that fire
-//! is bounded, because elections could otherwise repeat forever. Clocks stand still, so a node that
-//! has heard from a leader once considers that leader alive forever.
+//! is bounded, because elections could otherwise repeat forever. Clocks stand still, so once a node
+//! has heard from a leader, it considers that leader alive forever.
 //!
 //! Most checks turn off Raft's PreVote and CheckQuorum extensions, because these extensions only
 //! ever suppress votes and messages. Only the checks that test these extensions turn them on.

@@ -149,11 +149,11 @@ macro_rules! two_changes {
     };
 }
 
-/// Two leaders' changes with every rule on: the second leader must commit an entry first, and
-/// cannot.
+/// Two leaders try to change the same configuration, with every rule on. The second leader must
+/// commit an entry first, and cannot.
 pub const TWO_CHANGES: &str = two_changes!("");
-/// Two leaders' changes with the rule `commit-first` off. This is the counterexample that the model
-/// checker found.
+/// Like `TWO_CHANGES`, but with the rule `commit-first` off. This is the counterexample that the
+/// model checker found.
 pub const TWO_CHANGES_MISTAKE: &str = two_changes!("&off=commit-first");
 
 /// D is added with an empty log while a voter is down, so nothing can be committed without D.

@@ -51,8 +51,8 @@ pub struct TxHistory {
     pub decisions: SortedMap<NodeId, Decision>,
     /// The time and outcome of the coordinator's decision.
     pub verdict: Option<(Time, Decision)>,
-    /// The latest time at which a participant applied the decision, or applied or released its
-    /// change.
+    /// The latest time at which a participant applied the decision. In a saga or with
+    /// `protocol=none`, it is the time of the latest debit, credit or release of a pending credit.
     pub applied: Option<Time>,
     /// The time at which the coordinator had every participant's acknowledgment.
     pub ended: Option<Time>,
@@ -275,9 +275,9 @@ impl TxHistory {
         first
     }
 
-    /// Records a precommit. The participant now knows the outcome and is no longer in doubt. A
-    /// participant that has crashed stays in doubt, however, because the others may have finished
-    /// without it.
+    /// Records a precommit. The participant now knows the outcome and is no longer in doubt. But if
+    /// it has restarted during the transaction, it stays in doubt, because the others may have
+    /// finished while it was down.
     fn precommit(&mut self, now: Time, who: NodeId) {
         self.precommitted.insert(who);
         if !self.failed.contains(&who) {

@@ -236,9 +236,10 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Handles a prepare request. A duplicate gets the same vote as the original, or no reply if
-    /// that vote is not on disk yet or the node has since been told the decision. The request is
-    /// queued while another transaction holds the lock.
+    /// Handles a prepare request, or queues it while another transaction holds the lock.
+    ///
+    /// A duplicate request gets the same vote as the original. It gets no reply if that vote is not
+    /// on disk yet, or if the node has already been told the decision.
     fn prepare(
         &self,
         bank: &mut Bank,
@@ -411,6 +412,7 @@ impl TwoPhaseCommit {
     }
 
     pub(super) fn abort(&self, bank: &mut Bank, tx: Tx, why: Why, io: &mut Context<'_, Self>) {
+        // Under presumed abort, an abort is neither forced to disk nor acknowledged.
         let (decision, lazy) = (Decision::Abort, self.variant == Variant::PresumedAbort);
         if bank.done.contains_key(&tx) {
             if !lazy && bank.decided_durably(tx, decision) {

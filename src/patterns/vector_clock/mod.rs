@@ -127,8 +127,8 @@ impl Lesson for VectorClocks {
     }
 
     fn checker_covers(&self, guarantee: &str) -> bool {
-        // Exclude the last-writer-wins merge and the check of the event clocks, because both
-        // compare timestamps.
+        // The checker does not model time. So exclude the last-writer-wins merge and the check of
+        // the event clocks, which both compare timestamps.
         self.merge != Merge::LastWriterWins && guarantee != guarantees::ORDERED
     }
 

@@ -30,9 +30,9 @@ pub struct Server {
     pub events: VectorClock,
     /// Number of restarts. It survives every crash.
     pub boots: u16,
-    /// The version vector entry in which the server counts. It survives every crash. After losing
-    /// its disk, the server moves on to its next slot. A real server would generate a fresh random
-    /// name instead.
+    /// The version vector entry (slot) in which the server counts. It survives every crash. After
+    /// losing its disk, the server moves on to its next slot, such as from S1 to S1#2. A real
+    /// server would pick a random name for the new slot instead.
     pub slot: Slot,
     /// The post. Stored on disk.
     pub feed: Feed,
@@ -42,7 +42,8 @@ pub struct Server {
     pub changes: u32,
     /// The revision of this server's state that each neighbor is known to have. Volatile.
     pub known: SortedMap<NodeId, Revision>,
-    /// The held-back comments. Volatile.
+    /// The comments that are not shown yet, because comments that they depend on are missing.
+    /// Volatile.
     pub held: HoldBackQueue,
     /// Whether the gossip timer is armed.
     pub round: Round,

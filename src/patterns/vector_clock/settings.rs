@@ -44,9 +44,9 @@ settings! {
         off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
     }
     so {
-        /// Number of gossip periods for which a run continues once only gossip remains. The limit
-        /// grows with the loss rate, and lets the servers converge even with an unfavorable seed.
-        /// It therefore cuts off only runs that cannot converge.
+        /// Maximum number of gossip rounds for which a run continues when nothing but gossip is
+        /// left to do. It is high enough for the servers to converge even after an unlucky series
+        /// of lost messages, so it cuts off only runs that cannot converge.
         rounds: u32 = rounds;
     }
 }

@@ -110,7 +110,8 @@ impl PostClock {
         self.counts.0.entries().map(|(_, count)| count).sum()
     }
 
-    /// Returns the wire size in bytes: 4 per slot and 8 per count. Zero entries are not sent.
+    /// Returns the wire size in bytes. Each entry takes 12: 4 for the slot's name and 8 for its
+    /// count. Entries with a count of 0 are not sent.
     pub fn bytes(&self) -> u64 {
         12 * self.counts.0.len() as u64
     }

@@ -7,8 +7,8 @@ use super::{VersionVectors, text, version};
 use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use crate::sim::{NodeId, World};
 
-/// Returns the command argument for the number of items in a movement. The command's form offers
-/// `suggested` as the default.
+/// Returns the command argument for the number of items to receive or ship. The command's form
+/// offers `suggested` as the default.
 const fn items(suggested: i64) -> ArgSpec {
     ArgSpec { label: text::ITEMS, kind: ArgKind::Number(1, 1_000, suggested) }
 }
@@ -23,8 +23,8 @@ const fn counted(suggested: i64) -> ArgSpec {
 }
 
 /// Command arguments whose suggested values suit the opening stock. Each row is (minimum opening
-/// stock, the warehouse and amount of a movement, the result of a stock count). The first row whose
-/// minimum is met applies.
+/// stock, arguments for receiving or shipping, argument for counting the stock). The first row
+/// whose minimum is met applies.
 static AMOUNTS: [(i64, [ArgSpec; 2], ArgSpec); 4] = [
     (90, [WAREHOUSE_ARG, items(20)], counted(90)),
     (20, [WAREHOUSE_ARG, items(5)], counted(20)),

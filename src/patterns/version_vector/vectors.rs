@@ -1,9 +1,9 @@
 //! Plain version vectors: how they compare, which versions survive a write or a merge, and pruning,
 //! which drops a vector's oldest entries.
 //!
-//! They are due to Parker and others (1983). Every version has its own vector, with an entry for
-//! each replica that accepted (coordinated) a write. One vector *descends from* another if it is at
-//! least as large in every entry.
+//! Version vectors come from Parker and others (1983). Every version has its own vector, with an
+//! entry for each replica that accepted (coordinated) a write. One vector *descends from* another
+//! if it is at least as large in every entry.
 //!
 //! For example, neither of `[2, 0, 0]` and `[0, 1, 0]` descends from the other. Their versions are
 //! concurrent, which is a conflict. `[2, 1, 0]` descends from both, so its version replaces them.
@@ -134,9 +134,12 @@ pub fn join(siblings: &[Sibling]) -> VectorClock {
     all
 }
 
-/// Stores a write that the warehouse `version.dot.who` coordinates. Its vector is `context` (the
-/// vector that its writer had read), with the coordinator's entry set to the count in the write's
-/// dot. The write replaces every sibling whose vector is less than or equal to the new one.
+/// Stores a write. `version.dot` identifies it, as the warehouse that coordinates it and that
+/// warehouse's count of writes.
+///
+/// The write's vector is `context` (the vector that its writer had read), with that warehouse's
+/// entry set to that count. The write replaces every sibling whose vector is less than or equal to
+/// the new one.
 pub fn write(siblings: &mut Vec<Sibling>, version: Version, context: &VectorClock) {
     let Dot { who, count } = version.dot;
     let mut vector = context.clone();

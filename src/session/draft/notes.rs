@@ -1,6 +1,6 @@
-//! The notes that an author is writing: adding, moving, removing and restoring them, and the
-//! warning about one that is too long. By default, playback stops at a new note. The limits on
-//! notes are in `src/session/notes.rs`.
+//! The notes that an author, such as a teacher, attaches to a run's events: adding, moving,
+//! removing and restoring them, and the warning about one that is too long. By default, playback
+//! stops at a new note. The limits on notes are in `src/session/notes.rs`.
 //!
 //! A note stays at the same moment when the author changes the run. Event numbers shift, so the
 //! note finds its event again by the event's time and caption.

@@ -1,8 +1,9 @@
-//! Keeps an author's draft in step with the run on screen, and serializes it for storage.
-//! Implements **Restore the earlier draft** and **Edit this exercise**.
+//! Keeps a teacher's draft of notes or of an exercise in step with the run on screen, and
+//! serializes it for storage. Implements **Restore the earlier draft** and **Edit this exercise**.
 //!
 //! Editing the run updates the current draft. Opening an unrelated run starts a new draft, and
-//! keeps the old one so that it can be restored. The notes in the link tell the two cases apart.
+//! keeps the old one so that it can be restored. A run counts as unrelated if its link has notes
+//! that did not come from this draft.
 
 use super::{BudgetRow, Draft, GoalRow, run_of};
 use crate::exercise::altered::goal_without_record;
@@ -153,9 +154,9 @@ impl Draft {
         *self != Draft { run, left, sent, ..Draft::default() }
     }
 
-    /// Keeps an intervention's `Role::Given` when the author edits it. The draft identifies given
-    /// interventions by their text. So if the edited run `next` changes exactly one intervention,
-    /// this updates that text in the draft.
+    /// Keeps an intervention marked as given (part of the exercise's starting run) when the author
+    /// edits it. The draft identifies given interventions by their text. So if the edited run
+    /// `next` changes exactly one intervention, this updates that text in the draft.
     fn carry_role(&mut self, next: &Link) {
         let (old, new) = (&self.run.acts, &next.acts);
         let edits: Vec<_> = old.iter().zip(new).filter(|(old, new)| old != new).collect();

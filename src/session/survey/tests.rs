@@ -82,8 +82,8 @@ const SWEEP: Sweep = Sweep {
     seeds: 9,
 };
 
-/// A declared survey has a line for every `Setting`, and its results equal those of running each
-/// link separately.
+/// A survey that a pattern declares (a `Sweep`) plots one line for each of its `Setting`s. Its
+/// results equal those of running each link separately.
 #[test]
 fn a_declared_survey_is_made_of_links() {
     let catalog = catalog();

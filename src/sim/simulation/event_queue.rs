@@ -16,8 +16,8 @@ use std::collections::BinaryHeap;
 /// Due time, priority and insertion index.
 pub(super) type Key = (Time, Priority, u64);
 
-/// Initial capacity. It is enough for a short run, which matters because a survey executes
-/// thousands of short runs.
+/// Initial capacity. It lets a short run finish without reallocating, which matters because **Many
+/// runs** executes thousands of them.
 pub(super) const INITIAL_CAPACITY: usize = 32;
 
 pub(super) struct EventQueue<T> {

@@ -1,6 +1,6 @@
-//! The scheduling of a node's timers and fsyncs, and how faults affect it. A change of clock or
-//! disk speed reschedules them, and a crash cancels them. While a node is paused, its events wait
-//! in a backlog.
+//! Schedules a node's timers and fsyncs. A change of the node's clock reschedules its timers, a
+//! change of disk speed reschedules its fsyncs, and a crash cancels both. While a node is paused,
+//! its events wait in a backlog.
 
 use super::{ArmedTimer, DeliveryStatus, Item, PendingFsync, Priority, Simulation};
 use crate::sim::protocol::Protocol;

@@ -18,8 +18,9 @@ const MARGIN_TOP: f64 = 18.0;
 pub const ROW_HEIGHT: f64 = 6.0;
 /// Height of the time labels at the bottom.
 pub const TIME_LABELS_HEIGHT: f64 = 17.0;
-/// Maximum number of rows of event marks. A chart with more lines has a single row, which shows the
-/// marks of the highlighted line, or of all lines if none is highlighted.
+/// Maximum number of rows of event marks. Each plotted line normally has its own row. A chart with
+/// more lines than this has a single row, which shows the marks of the highlighted line, or of all
+/// lines if none is highlighted.
 pub const ROWS_MAX: usize = 4;
 
 /// The y-axis of a chart.

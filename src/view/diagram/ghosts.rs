@@ -1,5 +1,7 @@
 //! Draws the previous run (the ghost) in the space-time diagram, as thin gray lines behind the
 //! current run. It shows only the events and messages that the current run lacks, up to a limit.
+//!
+//! In this file, "the other run" is the ghost.
 
 use super::fold;
 use super::layout::Plot;

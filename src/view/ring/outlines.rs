@@ -29,7 +29,8 @@ use crate::view::svg::path::PathData;
 const PADS: [f64; 2] = [10.5, 6.0];
 const CORNER: f64 = 15.0;
 const TEXT_SIZE: f64 = 13.0;
-/// Maximum number of discs for which outlines are drawn. With more, groups are indistinguishable.
+/// In a crowded ring, nodes are drawn as small discs instead of cards. With more discs than this,
+/// no outlines are drawn, because the groups could not be told apart.
 const DISCS_MAX: usize = 24;
 /// Minimum length of an outline's edge for a caption to be placed at it.
 const EDGE_MIN: f64 = 60.0;

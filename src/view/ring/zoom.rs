@@ -1,4 +1,4 @@
-//! Computes how far the ring view may be enlarged on a large screen.
+//! Computes how far the ring view (the nodes as a ring of cards) may be enlarged on a large screen.
 
 use super::layout::{Form, ring};
 use super::{TopologyOptions, with_valid_size};

@@ -9,11 +9,11 @@
 
 use crate::draw::{Capsule, Geometry, Item, Scene, Shape};
 
-/// Distance that a new item drops while it fades in.
+/// Distance that a new item slides down while it fades in.
 const DROP: f64 = 8.0;
 
 /// Returns the picture at a point in the transition. `time` runs from 0, which gives `from`, to 1,
-/// which gives `to`. If the scenes are laid out for different rooms, the result is always `to`.
+/// which gives `to`. If the scenes have different canvas sizes (rooms), the result is always `to`.
 ///
 /// `from` may itself be a frame, so a transition can be interrupted without a jump.
 pub fn frame(from: &Scene, to: &Scene, time: f64) -> Scene {

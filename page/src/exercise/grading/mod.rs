@@ -1,6 +1,6 @@
 //! The grading page, "Mark hand-ins", which turns students' solutions into a gradebook. It accepts
-//! dropped files, including a worksheet, and prefills the exercise that the lecturer came from. Its
-//! title and introduction are in `src/guide/page_list.rs`.
+//! dropped files, including a worksheet. If the lecturer opens it from an exercise, it prefills the
+//! form with that exercise. The page's title and introduction are in `src/guide/page_list.rs`.
 //!
 //! Grading runs in the browser, and nothing is uploaded.
 //!
@@ -73,7 +73,7 @@ pub enum Msg {
     Repeats(Repeats),
     /// Read the student IDs from the column with this heading, and grade again.
     IdColumn(String),
-    /// Show other rows of the results.
+    /// Change which rows of the results are shown.
     List(Listing),
     /// The lecturer entered points: the student's index, the item's index and the entered text.
     SetPoints(usize, usize, String),

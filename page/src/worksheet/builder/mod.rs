@@ -63,8 +63,8 @@ impl Component for Builder {
 
     fn create(ctx: &Context<Self>) -> Builder {
         set_title(&format!("{} · patternscope", Page::WORKSHEET.title()));
-        // End any preview of the worksheet. Otherwise the student's bar would appear above the runs
-        // that the lecturer opens next to prepare items.
+        // End any preview of the worksheet. The lecturer opens runs to prepare items, and those
+        // would otherwise show the worksheet bar that students see.
         storage::deactivate();
         Builder {
             sheet: storage::draft(),

@@ -86,8 +86,8 @@ fn blade(key: &str, frame: Rect, name: &str, color: Color, outage: Option<Outage
     Item::new(key, frame).shapes([hull, title]).child(state)
 }
 
-/// Returns the gateway's background. It is separate from the gateway's outline, so that the request
-/// pipes can be drawn on top of it.
+/// Returns the gateway's background. It is separate from the gateway's outline, so that the lines
+/// that show client traffic can be drawn on top of it.
 pub(super) fn gateway_background(fleet: &Fleet<'_>) -> Item {
     let frame = fleet.layout.gateway;
     let outage = things::outage(fleet.shot.status(GATEWAY));

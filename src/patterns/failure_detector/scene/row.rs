@@ -34,8 +34,8 @@ pub(super) struct MonitorView<'s> {
     pub(super) silence: Span,
     /// φ, or the share of the timeout that has passed.
     pub(super) suspicion: f64,
-    /// The latest heartbeats, newest first, as (index of its note in the shot's notes, time since
-    /// it arrived).
+    /// The latest heartbeats, newest first. Each is (index in `Shot::notes` of its `Note::Heard`,
+    /// time since it arrived).
     pub(super) hearts: Vec<(usize, Span)>,
     /// The time between the last two heartbeats.
     pub(super) gap: Option<Span>,

@@ -128,8 +128,7 @@ fn pipe(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         .backdrop()
 }
 
-/// After a failover, the clients' total past wait is shown only if it is at least this long. They
-/// would not notice a shorter one.
+/// Minimum total wait that is still shown after a failover. Clients would not notice a shorter one.
 const MIN_SHOWN_DOWNTIME: Span = Span(100_000);
 
 /// Returns the label that says how long a service's clients have been waiting for answers. While

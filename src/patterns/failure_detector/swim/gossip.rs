@@ -78,9 +78,9 @@ impl Gossip {
 }
 
 impl Handler<'_, '_> {
-    /// Returns the updates to piggyback on a message to `to`. If this member lists `to` as anything
-    /// other than alive, that entry is the first update. This lets `to` refute the entry
-    /// (Lifeguard's buddy system).
+    /// Returns the updates to piggyback on a message to `to`. If this member believes that `to` is
+    /// suspect, dead or gone, the first update says so, which lets `to` refute it. The Lifeguard
+    /// paper calls this the buddy system.
     pub(super) fn piggyback_for(&mut self, to: NodeId) -> Vec<Update> {
         let by = self.io.me();
         let status = self.member.roster.get(&to).copied();

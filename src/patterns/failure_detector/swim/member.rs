@@ -43,7 +43,7 @@ pub struct Probe {
 pub enum Route {
     /// Only directly from the target.
     Straight,
-    /// Directly, or through the members that were sent a ping-req.
+    /// Directly, or through the members that were asked to ping the target (with a ping-req).
     Around,
 }
 
@@ -75,8 +75,9 @@ pub struct Suspicion {
     ///
     /// - The timer fires late because this member was paused. The suspect gets one more period from
     ///   then, because its refutation may be among the queued messages.
-    /// - A confirmation would move the deadline far into the past. The late timer would look like a
-    ///   pause, so the deadline becomes the earlier of now and the old deadline.
+    /// - A confirmation shortens the timeout so much that the deadline would be far in the past.
+    ///   The timer would then seem late, as after a pause. So time is added until the deadline is
+    ///   now, or is the old deadline if that is earlier.
     pub forgiven: Span,
 }
 

@@ -78,8 +78,8 @@ fn interpolate(points: impl Iterator<Item = (f64, f64)>, at: f64) -> f64 {
     a.1 * (1.0 - share) + b.1 * share
 }
 
-/// Tests whether a detector that learns from the gaps has "up to 70% fewer false alarms" and is "30
-/// to 40% faster" than a fixed timeout.
+/// Tests two claims about a detector that learns from the intervals between heartbeats: that it has
+/// "up to 70% fewer false alarms" than a fixed timeout, and that it is "30 to 40% faster".
 ///
 /// If the connections differ, φ has 80% fewer false alarms than an equally fast timeout, and is 20%
 /// faster than a timeout with equally many false alarms. If all connections are alike, one timeout

@@ -57,6 +57,8 @@ impl HashJoin {
         })
     }
 
+    /// Continues the join of `inputs` (left, right) until `budget`, a number of rows to examine, is
+    /// used up. Returns whether the join is finished.
     pub(super) fn advance(
         &mut self,
         inputs: &[&[Row]],

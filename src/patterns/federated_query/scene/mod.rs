@@ -41,7 +41,8 @@ use timeline::Timeline;
 
 /// The cues that a chapter uses to select what is shown.
 pub(super) mod cue {
-    /// Shows the live price against its copy, even if a query has just finished.
+    /// Makes the inset compare the live price with its older copy, even if a query has just
+    /// finished.
     pub(crate) const PRICE: &str = "price";
     /// Labels the dots and the crosses between primaries and replicas.
     pub(crate) const LEGEND: &str = "legend";
@@ -148,15 +149,17 @@ impl<'s> SceneContext<'s> {
         ticks.is_some_and(|all| all.iter().skip(version as usize).any(|tick| tick.jump != 0))
     }
 
-    /// Returns the inset. In the narrow layout it is a single line of text. That line describes a
-    /// sale or the manager's outage if there is one, and otherwise summarizes the price chart or
-    /// the latency bars.
+    /// Returns the inset, the scene's small chart.
+    ///
+    /// The narrow layout has one line of text instead, which summarizes the chart. That layout has
+    /// no speech bubble either. So if the manager sells shares, or her laptop is down or paused,
+    /// the line reports that instead.
     fn inset(&self, speech: Option<&manager::Speech>) -> Item {
         let frame = self.layout.inset;
         let chart = price_chart::PriceChart::of(self);
         if self.layout.is_narrow() {
-            let sale = speech.and_then(|it| Some((it.summary.clone()?, it.color)));
-            let line = sale.or_else(|| chart.map(|it| it.summary()));
+            let spoken = speech.and_then(|it| Some((it.summary.clone()?, it.color)));
+            let line = spoken.or_else(|| chart.map(|it| it.summary()));
             let (label, color) = line.unwrap_or_else(|| latency_bars::summary(self));
             let line = shapes::fitted(frame.center(), &[&label, ""], frame.width, color);
             return Item::new(INSET, frame).shape(line);

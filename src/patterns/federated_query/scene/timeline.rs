@@ -48,6 +48,7 @@ impl<'s> Timeline<'s> {
     pub(super) fn of(shot: &Shot<'s, Federation>) -> Option<Timeline<'s>> {
         let is_alive = shot.status(ENGINE) != Status::Down;
         let engine = shot.world.node(ENGINE).engine().filter(|_| is_alive)?;
+        // Skip query 0, which only refreshes the engine's central copy of the data.
         let (number, running, answer) = match engine.running.iter().find(|(it, _)| **it > 0) {
             Some((number, running)) => (*number, running, None),
             None => {
@@ -83,6 +84,9 @@ impl<'s> Timeline<'s> {
         Some(timeline)
     }
 
+    /// Updates the attempts of sub-query `id` with `note`. No note reports a timeout, so a timeout
+    /// is inferred from what the engine does next: it sends a retry, or reports the sub-query as
+    /// missing. A retry ends at most one running attempt.
     fn apply(&mut self, id: SubId, note: &Note, time: Span) {
         let mut has_closed_one = false;
         for attempt in self.attempts.iter_mut().filter(|it| it.id.sub_query == id.sub_query) {

@@ -17,7 +17,8 @@ use crate::sim::{NodeId, Status};
 
 /// The font size of a server's title.
 const TITLE_SIZE: f64 = 15.0;
-/// In a slot of at least this height, the building is drawn above its label instead of beside it.
+/// Each log entry is an address, drawn as a building in a box (its slot). In a slot of at least
+/// this height, the building is above its label instead of beside it.
 const TALL_SLOT: f64 = 46.0;
 
 pub(super) fn replica(view: &View<'_>, id: NodeId, replica: &Replica) -> Item {
@@ -115,7 +116,8 @@ fn entry(view: &View<'_>, replica: &Replica, index: usize, slot: Rect) -> Item {
         .shapes(is_lost.then_some(cross))
 }
 
-/// Returns a card with the building and name of an address. Its top left corner is left free.
+/// Returns a card with the building and name of an address. Its top left corner is left free for
+/// the entry's log position.
 fn card(key: &str, slot: Rect, address: &Address, border: Color, dash: Dash) -> Item {
     let (ground, scale, name) = if slot.height < TALL_SLOT {
         let name = icons::label(address, slot.width - 52.0);

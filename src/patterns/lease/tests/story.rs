@@ -83,7 +83,7 @@ fn every_part_occurs_in_some_run_and_no_text_is_too_long() {
     assert_eq!(untold.collect::<Vec<&str>>(), [""; 0], "never told");
 }
 
-/// A learner who picked another answer can open a run in which that answer is correct.
+/// A learner who picked a wrong answer can open a run in which that answer is correct.
 #[test]
 fn alternative_answers_are_correct_in_their_runs() {
     crate::patterns::testing::check_alternative_answers::<Lease>();

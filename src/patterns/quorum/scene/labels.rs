@@ -13,7 +13,8 @@ pub(super) fn capitalized(word: &str) -> String {
     letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }
 
-/// Returns the allergies in lower case: "penicillin", or "latex and iodine" for siblings.
+/// Returns the allergies in lower case, such as "penicillin". If the copy holds concurrent versions
+/// (siblings), lists them all: "latex and iodine".
 pub(super) fn allergies(copy: &Copy) -> String {
     if is_blank(copy) {
         return "no allergies".to_string();

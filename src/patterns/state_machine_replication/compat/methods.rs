@@ -30,7 +30,7 @@ mod settings {
     use crate::patterns::state_machine_replication::Mistake;
 
     impl Mistake {
-        /// Whether the remaining rules ensure that every later leader has all committed entries.
+        /// Whether every later leader still has all committed entries despite this mistake.
         #[doc(hidden)]
         #[deprecated(note = "rules can be switched off in other ways, too")]
         pub fn keeps_what_is_committed(self) -> bool {

@@ -1,6 +1,7 @@
-//! The lines of text below the table of logs, and their order. Some count votes, copies of an
-//! entry, confirmations for a read, voters or running nodes. Others report a removed entry, a
-//! missing leader, or the time left on a lease. `table.rs` draws them.
+//! The status lines below the table of logs in the Raft scene, and their order. Most lines show a
+//! count: of votes, copies of an entry, confirmations for a read, voters or running nodes. The
+//! others report a removed entry, a missing leader, or the time left on a lease. `table.rs` draws
+//! them.
 
 use super::SceneContext;
 use super::cue::OVERWRITTEN;
@@ -188,7 +189,8 @@ fn copies(ctx: &SceneContext<'_>, count: &ReplicaCount, leader_count: usize) -> 
         _ if !ctx.reaches_majority(count.leader, voters) => {
             ("stored", ": too few", "stuck", PENDING)
         }
-        // The table may show more copies than the leader has heard of.
+        // Say "known to have", because the table may show copies that the leader has not heard of
+        // yet.
         _ => ("known to have", "", "waiting", PENDING),
     };
     let named = entry.filter(|entry| !matches!(entry.what, Payload::Voters(_)));

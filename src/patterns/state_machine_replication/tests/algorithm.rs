@@ -68,7 +68,7 @@ fn the_listing_follows_the_settings() {
     let (text, listing) = (rules::listing::<Raft>, Listing::of::<Raft>);
     assert!(listing("election=200ms").shows("random-timeout", "200ms, 400ms"));
     assert!(listing("snapshot=7").shows("snapshot", "7"));
-    // The handler that installs a snapshot has no line ids.
+    // Search the text, because the handler that installs a snapshot has no line ids to look up.
     assert_only_in("snapshot", &text("").to_lowercase(), &text("snapshot=off").to_lowercase());
     assert_eq!(listing("prevote=off").is_switched_on("ask-first"), Some(false));
     assert_eq!(listing("mistake=truncate").is_switched_on("cut-on-conflict"), Some(false));

@@ -187,8 +187,9 @@ impl<'r> Nemesis<'r> {
         }
     }
 
-    /// Generates load: the operators keep reading, and the sensor keeps sending alerts. An
-    /// occasional reset restarts the machine, so that later alerts change its status again.
+    /// Generates load from two clients: the operators keep reading, and the sensor keeps sending
+    /// alerts. Now and then the operators reset the factory machine, so that later alerts change
+    /// its status again.
     fn generate_load(&mut self, now: &Now<'_>) {
         let time = now.step.time;
         let is_idle = |id: NodeId| now.world.node(id).client().is_some_and(|it| it.open.is_none());
@@ -263,8 +264,8 @@ impl<'r> Nemesis<'r> {
         if self.one_in(4) { time } else { ends_at }
     }
 
-    /// Returns a partition that isolates `victim` together with the operators, and sometimes with
-    /// one more server.
+    /// Returns a partition that isolates `victim` together with the client that sends the reads
+    /// (the operators), and sometimes with one more server.
     fn isolate(&mut self, victim: NodeId) -> Fault {
         let companion = if self.one_in(4) { self.any_node() } else { victim };
         let near = [victim, companion, self.raft.operators()];

@@ -1,5 +1,5 @@
-//! The text that the learner reads in this pattern, with one file for each topic. The overview's
-//! text is in the pattern's `about.rs`.
+//! The text that the learner reads in the Raft pattern, with one file for each topic. The text of
+//! **About** is in the pattern's `about.rs`.
 //!
 //! Fixed text is kept in tables, where each entry has an id. The id never changes, but the wording
 //! may. Text that depends on a run comes from functions, which take the relevant facts as

@@ -1,6 +1,8 @@
-//! A participant in a saga. It keeps a credit pending (not spendable) until the coordinator
-//! releases it. Asked to undo (compensate) a step, it does so at most once, or cancels the step if
-//! that has not arrived yet. `no_protocol.rs` applies or rejects the step itself.
+//! A participant in a saga, whose step is one debit or credit. A credit stays pending (not
+//! spendable) until the coordinator releases it. A step is undone (compensated) at most once. If
+//! the compensation arrives before its step, the step is canceled.
+//!
+//! The code that applies or rejects a step is in `no_protocol.rs`.
 
 use crate::patterns::two_phase_commit::algorithm::Line;
 use crate::patterns::two_phase_commit::message::{Message, Note};
@@ -47,8 +49,8 @@ impl TwoPhaseCommit {
         bank.balance - self.pending_credits(bank).values().sum::<i64>()
     }
 
-    /// Reports a saga's credit as pending, unless that rule is disabled. Nothing is stored, because
-    /// `pending_credits` derives the pending credits from the log.
+    /// Reports a saga's credit as pending, unless `Line::Pending` is switched off. Nothing is
+    /// stored, because `pending_credits` derives the pending credits from the log.
     pub(crate) fn hold_credit(&self, tx: Tx, change: i64, io: &mut Context<'_, Self>) {
         if self.variant == Variant::Saga && change > 0 && io.line(Line::Pending) {
             io.note(Note::Pending { tx, amount: change });

@@ -1,6 +1,9 @@
-//! Detects the stages of a transfer that the story narrates (the request, the votes, the commit or
-//! abort), and audits. Also decides when to ask the learner about them, and which answer is right.
-//! The wording is in `text/story/transfer.rs`.
+//! Detects the moments that the story narrates: a transfer's request, its votes, its commit or
+//! abort, and the result of an audit. Also decides when to ask the learner about them, and which
+//! answer is right. The wording is in `text/story/transfer.rs`.
+//!
+//! Most functions return the text of one story part, or `None` if the current step does not trigger
+//! it. Those named `…_answer` return the index of the right option, once a step reveals it.
 
 use super::{Now, find_note, forced, is_decision_final, name, name_form, no_vote, tx_history};
 use crate::patterns::kit::faults::crashed;

@@ -42,7 +42,7 @@ fn a_rejected_step_is_explained_by_the_account_as_it_was() {
         ("3000", Refusal::Pending(1_000)),
         ("4000", Refusal::Balance),
         // The pending credit is released before the coordinator hears of the refusal. The caption
-        // must still name it as the reason.
+        // must still name that credit as the reason.
         ("3000~0.delay.N2-C.2.200ms~0.drop.N2-C.4", Refusal::Pending(1_000)),
     ] {
         let expected = text::saga::rejected(SECOND, N2, Some(refusal), 0);

@@ -1,5 +1,7 @@
-//! Tests that the experiments demonstrate the pattern's claims 1 to 10 and 12. The other claims are
-//! tested in `costs.rs` (11), `saga.rs` (13 and 14) and `replicas.rs` (15).
+//! Tests that the experiments demonstrate claims 1 to 10 and 12. A claim is a numbered statement
+//! about the pattern, such as "A single no stops it everywhere". Most are listed in `about.rs`.
+//!
+//! The other claims are tested in `costs.rs` (11), `saga.rs` (13 and 14) and `replicas.rs` (15).
 
 use super::{
     N1, N2, T1, T2, TRANSFER, applied, commit_point, has_note, link, run, sent, time_of, verdicts,
@@ -90,7 +92,8 @@ fn claim_4_a_crash_during_prepare_aborts() {
     let votes = sent(link("vote-never-leaves"), |it| matches!(it, Message::Yes { .. }));
     assert!(votes.iter().all(|vote| vote.from != N2), "Node 2's vote never leaves");
     assert!(has_note(link("vote-never-leaves"), &one_open), "the record was forced");
-    // Whether the disk finishes the write in progress is random. Both outcomes must be safe.
+    // Node 2 crashes during the fsync of its PREPARED record. The seed decides whether the record
+    // reaches the disk. Both outcomes must be safe.
     let (mut empty, mut prepared) = (0, 0);
     for seed in 0..40 {
         let query = format!("latency=constant&do=20ms.crash.N2~500ms.restart.N2&seed={seed}");

@@ -11,9 +11,12 @@ use crate::patterns::two_phase_commit::guarantees::AGREEMENT;
 use crate::patterns::two_phase_commit::record::Decision;
 use crate::run::digest::{DigestMatch, compare};
 
-/// A run in which a majority (the coordinator, Node 5 and Node 6) accepts COMMIT. Node 6 has a slow
-/// disk, so it accepts ballot 2 before it sends its promise for ballot 1. That promise used to omit
-/// the accepted COMMIT. Node 3 therefore proposed ABORT, and a later ballot adopted that ABORT.
+/// A run with five coordinators, which agree on the decision with Paxos. A majority of them (the
+/// first coordinator, Node 5 and Node 6) accepts COMMIT.
+///
+/// Node 6 has a slow disk, so it accepts ballot 2 before it sends its promise for ballot 1. That
+/// promise used to omit the accepted COMMIT. Node 3 therefore proposed ABORT, and a later ballot
+/// adopted that ABORT.
 const HIDDEN_PROPOSAL: &str = "coordinators=5&latency=constant&do=0.drop.C-N3.1~0.drop.C-N4.1~\
     40ms.cut.C-N2~40ms.cut.N2-C,N5,N6~0.delay.N2-N3.1.175ms~0.drop.N2-N3.2~0.drop.N3-C.1~\
     0.drop.N3-N5.1~0.drop.N4-N3.2~0.drop.N4-N3.3~0.drop.N4-C.2~0.drop.N4-N5.2~500ms.disk.N6.90ms~\

@@ -99,8 +99,8 @@ fn a_forced_write_makes_earlier_records_durable() {
     assert_eq!(log.after_crash().records().count(), 2);
 }
 
-/// END is written lazily. After a crash that loses it, the coordinator resends the decision, and
-/// the participants acknowledge again without changing anything.
+/// The END record is written without an fsync. After a crash that loses it, the coordinator resends
+/// the decision, and the participants acknowledge again without changing anything.
 #[test]
 fn the_decision_is_resent_if_end_is_lost() {
     let query = "latency=constant&do=80ms.crash.C~200ms.restart.C";

@@ -118,7 +118,7 @@ fn a_saga_that_stays_half_done_says_so() {
         };
         assert_eq!(shown(trace.last()), Some(cards::in_transit(1_000)), "{query}");
     }
-    // The request is still in flight when the coordinator crashes.
+    // The debit request to Node 1 is still in flight when the coordinator crashes.
     let later = run("protocol=saga&latency=constant&do=20ms.crash.C");
     assert_eq!(part_text(&later, "step"), Some(text::saga::step(N1, TRANSFER, 1_000, true)));
     // Every step is done, but Node 2 has not received the release of its credit.

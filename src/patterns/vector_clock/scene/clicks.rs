@@ -22,6 +22,7 @@ pub(super) struct Click<'s> {
     pub(super) event: u32,
     pub(super) user: &'s str,
     pub(super) server: NodeId,
+    /// The entry of the version vector in which the server counted the click.
     pub(super) slot: Slot,
     /// The 1-based number of this click within `slot`, which is the slot's count right after the
     /// click.

@@ -36,8 +36,8 @@ pub fn entry(slot: Slot, count: u64, is_own: bool, was_own: bool) -> String {
     }
 }
 
-/// Describes the entry for server `who` in an event clock. `is_own` says whether the clock
-/// belongs to that server.
+/// Describes the entry for server `who` in a server's vector clock, which counts events, not likes.
+/// `is_own` says whether the clock belongs to `who`.
 pub fn events(who: NodeId, count: u64, is_own: bool) -> String {
     let events = pluralize(count, "event");
     if is_own {

@@ -14,8 +14,8 @@ use proptest::prelude::{Strategy, prop_oneof};
 use std::cell::Cell;
 use std::collections::BTreeSet;
 
-/// A replica's values in the reference model: the dot of each value, and the dots of all the writes
-/// that its writer had read.
+/// A replica's values in the reference model. Each is a pair: the dot (unique id) of the write that
+/// made the value, and the dots of all the writes that its writer had read.
 type ModelValues = Vec<(Dot<char>, BTreeSet<Dot<char>>)>;
 
 /// An operation at one replica. Clients and replicas are identified by index.

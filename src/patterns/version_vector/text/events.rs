@@ -92,13 +92,15 @@ fn comparison_flag(comparison: &Comparison) -> Option<String> {
 
 // Messages and notes.
 
-/// Formats a record, such as "130 at [2, 0, 0]". For siblings, the stocks come first because a
-/// message on screen shows only a few words: "130 | 60 at [2, 1, 0]".
+/// Formats a record as its stock and vector, such as "130 at [2, 0, 0]". With conflicting versions
+/// (siblings), all stocks come before the vector, because a message on screen shows only its first
+/// few words: "130 | 60 at [2, 1, 0]".
 fn describe_record(record: &Record) -> String {
     match record.versions().as_slice() {
         [] => "opening stock".to_string(),
         [version] => {
-            // Under last-writer-wins, show the dot. The timestamp would differ between runs.
+            // Under last-writer-wins, show the write's id (its dot), such as "A.2". The timestamp
+            // would differ between runs.
             let tag = match record.kind {
                 Kind::Newest(_) => dotted(version.dot),
                 Kind::Vectors(_) | Kind::Dotted(_) => tag_label(record.tag(version.dot).as_ref()),

@@ -1,6 +1,9 @@
 //! Phrases that several texts share, such as "ships 40 items", "60 or 130" and shortened lists of
-//! versions. Two longer ones state the correct stock, and explain why a stock count caused a
-//! delivery or shipment to be applied twice.
+//! versions. Also words the correct stock, and the explanation of why a stock count made a delivery
+//! or shipment apply twice.
+//!
+//! A *movement* is a delivery or a shipment. In a *stock count*, a person counts the items on the
+//! shelves.
 
 use crate::patterns::kit::words::{listed, pluralize};
 use crate::patterns::version_vector::message::ShownStock;
@@ -41,9 +44,12 @@ pub(super) fn describe_correct_stock(expected: &ExpectedStock) -> String {
     }
 }
 
-/// Returns an extra sentence if the shown stock is wrong because the latest stock count missed
-/// earlier movements, which are then applied twice. Otherwise returns an empty string. The sentence
-/// starts with ". ", so that it can be appended to an unfinished one.
+/// Returns an extra sentence if a stock count made the shown stock wrong, or else an empty string.
+///
+/// That happens if the counting warehouse had not heard of an earlier movement. The counted items
+/// already reflect that movement, and a later merge applies it again.
+///
+/// The sentence starts with ". ", so that it can be appended to an unfinished one.
 pub(super) fn counted_twice(expected: &ExpectedStock, shows: &ShownStock) -> String {
     let Some((count, _)) = expected.count.filter(|_| expected.is_explained(shows)) else {
         return String::new();

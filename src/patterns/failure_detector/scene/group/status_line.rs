@@ -1,6 +1,6 @@
 //! The status line above the scene of a SWIM group, and the scene's summary for screen readers. The
-//! line shows the number of messages per protocol period or, if live members have been declared
-//! dead, how many.
+//! line shows the number of messages per protocol period. If live members have been declared dead,
+//! it counts those instead.
 
 use super::{Group, beliefs};
 use crate::draw::Color;

@@ -1,8 +1,8 @@
 //! Tests that a SWIM member does not wrongly conclude that it was paused.
 //!
-//! A member infers a pause from a timer that fires late. But a timer can also seem late because the
-//! member's clock was changed, or because a confirmation moved a suspicion's deadline into the
-//! past.
+//! A member infers a pause from a timer that fires late. But a timer can seem late for two other
+//! reasons. The member's clock may have been changed. Or another member may have confirmed a
+//! suspicion, which shortens its timeout and can move the deadline into the past.
 
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::message::Note::Swim;
@@ -54,6 +54,8 @@ fn setting_a_clock_changes_nothing_that_members_do() {
     }
 }
 
+/// The digests come from an earlier version, which reported such false pauses. The fix changed the
+/// first and the third run, but not the second.
 #[test]
 fn only_digests_of_corrected_runs_are_from_an_earlier_version() {
     let wrong = "f706-G7jMhbMCdXmz47kOsh2IEouhNKBFKlZfIqv_t190NyNNOM3ZtJOAKiK8NgOebUabiahM";

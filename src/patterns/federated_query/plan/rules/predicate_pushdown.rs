@@ -1,6 +1,7 @@
-//! Moves each filter as close to the table scans as possible without changing the result. This
-//! covers filters above a left join (the rule `filter-above-left-join`) and copying a filter to the
-//! other side of a join. `plan/placement.rs` decides whether a source runs the filter.
+//! Predicate pushdown: moves each filter as close to the table scans as possible without changing
+//! the result. Decides when a filter must stay above a left join (the rule
+//! `filter-above-left-join`), and when it can be copied to the other side of a join.
+//! `plan/placement.rs` decides whether a source runs the filter.
 //!
 //! Whether a filter can move below an operator depends on the operator:
 //!
@@ -141,6 +142,9 @@ impl PredicatePushdown<'_> {
             all.extend(rest);
             return self.push_into_inner_join(join, all);
         }
+        // With `filter-above-left-join` off, WHERE predicates on the right input are pushed down
+        // too. This is deliberately wrong: left rows that they should remove are padded with NULLs
+        // instead.
         let (wrong, stay) = partition(rest, |part| is_rule_off && uses_only(part, &right));
         for part in &wrong {
             self.decisions.push(Decision::new(Rule::Filter, words::below_left_join(part)));

@@ -43,12 +43,13 @@ pub const EVERYWHERE: &str = ", as on every other running node";
 pub const NOTHING_LOST: &str = "So every request that was answered is still there.";
 /// A restarted node does not know what is committed.
 pub const DOES_NOT_KNOW: &str = "does not know yet which entries are committed";
-/// The reply comes from the session table.
+/// A repeated request is answered from the session table, which stores each client's last request
+/// number and reply.
 pub const REPEATS: &str = "repeats the answer that it gave then";
 /// The snapshot includes the session table.
 pub const WITH_SESSIONS: &str = "The number of each client's last request is part of the state, so \
                                  that a repeated request is still recognized.";
-/// PreVote would have prevented the disruption.
+/// PreVote would have kept a node from disrupting the leader with a new term.
 pub const WITH_PREVOTE: &str = "With PreVote, a node asks the others before it begins a new term.";
 /// One rule is switched off.
 pub const RULE_IS_OFF: &str = "A rule is off here";

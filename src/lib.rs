@@ -33,8 +33,8 @@
 //! [CRDTs](patterns::vector_clock::crdt).
 //!
 //! The modules that only the page and the command-line program use are public, but hidden from this
-//! documentation: `session`, `guide`, `native` and parts of `view`. So are the page's helpers in
-//! other modules.
+//! documentation: `session`, `guide`, `native` and parts of `view`. In the other modules, the items
+//! that only the page uses are hidden too.
 //!
 //! # Further reading
 //!

@@ -1,6 +1,7 @@
 //! An exercise's budget (`may=`): the interventions and changes of settings that the learner may
-//! use. Counts what an attempt uses ("2 lost messages"), with free repairs, and reports violations
-//! ("is locked", "is not allowed here"), including undoing the exercise's own faults.
+//! use. Counts what an attempt uses ("2 lost messages"), and reports violations ("is locked", "is
+//! not allowed here"). Repairing one's own fault is free, but undoing a fault that the exercise
+//! injects is a violation.
 //!
 //! A budget's entries look like this:
 //!
@@ -15,8 +16,8 @@
 //! An entry can list nodes, such as `A,B` above. For a message fault, these nodes are the allowed
 //! senders. For a network split, they are the nodes that may be cut off.
 //!
-//! Repairing a fault that the learner caused is free. For example, a budget that allows a crash
-//! also allows restarting that node.
+//! Repairs need no entry. For example, a budget that allows a crash also allows restarting that
+//! node.
 
 use super::Exercise;
 use crate::link::Link;
@@ -156,10 +157,11 @@ impl Allowed {
             |code: &str| self.only.is_empty() || self.only.iter().any(|one| one == code);
         let list = |codes: &str| codes.split(',').all(&is_allowed);
         match verb {
-            // A split cuts off every side except one, which counts as the remaining network. The
-            // entry names the nodes that may be cut off, so all other nodes must be on a single
-            // side. Nodes that the split does not list form one more side. A node is ignored if the
-            // entry names no node of its kind.
+            // The entry names the nodes that may be cut off, so all other nodes must stay together
+            // on one side. With nodes A, B and C, an entry for A allows `split.A` and `split.B,C`,
+            // but not `split.B`. Nodes that the split does not list form one more side. Only the
+            // kinds of node that the entry names matter: if it names only servers, a client may be
+            // on any side.
             "split" => {
                 let kind = |code: &str| cast.iter().find(|it| it.code == code).map(|it| it.kind);
                 let is_relevant = |code: &str| self.only.iter().any(|one| kind(one) == kind(code));

@@ -1,6 +1,6 @@
-//! Writes saved tables as CSV, and reads pasted CSV lists. The output has a byte order mark for
-//! Excel, and an apostrophe before any field that a spreadsheet could take for a formula. The
-//! reader tolerates stray quotes.
+//! Writes CSV for the tables that a user saves, and reads the CSV lists that a user pastes. The
+//! output has a byte order mark for Excel, and an apostrophe before any field that a spreadsheet
+//! could take for a formula. The reader tolerates stray quotes.
 //!
 //! The writer uses the `csv` crate. The reader is hand-written for two reasons. Pasted lists mix
 //! delimiters, and the crate would let one stray quote swallow all following lines.

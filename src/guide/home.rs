@@ -51,7 +51,7 @@ pub fn picture(_entry: &Entry, trace: &Trace) -> Markup {
 ///
 /// Both callbacks take a pattern's name. `progress` returns the reader's progress in that pattern,
 /// and `picture` returns the markup of the pattern's poster. `picture` is also called with
-/// [`LIVE`], and must then return the live scene.
+/// [`LIVE`], and must then return the animated scene below the headline.
 pub fn home(
     catalog: &Catalog,
     progress: impl Fn(&str) -> StoryProgress,

@@ -76,8 +76,9 @@ pub struct Punctuated<'t> {
     pub after: &'t str,
 }
 
-/// Splits `text` like [`pieces`], and attaches to each term the punctuation that touches it. A term
-/// is shown as a button, and browsers may break a line on either side of a button.
+/// Splits `text` like [`pieces`], and attaches to each term the punctuation that touches it.
+/// Otherwise a comma could wrap to the next line by itself, because a term is shown as a button and
+/// browsers may break a line beside a button.
 pub fn punctuated(text: &str) -> Vec<Punctuated<'_>> {
     const OPENING: [char; 3] = ['(', '“', '‘'];
     const CLOSING: [char; 9] = [')', '”', '’', '.', ',', ':', ';', '!', '?'];

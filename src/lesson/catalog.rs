@@ -55,7 +55,7 @@ impl CatalogEntry {
     }
 }
 
-/// All patterns, in teaching order.
+/// All patterns, in the order in which they were registered.
 pub struct Catalog {
     entries: Vec<CatalogEntry>,
     /// A link and its trace, which `keep` stored for the next call of `run`.

@@ -14,7 +14,8 @@ use super::{Columns, Log, decode};
 pub enum Input {
     /// The finished log.
     Log(Log),
-    /// A search that the caller must run first.
+    /// The log must be parsed with a regular expression. The caller has to run this search to get
+    /// the log's events.
     Search(Search),
 }
 

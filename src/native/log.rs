@@ -19,7 +19,8 @@ const EVENT_WIDTH: f64 = 28.0;
 /// The minimum and maximum width of the whole SVG, in pixels.
 const WIDTHS: (f64, f64) = (960.0, 8_000.0);
 
-/// Prints one execution of the log to `out`, and the importer's notes to standard error.
+/// Prints one of the log's executions (recorded runs) to `out`, and the importer's notes to
+/// standard error.
 pub(super) fn print(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
     let sources = cli.log.iter().map(|path| source(path)).collect::<Result<_, _>>()?;
     let typed = Expressions {

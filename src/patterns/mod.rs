@@ -1,6 +1,6 @@
 //! The list of all patterns, from which the catalog and the list of built-in worksheets are made.
-//! The order here is the catalog's. A pattern sets its position on the learning path in its own
-//! `guide/mod.rs`.
+//! The catalog keeps the order of this list. The learning path (the suggested order of study) is
+//! separate: each pattern sets its position there in its own `guide/mod.rs`.
 //!
 //! docs/adding-a-pattern.md shows how to add a pattern.
 

@@ -1,9 +1,10 @@
-//! **Check a snapshot**: decides whether a cut through a run is consistent, and describes the
-//! result, including the number of messages in the channels. A link stores the cut as `cut=`.
+//! Implements the **Check a snapshot** tool. The user picks a point in each node's history, and
+//! together these points form a cut. This file decides whether the cut is consistent, and describes
+//! the result, including the number of messages in the channels (in flight). A link stores the cut
+//! as `cut=`.
 //!
-//! A cut picks one point in each node's history, called that node's frontier. The node's events up
-//! to the frontier are inside the cut, and its later events are outside. A message can cross the
-//! cut in two ways:
+//! A node's point is called its frontier. The node's events up to the frontier are inside the cut,
+//! and its later events are outside. A message can cross the cut in two ways:
 //!
 //! | A message is sent | It is received | Result |
 //! |---|---|---|

@@ -32,8 +32,8 @@ pub enum Request {
     /// Run one of a pattern's model checks. The fields are the pattern's name and the check's
     /// index.
     Check(String, usize),
-    /// Find the shortest run that breaks the guarantee that a pseudocode line protects. The string
-    /// is the line's id.
+    /// Switch off a pseudocode line, and find the shortest run that then breaks the guarantee that
+    /// the line protects. The string is the line's id.
     Shortest(Link, String),
     /// Check whether an exercise can be solved with this many interventions.
     Fewer(Link, u32),
@@ -73,7 +73,7 @@ pub enum SolveResult {
     Already,
     /// The exercise can be solved with this many interventions.
     With(u32),
-    /// No solution was found, which proves nothing.
+    /// No solution was found. One may still exist, because the search is not exhaustive.
     Nothing,
 }
 

@@ -16,9 +16,11 @@
 //!
 //! This learner has reached part 7 of 8 in a story, answered a question well, and solved an
 //! exercise with 2 interventions. A bookmark is the furthest part reached in a story that has
-//! chapters. `stories` and `answers` list the most recent entry first. A further field, `chapters`,
-//! lists the chapters that were read to their end, as in `[["quorum",1]]`. `exercises`, `bookmarks`
-//! and `chapters` are omitted if they are empty.
+//! chapters. It counts the parts of all chapters, so its total differs from the one in `stories`.
+//!
+//! `stories` and `answers` list the most recent entry first. A further field, `chapters`, lists the
+//! chapters that were read to their end, as in `[["quorum",1]]`. `exercises`, `bookmarks` and
+//! `chapters` are omitted if they are empty.
 //!
 //! Fields are only ever added, so later versions can read this format.
 
@@ -202,9 +204,9 @@ impl Progress {
 
     /// Returns the index in `all` of the next interview question to ask.
     ///
-    /// The candidates are tried in this order. First comes a question that was answered badly at
-    /// least `RETRY_AFTER` questions ago, and then one that was never asked. Next is any other that
-    /// was answered badly, and last is the least recently asked one.
+    /// A badly answered question comes first, once `RETRY_AFTER` others have been answered after
+    /// it. Next come the questions that were never asked, and then the remaining badly answered
+    /// ones. If all were answered well, the least recently asked one is repeated.
     pub fn next(&self, all: &[String]) -> Option<usize> {
         let index_of = |answer: &Answer| all.iter().position(|name| *name == answer.question);
         // The index of each question already asked and whether it went well, most recent first.

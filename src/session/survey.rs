@@ -1,6 +1,7 @@
 //! A survey (**Many runs**, or a sweep) measures a pattern over many seeds. This file limits the
 //! number of runs, picks the values of a varied setting, splits the seeds among workers, and finds
-//! broken guarantees and typical runs. `page/src/panels/survey/mod.rs` sets the page's run count.
+//! broken guarantees and typical runs. The number of runs that the page asks for is in
+//! `page/src/panels/survey/mod.rs`.
 //!
 //! A survey is a Monte Carlo study, whose results are compared with the values that theory
 //! predicts.
@@ -244,7 +245,8 @@ impl Survey {
         labels.into_iter().next().unwrap_or_default()
     }
 
-    /// Returns the distinct sources of a metric's theoretical predictions.
+    /// Returns the formulas or references (`Theory::source`) behind a metric's theoretical
+    /// predictions, without duplicates.
     pub fn sources(&self, metric: &str) -> Vec<&'static str> {
         let mut all: Vec<&str> = Vec::new();
         for theory in self.rows().filter_map(|row| row.expected(metric)) {

@@ -1,6 +1,6 @@
 //! Finds the worksheet item that the current run belongs to, and decides whether the student has
 //! completed that item. An exercise is complete when it is solved. A chapter or a run is complete
-//! when the student reaches its end or its last note.
+//! when the student reaches the teacher's last note in it, or its end if it has no notes.
 //!
 //! A worksheet is a list of items that a teacher hands out.
 

@@ -9,13 +9,14 @@ use std::cell::Cell;
 
 /// Interchangeable nodes, and the functions that rename them in a protocol's state.
 ///
-/// Nodes are interchangeable under two conditions. First, renaming them before a move must give the
-/// same states as renaming them after the move. Second, no property may depend on their names. For
-/// example, a protocol that breaks ties by node id has no interchangeable nodes.
+/// Nodes are interchangeable under two conditions. First, renaming them before a move (one step of
+/// the checker, such as a delivery) must give the same states as renaming them after the move.
+/// Second, no property may depend on their names. For example, a protocol that breaks ties by node
+/// id has no interchangeable nodes.
 ///
 /// Each function must pass every node id in its value to the [`Renaming`].
 pub struct Symmetry<P: Protocol> {
-    /// The interchangeable nodes. The checker leaves out those that receive a command.
+    /// The interchangeable nodes. The checker does not rename those that receive a command.
     pub nodes: Vec<NodeId>,
     /// Renames the nodes in a node's state.
     pub rename_node: fn(&mut P::Node, &Renaming),

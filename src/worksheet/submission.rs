@@ -1,6 +1,7 @@
 //! A hand-in is a link that holds a student's ID, name and answers to a worksheet. This file reads
-//! and writes it, and decides what prevents handing in, such as a missing ID, and which items count
-//! as answered. A solution to another student's variant does not.
+//! and writes that link, and finds the problems that prevent handing in, such as a missing ID. It
+//! also decides which items count as answered: a solution to another student's variant does not
+//! count.
 //!
 //! A hand-in does not say whether its answers are correct. The grader replays each solution against
 //! the lecturer's copy of the worksheet, so a student gains nothing by editing the link.
@@ -135,6 +136,7 @@ impl Submission {
     }
 
     /// Returns the value of the link's `end` field: the number of answers, padded to two digits.
+    /// The parser uses it to detect a link that was cut short.
     fn end(&self) -> String {
         format!("{:02}", self.answers.len())
     }

@@ -43,7 +43,7 @@ pub enum Msg {
     Address,
     /// A pointer was pressed (`true`) or released.
     Pointer(bool),
-    /// Move through the history by this many entries.
+    /// Move through the browser's history by this many entries. A negative number goes back.
     GoHistory(i32),
     /// Compute the next slice of the pending run.
     NextSlice,
@@ -64,9 +64,9 @@ pub struct App {
     /// Created once, so that components with unchanged properties are not re-rendered.
     send: Callback<Action>,
     go_history: Callback<i32>,
-    /// The next run, while it is being computed.
+    /// The run that an action on the open session leads to, while it is being computed.
     pending: Option<background_run::PendingRun>,
-    /// The next link, while its pattern is loading.
+    /// The link to open next, while its pattern is loading or its run is being computed.
     loading: Option<navigation::Loading>,
     _keys: shortcuts::Listener,
     _pointer: pointer::PointerListener,

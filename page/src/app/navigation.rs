@@ -34,8 +34,9 @@ pub fn when_ready(on_ready: fn(Catalog)) {
     if is_loaded(&link.pattern) {
         let link = catalog.normalize(link);
         let Some(run) = catalog.get(&link.pattern).map(|lesson| lesson.derive(&link)) else {
-            // The address names no pattern, so its page is in the lazy chunk. Load that chunk
-            // before mounting, so that the static page is not replaced by "Loading…".
+            // The address names no pattern, so its page is in `lazy::CHUNK`, the views that are
+            // downloaded on demand. Load that chunk before mounting, so that the static page is not
+            // replaced by "Loading…".
             return when_loaded(lazy::CHUNK, move |_| finish(catalog));
         };
         return derive(run, move |trace| {

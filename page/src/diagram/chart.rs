@@ -190,6 +190,7 @@ impl Render<'_> {
         let mut all: Vec<(usize, f64)> =
             values.into_iter().enumerate().filter_map(|(at, value)| Some((at, value?))).collect();
         let chosen = self.view.chosen;
+        // Non-negative floats sort like their bits, so inverting the bits puts the largest first.
         sort_by_key(&mut all, |(at, value)| (chosen != Some(*at), !value.max(0.0).to_bits()));
         all.truncate(TOOLTIP_LINES);
         let side = if x > (left + right) / 2.0 { "told before" } else { "told" };

@@ -1,6 +1,6 @@
-//! The visible range of the diagram's time axis, including the default zoom and whether events
-//! start out spaced evenly or by time. The range scrolls to follow the playhead, and zooms in on
-//! the current part of the story.
+//! The visible range of the diagram's time axis. The range scrolls to follow the playhead, and
+//! zooms in on the current part of the story. This file also sets the default zoom, and whether
+//! events start out spaced evenly or by time.
 //!
 //! After the user pans or zooms, the range stops zooming to story parts until playback resumes. It
 //! still scrolls when the playhead moves out of view.
@@ -154,9 +154,9 @@ impl Viewport {
 
 /// Returns the event range of the story part to zoom in on, during the first reading of a story.
 ///
-/// Returns `None` before the first step, and while a cut is shown or an event is selected. Also
-/// returns `None` if the run has charts, because they share the axis and need to show earlier
-/// values.
+/// Returns `None` before the first step, and while an event is selected or a cut (a line across all
+/// lanes that marks a global state) is shown. Also returns `None` if the run has charts, because
+/// they share the axis and need to show earlier values.
 fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
     let has_begun = session.cursor > session.trace.opening;
     let is_studied = session.cut.is_some() || matches!(session.selected, Some(Target::Event(_)));

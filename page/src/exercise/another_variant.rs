@@ -1,9 +1,9 @@
 //! The "Another one like this" button, which opens a new variant of a solved exercise, or gives up
 //! after `VARIANTS_MAX` tries.
 //!
-//! Not every variant can be solved, so the button tries numbered variants until the solver solves
-//! one of them. The button then opens that variant, and remembers how many interventions the solver
-//! needed.
+//! Not every variant can be solved, so the button tries the next ones in turn (such as
+//! `stale-read.1`, then `stale-read.2`) until the automatic solver solves one of them. The button
+//! then opens that variant, and remembers how many interventions the solver needed.
 
 use super::solution_search::Solver;
 use crate::browser::{href, window};

@@ -10,8 +10,8 @@ use web_sys::File;
 pub enum Msg {
     /// Files were chosen or dropped.
     Files(Vec<File>),
-    /// The browser has loaded a file. The fields are the number of the file's selection
-    /// (`Selection::number`), the file's index in that selection, and its contents or an error.
+    /// The browser has loaded a file. Files that were chosen together form a selection. The fields
+    /// are `Selection::number`, the file's index in the selection, and its contents or an error.
     Read(u32, usize, Result<Source, String>),
     /// Parse the log for one more time slice.
     Slice,

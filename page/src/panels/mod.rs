@@ -1,6 +1,6 @@
 //! The panels beside the run, such as Settings, Guarantees, Inspect and Measure: their names, and
-//! the frame with the close button. Measure keeps its results while it is closed. The buttons that
-//! open the panels are in `tool_menu.rs`.
+//! the frame with the close button. The Measure panel keeps its results while it is closed. The
+//! buttons that open the panels are in `tool_menu.rs`.
 //!
 //! Some patterns add a panel for an operator tree, such as a query plan.
 

@@ -1,6 +1,7 @@
 //! Partitioning the network by dragging a line across the stage. If the line has nodes on both
-//! sides, a menu names the first few and offers "Split" and "Cut only →". Otherwise the line is
-//! discarded. On the ring of cards, it must start on the background.
+//! sides, a menu lists the first few nodes of each side and offers "Split" and "Cut only →".
+//! Otherwise the line is discarded. If the stage shows the nodes as a ring of cards, the drag must
+//! start on the background.
 
 use super::ring::Ring;
 use super::scene::Fitted;

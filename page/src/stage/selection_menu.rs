@@ -1,6 +1,7 @@
 //! The menu of a clicked node ("Crash", "Pause", "Cut off") or message ("Hold", "Drop",
-//! "Duplicate"). A node's first commands are shown directly, and the rest are under "More" with its
-//! clock and disk. In an exercise, a hint says if nothing is allowed or no interventions are left.
+//! "Duplicate"). A node's first two commands are shown directly. "More" has all of its commands,
+//! and the forms for its clock and disk. In an exercise, a hint says if nothing is allowed or no
+//! interventions are left.
 
 use super::clock_form::Clock;
 use super::command_form::{Command, Fields};

@@ -1,6 +1,6 @@
 //! The loop that animates the diagram, the chart and the ring of cards during playback or a single
-//! step, unless the user prefers reduced motion. A scene's transitions are timed in
-//! `stage/scene.rs`.
+//! step, unless the user prefers reduced motion. A pattern's own picture (its scene) is animated
+//! separately, by `stage/scene.rs`.
 //!
 //! Between two events, nothing changes except the simulated time, so no component needs to render
 //! again. A drawing renders once per event and registers its moving elements with the `Player`. One
@@ -85,6 +85,7 @@ enum TweenKind {
 struct Tween {
     from_us: f64,
     to_us: f64,
+    /// The timestamp of the first animation frame. It is negative until that frame runs.
     start_ms: f64,
     duration_ms: f64,
     /// Whether this is playback, so that reaching the end calls `tick` to advance to the next
@@ -99,6 +100,7 @@ struct State {
     movers: [Vec<Mover>; 3],
     now_us: f64,
     tween: Option<Tween>,
+    /// The trace and the cursor at the last call of `Player::show`.
     last_position: Option<(Rc<Trace>, u32)>,
 }
 

@@ -74,8 +74,9 @@ fn adopt_styles() {
     }
 }
 
-/// Opens the builder, which then adds the run or exercise at `address` to its draft. This only
-/// stores the address, so that the caller's chunk does not include the worksheet code.
+/// Opens the builder, which then adds the run or exercise at `address` to its draft. The address is
+/// passed through the browser's storage instead of a direct call, so that the caller's chunk does
+/// not include the worksheet code.
 pub fn add_to_draft(address: &str) {
     storage::Slot::PendingLink.set(address);
     let _ = crate::browser::window().location().set_hash(&format!("/{NAME}"));

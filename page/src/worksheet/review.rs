@@ -1,6 +1,7 @@
 //! The read-only view of a hand-in, the link that holds one student's answers. If this browser has
 //! the worksheet, the view adds the questions and warns about solutions to altered exercises. If
-//! the worksheet is the builder's draft, the view also shows the model answers.
+//! the worksheet is the teacher's own draft in the worksheet builder, the view also shows the model
+//! answers.
 
 use super::controls::user_text;
 use super::storage;

@@ -1,5 +1,6 @@
-//! Builds and counts the variants that students can get of an exercise, from its `vary` and
-//! `assign` lines. The practice variants for "Another one like this" are in `exercises_txt.rs`.
+//! Builds and counts the variants of an exercise, so that students get different ones. They are
+//! declared by `vary` and `assign` lines in `exercises.txt`. The practice variants for "Another one
+//! like this" are built in `exercises_txt.rs` instead.
 //!
 //! In a pattern's `exercises.txt`, each `vary` line lists the possible values of a variable. Every
 //! combination of those values is one variant. `assign` lines then insert the values into the

@@ -16,7 +16,8 @@ pub struct Grade {
     pub status: Status,
     /// The points, or `None` if the lecturer has yet to give them.
     pub points: Option<f64>,
-    /// The line of the hand-in that counts, or 0 if there is none.
+    /// The line number, in the list of hand-ins, of the hand-in that was graded. 0 if there is
+    /// none.
     pub line: u32,
     /// One or more sentences that explain the points.
     pub reason: String,

@@ -1,7 +1,8 @@
-//! Decides which student a row of the class list belongs to, from the column of IDs or else from
-//! the text beside the link. Timestamps in that text and leading zeros in numeric IDs are ignored.
+//! Decides which student a row of the class list belongs to. Each row holds the links that a
+//! student submitted (hand-ins). The student is identified by the ID column, or else by the text
+//! beside the links. Timestamps in that text and leading zeros in numeric IDs are ignored.
 //!
-//! A row is also called an entry, and holds the links that a student submitted (hand-ins).
+//! A row is also called an entry. Its type is `HandIn`.
 //!
 //! The list is authoritative. A link can contain a student ID too, but that ID is only a claim,
 //! because a student can enter any ID.
@@ -21,7 +22,7 @@ pub(crate) type ClaimFn<'c> = &'c dyn Fn(&str) -> Option<String>;
 pub(crate) struct Identity {
     /// Equal for all entries of one student.
     pub(crate) key: String,
-    /// The normalized ID, from which the student's variants are derived.
+    /// The normalized ID, from which the student's own variants of the exercises are derived.
     pub(crate) id: Option<String>,
     /// Whether `id` was taken on trust from the link, because the row does not name the student.
     pub(crate) is_claimed: bool,
@@ -81,6 +82,8 @@ impl HandIn {
         let claimed = self.claim(claim);
         if words.is_empty() {
             let key = claimed.as_deref().map(comparable_id).map(str::to_string);
+            // An anonymous row counts as a student of its own. The newline keeps its key distinct
+            // from any numeric ID.
             let key = key.unwrap_or_else(|| format!("\n{}", self.line));
             return Identity { key, is_claimed: claimed.is_some(), id: claimed };
         }

@@ -39,7 +39,8 @@ use std::marker::PhantomData;
 use std::ops::Range;
 
 /// A listing under construction. Its methods panic if an id is unknown, or if the line to edit is
-/// not in the listing. So an edit cannot silently stop applying when the text changes.
+/// not in the listing. Otherwise, after a change to the pseudocode, an outdated edit would silently
+/// do nothing.
 pub(crate) struct Pseudocode<L> {
     rows: Vec<Row>,
     rules: &'static [Rule],
@@ -93,9 +94,11 @@ impl<L: Named> Pseudocode<L> {
         self.splice(end..end, text);
     }
 
-    /// Numbers the lines and returns the listing, with `asides` as its minor lines. A replacement
-    /// line (tagged `-`) gets a number such as "4a", so switching a rule off renumbers no other
-    /// line.
+    /// Numbers the lines and returns the listing. `asides` are minor lines, such as sending a
+    /// reply, which become a step's current line only if it ran nothing else.
+    ///
+    /// A replacement line (tagged `-`) gets a number such as "4a", so switching a rule off
+    /// renumbers no other line.
     pub(crate) fn finish(mut self, asides: Lines) -> Algorithm {
         let (mut number, mut named) = (0, Lines::NONE);
         for row in &mut self.rows {

@@ -1,6 +1,6 @@
-//! The parser for interventions in canonical syntax, with its error messages. It decides which
-//! connections `split` and `cut` break. It limits times, clock rates, message numbers, and the
-//! length of a command's text, such as a patient's allergy or a comment.
+//! The parser for interventions in canonical syntax, such as `12ms.crash.A`, with its error
+//! messages. It decides which connections `split` and `cut` break. It limits times, clock rates,
+//! message numbers, and the length of a command's text, such as a patient's allergy or a comment.
 
 use super::{Arg, ArgKind, ArgSpec, CommandSpec, RawIntervention, Specs};
 use crate::link::actor::Actor;
@@ -56,6 +56,7 @@ pub fn split_time(text: &str) -> Option<(Time, &str)> {
     const DAY_US: u64 = 86_400_000_000;
     let number = text.find(|c: char| !c.is_ascii_digit() && c != '.')?;
     let unit = text[number..].find('.').map_or(text.len(), |dot| number + dot);
+    // The time 0 needs no unit, as in `0.crash.A`.
     let (time, rest) = match (parse_us(&text[..unit]), text.strip_prefix("0.")) {
         (Some(us), _) => (us, text.get(unit + 1..)?),
         (None, Some(rest)) => (0, rest),

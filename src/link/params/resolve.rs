@@ -47,7 +47,8 @@ impl Params {
     }
 
     /// Returns the link's (name, value) pairs `typed` in canonical spelling. Unknown names and
-    /// invalid values stay as the user entered them. Tracking parameters are removed.
+    /// invalid values stay as the user entered them. Tracking parameters, such as `utm_source`, are
+    /// removed.
     pub fn canonicalize(&self, typed: &[(String, String)]) -> Vec<(String, String)> {
         let mut exact = typed.to_vec();
         self.resolve_with(typed, &mut |at, param, value, values| {

@@ -55,8 +55,10 @@ impl<'n> Origin<'n> {
 /// In the second case, the table is one of several files and has no host-like column. The file's
 /// name is used.
 ///
-/// A host column that is already set is kept. Text that does not come from a file gets no fallback.
-/// Finally, if the host column is `FILE_HOST`, each row gets the file's name as its host.
+/// Neither case applies if the host column is already set, or if the text does not come from a
+/// file.
+///
+/// Whenever the host column ends up as `FILE_HOST`, this function fills it with the file's name.
 pub(in crate::logs) fn choose(table: &mut Table, origin: Origin<'_>, notes: &mut Notes) {
     if table.host.is_none() && !matches!(origin, Origin::Text) {
         table.host = fallback_column(table, origin, notes);
@@ -79,6 +81,7 @@ fn fallback_column(table: &mut Table, origin: Origin<'_>, notes: &mut Notes) -> 
     };
     let (name, why) = (excerpt(&table.names[best]), reason_to_distrust(table, best, origin)?);
     notes.add_general(format!("“{name}” is not used as the host, because {why}."));
+    // Skip `from`, `sender` and `src`, which may name a peer instead of the host.
     let is_trusted = |at: &usize| {
         !SENDERS[..3].contains(&leaf(&table.names[*at]).as_str())
             && reason_to_distrust(table, *at, origin).is_none()
@@ -107,7 +110,8 @@ fn reason_to_distrust(table: &Table, column: usize, origin: Origin<'_>) -> Optio
 
 impl Columns {
     /// Switches to another column that is named like a host, if the current host column is mostly
-    /// empty or has the same value in every row. A sender column such as `from` may be constant.
+    /// empty or has the same value in every row. A sender column such as `from` is not replaced
+    /// just for being constant.
     pub(super) fn improve_host(&mut self, rows: &[Row], sample: &Sample<'_>) {
         let Some(host) = self.index_of(Meaning::Host) else { return };
         let varies = |at: usize| rows.windows(2).any(|two| two[0].cell(at) != two[1].cell(at));

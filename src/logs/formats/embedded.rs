@@ -14,9 +14,11 @@ use crate::logs::words::{is_in, prefix};
 /// Maximum length of a text to expand, in bytes. Longer texts are left unchanged.
 const TEXT_MAX: usize = 16 * 1024;
 
-/// Fills in templates, and adds the fields inside an event's text as columns named `log.…`. Fields
-/// are added only if they include the real text (such as `msg`) or a message or request ID, or if
-/// they are a JSON object that fills an unnamed column.
+/// Fills in templates, and adds the fields inside an event's text as columns named `log.…`.
+///
+/// The fields are added in only three cases. One of them, such as `msg`, holds the event's actual
+/// description, which then replaces the text. Or one of them is a message or request ID. Or the
+/// whole text is a JSON object in an unnamed column.
 pub(super) async fn expand(table: &mut Table, notes: &mut Notes) {
     let event = meanings(&table.names).iter().position(|it| *it == Meaning::Event);
     // If no column is named for the event and the table has no header, use the last column, because
@@ -88,6 +90,8 @@ fn fill_template(template: &str, row: &Row, names: &[String]) -> String {
     let mut pieces = template.split('{');
     let mut filled = pieces.next().unwrap_or_default().to_string();
     for piece in pieces {
+        // Stop substituting once the text has grown a lot, so that repeated placeholders cannot
+        // inflate it.
         let placeholder =
             piece.split_once('}').filter(|_| filled.len() < 2 * template.len() + 1_000);
         match placeholder.and_then(|(placeholder, rest)| Some((value(placeholder)?, rest))) {

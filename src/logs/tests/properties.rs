@@ -1,8 +1,8 @@
 //! Runs property tests of the log readers, with a fixed seed.
 //!
 //! A log's format and encoding must not affect the result. If a log reuses a message ID, the
-//! diagram may get a wrong message arrow. In that case, the user must be shown a note. A damaged
-//! log must be either refused or read consistently.
+//! diagram may get a wrong message arrow. In that case, the reader must add a note that warns the
+//! user. A damaged log must be either refused or read consistently.
 
 use super::formats::{HISTORIES, JAEGER, OTLP, TWO_EVENTS, ZIPKIN};
 use super::helpers::{files, open};

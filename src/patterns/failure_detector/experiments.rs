@@ -216,5 +216,5 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
 ];
 
-/// The setting that a study compares by default, and the workload that it measures.
+/// The defaults of **Measure**: the setting to compare, and the workload under which to measure.
 pub(super) const STUDY: Study = Study { compare: Some("model"), measure: "workload=probe" };

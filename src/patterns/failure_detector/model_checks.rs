@@ -6,7 +6,8 @@
 //! suspicion begins, are therefore checked only in simulated runs and by tests.
 //!
 //! No check here is exhaustive: heartbeat sequence numbers grow without bound, so there are
-//! infinitely many states. `tests/runs/checker` explores many of them and finds no violation.
+//! infinitely many states. `tests/runs/checker` explores many of them with all rules on, and finds
+//! no violation.
 
 use super::guarantees::{FOUNDED, LEARNT, NEWER};
 use super::swim;

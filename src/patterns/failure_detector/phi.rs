@@ -19,8 +19,8 @@
 //! the relative error against a 40-digit reference is below 10⁻¹³. The φ functions are
 //! nondecreasing, and finite for finite arguments.
 //!
-//! The exception is `one_minus_cdf`, which computes P as 1 − cdf. It exists to demonstrate that
-//! this loses all precision at φ = 16.
+//! Only `one_minus_cdf` is neither that accurate nor always finite, because it computes P as 1 −
+//! cdf. It exists to demonstrate that this loses all precision at φ = 16.
 
 use super::Model;
 use std::f64::consts::{LN_10, SQRT_2};
@@ -36,8 +36,8 @@ const ARGUMENT_MAX: f64 = 1e100;
 /// Returns φ for a silence, or `None` for the fixed and adaptive timeout models.
 ///
 /// `mean` and `sigma` are the mean and standard deviation of the gaps, in the same unit as
-/// `silence`. `mean` includes any acceptable pause. If `sigma` is 0, φ jumps at the mean but stays
-/// finite.
+/// `silence`. `mean` already includes any extra silence to tolerate (the `pause` setting). If
+/// `sigma` is 0, φ jumps at the mean but stays finite.
 pub fn level(model: Model, silence: f64, mean: f64, sigma: f64) -> Option<f64> {
     let y = (silence - mean) / sigma.max(f64::MIN_POSITIVE);
     match model {

@@ -1,4 +1,6 @@
 //! The pseudocode that the page shows for each detector, adapted to the run's settings.
+//!
+//! `src/lesson/algorithm/pseudocode.rs` explains the tags after `#`.
 
 use super::algorithm::{Line, RULES, switched_off};
 use super::swim::Order;

@@ -1,6 +1,6 @@
 //! A monitored service: a machine whose process sends heartbeats, and can stop, restart, or pause
-//! for garbage collection. The services' first heartbeats are staggered. In the `probe` workload,
-//! Service 1 crashes at a random time that is chosen here.
+//! for garbage collection. The services' first heartbeats are staggered. With `workload=probe`,
+//! this file also picks the random time at which the process of Service 1 crashes.
 //!
 //! Every start of the process creates a new *instance*, with a higher number. If only the process
 //! stops, the machine stays up, and the orchestrator can ask the machine to start a new instance. A

@@ -1,5 +1,5 @@
-//! The story of the φ accrual detector, in which a connection slows down and a service crashes:
-//! when each part appears, and which answer to each question is correct. The wording is in
+//! The story of the φ accrual detector, in which a connection slows down and a service crashes.
+//! Decides when each part appears, and which answer to each question is correct. The wording is in
 //! `text/story.rs`.
 //!
 //! A part's condition depends only on observed events, so the parts can narrate any run.
@@ -289,8 +289,9 @@ fn recovery_answer(now: &Now) -> Option<usize> {
     })
 }
 
-/// Describes the steps that the generic description does not fit: a command that has an effect, a
-/// timer or heartbeat during the monitor's garbage collection, and an ignored heartbeat.
+/// Returns a caption for the steps whose default caption would not fit: a command that has an
+/// effect, a timer or heartbeat during the monitor's garbage collection, and an ignored heartbeat.
+/// Returns `None` for all other steps.
 pub(super) fn describe_step(now: &Now) -> Option<String> {
     if let Some((who, command)) = now.command() {
         let idle = now.notes().any(|(_, note)| matches!(note, Note::Idle));

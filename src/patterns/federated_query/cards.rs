@@ -1,6 +1,6 @@
 //! Each node's state, prepared for display: its badge (a short summary), its card in the inspector,
-//! and its bars, such as a running query. Decides when a replica's card says "stale". The labels
-//! are in `text/cards.rs`.
+//! and its bars in the diagram, which mark intervals such as a running query. Decides when a
+//! replica's card says "stale". The labels are in `text/cards.rs`.
 
 use super::cast::Node;
 use super::engine::{Engine, RunningQuery, Stage, SubQueryRun};
@@ -14,7 +14,8 @@ use crate::sim::{NodeId, Span, Status, World};
 
 type Cluster = World<Federation>;
 
-/// Returns a node's badge: the manager's last result, the engine's load, or a feed's version.
+/// Returns a node's badge: the manager's last result, the engine's load, or the version of a price
+/// feed's data (its number of updates).
 pub(super) fn badge(it: &Federation, world: &Cluster, id: NodeId) -> (String, Tone) {
     match world.node(id) {
         // While a query is open, hide the previous total. It would contradict the result that the

@@ -40,8 +40,8 @@ thread_local! {
 }
 
 /// Evaluates a plan over these tables. Returns an empty relation if the time budget runs out before
-/// the evaluation ends. Whatever the caller computes from that relation is discarded, and a later
-/// call resumes the evaluation.
+/// the evaluation ends. That relation is only a placeholder: whatever the caller computes from it
+/// is discarded (see `in_slices`), and a later call resumes the evaluation.
 pub(super) fn evaluate(plan: &Plan, tables: &Snapshot) -> Result<Relation, Error> {
     with_evaluated(plan, tables, |entry| match &entry.result {
         Some(result) => result.clone(),

@@ -1,5 +1,6 @@
-//! The metrics of a run, such as mean and tail latency, bytes per result and results per second,
-//! and the theoretical latency for the settings that have one. The labels are in `text/metrics.rs`.
+//! The metrics of a run, such as mean and tail latency, bytes per result and results per second.
+//! Also computes the theoretical latency, if a formula applies under the current settings. The
+//! labels are in `text/metrics.rs`.
 
 use super::message::Message;
 use super::{Execution, Federation, Hedge, Join, Mistake, Service, Workload, text};
@@ -27,6 +28,7 @@ pub(super) fn metrics(run: &Run<'_, Federation>) -> Vec<Metric> {
     let (reply_bytes, replies) =
         reply_sizes.fold((0, 0), |(bytes, count), more| (bytes + more, count + 1));
     let finished = stats.latencies.len() as f64;
+    // The order must match `text::METRICS`.
     let values = [
         mean(&stats.latencies),
         p99,
@@ -80,6 +82,8 @@ pub(super) fn theory(it: &Federation) -> Vec<Theory> {
         return Vec::new();
     }
     let (n, m) = (it.relevant_sources().len() as u32, it.work.as_ms());
+    // `legs` counts consecutive one-way messages: two between the manager and the engine, and two
+    // for each round of sub-queries.
     let (mean, legs, source) = match it.execution {
         Execution::Parallel => {
             let harmonic: f64 = (1..=n).map(|k| 1.0 / f64::from(k)).sum();

@@ -7,9 +7,9 @@ use crate::sim::linearizable::{History, Model, Verdict, check_linearizable};
 /// Maximum number of search steps in one linearizability check. It is enough for any history that a
 /// user creates by hand.
 const MAX_STEPS: u32 = 5_000;
-/// A history of up to this many operations never reaches the step limit. There are 1,957 ways to
-/// order a subset of six operations, which is below the limit, and the search visits each at most
-/// once.
+/// A history of up to this many operations never reaches `MAX_STEPS`. The search visits each
+/// ordering of each subset of the operations at most once, and six operations have only 1,957 of
+/// those.
 pub const SHORT: usize = 6;
 /// Maximum number of operations in a history that is checked for linearizability.
 pub const MAX_CHECKED_OPS: usize = 150;

@@ -101,8 +101,9 @@ pub(super) fn excuse(config: &LeaderFollower, world: &Cluster, id: &str) -> Opti
     Some(reason.to_string())
 }
 
-// The functions below check the guarantees. The checks about reloads run after every note, so they
-// only need to look at the latest answered reload (the last `PageLoad`).
+// The functions below check the guarantees. A reload is a user's read. The checks about reloads run
+// whenever a node reports anything, so they only need to look at the latest answered reload (the
+// last `PageLoad`).
 
 fn own_writes(_: &LeaderFollower, world: &Cluster) -> Finding {
     let Some(page) = world.history().pages.last() else { return Ok(()) };

@@ -1,4 +1,5 @@
-//! Defines the model checks of **All orderings**, with their bounds.
+//! Defines the model checks of the **All orderings** tool. Each tries every ordering of a few
+//! commands and their messages, within bounds on the number of faults.
 
 use super::guarantees::{CONVERGED, DURABLE, FRESH, MONOTONIC, OWN_WRITES};
 use crate::lesson::{Bounds, Check};

@@ -9,7 +9,8 @@ use crate::patterns::kit::tables::Experiments;
 
 const BUILDER: Experiments = Experiments(EXPERIMENTS);
 
-/// The experiments for each claim, in claim order, and then one for each mistake.
+/// The experiments. First come those that demonstrate the pattern's numbered claims, in order. Each
+/// of the others switches off one rule of the algorithm.
 ///
 /// With constant delays of 20 ms, the default lease has this timeline. Node A asks at 0, the
 /// coordinator grants at 20 ms, and Node A holds the lease from 40 ms until 3.3 s on its own clock.

@@ -26,9 +26,9 @@ pub enum Message {
     Grant { request: u32, token: u32, until: Option<LocalTime> },
     /// Rejects a request.
     Refuse { request: u32, why: Why },
-    /// Releases the lease and withdraws all requests up to this one.
+    /// Releases the lease, and withdraws the sender's requests with numbers up to `request`.
     Release { request: u32 },
-    /// The lease is free, so the rejected nodes may ask again.
+    /// Tells the nodes whose requests were refused that the lease is free, so they may ask again.
     Free,
     /// Loads the price from the store. With fencing on, the store also remembers `token` and
     /// rejects lower tokens from now on.
@@ -47,7 +47,7 @@ pub enum Message {
     Fetch { trader: NodeId, number: u32 },
     /// The store's reply to `Fetch`.
     Fetched { trader: NodeId, number: u32, price: i64 },
-    /// A node's reply to a trader.
+    /// A node's reply to a trader's `Ask`.
     Price { number: u32, price: i64 },
 }
 

@@ -1,6 +1,6 @@
 //! The lease pattern's settings, with their ranges, defaults and options, and the timeout for
-//! writes and reads. The defaults of "Renew", "Deadline" and "Retry" follow the lease duration.
-//! Labels and help texts are in `text/settings.rs`.
+//! writes and reads. The defaults of "Renew", "Deadline" and "Retry" are fractions of the lease
+//! duration. Labels and help texts are in `text/settings.rs`.
 
 use super::algorithm::{self, Line};
 use super::text::{COORDINATION, COORDINATOR, MISTAKE, SETTINGS, WORKLOAD};
@@ -32,11 +32,12 @@ settings! {
         retry: Span, group(Group::More), range(retry_range), default(default_retry), when(leased);
         /// Number of nodes that serve the price.
         nodes: u16, range(|_| (2, 5)), default(|_| Value::Number(2));
-        /// Whether the store rejects lower tokens.
+        /// Whether the store rejects a write whose token is lower than one that it has already
+        /// seen.
         fencing: bool, default(|_| Value::Choice(Switch::On.word())), when(leased);
         /// The kind of coordinator.
         keeping as coordinator: Keeping, when(leased);
-        /// The time between the lease check and the write.
+        /// The time from a node's check that it holds the lease until it sends its write.
         work: Span, group(Group::More), range(|_| (0, 1_000_000)),
             default(|_| Value::Span(Span::ms(20))), when(leased);
         /// The events that happen without user input: the story's script, or a random crash.

@@ -6,7 +6,9 @@ use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statem
 
 pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
-/// Statements for the guarantees, ordered by how directly a user would notice a violation.
+/// For each guarantee: its id, the sentence for a violation, and the sentence for a run without
+/// one. The violations that a user would notice most directly come first. `takeover` is a goal
+/// instead, so its first sentence says that it was reached.
 const GUARANTEES: &[Statement] = &[
     statement(
         "fresh",

@@ -1,6 +1,7 @@
 //! A clinic's role as the coordinator of a doctor's request: it picks the replicas to contact,
-//! counts their replies, and answers or times out. Also covers version numbers and timestamps,
-//! write-back, and the limit on finished requests that are remembered for late replies.
+//! counts their replies, and answers or times out. It gives each write its version number and
+//! timestamp. With write-back, it writes a read's result to the replicas before it answers. It
+//! remembers a limited number of finished requests, to handle their late replies.
 //!
 //! The coordinator is whichever clinic receives the request. It also starts read repair
 //! (`read_repair.rs`) and hinted handoff (`hinted_handoff.rs`).
@@ -44,7 +45,7 @@ pub struct Op {
     pub heard: SortedMap<NodeId, Copy>,
     /// The newest copy among the replies that formed the read quorum.
     pub newest: Option<Copy>,
-    /// The copy being written.
+    /// The copy of the patient record that is being written.
     pub copy: Option<Copy>,
     /// The replicas that have acknowledged the write, directly or through a fallback node.
     pub acks: SortedSet<NodeId>,
@@ -271,7 +272,8 @@ impl Quorum {
         self.keep_or_drop(clinic, id, op, io);
     }
 
-    /// Ends the query phase, once R distinct clinics have replied.
+    /// Ends the query phase, once enough clinics (normally R) have replied. `last` sent the final
+    /// reply.
     fn on_read_quorum(
         &self,
         clinic: &mut Clinic,
@@ -339,7 +341,7 @@ impl Quorum {
         self.keep_or_drop(clinic, id, op, io);
     }
 
-    /// Completes the operation, once W distinct clinics have acknowledged.
+    /// Completes the operation, once enough clinics (normally W) have acknowledged.
     fn confirm(&self, id: OpId, op: &mut Op, last: NodeId, io: &mut Context<'_, Self>) {
         let copy = op.copy.clone().expect("an update writes something");
         op.phase = Phase::Over;

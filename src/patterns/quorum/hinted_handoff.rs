@@ -39,7 +39,8 @@ impl Quorum {
         }
     }
 
-    /// Stores a hint for `owner` and starts periodic attempts to deliver it.
+    /// Stores a hint for `owner`, the replica that missed the write, and starts periodic attempts
+    /// to deliver it.
     pub(super) fn keep_hint(
         &self,
         clinic: &mut Clinic,
@@ -72,6 +73,7 @@ impl Quorum {
         version: Version,
         io: &mut Context<'_, Self>,
     ) {
+        // Keep the hint if a newer write has been merged into it since this version was sent.
         let done = clinic.hints.get(&owner).is_some_and(|hint| hint.newest() == version);
         if done {
             clinic.hints.remove(&owner);

@@ -25,10 +25,12 @@ choice! {
 /// - Indexes 0–3 are write, acknowledgment, read and response, in that order.
 /// - Indexes 4–7 are the same four legs for messages to or from the nearby clinic.
 ///
-/// Only `latency=wan` has a nearby clinic. The other options use only indexes 0–3.
+/// Only `latency=wan` has a nearby clinic: the one replica whose messages do not take an extra 75
+/// ms. The other options use only indexes 0–3.
 ///
-/// The fits to measurements are from table 3 of Probabilistically Bounded Staleness (PBS, Bailis
-/// and others 2012), with its rates per millisecond converted to means in microseconds.
+/// The parameters of the measured distributions are from table 3 of Probabilistically Bounded
+/// Staleness (PBS, Bailis and others 2012), with its rates per millisecond converted to means in
+/// microseconds.
 pub(super) fn leg_delays(latency: Latency, delay: Span) -> Vec<Delay> {
     let mix = |share, least, alpha, mean| {
         let pareto = Delay::Pareto { least: Span(least), alpha };

@@ -33,6 +33,7 @@ pub(super) fn metrics(quorum: &Quorum, run: &Run<'_, Quorum>) -> Vec<Metric> {
         .entries()
         .filter(|(_, entry)| matches!(entry.ended, Some((_, _, Outcome::Refused))));
     let count = |number: usize| Some(number as f64);
+    // The order must match `text::METRICS`.
     let values = [
         latency(OpKind::Write),
         latency(OpKind::Read),

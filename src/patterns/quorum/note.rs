@@ -36,7 +36,8 @@ pub enum Note {
     /// Read repair found that the replica `owner` replied with the stale copy `had`. The
     /// coordinator sends `newest` to that replica.
     Stale { owner: NodeId, had: Copy, newest: Copy },
-    /// This node stores a hint for `owner`.
+    /// This node stores a hint: a write to deliver later to the replica `owner`, which has not
+    /// acknowledged it.
     Hinted { owner: NodeId, version: Version },
     /// The replica `owner` has acknowledged the delivery of its hint.
     HandedOver { owner: NodeId, version: Version },

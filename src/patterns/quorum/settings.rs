@@ -1,7 +1,6 @@
 //! The quorum pattern's settings, such as N, R, W and the timeout, with their ranges and defaults.
-//! What follows from them is here too: whether quorums overlap and versions carry timestamps.
-//! Labels and help are in `text/settings.rs`, and the retry interval of hints in
-//! `hinted_handoff.rs`.
+//! Also derives whether quorums overlap, and whether versions carry timestamps. Labels and help
+//! texts are in `text/settings.rs`. The retry interval of hinted handoff is in `hinted_handoff.rs`.
 
 use super::Latency;
 use super::algorithm::{self, Line};
@@ -46,7 +45,7 @@ settings! {
         contact: Contact, group(Group::More);
         /// The scripted workload.
         workload: Workload, group(Group::More);
-        /// Number of consecutive writes in the probe workload.
+        /// Number of consecutive writes before the read, with `workload=probe`.
         writes: u32, group(Group::More), range(|_| (1, 20)), default(|_| Value::Number(1)),
             when(is_probe);
         /// Delay between the last write and the read in the probe workload.

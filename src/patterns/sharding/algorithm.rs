@@ -54,6 +54,8 @@ const RULE_REASONS: Rules = Rules(&[
 
 pub(super) const RULE_OPTIONS: &[(&str, &str)] = &rule_options(&RULES);
 
+/// The rules. Each `check` is a model check with the rule switched off. The last argument of
+/// `shortest` is the length of the shortest counterexample.
 pub(super) static RULES: [Rule; 7] = [
     Rule {
         check: shortest(small!("one-at-a-time"), LEAVE_VIEW, JOINING, FRESH, 11),

@@ -23,7 +23,8 @@ use std::rc::Rc;
 const NO_ENTRY: u32 = u32::MAX;
 
 impl Server {
-    /// Marks the log as dirty from index `from` on. `None` marks only the term, vote and snapshot.
+    /// Marks the log as dirty from index `from` on. With `None`, no entry has changed, and only the
+    /// term, vote and snapshot need to be written.
     pub(super) fn mark_dirty(&mut self, from: Option<u32>) {
         let from = from.unwrap_or(NO_ENTRY);
         self.unsaved = Some(self.unsaved.unwrap_or(NO_ENTRY).min(from));

@@ -51,11 +51,11 @@ pub const COPIED: &str = "copied";
 pub const ONCE: &str = "once";
 /// The client history is linearizable.
 pub const LINEARIZABLE: &str = "linearizable";
-/// The event stream holds only committed transitions, in order.
+/// The event stream holds only committed changes of the machine's status, in order.
 pub const PUBLISHED: &str = "published";
 /// Subscribers consume each event once, in order.
 pub const TAKEN: &str = "taken";
-/// No later leader exists while a leader serves reads from its lease.
+/// While a leader serves reads from its lease, no leader of a later term exists.
 pub const ALONE: &str = "reads_alone";
 /// Reachability: a leader is elected.
 pub const LED: &str = "led";

@@ -79,8 +79,8 @@ impl Raft {
     }
 
     /// Extends the lease. It counts from the start of the latest heartbeat round that a majority
-    /// has acknowledged. The arrival time of the responses is irrelevant, because they may have
-    /// been delayed.
+    /// has acknowledged. Counting from the arrival of the responses would be unsafe, because they
+    /// may have been delayed.
     pub(super) fn renew_lease(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         if !self.uses_leases() {
             return;
@@ -107,9 +107,9 @@ impl Raft {
         lease.until = lease.until.max(Some(until));
     }
 
-    /// Serves a read from the lease. Returns `false` if the leader must fall back to ReadIndex.
-    /// That happens if it has no lease. It also happens until the leader has committed an entry of
-    /// its term, because before that it may not know what is committed.
+    /// Serves a read from the lease. Returns `false` if the leader must fall back to asking a
+    /// majority (ReadIndex). That happens if it has no lease. It also happens until the leader has
+    /// committed an entry of its term, because before that it may not know what is committed.
     pub(super) fn try_lease_read(
         &self,
         s: &Server,

@@ -7,6 +7,7 @@ use crate::lesson::Algorithm;
 use crate::lesson::algorithm::Pseudocode;
 use crate::sim::Lines;
 
+/// The main listing. `src/lesson/algorithm/pseudocode.rs` explains the tags after `#`.
 const RAFT: &str = "
 ## Every node: in every role
 state, on disk:

@@ -1,6 +1,8 @@
 //! The commands that a user can give (`transfer`, `share`, `audit` and `collect`): which protocols
-//! offer them, the amount's range and default, and how it is split among the accounts. Labels are
-//! in `text/commands.rs`, and `page/src/stage/command_form.rs` preselects the accounts.
+//! offer them, the amount's range and default, and how the amount is split among the accounts.
+//! `share` pays from one account to all others, and `collect` does the reverse. Labels are in
+//! `text/commands.rs`. The accounts that a command's form preselects are chosen in
+//! `page/src/stage/command_form.rs`.
 
 use super::message::Command;
 use super::record::{Changes, Task};

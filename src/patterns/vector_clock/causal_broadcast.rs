@@ -1,5 +1,6 @@
-//! Causal broadcast of users' comments: servers post and forward them, and hold back a reply that
-//! arrives before the comment that it answers. `feed.rs` picks which comment a reply answers.
+//! Causal broadcast of users' comments. Servers post and forward comments. If a reply arrives
+//! before the comment that it answers, the server holds it back. `feed.rs` picks which comment a
+//! reply answers.
 //!
 //! Each comment carries a vector clock, which records the comments that came before it. For
 //! example:

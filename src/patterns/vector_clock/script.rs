@@ -9,8 +9,8 @@ use crate::sim::{Intervention, NodeId, Span, Time};
 
 const S2: NodeId = NodeId(1);
 
-/// Returns the script. Every user except the author likes the post, on the servers in round-robin
-/// order and before any sync. Then Server 1 syncs, Server 2 syncs back, and Server 1 syncs again.
+/// Returns the script. Every user except the author likes the post. The likes go to the servers in
+/// round-robin order. Then Server 1 syncs, Server 2 syncs back, and Server 1 syncs again.
 pub(super) fn script(lesson: &VectorClocks) -> Vec<Cue<VectorClocks>> {
     let sync = |at| Intervention::Command(at, Command::Sync);
     let mut cues = Vec::new();

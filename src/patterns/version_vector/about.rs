@@ -16,6 +16,7 @@ that its record holds; only clerks may write without that. A record is on disk a
 changes, and no disk is lost. Movements are kept forever and never folded into the opening stock. \
 A clerk whose write is lost does not send it again.";
 
+/// Each trade-off has a claim number, by which experiments and sweeps refer to it.
 const TRADE_OFFS: &[TradeOff] = &[
     good(1, "Conflicts are detected, whatever the clocks say"),
     good(2, "A write on top of an earlier one is no conflict"),

@@ -1,6 +1,7 @@
 //! The state of a warehouse or a clerk (a client), prepared for display: its card in **Inspect**,
-//! its badge, and the diagram's bar for conflicting versions. The stock is colored as right or
-//! wrong. The labels of the rows are in `text/cards.rs`.
+//! its badge, and the diagram's bar for conflicting versions. A warehouse's stock is colored as
+//! right or wrong by comparing it with the true stock. The labels of the rows are in
+//! `text/cards.rs`.
 
 use super::algorithm::Line;
 use super::clerk::{Clerk, Reading};

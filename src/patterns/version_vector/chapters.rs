@@ -1,5 +1,6 @@
-//! The three chapters, with their runs, text and questions, and the story's colored words,
-//! suggested experiments and short names for the settings above the scene.
+//! The story's three chapters, with their runs, text and questions. Also declares the story's
+//! colored words, its suggested experiments, and the short names of the settings that are shown
+//! above the scene.
 //!
 //! First, last-writer-wins loses a shipment. Then version vectors preserve it. Finally, two
 //! warehouses still sell the same last item.

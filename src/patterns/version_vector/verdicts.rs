@@ -1,5 +1,6 @@
-//! Defines the plain-language sentences that report the outcome of each guarantee and the value of
-//! each metric. The learner sees these sentences in a run's summary (its verdict) and in exercises.
+//! Defines the plain-language sentences that report the outcome of each guarantee and the values of
+//! some metrics. The learner sees these sentences in a run's summary (its verdict) and in
+//! exercises.
 
 use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

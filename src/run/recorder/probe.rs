@@ -45,7 +45,7 @@ pub struct ProbeMessage {
 }
 
 /// Runs `link` and calls `keep_going` after each event, until `keep_going` returns false or the run
-/// ends. `link` must skip the pattern's script.
+/// ends. `link` must skip the pattern's scripted interventions, as with `skip=all`.
 ///
 /// Returns the messages that nodes have sent so far. Duplicates made by the network or by
 /// interventions are left out.

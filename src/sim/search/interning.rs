@@ -78,8 +78,8 @@ pub(super) fn hash_key(key: &[u32]) -> u64 {
     hasher.finish()
 }
 
-/// Compares two keys, one `u32` at a time. If one slice is longer, its extra ids are ignored. In
-/// WebAssembly, `==` on slices would compare byte by byte, which is slower.
+/// Compares two keys, one `u32` at a time. That is faster in WebAssembly than `==` on slices, which
+/// compares byte by byte. If one slice is longer, its extra ids are ignored.
 pub(super) fn keys_equal(one: &[u32], other: &[u32]) -> bool {
     one.iter().zip(other).all(|(one, other)| one == other)
 }

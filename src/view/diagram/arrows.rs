@@ -1,6 +1,7 @@
 //! Draws the message arrows of the space-time diagram, with their draggable heads, the drag
-//! preview, the labels "held" and "×2", and the mark on a message that makes a cut ("Check a
-//! snapshot") inconsistent. `routes.rs` computes each arrow's path.
+//! preview, and the labels "held" and "×2". For "Check a snapshot", it also marks each message that
+//! makes the chosen cut (a line across all lanes) inconsistent. `routes.rs` computes each arrow's
+//! path.
 //!
 //! An arrow is solid up to the playhead (the current playback position), and faint after it.
 
@@ -30,8 +31,9 @@ pub enum ArrowDetail {
     Plain,
 }
 
-/// Whether the arrival or loss of a message lies in the revealed part of the run. If the message
-/// neither arrives nor is lost, returns whether the whole run is revealed.
+/// Whether the arrival or loss of a message lies in the revealed part of the run (a story hides the
+/// events that the reader has not reached). If the message neither arrives nor is lost, returns
+/// whether the whole run is revealed.
 pub fn is_end_revealed(plot: &Plot<'_>, message: &Message) -> bool {
     match message.ending {
         Ending::Arrived(event) | Ending::Lost(event, _) => event <= plot.last_revealed,

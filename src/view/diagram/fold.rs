@@ -1,6 +1,6 @@
 //! Chooses which nodes get their own horizontal line (lane) in the space-time diagram, and in what
-//! order. The others are folded into one band labeled "N more". This happens if there are too many
-//! lanes, the diagram has little height, or nodes are idle during a part of the story.
+//! order. The others are folded into one band labeled "N more". Nodes are folded if there are too
+//! many lanes, the diagram has little height, or nodes are idle during a part of the story.
 //!
 //! In this example, two of 200 nodes keep their lanes. Each dot on a lane is an event. The band has
 //! one tick mark for each event at the other nodes. The arrow of a message to one of those nodes
@@ -123,8 +123,8 @@ pub fn most_relevant_nodes(
     nodes
 }
 
-/// Returns `focus` and the nodes that have an event or exchange a message in the events
-/// `from..=to`.
+/// Returns the node `focus`, which always keeps its lane, and the nodes that have an event or
+/// exchange a message in the events `from..=to`.
 ///
 /// Returns `None`, which means no folding, unless at least two nodes are active and at least two
 /// are idle.

@@ -51,8 +51,8 @@ pub fn playhead(plot: &Plot<'_>) -> Option<Shape> {
 }
 
 /// Returns the playhead's animation. On the time axis it moves linearly from the previous event to
-/// the next, so that steps in both directions are animated. On the event axis it moves only to the
-/// next event.
+/// the next, so that steps in both directions are animated. On `Axis::Steps` it moves only from the
+/// current event to the next.
 pub fn motion(trace: &Trace, scale: &Scale, axis: Axis, cursor: u32) -> Option<Motion> {
     let next = (cursor + 1).min(trace.last());
     let (start, end) = match axis {

@@ -33,7 +33,7 @@ pub fn share_at(trace: &Trace, options: &SpacetimeOptions, x: f64) -> f64 {
     (value(&scale, x) / axis_length(trace, options.axis)).clamp(0.0, 1.0)
 }
 
-/// Returns the time at coordinate `x`. On the event axis, it is interpolated linearly between
+/// Returns the time at coordinate `x`. On `Axis::Steps`, it is interpolated linearly between
 /// events.
 pub fn time_at(trace: &Trace, options: &SpacetimeOptions, x: f64) -> Time {
     moment(trace, &scale_of(trace, options), options.axis, x)

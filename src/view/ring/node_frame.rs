@@ -1,6 +1,6 @@
-//! The frame of a node in the ring view: its border, its halo during its own events, the CSS
-//! classes for its state, and whether screen readers announce it. The content comes from `cards.rs`
-//! or `tags_and_discs.rs`.
+//! The frame of a node in the ring view: its border, the halo that marks the node of the current
+//! event, the CSS classes for its state, and whether screen readers announce it. The content comes
+//! from `cards.rs` or `tags_and_discs.rs`.
 
 use super::layout::{Form, Ring};
 use super::{Stage, cards, tags_and_discs};

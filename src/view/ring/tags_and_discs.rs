@@ -70,7 +70,8 @@ pub fn tag(
             if is_dial_below { left.y + HEIGHT / 2.0 } else { icon_position.y },
         );
         shapes.extend(symbols::dial(stage.trace, id, stage.cursor, dial_position, DIAL_RADIUS));
-        // The marks of other nodes would overlap the badge.
+        // Mark only the node's own log positions, such as its commit index. Marks for its peers'
+        // positions would overlap the badge.
         shapes.extend(strip_of(
             &with_own_marks(card),
             old,

@@ -1,8 +1,8 @@
-//! The thumbnail of a run that has no scene: a row of at most five node cards. It appears on the
-//! guide's pages and at the end of a story.
+//! The thumbnail of a run whose pattern draws no scene of its own: a row of at most five node
+//! cards. It appears on the guide's pages and at the end of a story.
 //!
-//! An outline encloses adjacent members of a group. This thumbnail shows five nodes, of which A, B
-//! and C form a group with a caption:
+//! An outline encloses adjacent members of a group, such as a write quorum. This thumbnail shows
+//! five nodes, of which A, B and C form a group with a caption:
 //!
 //! ```text
 //!      3 have the write

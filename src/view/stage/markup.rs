@@ -1,5 +1,5 @@
 //! Converts a pattern's scene to SVG: single elements for the page, or a complete file with fonts
-//! and a background for saving. Both use the same conversion, including its dash patterns.
+//! and a background for saving. The patterns of dashed and dotted lines are defined here too.
 
 use crate::draw::{Color, Dash, Geometry, Item, Point, Scene, Shape};
 use crate::view::number;
@@ -38,6 +38,7 @@ pub fn element<'s>(shape: &'s Shape, paint: &dyn Fn(Color) -> String) -> Element
             }
         }
         Geometry::Path { d, at, scale, degrees } => {
+            // The transform also scales the stroke's width and dashes. `unit` cancels that out.
             unit = 1.0 / scale;
             let (x, y) = (number(at.x), number(at.y));
             let mut transform = format!("translate({x} {y}) scale({})", hundredths(*scale));

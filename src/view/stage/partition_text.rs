@@ -31,6 +31,7 @@ pub fn describe_cuts(trace: &Trace, event: u32) -> Vec<String> {
             }
         }
         for (index, (senders, receivers)) in groups.iter().enumerate() {
+            // A two-way cut gives both "A | B" and "B | A". Keep only the first.
             let is_mirror = |(a, b): &(Vec<NodeId>, Vec<NodeId>)| a == receivers && b == senders;
             if !groups[..index].iter().any(is_mirror) {
                 phrases.push(format!("{} {separator} {}", codes(senders), codes(receivers)));

@@ -1,6 +1,6 @@
 //! The "Many runs" tool in the Measure panel, which repeats a run with many seeds and summarizes
-//! the results. Starting, stopping and resuming are here, as are the number of runs, the redraw
-//! interval and "How this was measured".
+//! the results. This file starts, stops and resumes the runs, sets their number and the redraw
+//! interval, and renders "How this was measured".
 //!
 //! One such measurement is a survey. The tool offers the pattern's predefined surveys (sweeps), and
 //! a survey of the current settings.
@@ -42,7 +42,8 @@ pub enum SurveyId {
 pub enum Msg {
     /// Start or stop a survey.
     Toggle(SurveyId),
-    /// A job has reported results for this survey's row with this index.
+    /// A background job has reported results. The index is that of the survey's row (one
+    /// combination of settings) that the job measures.
     Measured(SurveyId, usize, Report),
     /// Show this metric.
     Metric(String),
@@ -85,8 +86,8 @@ impl Component for Surveys {
     }
 
     /// Discards the surveys that no longer apply. A new pattern discards all of them. A new run
-    /// discards only the survey of the current settings, unless the new run is one of that survey's
-    /// runs, apart from the seed.
+    /// discards only the survey of the current settings. That survey is kept too if it already
+    /// covers the new run, with any seed.
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
         let link = ctx.props().session.link.experiment();
         if link == self.link {

@@ -31,7 +31,8 @@ pub(super) fn column(session: &Session, part: &Part) -> Markup {
     }
 }
 
-/// Renders the button that advances the story. `name` identifies its live counterpart.
+/// Renders the button that advances the story. `name` identifies the button that replaces this one
+/// once the engine has loaded.
 pub(super) fn next_button(session: &Session, name: &str) -> Markup {
     let has_question = session.question().is_some();
     html! {

@@ -32,7 +32,7 @@ pub struct Violations {
 pub struct Crash {
     /// The crashed member.
     pub who: NodeId,
-    /// Its instance number.
+    /// Its instance number, which counts the member's fresh starts.
     pub life: u32,
     /// Time of the crash.
     pub at: Time,
@@ -55,13 +55,13 @@ pub struct History {
     pub now: Time,
     /// The first violation of each guarantee.
     pub offences: Violations,
-    /// The members that know that they are suspected and have not refuted yet.
+    /// The members that know that they are suspected, and have not yet refuted the suspicion.
     pub accused: SortedSet<NodeId>,
     /// The longest interval between two probes of one member by another: (the prober, the target,
     /// the number of periods).
     pub longest: Option<(NodeId, NodeId, u32)>,
-    /// The shortest time that a suspect had to refute: (duration, the member that declared it dead,
-    /// the suspect).
+    /// The shortest time that any suspect was given to refute before it was declared dead: (that
+    /// time, the member that declared it dead, the suspect).
     pub shortest: Option<(Span, NodeId, NodeId)>,
     /// The first crash.
     pub crash: Option<Crash>,
@@ -79,6 +79,7 @@ pub struct History {
     /// Number of live members that were declared dead, counting each instance once.
     pub false_deaths: u32,
     own_incarnations: SortedMap<NodeId, Incarnation>,
+    /// The instances that have been declared dead: (member, instance number).
     dead: SortedSet<(NodeId, u32)>,
     left: SortedSet<NodeId>,
     down: SortedMap<NodeId, Time>,

@@ -18,9 +18,9 @@
 //! The order is total, so a merge keeps the greater of two updates. Duplicated, delayed or
 //! reordered updates therefore do no harm.
 //!
-//! Up to a member's death, the order is that of the SWIM paper (Das, Gupta and Motivala 2002,
-//! section 4.2). In the paper, alive(i) overrides alive(j) and suspect(j) for i > j. Likewise,
-//! suspect(i) overrides alive(j) for i ≥ j, and suspect(j) for i > j. Dead overrides everything.
+//! Within one instance, the order is that of the SWIM paper (Das, Gupta and Motivala 2002, section
+//! 4.2). In the paper, alive(i) overrides alive(j) and suspect(j) for i > j. Likewise, suspect(i)
+//! overrides alive(j) for i ≥ j, and suspect(j) for i > j. Dead overrides everything.
 //!
 //! Because dead overrides everything, a member that was declared dead cannot return under the same
 //! identity. The paper gives such a member a new name. In the lab, the member keeps its name and

@@ -66,7 +66,8 @@ pub enum Source {
     Joins,
     /// The update arrived as gossip from the given member.
     Told(NodeId),
-    /// This member incremented another member's incarnation number, because a rule is broken.
+    /// This member incremented another member's incarnation number. Only a deliberately broken
+    /// variant of the protocol does this.
     Raised,
 }
 
@@ -106,7 +107,8 @@ pub enum Note {
     Leaves { told: Vec<NodeId> },
     /// A command has no effect.
     Idle,
-    /// The member learns that it was declared dead and stops, because a rule is broken.
+    /// The member learns that it was declared dead and stops. Only a deliberately broken variant of
+    /// the protocol does this.
     Believes,
     /// The member starts a new instance, whose number is on disk.
     Begins { of: Incarnation },
@@ -119,7 +121,8 @@ pub enum Note {
     /// A timer fired late, so the member concludes that it was paused and blames no other member
     /// for a missing answer. `late` is the timer's delay.
     Asleep { late: Span },
-    /// The member ignores its late timer and blames other members, because a rule is broken.
+    /// The member ignores its late timer and blames other members. This happens only if the
+    /// `blame-no-other` rule is off.
     Overlooks { late: Span },
     /// All-to-all: the member sends a heartbeat to every other member. `to` is the number of
     /// receivers.

@@ -1,6 +1,6 @@
-//! How long a suspected SWIM member has to refute the suspicion before it is declared dead. This
-//! suspicion timeout starts at a maximum, and shrinks to a minimum as other members confirm the
-//! suspicion. The handlers that start, confirm and time out a suspicion are here too.
+//! The time that a suspected SWIM member gets to refute the suspicion before it is declared dead.
+//! This suspicion timeout starts at a maximum, and shrinks to a minimum as other members confirm
+//! the suspicion. The handlers that start, confirm and time out a suspicion are here too.
 //!
 //! Below, m is the suspicion multiplier (the `suspicion` setting), n is the group size, and
 //! `period` is the protocol period. C is the number of confirmations so far. K is the number of
@@ -122,8 +122,8 @@ impl Handler<'_, '_> {
         }
         // The confirmation can move the deadline far into the past. `on_suspicion_timeout` would
         // then see a late timer and wrongly conclude that this member was paused. To prevent that,
-        // extend the timeout through `forgiven`, so that the deadline becomes the earlier of now
-        // and the old deadline.
+        // increase `forgiven` (extra time that is added to the timeout), so that the deadline
+        // becomes the earlier of now and the old deadline.
         let timeout = suspicion.timeout();
         if now.since(suspicion.began).0 > timeout.0.saturating_add(tolerance.0) {
             suspicion.forgiven.0 += due.0.saturating_sub(timeout.0);

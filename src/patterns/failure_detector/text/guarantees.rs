@@ -1,5 +1,6 @@
-//! The text of the monitor's guarantees, including their preconditions, violations and model
-//! checks. The sentences that sum up a run are in `../verdicts.rs`.
+//! The text of the heartbeat monitor's guarantees: their statements, their preconditions, the
+//! descriptions of violations, and the titles of the model checks. The sentences that sum up a run
+//! are in `../verdicts.rs`.
 
 use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};

@@ -1,5 +1,6 @@
-//! The story text and questions for runs with a monitor, and the formatting of φ and its odds ("1
-//! gap in 1,000"). The chapters have their own text in `../chapters.rs`.
+//! The story text and questions for runs in which a monitor watches heartbeats, as opposed to SWIM.
+//! Also formats the suspicion level φ and its odds ("1 gap in 1,000"). The chapters have their own
+//! text in `../chapters.rs`.
 
 use crate::lesson::{Phrase, group_digits, phrase};
 use crate::patterns::failure_detector::algorithm::Line;
@@ -60,8 +61,8 @@ pub fn format_level(level: f64) -> String {
     if level.is_finite() { format!("{level:.1}") } else { "∞".to_string() }
 }
 
-/// Formats 10^φ, rounded to three significant digits: "1,000" for φ = 3. One in that many gaps is
-/// expected to be so long that the suspicion level reaches `phi`.
+/// Formats 10^φ, rounded to three significant digits: "1,000" for φ = 3. One in that many gaps
+/// between heartbeats is expected to be so long that the suspicion level reaches `phi`.
 pub fn odds(phi: f64) -> String {
     let precision = libm::pow(10.0, libm::floor(phi) - 2.0).max(1.0);
     let odds = libm::round(libm::pow(10.0, phi) / precision) * precision;

@@ -11,11 +11,13 @@ pub(super) struct MergeSort {
     by: Vec<(Expr, Direction, Nulls)>,
     /// The sort keys computed so far: `by.len()` values for row 0, then those for row 1, and so on.
     keys: Vec<Value>,
+    /// Number of rows whose keys have been computed.
     keyed: usize,
     /// Row indices, in sorted runs.
     order: Vec<u32>,
     /// The output of the current merge pass.
     merged: Vec<u32>,
+    /// The length of each sorted run in `order`.
     width: usize,
 }
 

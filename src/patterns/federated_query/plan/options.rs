@@ -36,7 +36,8 @@ pub enum JoinChoice {
     /// The strategy with the lower estimated time, or with fewer bytes on a tie. With pushdown off,
     /// the same as `Hash`.
     Cheapest,
-    /// Bind join: ship the keys of one side to the other, where possible.
+    /// Bind join, where possible: send the join keys of one input to the source of the other, which
+    /// returns only the matching rows.
     Bind,
     /// Hash join: fetch both sides in full, unless a source refuses full scans.
     Hash,
@@ -62,9 +63,11 @@ impl Mistake {
     pub const None: Mistake = Mistake(0);
     /// A limit that was pushed below a union is not applied again above it.
     pub const LimitOnce: Mistake = Mistake(1);
-    /// The average of the fragments' averages is used as the average of all rows.
+    /// For a table that is split across sources, the average of the sources' averages is used as
+    /// the average of all rows.
     pub const AverageOfAverages: Mistake = Mistake(2);
-    /// Sources are pruned by the ranges of a catalog that is known to be stale.
+    /// A source is skipped because the catalog's value ranges rule it out, even though the catalog
+    /// is known to be stale.
     pub const StaleCatalog: Mistake = Mistake(4);
     /// A filter above a left join is pushed down to the side that the join pads with NULLs.
     pub const OuterFilter: Mistake = Mistake(8);

@@ -23,7 +23,8 @@ pub enum Expr {
     Place(u32),
     /// A constant.
     Literal(Value),
-    /// A placeholder for the keys that a bind join will ship. Valid only in an IN list.
+    /// A placeholder in an IN list, and valid only there. A bind join replaces it with the join
+    /// keys of one input, so that the source of the other input returns only matching rows.
     Parameter(u32),
     /// A comparison; NULL if either operand is NULL.
     Compare(Comparison, Rc<Expr>, Rc<Expr>),

@@ -15,6 +15,8 @@ fn part(query: &str, id: &str) -> String {
 fn a_freshness_bound_is_recommended_only_if_replicas_would_enforce_it() {
     let pays = |bound| text::pays(1, 2, 1, bound);
     let (without, short, long) = (pays(None), pays(Some(Span(1))), pays(Some(Span(9_000_000))));
+    // Extract the advice without depending on its wording: take the text that each bound adds, and
+    // keep the ending that both have in common.
     let advice = common_suffix(difference(&short, &without), difference(&long, &without));
     assert!(part("latency=constant", "pays").contains(advice));
     let unenforced = "latency=constant&freshness=3s&off=reject-old";

@@ -55,6 +55,8 @@ pub(super) fn all(view: &View<'_>) -> Vec<Exchange> {
                 all.push(Exchange { id, request, is_copy, arrival, replies: Vec::new() });
             }
             Message::Reply(request, answer) => {
+                // A duplicated reply belongs with its original. “Paid” is sent later, when the
+                // charge ends. Any other reply is sent in the event that received the request.
                 let matches_reply = |it: &&mut Exchange| match (sent.copy_of, it.arrival) {
                     (Some(original), _) => it.contains(original),
                     (None, Some(arrival)) if matches!(answer, Answer::Paid(_)) => {

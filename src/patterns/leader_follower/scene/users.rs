@@ -1,6 +1,7 @@
-//! Draws Ana and Ben in their colors, with their speech bubbles ("But you said it was saved!") and
-//! their phones, which show the address, the session and notices such as "Loading". Ben is dimmed
-//! while he is idle. The pattern's picture on the home page is here too.
+//! Draws the two users, Ana and Ben, in their colors, with their speech bubbles ("But you said it
+//! was saved!") and their phones. A phone shows the delivery address, the session (the latest log
+//! position that the user has seen) and notices such as "Loading". Ben is dimmed while he is idle.
+//! The pattern's picture on the home page is here too.
 
 use super::icons::{self, coin_width};
 use super::{CAP_CHOICE, SECOND_COPY, View};
@@ -26,7 +27,7 @@ pub(crate) const fn color(user: NodeId) -> Color {
     if user.0 == ANA.0 { Color::Id(3) } else { Color::Id(1) }
 }
 
-/// The main area of the app.
+/// The content of the main area of a phone's screen.
 enum Screen<'s> {
     Address(&'s Address),
     /// An outdated address: it lacks a change that the user has already saved or seen.
@@ -34,7 +35,7 @@ enum Screen<'s> {
     Notice(&'static str, Color, Sign),
 }
 
-/// The bottom row of the app.
+/// The bottom row of a phone's screen, which shows the session's log position.
 #[derive(Copy, Clone)]
 struct SessionRow {
     length: u32,
@@ -57,7 +58,8 @@ fn notes<'s>(view: &View<'s>, id: NodeId) -> impl Iterator<Item = &'s Note> {
 /// Returns the page that the user has just loaded, unless they have done something else since.
 fn page<'s>(view: &View<'s>, id: NodeId) -> Option<&'s PageLoad> {
     let is_showing = matches!(notes(view, id).next(), Some(Note::Shown { .. }));
-    // The sketch of a partition is about a future save, so hide the last reload while it is shown.
+    // With `CAP_CHOICE`, the scene asks what a cut-off leader should do with a future save. The
+    // last reload is irrelevant to that, so hide it.
     view.shot.world.history().last_page(id).filter(|_| is_showing && !view.shot.has_cue(CAP_CHOICE))
 }
 
@@ -79,8 +81,8 @@ fn screen<'s>(view: &View<'s>, id: NodeId, user: &'s User) -> Screen<'s> {
     }
 }
 
-/// Returns the line at the top of the app: the state of the user's latest save, or else what the
-/// previous reload showed.
+/// Returns the line at the top of a phone's screen: the state of the user's latest save, or else
+/// what the previous reload showed.
 fn banner(view: &View<'_>, id: NodeId, user: &User) -> Option<(String, Color)> {
     if view.shot.has_cue(CAP_CHOICE) {
         return None;
@@ -258,7 +260,7 @@ fn session_row(row: Rect, SessionRow { length, epoch }: SessionRow) -> Item {
     let title = label("Session".to_string(), if epoch.is_some() { -8.0 } else { 0.0 });
     let left = row.at(row.width - 12.0 - coin_width(length), row.height / 2.0);
     // Give the item a different key in each epoch. Otherwise, when the session moves to a lower
-    // number in a newer epoch, the coin's number would be animated as counting down.
+    // number in a newer epoch, that number would be animated as counting down.
     let position = Item::new(format!("position-in-{}", epoch.unwrap_or(1)), row)
         .shapes(icons::coin(left, length))
         .children(epoch.map(|it| Item::of_text("epoch", label(format!("epoch {it}"), 7.0))));

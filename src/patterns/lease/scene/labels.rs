@@ -1,5 +1,5 @@
 //! Helpers for the scene's labels: rounding durations and dollar amounts, and picking the longest
-//! wording that fits. Also words the label for an inaccurate clock, such as "Clock runs at 60%".
+//! wording that fits. Also builds the label for an inaccurate clock, such as "Clock runs at 60%".
 
 use crate::draw::text::{MIN_SIZE, first_fitting, width};
 use crate::draw::{Anchor, Color, Item, Point, Shape, Sign, things};

@@ -13,8 +13,8 @@ use crate::patterns::lease::text::{node, price, role};
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{NodeId, Span};
 
-/// Returns the verdict and its color. It names any current problem, such as an outdated trade or
-/// two holders. If there is none, it gives the safety margin at the current clock speeds.
+/// Returns the status line and its color. It names any current problem, such as an outdated trade
+/// or two holders. If there is none, it gives the safety margin at the current clock speeds.
 pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
     let lease = ctx.lease;
     let mut trades = (1..).zip(ctx.trades).filter_map(|(number, it)| Some((number, it?)));

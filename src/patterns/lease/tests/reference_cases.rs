@@ -69,9 +69,9 @@ fn renewal_matches_etcd() {
     assert_no_violations(&back);
 }
 
-/// The holder's lease ends `deadline` after its request, and the coordinator's ends `lease` after
-/// its reply. Each side measures on its own clock. Message delays are constant, and Node A is cut
-/// off so that it cannot renew any further.
+/// The holder uses the lease for 10 s (`deadline`) from its request. The coordinator reserves it
+/// for 15 s (`lease`) from its reply. Each side measures on its own clock. Message delays are
+/// constant, and the holder, Node A, is cut off so that it cannot renew any further.
 ///
 /// Each case has a query, the end of the holder's lease, and the end of the coordinator's. Both
 /// ends are in microseconds of true time.
@@ -86,7 +86,7 @@ fn each_side_expires_by_its_own_clock() {
         ("skew=25%&do=1s.cut.A-L", 8_000_000, 15_020_000),
         ("do=0.clock.L.0,150%~1s.cut.A-L", 10_000_000, 10_020_000),
         ("do=0.clock.L.0,50%~1s.cut.A-L~31s.read.T1.B", 10_000_000, 30_020_000),
-        // Node A renews once before it is cut off, at 6 s on its own clock.
+        // Node A renews once, at 6 s on its own clock, and is then cut off.
         ("do=7s.cut.A-L", 16_000_000, 21_020_000),
         ("skew=-20%&do=8s.cut.A-L", 20_000_000, 22_520_000),
         // A clock's rate changes after the clock has counted 5 s. In the first case, the holder

@@ -12,12 +12,12 @@ use crate::sim::NodeId;
 
 const LIMIT: f64 = CAPACITY as f64;
 
-/// The requests per second that the app server's map sends to a node.
+/// The requests per second that the app server routes to a node, according to its shard map.
 #[derive(Copy, Clone, Default)]
 pub(super) struct Load {
     /// The node's share of the ordinary requests, which are spread over all carts.
     base: f64,
-    /// The extra requests for the hot cart that reach the node.
+    /// The extra requests for the hot cart (the one very popular key) that reach the node.
     hot: f64,
     /// The extra requests for the hot cart that a cache would answer.
     cached: f64,

@@ -107,7 +107,7 @@ pub fn leads(status: Status) -> String {
     format!("{status}, leads")
 }
 
-/// Formats the number of granted votes against the majority size.
+/// Formats the votes granted and the votes needed for a majority: "2 of 3".
 pub fn vote_count(yes: usize, needed: usize) -> String {
     format!("{yes} of {needed}")
 }

@@ -1,6 +1,6 @@
-//! The text of a run's messages, timers, commands and notes, including why a node refuses a vote or
-//! a membership change, and the diagram's flags, such as "steps down". The message labels here are
-//! for exported files; the names on the page are in `names.rs`.
+//! The text of a run's messages, timers, commands and notes, such as why a node refuses a vote or a
+//! membership change. Also has the short labels (flags) that mark events in the diagram, such as
+//! "steps down". The message labels here are for exported files. The page uses those in `names.rs`.
 
 use super::names::{self, nodes};
 use super::{entries, letter, letters, node};

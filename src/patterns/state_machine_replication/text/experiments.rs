@@ -303,7 +303,8 @@ pub const TOPICS: &[Phrase] = &[
     phrase("read-index", "Reads and leases", "The setting Reads chooses how a leader answers."),
 ];
 
-/// The sweeps: a title, and what to watch for.
+/// The sweeps, which measure many runs for each value of one setting. Each has a title, and a hint
+/// on what to watch for.
 pub const SWEEPS: &[Phrase] = &[
     phrase(
         "election",

@@ -1,6 +1,6 @@
-//! A backup coordinator, which takes over when the main coordinator does not answer. Decides how
-//! long it waits for its turn, when it tries again, and which decision it proposes under which
-//! ballot (in Paxos, the number of an attempt to decide).
+//! A backup coordinator, which takes over when the main coordinator does not answer. Several
+//! backups take turns. This file decides how long each waits for its turn, when it tries again, and
+//! which decision it proposes under which ballot (in Paxos, the number of an attempt to decide).
 //!
 //! Normally a backup only stores the coordinator's decisions, as a Paxos acceptor.
 //!
@@ -100,6 +100,8 @@ impl TwoPhaseCommit {
         let Some(proposer) = backup.leads.get_mut(&tx) else { return };
         let rank = io.me().0 - self.participants;
         let seen = backup.log.promised(tx);
+        // No two coordinators may use the same ballot, so each uses only those that equal its rank
+        // modulo the number of coordinators.
         let mut ballot = seen - seen % self.coordinators + rank;
         if ballot <= seen {
             ballot += self.coordinators;

@@ -66,8 +66,9 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Commits. A majority has accepted COMMIT by now, so any node that takes over will find it.
-    /// The COMMIT record therefore needs no fsync: it only saves asking the backups again.
+    /// Commits. Unless the `ByMajority` rule is off, a majority has accepted COMMIT by now, so any
+    /// node that takes over will find it. The COMMIT record therefore needs no fsync: it only saves
+    /// asking the backups again.
     fn commit_chosen(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
         coordinator.log.write(Record::Commit { tx });
         self.send_decision(coordinator, tx, Decision::Commit, io);

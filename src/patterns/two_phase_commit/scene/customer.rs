@@ -1,5 +1,5 @@
-//! Draws the customer, whose mood and speech bubble follow the latest transfer: "Why is my account
-//! locked?"
+//! Draws the customer, whose mood and speech bubble follow the latest transfer. For example, a
+//! blocked transfer makes the customer ask "Why is my account locked?"
 
 use super::{DEPENDS, SceneContext};
 use crate::draw::things::{self, Mood, Outfit, Tail};

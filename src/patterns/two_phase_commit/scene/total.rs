@@ -8,8 +8,8 @@ use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, text, things};
 use crate::patterns::two_phase_commit::balances::{bank_state, initial_total};
 use crate::patterns::two_phase_commit::record::{Decision, Tx, account, money};
 
-/// The width available for `total_text` in the presenting room. The wide room has more, and the
-/// narrow room shows only the sum.
+/// The width available for `total_text` in presentation mode. The wide layout has more space, and
+/// the narrow layout shows only the sum.
 const TOTAL_TEXT_WIDTH: f64 = 228.0;
 
 /// One segment of the stacked bar that shows where the money is.

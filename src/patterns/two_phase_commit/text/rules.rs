@@ -1,4 +1,5 @@
-//! Explains why each rule of the algorithm is needed.
+//! Explains why each rule of the algorithm is needed. A rule is a line of the pseudocode that the
+//! learner can switch off. Each entry has the line's id and the reason.
 
 pub const RULES: &[(&str, &str)] = &[
     (

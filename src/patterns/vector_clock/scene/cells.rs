@@ -1,5 +1,5 @@
 //! Draws a version vector as a row of labeled cells, one per entry, with "+3" for entries that do
-//! not fit. Large like counts anywhere in the scene are abbreviated here too, as in "12k".
+//! not fit. Also abbreviates large numbers of likes for the whole scene, as in "12k".
 
 use super::color;
 use crate::draw::text::{self, MIN_SIZE, first_fitting};
@@ -22,9 +22,9 @@ pub(super) struct Columns {
     gap: f64,
 }
 
-/// Returns the slots that need a column, sorted and without duplicates. These are the slots of all
-/// `clocks` and the slots in `own`. The latter are the slots in which servers currently count. A
-/// new one may not appear in any clock yet.
+/// Returns the slots (the keys of clock entries) that need a column, sorted and without duplicates.
+/// `own` has the slot that each server currently increments. These are included because a new slot
+/// may not appear in any of the `clocks` yet.
 pub(super) fn slots(clocks: &[&PostClock], own: &[Slot]) -> Vec<Slot> {
     let used = clocks.iter().flat_map(|clock| clock.slots()).map(|(slot, _)| slot);
     used.chain(own.iter().copied()).collect::<SortedSet<Slot>>().into_iter().collect()

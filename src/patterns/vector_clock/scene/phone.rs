@@ -1,5 +1,5 @@
 //! Draws a user's phone, with the post and either the like count or "no connection", and the heart
-//! that travels from the phone to its server.
+//! that travels from the phone to its server when the user likes the post.
 
 use super::cells::{caption, fit_likes, fit_number};
 use super::clicks::{heart, hidden};

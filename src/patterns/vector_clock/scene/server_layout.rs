@@ -1,6 +1,6 @@
-//! The coordinates of a server and its phone, users, speech bubble and comments. Covers presenting,
-//! two servers on a wide screen, and five or six on a narrow one. The other arrangements are in
-//! `layout.rs`.
+//! The coordinates of a server and its phone, users, speech bubble and comments. This file has the
+//! arrangements for presentation mode, for two servers on a wide screen, and for five or six
+//! servers on a narrow one. The other arrangements are in `layout.rs`.
 
 use crate::draw::{Point, Rect, Track};
 

@@ -1,6 +1,6 @@
 //! Draws a stock as a pile of crates, with the legend "1 crate = … items". A pile has a maximum
-//! number of crates, so a larger stock puts more items in each. Items that are recorded but do not
-//! exist are dashed outlines.
+//! number of crates, so a larger stock puts more items in each crate. If a record shows more items
+//! than really exist, the excess is drawn as dashed outlines.
 
 use super::SceneContext;
 use super::labels::caption;

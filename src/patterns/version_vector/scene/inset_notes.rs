@@ -1,6 +1,6 @@
-//! The notes that chapters add to the inset (the scene's explanatory panel). Two introduce the
-//! record and its version vector. A third lists the deliveries and shipments that another warehouse
-//! sent with its version.
+//! The notes that chapters add to the inset (the scene's explanatory panel). One introduces the
+//! stock record, and one its version vector. The third appears when a warehouse has received a
+//! conflicting version, and lists the deliveries and shipments in it.
 //!
 //! A note appears only if the current part of the story requests it with a cue (an instruction to
 //! the scene).

@@ -1,6 +1,7 @@
 //! The version vector scene: the warehouses with their stock records, the people and trucks around
-//! them, and a panel with the record's history (the inset). The warehouses' colors, the text for
-//! screen readers and the test of whether a stock is marked right or wrong are here.
+//! them, and a panel with the record's history (the inset). This file also sets the warehouses'
+//! colors, writes the text for screen readers, and decides whether a stock is marked right or
+//! wrong.
 //!
 //! The module `cue` lists the instructions that a chapter can give to the scene.
 
@@ -86,7 +87,8 @@ struct WarehouseState<'s> {
     /// The stock in its record, or `None` while its siblings are unresolved.
     shown: Option<i64>,
     accuracy: Accuracy,
-    /// The latest write that the warehouse made itself, as opposed to one made for a clerk.
+    /// The latest write that the warehouse made itself, as opposed to one requested by a clerk (a
+    /// client).
     write: Option<&'s StoredWrite>,
 }
 
@@ -100,7 +102,8 @@ enum Accuracy {
     Wrong,
 }
 
-/// Draws the scene for one moment of a run, or returns `None` if the nodes do not fit in the room.
+/// Draws the scene for one moment of a run, or returns `None` if the nodes do not fit in `room`,
+/// the size of the scene.
 pub(super) fn draw(
     lesson: &VersionVectors,
     shot: &Shot<'_, VersionVectors>,

@@ -20,6 +20,7 @@ use crate::sim::simulation::{Priority, Simulation, Step};
 use crate::sim::{Dot, Event, Fault, Intervention, NodeId, OpId, Outcome, Time, World};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// A set of writes. A dot identifies a write by its warehouse and that warehouse's write count.
 type Dots = BTreeSet<Dot>;
 
 #[derive(Default)]
@@ -285,7 +286,8 @@ fn the_other_schemes_lose_concurrent_writes() {
     assert!(times.missing > 2 * vectors.missing, "{times:?} {vectors:?}");
 }
 
-/// Pruning can bring back overwritten versions, but never loses a current one.
+/// Pruning a vector's oldest entries can bring back overwritten versions, but never loses a current
+/// one.
 #[test]
 fn pruning_brings_back_what_was_overwritten_and_loses_nothing() {
     let pruned = tally("scheme=dotted&prune=2", 250);

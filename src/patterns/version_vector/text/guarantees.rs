@@ -117,7 +117,8 @@ pub mod broken {
     use crate::patterns::version_vector::version::{Vector, dots, dotted, number, warehouse};
     use crate::sim::{Dot, NodeId};
 
-    /// Formats a record's dots and vector, such as "A.2 and B.1 at [2, 1, 0]".
+    /// Formats a record's dots (the ids of its writes) and its vector, such as "A.2 and B.1 at [2,
+    /// 1, 0]".
     fn describe_record(record: &Record) -> String {
         format!("{}{}", dots(&record.dots()), vector_suffix(&record.context()))
     }

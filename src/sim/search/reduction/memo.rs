@@ -19,10 +19,11 @@ pub(super) struct Memo<S: Space, T> {
     rename: Rename<S, T>,
     /// The profile of each part, indexed by id, or `None` if it has not been computed.
     profiles: Vec<Option<Profile>>,
-    /// The cache keys of past renamings, concatenated. A key is the part's id, followed by each
-    /// node's class (see `Profile::ByNode`) in the new order. Permuting nodes within a class
-    /// changes nothing, so orders that differ only in that way share a key.
+    /// The cache keys of past calls of `renamed`, concatenated. A key is the part's id, followed by
+    /// the class (see `Profile::ByNode`) of each node in that call's `order`. Swapping two nodes of
+    /// one class changes nothing, so orders that differ only in that way share a key.
     cache_keys: Vec<u32>,
+    /// Maps a cache key to its position in `renamed`.
     index: Index,
     /// The id of the renamed part for each cache key.
     renamed: Vec<u32>,
@@ -139,8 +140,9 @@ impl Profile {
         }
     }
 
-    /// Adds this profile's hashes to the nodes' signatures. `salt` distinguishes this part of the
-    /// state from the other parts.
+    /// Adds this profile's hashes to `signatures`. A node's signature is a hash of what the whole
+    /// state says about that node. `salt` distinguishes this part of the state from the other
+    /// parts.
     #[inline]
     pub(super) fn add_to(&self, signatures: &mut [u64], salt: usize) {
         if let Profile::ByNode(by_node) = self {

@@ -12,7 +12,8 @@ use crate::view::svg::path::PathData;
 use std::f64::consts::{PI, TAU};
 
 const NOTE_SIZE: f64 = 13.0;
-/// Font size and class of a number on a full card, on a compact card and on a tag.
+/// Font size and CSS class of a number on a full card, on a compact card and on a tag (the small
+/// box that replaces a card if space is short).
 const SIZES: [(f64, &str); 3] =
     [(28.0, "node-number"), (20.0, "node-number low"), (15.0, "node-number small")];
 
@@ -216,8 +217,8 @@ fn lock(at: Point) -> Vec<Shape> {
 }
 
 /// Draws the last four expected heartbeats, with the missed ones flat, above a bar for the
-/// suspicion level. `level` and `alert` are percentages of the threshold at which the node takes
-/// action. The bar has a mark at `alert` and one at 100.
+/// suspicion level. `level` and `alert` are percentages of the threshold at which the monitor
+/// suspects the node. The bar has a mark at `alert` and one at 100.
 fn pulse(missed: u8, level: u16, alert: Option<u8>, area: Area) -> Vec<Shape> {
     const BEATS: u8 = 4;
     const BAR: f64 = 6.0;

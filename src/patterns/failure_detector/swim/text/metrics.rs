@@ -14,6 +14,9 @@ pub const METRICS: &[(&str, &str)] = &[
     ("longest_wait", "Longest wait for a ping, periods"),
 ];
 
+/// The expected number of periods from a crash to the first ping, if n members pick their targets
+/// at random.
 pub const RANDOM_FORMULA: &str = "1 / (1 − (1 − 1/(n − 1))^(n − 1)), about e/(e − 1)";
 pub const ROUND_ROBIN_FORMULA: &str = "random orders, drawn independently; about e/(e − 1)";
+/// The probability that a direct ping and all k indirect probes fail because messages are lost.
 pub const LOSS_FORMULA: &str = "(1 − d²)(1 − d⁴)^k, d = 1 − loss";

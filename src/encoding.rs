@@ -43,6 +43,7 @@ pub fn text_of(bytes: &[u8]) -> String {
 fn decode_invalid_utf8(bytes: &[u8]) -> String {
     let (mut valid, mut invalid) = (0, 0);
     for chunk in bytes.utf8_chunks() {
+        // Each non-ASCII character has exactly one byte of 0xc0 or above: its first.
         valid += chunk.valid().bytes().filter(|byte| *byte >= 0xc0).count();
         invalid += usize::from(!chunk.invalid().is_empty());
     }

@@ -5,8 +5,8 @@ use patternscope::lesson::Catalog;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The shared catalog. When the app mounts, the catalog already holds the run of the initial
-/// address.
+/// The shared catalog of patterns. When the app mounts, the run for the page's initial URL has
+/// already been simulated, and is cached in the catalog.
 #[derive(Clone, Properties)]
 pub struct AppContext {
     pub catalog: Rc<Catalog>,

@@ -1,6 +1,7 @@
 //! Presentation mode, for a projector, with its buttons and keys (Page Up, Page Down, D). The
 //! scene's text has a minimum size, and the story's text shrinks to fit. Other sizes and the layout
-//! are in `static/scene.css`, or in `static/style.css` if the window is small or has no scene.
+//! are in `static/scene.css`. For small windows and patterns without a scene, they are in
+//! `static/style.css`.
 //!
 //! The title is at the top, the scene takes the full width, and the story's text is below it.
 //!

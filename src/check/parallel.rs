@@ -31,7 +31,8 @@ const NO_PANIC: &str = "no thread of the check has panicked";
 pub trait AnyWorker {
     /// Returns a tree of the initial states.
     fn tree(&mut self) -> Tree;
-    /// Records the ids that the merge has assigned to the states in `batch`, and empties the batch.
+    /// Starts a round. `batch` holds the states that this worker found in its last round. Records
+    /// the ids that they got when they were merged into `tree`, and empties the batch.
     fn begin_round(&mut self, tree: &Tree, batch: &mut Batch);
     /// Expands state `id` into `batch`.
     fn expand(&mut self, tree: &Tree, id: u32, batch: &mut Batch);
@@ -103,8 +104,8 @@ pub(crate) fn run_with_spare(
                 helpers.push(helper);
                 batches.push(Batch::default());
             }
-            // A helper that is not needed in this round keeps its batch until it joins a later
-            // round.
+            // If a helper is not needed in this round, its batch stays untouched until a round that
+            // needs it.
             let batches = &mut batches[..useful.min(helpers.len() + 1)];
             round.assign(batches.len());
             drop(round);
@@ -120,7 +121,8 @@ pub(crate) fn run_with_spare(
                 break ending;
             }
         };
-        // The helpers free their memory while this thread concludes and frees its own.
+        // Stop the helpers first, so that they free their memory while this thread builds the
+        // result.
         spare.fetch_add(helpers.len(), Relaxed);
         drop(helpers);
         let checked = worker.conclude(shared.read().expect(NO_PANIC).tree(), ending);

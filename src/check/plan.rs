@@ -13,6 +13,7 @@ pub fn describe_commands<L: Lesson>(check: &Check) -> Vec<String> {
     let base = Link::parse(&format!("{}?{}", L::about().name, check.params));
     let lesson = L::new(&L::params().resolve(&base.params).0);
     let cast = crate::run::recorder::cast(&lesson);
+    // A check's commands have no time, but the parser requires one, so prepend time 0.
     let describe = |text: &&str| match intervention::parse(&lesson, &cast, &format!("0.{text}")) {
         Ok((_, intervention)) => describe_intervention(&intervention, &cast),
         Err(why) => why,

@@ -94,6 +94,8 @@ pub fn mermaid(link: &Link, trace: &Trace) -> String {
         writer.imported_events();
         return writer.out;
     }
+    // `Writer::event` draws a lost message only if the loss is an event of its own. Collect the
+    // messages that were lost during some other event.
     let mut dropped_at = vec![Vec::new(); trace.records.len()];
     for message in &trace.letters {
         if let Ending::Lost(event, _) = message.ending

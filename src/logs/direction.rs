@@ -1,6 +1,6 @@
 //! Decides whether a log event sends or receives a message, from words such as "published" and
 //! "dequeued" or from a field such as `direction`. Phrases such as "failed to send" and "about to
-//! send" count as neither. Retries are handled in `mentions.rs`.
+//! send" count as neither. `mentions.rs` handles retries, in which one message is sent again.
 
 use super::columns::leaf;
 use super::entry::Entry;
@@ -48,8 +48,11 @@ pub(super) fn role_of_word(word: &str) -> Role {
 }
 
 /// Finds the first word for sending or receiving in `text`, and returns its role. Returns
-/// `Role::Neither` if that word is negated or only planned. An earlier word of loss, such as
-/// "timeout", cancels a receipt but not a send. By itself, it also gives `Role::Neither`.
+/// `Role::Neither` if that word is negated or only planned.
+///
+/// A word in `LOSSES` cancels a later receipt but not a later send: "timeout receiving m1" is
+/// `Neither`, and "timeout, resends m1" is `Send`. "m1 dropped" has no word for sending or
+/// receiving, and is also `Neither`.
 pub(super) fn role_of_text(text: &str) -> Role {
     let (mut rest, mut is_negated, mut is_lost) = (words(text), false, false);
     let mut previous = "";

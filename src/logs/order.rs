@@ -13,9 +13,11 @@ use crate::sim::sorted::sort_by_key;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// Returns the entry indexes in topological order. `keys` has a sort key for each entry, which
-/// breaks ties. Whenever a cycle blocks the sort, one of its edges is removed from `edges` and
-/// reported. Duplicate edges are removed silently.
+/// Returns the entry indexes in topological order. `lanes` lists each host's entries in order.
+/// `keys` has a sort key for each entry, which breaks ties.
+///
+/// Whenever a cycle blocks the sort, one of its edges is removed from `edges` and reported.
+/// Duplicate edges are removed silently.
 pub(super) async fn topological_sort(
     entries: &[Entry],
     lanes: &[Vec<u32>],

@@ -46,13 +46,15 @@ impl Source {
 pub enum Progress {
     /// More work remains.
     Pending,
-    /// The caller must run this search and pass the result to [`LogReader::answer`].
+    /// The caller must run this regular expression search and pass the result to
+    /// [`LogReader::answer`].
     Search(Rc<Search>),
     /// The log, or a message for the user. The reader must not be advanced again.
     Done(Result<Log, String>),
 }
 
-/// Passes a search to the caller, and its result back.
+/// Passes a regular expression search from `read` to the caller of `LogReader::advance`, and passes
+/// the result back.
 #[derive(Default)]
 struct Mailbox {
     search: Option<Rc<Search>>,
@@ -121,6 +123,8 @@ async fn read(
         return Err(why);
     }
     let guess = if is_single { Guess::Columns } else { Guess::ColumnsOrFile };
+    // Lines are numbered consecutively across files. `offset` counts the lines of the files read so
+    // far, so it stays 0 if none can be read.
     let (mut merger, mut files, mut offset) = (Merger::default(), Files::default(), 0);
     let mut refused: Vec<(Vec<&str>, String)> = Vec::new();
     for source in &sources {

@@ -26,9 +26,9 @@ impl Session {
         Some(values.get(param.name))
     }
 
-    /// Returns the initial value of a number field in a command's form. Normally this is `usual`.
-    /// In a built-in exercise it is the field's minimum, `least`, because `usual` may give away the
-    /// answer.
+    /// Returns the initial value of a number field in a command's form. Normally this is the
+    /// field's default, `usual`. In a built-in exercise it is the field's minimum, `least`, because
+    /// the default may give away the answer.
     pub fn suggested_number(&self, least: i64, usual: i64) -> i64 {
         if self.progress_key().is_some() { least } else { usual }
     }
@@ -64,8 +64,9 @@ impl Session {
         Link { pattern, exercise, params, given, acts, skips, goal, may, task, ..rest }
     }
 
-    /// Returns the link with a setting changed or reset to its default. In an exercise, an omitted
-    /// setting takes the exercise's value, so the default is written explicitly.
+    /// Returns the link with the setting `name` set to `text`, or to the pattern's default for
+    /// `None`. In an exercise, that default is written into the link, because an omitted setting
+    /// would take the exercise's value.
     pub(super) fn with_setting(&self, name: &str, text: Option<&str>) -> Link {
         let declared = &self.declared;
         let param = declared.params.get(name).filter(|_| self.exercise.is_some());

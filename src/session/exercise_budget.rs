@@ -57,7 +57,8 @@ impl Session {
             <= refusals(&self.link)
     }
 
-    /// Whether this is an exercise that allows no further intervention, except repairs.
+    /// Whether this is an exercise whose budget is used up. Interventions that repair a fault, such
+    /// as `restart`, may still be possible.
     pub fn is_budget_spent(&self) -> bool {
         self.exercise.as_ref().zip(self.attempt()).is_some_and(|(exercise, attempt)| {
             let mut entries = exercise.may.iter().zip(attempt.spent.each);

@@ -210,8 +210,8 @@ mod tests {
     fn a_new_question_does_not_hide_an_earlier_verdict() {
         let catalog = catalog();
         for link in ["vector-clock?at=3", "two-phase-commit?at=4", "quorum?at=11"] {
-            // `seed=1` gives the same run as the default link. But the link now has a setting, so
-            // it is not a chapter's link, and the run gets the story without chapters.
+            // `seed=1` is the default, so it does not change the run. It only keeps the link from
+            // matching a chapter, whose parts would replace the ones tested here.
             let session = open(&catalog, &format!("{link}&seed=1"));
             assert!(session.question().is_some(), "{link}: nothing is asked");
             let mut session = answered(&catalog, session);

@@ -15,8 +15,8 @@ impl Session {
     /// pattern without a scene for `room`. `Room::Presenting` first falls back to the wide scene.
     /// `css` is the text of `static/drawing.css`.
     pub fn scene_svg(&self, room: Room, css: &str) -> String {
-        let larger = || self.scene(Room::Wide).filter(|_| room == Room::Presenting);
-        if let Some(scene) = self.scene(room).or_else(larger) {
+        let wide_fallback = || self.scene(Room::Wide).filter(|_| room == Room::Presenting);
+        if let Some(scene) = self.scene(room).or_else(wide_fallback) {
             return stage::to_svg(&scene, css);
         }
         let options = TopologyOptions { selected: self.selected, ..TopologyOptions::default() };

@@ -37,7 +37,8 @@ impl Session {
             && (is_at_end || !self.has_open_question() && self.trace.beats.iter().any(past))
     }
 
-    /// Whether `part` is current: the cursor has reached it, but no later part.
+    /// Whether `part` is current: the cursor has reached its event, but no later event that has a
+    /// part. Parts that share an event are all current.
     pub(super) fn is_current_part(&self, part: &NarratedPart) -> bool {
         let now = self.beat_now().and_then(|now| now.at);
         part.at.is_some_and(|at| at <= self.cursor && Some(at) >= now)

@@ -1,6 +1,6 @@
-//! The reducer `Session::update`, which applies an `Action` to a session, mostly by calling other
-//! files. It decides itself what Esc clears first, whether **Next part** plays, jumps ahead or ends
-//! the story, and how the user leaves the story for free play and returns.
+//! The reducer `Session::update`, which applies an `Action` to a session. Most actions are
+//! delegated to other modules. This file decides what Esc clears first, and whether **Next part**
+//! plays, jumps ahead or ends the story. It also switches between the story and free play.
 
 use super::{Action, Session};
 use crate::lesson::Catalog;
@@ -13,6 +13,8 @@ impl Session {
         if self.refused.is_some() && !matches!(action, Action::Hover(_)) {
             return Session { refused: None, ..self.clone() }.update(catalog, action);
         }
+        // Several story parts can share one event. The first two arms step through them without
+        // moving the cursor. `pending_parts` counts those that have not been shown yet.
         match action {
             Action::Onward | Action::TogglePlay | Action::Beat(1..) if self.pending_parts > 0 => {
                 self.clone().with_pending_parts(self.pending_parts - 1)

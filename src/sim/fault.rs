@@ -31,7 +31,7 @@ pub enum Fault {
     Clock(NodeId, i64, u32),
     /// Sets the node's fsync latency; `None` restores the default from `Network::force`. The new
     /// latency also applies to pending writes, counted from when each was requested. A write that
-    /// has already waited for the new latency becomes durable now.
+    /// has already been pending for that long becomes durable now.
     Disk(NodeId, Option<Span>),
 }
 

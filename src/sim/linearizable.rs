@@ -126,6 +126,8 @@ fn is_linearizable<M: Model>(
         }
     }
     sort_by_key(&mut ops, |op| op.invoked);
+    // A segment may have several valid orders that end in different states. Carry all of those
+    // states into the next segment.
     let mut states = SortedSet::from([model.start()]);
     for ops in segments(&ops) {
         let mut after = SortedSet::new();

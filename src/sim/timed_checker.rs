@@ -87,7 +87,8 @@ impl<T> Default for TimedState<T> {
 }
 
 impl<P: Protocol> TimedChecker<P> {
-    /// Creates a checker with true clocks, no faults, no message delay and ten ticks of one second.
+    /// Creates a checker that runs for ten ticks of one second, with no faults and no message
+    /// delay. Each node keeps the clock that the protocol gives it.
     pub fn new(protocol: P, commands: Vec<(NodeId, P::Command)>) -> Self {
         TimedChecker {
             protocol,

@@ -251,8 +251,8 @@ impl<P: Protocol> World<P> {
         groups
     }
 
-    /// Applies `event` at true time `now`, and draws rolls from `random`. This function defines the
-    /// semantics of events for the simulation and the checkers.
+    /// Applies `event` at simulation time `now`, and draws random values from `random`. This
+    /// function defines the semantics of events for the simulation and the checkers.
     pub fn apply(
         &mut self,
         protocol: &P,
@@ -342,7 +342,8 @@ impl<P: Protocol> World<P> {
 }
 
 impl<P: Protocol> NodeSlot<P> {
-    /// Renames the nodes in the protocol state and in the timers.
+    /// Permutes the node ids in the protocol state and in the timers, for the model checker's
+    /// symmetry reduction.
     pub(super) fn rename(&mut self, symmetry: &Symmetry<P>, renaming: &Renaming) {
         (symmetry.rename_node)(&mut self.node, renaming);
         let renamed = |mut timer| {

@@ -1,6 +1,7 @@
-//! An item of a worksheet: a chapter, run or exercise to open, or a question to answer. Covers
-//! default points, the title for a pasted link, each student's variant of an exercise, removing
-//! keys and solutions from the students' copy, and which edits invalidate existing answers.
+//! An item of a worksheet: a chapter, run or exercise to open, or a question to answer. Sets an
+//! item's default points, the title for a pasted link, and each student's variant of an exercise.
+//! Also removes answer keys and solutions from the students' copy, and decides which edits
+//! invalidate existing answers.
 
 use super::NAME;
 use super::fields::{clean, excerpt};

@@ -48,9 +48,9 @@ pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
     }
     installed?;
     report("Trunk builds the page and then prints the address to open.");
-    // Avoid dist/, where the unoptimized, auto-reloading page could be mistaken for the release
-    // page. Also avoid cargo's target/serve, because trunk empties its output folder on every
-    // build.
+    // Write the page to target/site. In dist/, this unoptimized, auto-reloading page could be
+    // mistaken for the release page. And target/serve holds cargo's artifacts, which would be lost
+    // because trunk empties its output folder on every build.
     let mut line = format!("serve --dist target/site --port {}", options.port);
     let version = cargo_install::version_of(&toolbox.shell, "trunk").unwrap_or_default();
     for folder in ignore_patterns(&version) {

@@ -87,12 +87,12 @@ pub fn Command(props: &Props) -> Html {
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let mut text = format!("{verb}.{code}");
-            for (arg, values) in args.iter().zip(&values) {
+            for (arg, value) in args.iter().zip(&values) {
                 text.push('.');
                 match arg.kind {
-                    ArgKind::Row(..) => text.push_str(values),
+                    ArgKind::Row(..) => text.push_str(value),
                     // Replace dots, which separate arguments in a link.
-                    _ => text.push_str(&values.trim().replace('.', " ")),
+                    _ => text.push_str(&value.trim().replace('.', " ")),
                 }
             }
             send.emit(Action::AddAct(text));
@@ -104,8 +104,8 @@ pub fn Command(props: &Props) -> Html {
     }
     let is_value = |arg: &ArgSpec| matches!(arg.kind, ArgKind::Number(..) | ArgKind::Word(_));
     let args = spec.args.iter().enumerate().filter(|(_, arg)| !is_short || is_value(arg));
-    // Prefix element ids with the form's location, because one command can have three forms on the
-    // page.
+    // Prefix element ids with the form's location to keep them unique. The page can show a form for
+    // the same command in several places at once.
     let (class, name, id_prefix) = match (props.fields, props.to) {
         (Fields::Values | Fields::Inline, _) => ("quick", "quick", "quick"),
         (Fields::All, Some(_)) => ("row command", "command", "node"),

@@ -1,6 +1,6 @@
-//! The box around the menu of the selected node or message. It wraps at one of a few widths, and
-//! stays in place while it fits. The buttons are in `selection_menu.rs`, and
-//! `src/view/stage/placement.rs` chooses the position in a scene.
+//! The box around the menu of the selected node or message. The menu wraps at one of a few widths.
+//! Once placed, it moves only if it grows, or if the selection or the stage changes. The buttons
+//! are in `selection_menu.rs`, and `src/view/stage/placement.rs` chooses the position in a scene.
 //!
 //! The size of a menu depends on its buttons and on the font, so the box measures itself before it
 //! chooses a position. The menu wraps into more rows if it would otherwise cover other nodes.
@@ -69,7 +69,8 @@ fn position(menu: &HtmlElement, place: Option<&Place>, before: Option<Placed>) -
     };
     let (subject, frame, scale) = (*subject, fitted.frame, fitted.scale);
     let measure = || (f64::from(menu.offset_width()), f64::from(menu.offset_height()));
-    // Stay put while the menu still fits, so that it does not jump away from the pointer.
+    // Keep the position unless the menu has grown or the layout has changed, so that the menu does
+    // not jump away from the pointer.
     let still_fits = |it: &Placed| {
         let (width, height) = measure();
         (it.subject, it.frame, it.scale) == (subject, frame, scale)

@@ -1,6 +1,7 @@
 //! The stage, which shows the nodes and messages as a scene or as a ring of cards. A click selects,
-//! a second click deselects, and a Shift-click compares two nodes. The scene's minimum text size
-//! and the ring's maximum zoom and compact mode are set here. Drags go to `partition_gesture.rs`.
+//! a second click deselects, and a Shift-click compares two nodes. This file sets the scene's
+//! minimum text size, the ring's maximum zoom, and the stage size below which the ring is compact.
+//! `partition_gesture.rs` handles drags.
 
 mod animation;
 mod broken_guarantee;
@@ -129,7 +130,7 @@ pub fn Stage(props: &Props) -> Html {
     let panel = props.panel();
     let menu = selection_menu::size(session).unwrap_or(MENU_SIZE);
     let size = (menu.0 / zoom, menu.1 / zoom);
-    // Place the menu near the selection, where it covers the least.
+    // Place the menu near the selection, where it hides as little of the drawing as possible.
     let menu_position = match (session.selected, &fitted) {
         (Some(target), Some(fitted)) => {
             fitted.bounds(target).map(|bounds| Place::Beside(fitted.clone(), bounds))

@@ -63,6 +63,7 @@ pub fn Cells(props: &Props) -> Html {
         if at <= row.cells.len() as u32 {
             items.extend(markers(&row.marks, &old.marks, at));
         }
+        // A marker may point one past the last cell, as Raft's next index does.
         if at == row.cells.len() as u32 {
             items.extend(markers(&row.marks, &old.marks, at + 1));
         }

@@ -118,7 +118,8 @@ impl<'s> Markup<'s> {
         Markup { title: group.label.as_deref(), children: &group.shapes, ..markup }
     }
 
-    /// A countdown along an arc or a straight line. The player updates its dash offset.
+    /// A countdown along an arc or a straight line. During playback, `Player` animates it by
+    /// updating `stroke-dashoffset`.
     fn dial(dial: &'s Dial) -> Markup<'s> {
         let (x, y, length) = (number(dial.at.x), number(dial.at.y), number(dial.length()));
         let track = match dial.track {

@@ -1,6 +1,6 @@
-//! Grades one row of the class list, and remarks on links to the wrong exercise or worksheet. A
-//! worksheet hand-in made for another student ID loses points here, by a rule that is stricter with
-//! `--student`. `points.rs` awards the points for each answer.
+//! Grades one row of the class list, and remarks on links to the wrong exercise or worksheet.
+//! Withholds points from a worksheet hand-in that was made for a classmate's student ID or, with
+//! `--student`, for any other ID. `points.rs` awards the points for each answer.
 //!
 //! A row is called an entry, and can contain two kinds of link. One kind solves a single exercise,
 //! and the other holds the answers to a whole worksheet.
@@ -36,7 +36,8 @@ pub(super) struct Attempt {
 
 /// The grading results for one entry of the list of hand-ins.
 pub(super) struct Entry {
-    /// The index of the student.
+    /// The index that `Grader::students` assigns to the student. A student may have several
+    /// entries.
     pub(super) student: usize,
     pub(super) identity: Identity,
     /// The student's name, taken from the list of hand-ins or else from the worksheet hand-in.
@@ -50,7 +51,8 @@ pub(super) struct Entry {
     pub(super) copy_of: Option<u32>,
 }
 
-/// Returns the normalized student ID in a worksheet hand-in, or in a link to a variant.
+/// Returns the normalized student ID that the link `text` states. The link may be a worksheet
+/// hand-in, or a link to a student's variant of an exercise.
 pub(super) fn claimed_student_id(text: &str) -> Option<String> {
     if Submission::is_link(text) {
         return normalize_id(&Submission::from_link(text).ok()?.student).ok();
@@ -112,8 +114,8 @@ impl Grader {
                 Some((at, _)) => by_task[at].push(link),
                 None => {
                     entry.remarks.extend(stray_remark(catalog, &link, hand_in.line));
-                    // With a single exercise, judge the link anyway, so that the CSV with one row
-                    // per hand-in says why it does not fit.
+                    // If only one exercise is being graded, judge the link anyway. The results then
+                    // have a row for each hand-in, which must say why it was rejected.
                     by_task[0].extend(self.plan.is_single().then_some(link));
                 }
             }

@@ -1,6 +1,7 @@
 //! Merges each student's hand-ins into one gradebook row, with a name, an ID, total points and a
-//! Gradescope folder name. Of several hand-ins of a worksheet, one counts as a whole. Warns if the
-//! class list is empty, or if the IDs in the students' links had to be trusted.
+//! Gradescope folder name. If a student hands in a worksheet several times, only one hand-in
+//! counts. Warns if the class list is empty, or if a row names no student, so that the ID in its
+//! link had to be trusted.
 
 use super::entry::Attempt;
 use super::{Grade, Gradebook, Grader, Repeats, Status};
@@ -57,8 +58,8 @@ impl Student {
 }
 
 impl Grader {
-    /// Returns the grades. Call it after [`Grader::advance`] has finished. It reuses the stored
-    /// results, so calling it with another rule runs no simulation.
+    /// Returns the grades. Call it after [`Grader::advance`] has finished. `repeats` says which of
+    /// a student's hand-ins counts. Calling this again with another value runs no simulation.
     pub fn gradebook(&self, repeats: Repeats) -> Gradebook {
         let mut rows = vec![Vec::new(); self.students.len()];
         for (at, entry) in self.entries.iter().enumerate().skip(self.list.preamble) {

@@ -35,6 +35,7 @@ pub(crate) struct Judgment {
 /// The result of one run.
 #[derive(Clone)]
 struct Outcome {
+    /// Number of interventions that the student used.
     count: u32,
     /// The reason that the run is not a solution.
     failure: Option<String>,
@@ -223,6 +224,7 @@ impl Judge {
         self.exercise_by_id(catalog, id).ok_or(unknown)
     }
 
+    /// Replays the student's link `typed` against `exercise`, and writes the result to `judgment`.
     fn judge(&mut self, exercise: &Exercise, mut typed: Link, judgment: &mut Judgment) {
         if typed.acts.len().max(typed.given.len()) > ACTS_MAX {
             judgment.row.interventions = u32::try_from(typed.acts.len()).ok();
@@ -302,9 +304,11 @@ impl Judge {
     }
 }
 
-/// Returns the id of `student`'s variant of `assignment`. `named` is the exercise id in the
-/// hand-in's link. Fails if `student` is `None`. Also fails if `named` is the practice exercise or
-/// another student's variant.
+/// Returns the id of `student`'s variant of `assignment`, an exercise that differs for each
+/// student. `named` is the exercise id in the submitted link.
+///
+/// Fails if `student` is `None`, or if `named` is the practice exercise or another student's
+/// variant.
 fn assigned_variant_id(
     assignment: &str,
     named: Option<&str>,

@@ -11,10 +11,11 @@ pub enum ArgKind {
     Number(i64, i64, i64),
     /// A node of this kind.
     Node(&'static str),
-    /// The name of a row on the target node's card. The first field is a prefix: the form offers
-    /// the rows whose names start with it, and links omit it. The second field is an example of a
-    /// name without the prefix. This must be the command's last argument, because it may contain
-    /// dots.
+    /// The name of a row on the target node's card. The fields are a prefix and a sample value.
+    /// With `Row("version", "A.1")`, the form offers the rows whose names start with "version",
+    /// and a link writes the row "version A.1" as `A.1`.
+    ///
+    /// This must be the command's last argument, because it may contain dots.
     Row(&'static str, &'static str),
 }
 

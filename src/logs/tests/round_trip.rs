@@ -55,8 +55,9 @@ fn a_document_comes_back_as_the_same_diagram() {
     }
 }
 
-/// The round trip is not exact. A ShiViz log omits the events for lost messages, and its clocks
-/// show no arrow for a message whose send the receiver already knew about.
+/// The round trip is not exact. A ShiViz log omits the events for lost messages. Also, arrows are
+/// derived from vector clocks. A message therefore gets no arrow if the receiver's clock already
+/// covers its send event, through some other message.
 #[test]
 fn a_log_for_shiviz_comes_back_with_its_events_and_messages() {
     for (link, trace) in runs() {

@@ -166,6 +166,7 @@ impl Stamp {
         }
         let has_date = self.date.is_some();
         let has_colon = tokens.contains(&Punct(':'));
+        // Returns the time of day that starts at token `at`, and its length in tokens.
         let time_at = |at: usize| match tokens[at..] {
             [Number(h), Punct(':'), Number(m), Punct(':'), Number(s), ..] => {
                 Some((time_of_day(h, m, s)?, 5))
@@ -189,6 +190,7 @@ impl Stamp {
             (0..tokens.len()).find_map(|at| Some((at, time_at(at)?)))?;
         let mut end = start + length;
         match tokens[end..] {
+            // `10:00` has no seconds, so no fraction can follow.
             _ if length == 3 => {}
             // Up to three digits after a colon are a count of milliseconds, which is often not
             // zero-padded: `10:00:01:5` means 5 ms, not 500 ms.
@@ -380,6 +382,7 @@ fn short_date(tokens: &mut [Token<'_>]) -> Option<Date> {
         _ => return None,
     };
     date.days(DateOrder::MonthDayYear).or_else(|| date.days(DateOrder::DayMonthYear))?;
+    // glog puts a severity letter before the date, as in `I0317`.
     if at == 1 && matches!(tokens[0], Word("I" | "W" | "E" | "F")) {
         tokens[0] = USED;
     }

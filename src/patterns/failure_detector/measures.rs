@@ -48,6 +48,7 @@ pub(super) fn metrics(detector: &FailureDetector, run: &Run<'_, FailureDetector>
     };
     let per = |amount: f64, total: f64| (total > 0.0).then(|| amount / total);
     let count = |count: usize| Some(count as f64);
+    // These values must be in the same order as `text::METRICS`, which names them.
     let values = [
         count(failures.len()),
         count(detection_times.len()),

@@ -51,8 +51,8 @@ impl FailureDetector {
         }
     }
 
-    /// Returns the standard deviation of the gaps in microseconds. The result is at least
-    /// `sigma_min`, or at least `SIGMA_FLOOR_MIN` if the `sigma-floor` rule is off.
+    /// Returns the standard deviation of the gaps in microseconds, but no less than a floor. The
+    /// floor is the `sigma_min` setting, or `SIGMA_FLOOR_MIN` if the `sigma-floor` rule is off.
     pub fn sigma_us(&self, gaps: &Gaps) -> f64 {
         let floor =
             if self.is_enabled(Line::SigmaFloor) { self.sigma_min } else { SIGMA_FLOOR_MIN };
@@ -201,8 +201,9 @@ mod tests {
         assert_eq!(patient.level(&gaps, Span::ms(1_500)), wide.level(&gaps, Span::ms(500)));
     }
 
-    /// The naive version computes the tail probability as 1 − CDF. At φ = 16, the probability is
-    /// 1e-16, which that subtraction cannot represent accurately. At φ = 4, both versions agree.
+    /// With `mistake=naive-tail`, the tail probability is computed as 1 − CDF. At φ = 16, the
+    /// probability is 1e-16, which that subtraction cannot represent accurately. At φ = 4, the
+    /// mistake makes no difference.
     #[test]
     fn the_naive_tail_crosses_at_the_wrong_time() {
         let gaps = constant(Span::seconds(1));

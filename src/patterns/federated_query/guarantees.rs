@@ -20,7 +20,8 @@ pub use super::compat::renamed::guarantees::*;
 pub const EQUAL: &str = "equal";
 /// Provenance: every row names its source and the time of its data.
 pub const TRACED: &str = "traced";
-/// Bounded staleness: no data is older than the bound, unless the result reports it.
+/// Bounded staleness: if a result uses data older than the `freshness` setting allows, it reports
+/// that source as stale.
 pub const BOUND: &str = "bound";
 /// No source is counted twice.
 pub const ONCE: &str = "once";
@@ -186,8 +187,9 @@ fn check_complete(it: &Federation, world: &Cluster) -> CheckResult {
     let is_fresh = |result: &Answer, read: &Read| {
         it.freshness.is_none_or(|bound| result.finished_at.since(read.as_of) <= bound)
     };
-    // A source that a stale catalog wrongly pruned gets no sub-query, so it never appears in
-    // `absent`. Detect that case by comparing the rows with those of a single database.
+    // `result.absent` lists only sub-queries that no replica served. If a stale catalog makes the
+    // planner skip a needed source, there is no sub-query to list. Detect that case by comparing
+    // the rows with those of a single database.
     let skipped = |result: &Answer| {
         !it.is_enabled(Line::ProveFirst) && it.check_result(result, world.history()).is_err()
     };
@@ -212,7 +214,7 @@ fn check_pruning(it: &Federation, world: &Cluster) -> CheckResult {
     Ok(())
 }
 
-/// Checks that a missing sub-query was sent to every replica that is eligible for it.
+/// Checks that the engine gave up on a sub-query only after sending it to every eligible replica.
 fn check_failover(it: &Federation, world: &Cluster) -> CheckResult {
     let Some(engine) = world.node(ENGINE).engine() else { return Ok(()) };
     let last = engine.last.iter().map(|last| &last.running);

@@ -12,7 +12,8 @@ use std::rc::Rc;
 /// Identifies one attempt of a sub-query.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SubId {
-    /// The query's number, or 0 for a refresh of the central copy.
+    /// The query's number. It is 0 if the engine is refreshing its central copy of the sources'
+    /// tables.
     pub query: u32,
     /// Index of the sub-query within the query.
     pub sub_query: u8,
@@ -69,8 +70,8 @@ pub enum Message {
     Answer(Rc<Answer>),
     /// Primary to replica: all price updates up to `as_of`.
     Replicate { ticks: Rc<Vec<Tick>>, as_of: LocalTime },
-    /// Manager to a feed's primary, which acts as the stock exchange: a sell order. `expected` is
-    /// the price per share that she expects, in cents.
+    /// Portfolio manager to a feed's primary, which acts as the stock exchange: a sell order.
+    /// `expected` is the price per share that the manager expects, in cents.
     Sell { number: u32, symbol: Rc<str>, shares: i64, expected: i64 },
     /// Feed's primary to manager: the sell order was executed at `paid` cents per share.
     Sold { number: u32, paid: i64 },
@@ -90,7 +91,7 @@ pub enum Timer {
     Hedge(SubId),
     /// Engine: refresh the central copy.
     Copy,
-    /// Source: the sub-query in service is done.
+    /// Source: the sub-query that it has been working on is done.
     Served,
     /// Primary: update the prices, if it is a feed, and send an update to the replicas.
     Tick,

@@ -19,7 +19,7 @@ pub const ANA: NodeId = NodeId(0);
 pub const SERVICE: NodeId = NodeId(1);
 /// The warehouse.
 pub const WAREHOUSE: NodeId = NodeId(2);
-/// The phones of all other customers. This node exists only if there are any.
+/// The phones of all other customers. This node does not exist if Ana is the only customer.
 pub const CROWD: NodeId = NodeId(3);
 
 /// A node's interface to the simulator.
@@ -128,9 +128,11 @@ impl Protocol for Idempotency {
         guarantees::all()
     }
 
-    /// A run continues for as long as resending the outbox can still ship a parcel or get an ACK.
-    /// Once that is impossible, the service resends a few more times, so that the learner sees it
-    /// trying.
+    /// Returns how long the run continues after the last intervention, or `None` for the maximum.
+    ///
+    /// The service resends the orders in its outbox until the warehouse acknowledges them. The run
+    /// continues while that can still ship a parcel or get an ACK. If the outbox is stuck, the run
+    /// continues only briefly, so that the learner sees the service trying.
     fn rests(&self, world: &World<Self>) -> Option<Span> {
         let outbox = &service(world).outbox;
         if outbox.is_empty() {

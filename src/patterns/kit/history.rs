@@ -8,8 +8,8 @@ use std::hash::{Hash, Hasher};
 #[doc(hidden)]
 pub use crate::compat::renamed::kit_history::*;
 
-/// A wrapper for display-only data. `Eq` and `Hash` ignore it, so histories that differ only in
-/// this data are equal.
+/// A wrapper for display-only data. `Eq` and `Hash` ignore it, so the model checker treats states
+/// that differ only in this data as one.
 #[derive(Clone, Debug, Default)]
 pub struct DisplayOnly<T>(pub T);
 

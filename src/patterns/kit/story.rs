@@ -33,8 +33,9 @@ pub(crate) fn command_at<P: Protocol>(time: Span, node: NodeId, command: P::Comm
 }
 
 impl<P: Protocol> Beat<P> {
-    /// Adds a prediction question, which is asked if `premise` holds. `settle` returns the index of
-    /// the correct answer once it is known.
+    /// Adds a question that asks the learner to predict what happens next. It is asked only if
+    /// `premise` holds when this part occurs. `settle` is then called for each later step, until it
+    /// returns the index of the correct option.
     pub fn asking(
         self,
         (question, options): Question,

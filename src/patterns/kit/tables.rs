@@ -1,5 +1,6 @@
-//! Constructors for the constant lists that every pattern declares: trade-offs, citations, rules,
-//! and alternate answers (runs in which a story's question has a different correct answer).
+//! Constructors for the constant lists that every pattern declares: trade-offs, citations, rules
+//! and alternate answers. An alternate answer is a run in which a given option of a story's
+//! question is correct. A learner who wrongly chose that option can open the run.
 //!
 //! This file also re-exports the constructors in `experiments.rs` and `model_checks.rs`.
 

@@ -1,6 +1,7 @@
 //! A replica: a node that stores the log, as the leader or a follower. The leader appends, copies
-//! and confirms writes. Every replica holds a read until it has all that the user wrote or saw, and
-//! rejects an old leader's log. The resend interval and ACK count are in `settings.rs`.
+//! and confirms writes. A replica delays a user's read until it has every change that this user
+//! wrote or saw. It also rejects an old leader's log. The resend interval and the number of ACKs
+//! that a write needs are in `settings.rs`.
 //!
 //! If the leader waits for at least one follower's acknowledgment, then every change that it has
 //! confirmed, or that a user has read, survives a failover.
@@ -26,7 +27,7 @@ pub struct Replica {
     /// The highest epoch that this node has seen.
     pub(super) epoch: u32,
     pub(super) is_leader: bool,
-    /// Every address so far, oldest first. It is never empty.
+    /// Every delivery address that users have saved, oldest first, starting with the initial one.
     pub(super) log: Vec<Address>,
     /// The position at the end of the log.
     pub(super) end: Position,

@@ -14,7 +14,8 @@ impl Quorum {
         }
     }
 
-    /// Anti-entropy: pushes this copy to a random clinic, which replies with its own if it differs.
+    /// Sends the copy held by `clinic` (a replica) to a random other replica. The receiver replies
+    /// with its own copy if the two differ.
     pub(super) fn run_anti_entropy(&self, clinic: &Clinic, io: &mut Context<'_, Self>) {
         if io.line(Line::Compare) && self.n > 1 {
             let other = io.roll(u32::from(self.n) - 1) as u16;

@@ -33,7 +33,8 @@ pub(super) fn specs(store: &Sharding) -> Vec<CommandSpec> {
     ]
 }
 
-/// Returns the node to suggest for the command `verb`. Only `join` has one, the spare node.
+/// Returns the node to suggest as the argument of the command `verb`. Only `join` has a suggestion:
+/// the spare node, which is not in the initial shard map.
 pub(super) fn suggested_node(store: &Sharding, verb: &str) -> Option<NodeId> {
     store.grown_map().joined().filter(|_| verb == "join")
 }

@@ -63,6 +63,7 @@ fn fresh(store: &Sharding, world: &World<Sharding>) -> Finding {
     })
 }
 
+/// Checks that every initial or confirmed item of a cart is still on some node's disk.
 fn kept(store: &Sharding, world: &World<Sharding>) -> Finding {
     let stored = || shards(world).flat_map(|(_, shard)| shard.stored());
     // Every initial cart starts with a book. There may be a thousand carts, so find all their books
@@ -78,6 +79,7 @@ fn kept(store: &Sharding, world: &World<Sharding>) -> Finding {
     lost.map_or(Ok(()), |(key, item)| Err(format!("no disk has “{item}” in cart {key}")))
 }
 
+/// Checks that carts move only to a node that joins, or from a node that leaves.
 fn minimal(_: &Sharding, world: &World<Sharding>) -> Finding {
     world.history().needless_move.map_or(Ok(()), |(key, from, to)| {
         let (from, to) = (name(from), name(to));
@@ -99,8 +101,9 @@ fn settled(store: &Sharding, world: &World<Sharding>) -> Finding {
     Ok(())
 }
 
-/// Whether a change of the map is stuck: it is unfinished, and one of its participants is not
-/// running or cannot reach another participant.
+/// Whether a change of the shard map (a node joining or leaving) is stuck. It is stuck if it is
+/// unfinished, and a node involved is not running or cannot reach another one. The coordinator
+/// counts as involved.
 pub(super) fn is_blocked(world: &World<Sharding>) -> bool {
     let coordinator = coordinator(world);
     let involved = coordinator.map.involved().with(COORDINATOR);

@@ -8,7 +8,7 @@ use crate::sim::{NodeId, SortedMap, SortedSet, Span, Time};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
-    /// The items whose Add has been confirmed, with their carts.
+    /// The items that were confirmed as added to a cart, each with that cart's key.
     pub(super) confirmed: SortedSet<(Key, String)>,
     /// For each unanswered request, its start time and the items that its cart was confirmed to
     /// hold by then. Only items added during the run are listed.
@@ -23,6 +23,7 @@ pub struct History {
     pub(super) first_change: Option<Map>,
     /// Number of carts handed off, for each version of the map.
     pub(super) moved: SortedMap<u32, u32>,
+    /// Number of requests that timed out.
     pub(super) unanswered: u32,
     pub(super) slowest: Option<Span>,
 }

@@ -102,7 +102,7 @@ impl Map {
     }
 }
 
-/// The hashes of all carts and points, which every node knows.
+/// The hashes of all carts, and of the nodes' points on the ring. Every node knows them.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Hashing {
     placement: Placement,
@@ -117,7 +117,7 @@ pub(super) struct Hashing {
     points: Vec<(u64, NodeId)>,
     /// The cart that the story follows.
     pub(super) ana_cart: Key,
-    /// The cart that gets the hot share of the traffic.
+    /// The most requested cart. The `hot` setting says what share of the traffic asks for it.
     pub(super) hot_cart: Key,
 }
 
@@ -186,7 +186,7 @@ impl Hashing {
         }
     }
 
-    /// Returns the previous and the new owner of `key`, if `map` changes it.
+    /// Returns the previous and the new owner of `key`, or `None` if `map` does not move that cart.
     pub(super) fn transfer(&self, map: Map, key: Key) -> Option<(NodeId, NodeId)> {
         let (from, to) = (self.owner(map.previous, key), self.owner(map.nodes, key));
         (from != to).then_some((from, to))

@@ -1,5 +1,6 @@
-//! The sharding pattern's settings, with their ranges, defaults, labels and help texts. A run with
-//! too many carts, nodes or virtual nodes for the story's fixed hashes gets random ones.
+//! The sharding pattern's settings, with their ranges, defaults, labels and help texts. The story
+//! uses a small table of fixed hashes. A run with more carts, nodes or virtual nodes than that
+//! table covers gets random hashes.
 
 use super::algorithm::{self, Line};
 use super::placement::KEY_MAX;
@@ -17,7 +18,7 @@ choice! {
 }
 
 choice! {
-    /// The source of the hashes of carts and points.
+    /// The source of the hashes of carts, and of the nodes' positions on the ring.
     pub(super) enum Hashes {
         Story = "story", "fixed, from 0 to 99: for up to 4 nodes, 3 virtual nodes and 12 carts";
         Random = "random", "32 bits that depend on the seed; carts are numbered from 1";
@@ -62,8 +63,8 @@ impl Settings {
         Settings::settings()
     }
 
-    /// Reads the settings and adjusts two of them. Without a ring, `vnodes` is 0. If the store is
-    /// too large for the story's fixed hashes, it gets random ones.
+    /// Reads the settings and adjusts two of them. Without a ring, `vnodes` is 0. If the story has
+    /// too few fixed hashes for these settings, `hashes` is `Random`.
     pub(super) fn new(values: &Values) -> Settings {
         let parsed = Settings::set(values);
         let vnodes = if has_ring(values) { parsed.vnodes } else { 0 };

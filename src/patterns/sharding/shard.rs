@@ -1,5 +1,6 @@
 //! A storage node, which serves the carts that it owns and redirects requests for the others. Its
-//! limit of requests per second is set here, and its resend interval in `protocol.rs`.
+//! limit of requests per second is set here. `protocol.rs` sets the interval at which it resends
+//! carts to their new owner.
 //!
 //! When a new map gives a cart to another node, the old owner sends it there (a handoff) and keeps
 //! a copy until the new owner acknowledges it. The new owner holds requests for the cart until the
@@ -24,7 +25,7 @@ pub struct Shard {
     pub(super) carts: Carts,
     /// The carts of unacknowledged handoffs, by receiving node and map version.
     pub(super) outgoing: SortedMap<(NodeId, u32), Carts>,
-    /// The nodes whose handoff for this version has not arrived.
+    /// The nodes whose handoff for the current `map` has not arrived here yet.
     pub(super) expected: NodeSet,
     /// Messages that wait for a newer map or for a cart to arrive, each with its sender. Lost in a
     /// crash.
@@ -203,7 +204,7 @@ impl Shard {
     ) {
         io.line(Line::OnHandoff);
         let is_expected = version == self.map.version && self.expected.contains(from);
-        // A repeated handoff would replace a cart with its older contents.
+        // Import each handoff only once. A duplicate would overwrite the items added since.
         let is_checked = io.line(Line::ImportOnce);
         if is_expected || !is_checked {
             io.line(Line::Import);

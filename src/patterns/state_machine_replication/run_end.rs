@@ -21,7 +21,7 @@ pub(super) fn connected(world: &World<Raft>, a: NodeId, b: NodeId) -> bool {
     world.is_up(a) && world.is_up(b) && world.reaches(a, b) && world.reaches(b, a)
 }
 
-/// Returns the server `id` if it is running and does not wait for repair.
+/// Returns the server `id` if it is running and has not halted because of a damaged log.
 pub(super) fn working_server(world: &World<Raft>, id: NodeId) -> Option<&Server> {
     let server = world.node(id).server().filter(|_| world.is_up(id));
     server.filter(|server| !matches!(server.role, Role::Halted))
@@ -143,7 +143,7 @@ impl Raft {
     /// - A reachable follower lacks a committed entry or has not applied the last transition.
     fn can_replicate(&self, world: &World<Raft>, (id, server): (NodeId, &Server)) -> bool {
         let Some(lead) = server.lead() else { return false };
-        // Without these rules logs may never converge.
+        // With either of these rules off, the logs may never converge, so do not wait for them.
         if !self.is_enabled(Line::EntryBefore) || !self.is_enabled(Line::CutOnConflict) {
             return false;
         }

@@ -23,7 +23,7 @@ impl Listing {
         self.algorithm.line(id).is_some()
     }
 
-    /// Returns the number of role headings.
+    /// Returns the number of section headings in the pseudocode, such as "Warehouse: writes".
     pub(crate) fn role_count(&self) -> usize {
         self.algorithm.rows.iter().filter(|row| matches!(row, Row::Role(..))).count()
     }

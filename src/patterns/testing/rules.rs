@@ -69,8 +69,9 @@ pub(crate) fn shortest_runs_are_found<L: Lesson>(rules: &[Rule]) {
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
-/// Checks that legacy links, which switch a rule off through a parameter, give the same run as
-/// switching off the rule's line. Covers the default story and each query in `more`.
+/// Checks that the legacy way to switch a rule off, such as `mistake=vote-early`, gives the same
+/// run as the current one, such as `off=log-then-vote`. Covers the default story and each query in
+/// `more`.
 #[track_caller]
 pub(crate) fn check_legacy_links<L: Lesson>(rules: &[Rule], more: &[&str]) {
     for rule in rules {

@@ -155,8 +155,8 @@ const TWO_TIMEOUTS: Bounds = Bounds { timers: Timers::AtMost(2), ..Bounds::CALM 
 /// A run in which a saga's second step times out and the first is compensated.
 pub(super) const SAGA_COMPENSATES: &str =
     "protocol=saga&latency=constant&do=50ms.crash.N2~1s.restart.N2";
-/// A run in which a saga's third step times out while another transfer tries to spend the second
-/// step's credit.
+/// A run in which a saga credits Node 2, and then times out on crediting the crashed Node 3.
+/// Meanwhile, another transfer tries to spend the money that Node 2 received.
 pub(super) const SAGA_SPENDS_PENDING: &str = "protocol=saga&participants=3&latency=constant&\
                                 do=60ms.crash.N3~100ms.transfer.C.N2.N1.2900~1s.restart.N3";
 

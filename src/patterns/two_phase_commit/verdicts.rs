@@ -1,5 +1,6 @@
-//! The short sentences that report a run's guarantees and metrics in its verdict and in the goals
-//! of exercises, such as "money was lost or created". The most noticeable violations come first.
+//! The short sentences that report guarantees and metrics, such as "money was lost or created".
+//! They appear in the summary of a run (its verdict) and in the goals of exercises. The most
+//! noticeable violations come first.
 
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

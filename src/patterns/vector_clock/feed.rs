@@ -92,7 +92,8 @@ impl Post {
 /// A comment under the post.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Comment {
-    /// The comment's unique id.
+    /// The comment's unique id, called a dot. It consists of the slot (the vector entry) of the
+    /// server where the comment was written, and a sequence number within that slot.
     pub dot: Dot<Slot>,
     /// The user who wrote the comment.
     pub author: String,

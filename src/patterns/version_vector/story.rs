@@ -1,6 +1,6 @@
-//! The logic of the story outside the chapters: when each part appears, the right answer to each
-//! question, and the cause that is given for a lost write. The default run is scheduled in
-//! `script.rs`, and the text is in `text/story.rs`.
+//! The logic that narrates any run other than a chapter's: when each story part appears, the right
+//! answer to each question, and the cause that is given for a lost write. The default run is
+//! scheduled in `script.rs`, and the text is in `text/story.rs`.
 //!
 //! In the default story, two warehouses write concurrently. Some parts of the story ask the learner
 //! to predict what happens next.
@@ -128,7 +128,8 @@ fn have_diverged(now: &Now, a: NodeId, b: NodeId) -> bool {
     seen_a.iter().any(|dot| !seen_b.contains(dot)) && seen_b.iter().any(|dot| !seen_a.contains(dot))
 }
 
-/// Returns this step's comparison if the two records are concurrent by their true causal histories.
+/// Returns this step's comparison of a received record with the local one, if each has a write that
+/// the other lacks. That is judged by the run's history, not by the vectors, which may be wrong.
 fn concurrent_comparison<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
     let history = now.world.history();
     compared(now).filter(|(_, it)| {
@@ -270,8 +271,8 @@ fn converged(now: &Now) -> Option<String> {
     }
     let held = now.protocol.summary(warehouse_at(now, A), A);
     let is_same_stock = now.protocol.ids().all(|id| shown_stock(now, id) == held.shows);
-    // Once a user has discarded siblings, the sum of the movements no longer defines the right
-    // stock, so the text does not judge it.
+    // If a user has picked one sibling, the movements in the others were discarded on purpose. The
+    // sum of all movements is then not the right stock, so the text does not compare with it.
     let expected = (history.picks() == 0).then(|| history.expected_stock(now.protocol.opening));
     Some(text::converged(now.protocol.warehouses, &held, is_same_stock, expected.as_ref()))
 }

@@ -51,8 +51,8 @@ pub struct Warehouse {
 /// Whether a sync round is scheduled.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Round {
-    /// No round is scheduled. If periodic syncs are on, all other warehouses are known to have the
-    /// current record.
+    /// No round is scheduled: either periodic syncs are off, or all other warehouses are known to
+    /// have the current record.
     Idle,
     /// At least one warehouse may lack the current record and will be sent it.
     Armed,

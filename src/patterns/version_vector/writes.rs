@@ -1,6 +1,7 @@
 //! The writes at a warehouse: a delivery, a shipment, a stock count, and picking or merging
 //! conflicting versions (siblings). A shipment beyond the stock is rejected, and a clerk's
-//! duplicate request counts once. Pruning starts here, with a default limit on a vector's entries.
+//! duplicate request counts once. If pruning is on, a write also trims the version vectors to a
+//! maximum number of entries, whose default is set here.
 //!
 //! A movement is a delivery or a shipment. It is entered either by the warehouse's own workers or
 //! by a clerk, which is a remote client.
@@ -30,6 +31,7 @@ struct Draft {
     what: WriteKind,
     by: Writer,
     read: Read,
+    /// The vector that covers the versions that the writer had read. `None` for a blind write.
     context: Option<VectorClock>,
     base: Value,
 }
@@ -185,6 +187,8 @@ impl VersionVectors {
         let held = self.summary_with_highlight(warehouse, io);
         let gone = before.into_iter().filter(|old| !held.dots.contains(old)).collect();
         let tag = warehouse.record.tag(dot).filter(|_| held.dots.contains(&dot));
+        // With last writer wins, the new version is dropped at once if the stored one has a later
+        // timestamp. It then has no tag.
         if tag.is_none() {
             io.line(Line::LaterTime);
         }

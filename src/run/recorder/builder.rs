@@ -1,6 +1,6 @@
-//! Collects the events of a run and builds the `Trace`, including the event at which the story
-//! opens and the event at which a late node first appears. Keeps a limited list of warnings:
-//! invalid or too many interventions, and invalid `skip=` values.
+//! Collects the events of a run and builds the `Trace`. Finds the event at which the story opens
+//! and, for a node that joins the story late, the event at which it first appears. Keeps a limited
+//! list of warnings: invalid or too many interventions, and invalid `skip=` values.
 //!
 //! This is the half of the recorder that does not depend on the pattern's types.
 
@@ -163,7 +163,8 @@ impl TraceBuilder {
         self.update_stretches(step);
         let (kind, node) = step.kind_and_node();
         let before = match node {
-            // Global events form their own sequence, which begins with the start event.
+            // Events that belong to no node, such as a partition, form their own sequence. It
+            // begins with the start event.
             None => self.last_global.replace(step.index),
             // No node observes a lost message, so it is not part of any node's history.
             Some(_) if kind == RecordKind::Lost => None,
@@ -227,6 +228,8 @@ impl TraceBuilder {
                 self.records[event as usize].breaks.push(number);
             }
         }
+        // For a part that did not occur, `text` is a hint on how to trigger it. Drop such a part if
+        // it has no hint.
         self.parts.retain(|part| part.at.is_some() || !part.text.is_empty());
         for (index, part) in (0..).zip(&mut self.parts) {
             part.place = index;

@@ -29,7 +29,7 @@ impl Draft {
         let row = |(verb, _): (&str, String)| {
             let count = verbs.iter().filter(|it| **it == verb).count();
             // A repair, such as `restart`, needs no budget entry. `deliver` counts as a repair only
-            // if the solution also holds each message that it delivers.
+            // if the solution has a matching `hold` for each message that it delivers.
             let is_free = is_repair(verb) && (verb != "deliver" || delivers_only_held);
             (count > 0 && !is_free).then(|| BudgetRow::new(verb, count))
         };
@@ -56,8 +56,8 @@ fn is_kept(verdict: &Verdict) -> bool {
 }
 
 /// Returns a goal that bounds a metric so that `solution` meets it and `start` does not. Only
-/// metrics that the pattern can put into words are considered, because the others, such as message
-/// counts, change with every intervention.
+/// metrics that have a sentence in the pattern's `Statements` are considered. The others, such as
+/// message counts, change with every intervention.
 fn changed_metric(start: &Trace, solution: &Trace) -> Option<GoalRow> {
     solution.metrics.iter().find_map(|metric| {
         solution.statements().quantity(metric.name)?;

@@ -74,8 +74,8 @@ impl<S: Space> Parts<S> {
         self.initial_world.slots().len() + 3
     }
 
-    /// Interns `state` and returns its key. `previous` is the key of its predecessor, used as a
-    /// hint.
+    /// Interns `state` and returns its key. `previous` is the key of its predecessor. It speeds up
+    /// the lookup of parts that have not changed.
     pub(super) fn intern(&mut self, state: &State<S>, previous: Option<&[u32]>) -> Vec<u32> {
         debug_assert!(state.world.cuts() == self.initial_world.cuts(), "links are never cut");
         let at = |index: usize| previous.map(|previous| previous[index]);

@@ -61,7 +61,9 @@ pub struct Envelope<P: Protocol> {
     pub copy_of: Option<u32>,
     /// The delivery status.
     pub journey: DeliveryStatus,
+    /// Set if the message is already bound to be lost. The loss happens when the message is due.
     pub(super) pending_loss: Option<Loss>,
+    /// The key of the message's delivery in the event queue, while one is scheduled.
     pub(super) key: Option<Key>,
 }
 

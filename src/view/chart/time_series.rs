@@ -219,8 +219,8 @@ impl Frame<'_> {
         Shape::path(path, "curve-ticks")
     }
 
-    /// Shades the intervals that `line.shades` selects from the trace's bars, both under the line's
-    /// curve and in its row of event marks.
+    /// Shades the intervals in which a node is in one of the states that `line.shades` lists. The
+    /// shading is drawn under the line's curve and in its row of event marks.
     fn shades(&self, at: usize, line: &Line, curve: &Curve) -> Vec<Shape> {
         let shaded = |bar: &&Bar| {
             let same = |shade: &&crate::lesson::chart::Shade| {

@@ -40,6 +40,8 @@ pub fn labels(plot: &Plot<'_>, events: RangeInclusive<u32>, placer: &mut Placer)
             break;
         }
         let title = plot.trace.message_title(message);
+        // Messages with the same sending event and title share a label. A crowded diagram ignores
+        // the event, so that each title appears only once.
         let broadcast = (if is_crowded { 0 } else { message.sent_by }, title);
         let paths = route(plot, message).paths;
         let shown = clip(&paths[0], plot.scale.left, plot.revealed_x.min(plot.now_x));

@@ -121,9 +121,9 @@ pub fn row(trace: &Trace) -> Option<Row> {
     if cards().any(pictures::fills_card) {
         return Some(Row::Picture);
     }
-    // Check for marks as well as grouped cells, because only the first and the last state are
-    // examined. A log may have no entries in either state: it is empty at the start, and may be
-    // compacted into a snapshot at the end.
+    // Detect a log by its entries (cells with a group) or by its marks, such as a commit index.
+    // Entries alone are not enough, because only the first and the last state are examined. A log
+    // is empty at the start, and may be compacted into a snapshot at the end.
     if cards().any(|card| !card.marks.is_empty() || has_groups(&card.cells)) {
         let written = cells().filter(|cell| cell.group.is_some()).map(log_strip::cell_text);
         let widest = written.map(|text| log_strip::cell_width(&text)).fold(0.0, f64::max);
@@ -219,7 +219,8 @@ pub fn card(
             let left = Point::new(-half_width, summary_y + 3.5 + log_strip::PEER_MARKS_HEIGHT);
             let gauge = card.picture.as_ref().filter(|_| status == Status::Up);
             let taken = gauge.map_or(0.0, |_| 2.0 * GAUGE_RADIUS + 6.0);
-            // On a compact card, the marks of other nodes would overlap the name.
+            // On a compact card, omit the marks for peers, such as a follower's match index. They
+            // would overlap the name.
             let own = (stage.ring.height < STRIP_CARD_HEIGHT).then(|| with_own_marks(card));
             let card = own.as_ref().unwrap_or(card);
             shapes.extend(strip_of(card, old, status, (entry, inner_width - taken), left));

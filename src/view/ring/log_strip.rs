@@ -255,8 +255,8 @@ impl MarkLayout<'_> {
     }
 
     /// Draws the peers' marks as node codes above their positions. A mark is omitted if the same
-    /// peer has another mark one entry earlier. That is the normal case, because a peer's next
-    /// entry usually follows its last one.
+    /// peer has another mark one entry earlier. In Raft, this hides nextIndex in the usual case
+    /// that it equals matchIndex + 1.
     fn peer_marks(&self, strip: &StripContent<'_>) -> Vec<Shape> {
         let others = || strip.marks.iter().filter(|mark| !mark.whose.is_empty());
         let names = mark_names(others());
@@ -297,9 +297,10 @@ impl MarkLayout<'_> {
     }
 }
 
-/// A label for the marks that share a name and a position.
+/// A label for the peers' marks of one kind at one position, such as `BC`.
 struct Tag<'m> {
     extent: Extent,
+    /// The kind of mark: 0 for the first name among the peers' marks, and 1 for any other.
     line: usize,
     marks: Vec<&'m Mark>,
 }

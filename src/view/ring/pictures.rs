@@ -30,8 +30,8 @@ pub fn fills_card(card: &Card) -> bool {
     card.picture.as_ref().is_some_and(|picture| !matches!(picture, Picture::Gauge { .. }))
 }
 
-/// Draws a card with name, badge and picture. A stopped node shows when it stopped instead of the
-/// picture.
+/// Draws a card with name, badge and picture. A crashed or paused node shows `since`, the time at
+/// which it stopped, instead of the picture.
 pub fn card(
     stage: &Stage<'_>,
     id: NodeId,
@@ -96,7 +96,8 @@ pub fn card(
     shapes
 }
 
-/// Draws a tag with code, badge and picture.
+/// Draws a tag, the smallest form of a card: the node's short code (such as "A"), badge and
+/// picture.
 pub fn tag(
     stage: &Stage<'_>,
     id: NodeId,

@@ -67,8 +67,9 @@ impl Merged {
                 Payload::ImportSection(section) => {
                     for import in section.into_imports() {
                         let import = import?;
-                        // Add each import once, in the original order. Global indexes are not
-                        // remapped, so the only global must keep index 0.
+                        // Add each import once, in the original order. The modules import a single
+                        // wasm global. It must keep index 0, because references to globals are not
+                        // renumbered.
                         if !self.imported.iter().any(|name| name == import.name) {
                             self.imported.push(import.name.to_owned());
                             let ty = self.entity_type(import.ty)?;

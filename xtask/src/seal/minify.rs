@@ -29,7 +29,8 @@ fn options(name: &str) -> Option<&'static [&'static str]> {
     match (stem, name.rsplit_once('.')?.1) {
         ("boot" | "page", "js") => Some(&["--minify", "--target=es2022"]),
         // Minify only whitespace, because rewriting the rules would save nothing more after
-        // compression. drawing.css is left alone, because saved drawings quote its values.
+        // compression. drawing.css is left alone, because its values are copied verbatim into
+        // exported drawings.
         ("style", "css") => Some(&["--minify-whitespace"]),
         _ => None,
     }

@@ -35,7 +35,8 @@ settings! {
     }
     and {}
     so {
-        /// Lost messages per 1,000. Only the theoretical values use this, not the members.
+        /// Lost messages per 1,000. Only the formulas that predict the metrics read this. The
+        /// members do not.
         loss: u32 = |it: &Values| it.count("loss");
         /// Duplicated messages per 1,000.
         copies: u32 = |it: &Values| it.count("dup");

@@ -67,8 +67,8 @@ pub struct SubQuery {
     pub replicas: Vec<u32>,
     /// The catalog version that was used for planning.
     pub catalog: u32,
-    /// The estimated cost. `rows` refers to the reply, and `bytes` to the reply plus any shipped
-    /// keys.
+    /// The estimated cost. Its `rows` counts the rows of the reply. Its `bytes` is the size of the
+    /// reply, plus that of the keys that a bind join sends to the source.
     pub estimate: Estimate,
 }
 

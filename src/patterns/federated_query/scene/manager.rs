@@ -14,8 +14,8 @@ const COLOR: Color = Color::Id(3);
 /// The manager's speech bubble and facial expression.
 pub(super) struct Speech {
     text: String,
-    /// A one-line summary of a sale, or of her laptop's outage, for layouts without a speech
-    /// bubble.
+    /// A line for layouts without a speech bubble. Set only if the manager is selling or has sold
+    /// shares, or if her laptop is crashed or paused.
     pub(super) summary: Option<String>,
     pub(super) color: Color,
     mood: Mood,
@@ -31,8 +31,8 @@ impl Speech {
     }
 }
 
-/// Returns what the manager says. If her laptop has an outage, she remarks on that. Otherwise she
-/// remarks on the most recent `Note` that her node emitted.
+/// Returns what the manager says. If her laptop is crashed or paused, she remarks on that.
+/// Otherwise she remarks on the most recent `Note` that her node emitted.
 pub(super) fn speech<'s>(
     ctx: &SceneContext<'s>,
     shown: Option<&ShownResult<'s>>,

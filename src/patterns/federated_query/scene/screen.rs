@@ -88,6 +88,8 @@ pub(super) fn add_stale_tags<'s>(
     shown: Option<&ShownResult<'s>>,
     scene: &mut Scene,
 ) {
+    // Hide the tags while a message travels between the manager and the engine. These two nodes
+    // have the lowest ids, so `max` identifies their messages.
     let is_track_busy = ctx.deliveries.iter().any(|(delivery, sent)| {
         sent.from.max(sent.to) == ENGINE && delivery.progress != Progress::Arrived
     });
@@ -135,8 +137,8 @@ fn question(lesson: &Federation) -> [String; 2] {
     }
 }
 
-/// Draws one row of the result. If the frame is too narrow, the detail is dropped first and then
-/// the age.
+/// Draws one row of the result: its name, a detail, its value and the age of its data. If the frame
+/// is too narrow, the detail is dropped first and then the age.
 fn row(index: u8, row: &Row, frame: Rect) -> Item {
     let width = |label: &str| text::width(label, MIN_SIZE);
     let at = |x: f64| frame.at(x, frame.height / 2.0);

@@ -105,7 +105,8 @@ fn replica(ctx: &SceneContext<'_>, source: u8, number: u16) -> Item {
         Some(state) => (state.ticks.len(), ctx.clock(node).since(state.as_of)),
         None => Default::default(),
     };
-    // A replica is narrow, so the symbol gets a line of its own if there is room for one.
+    // A replica is drawn too narrow for a stock's ticker symbol and price on one line. The symbol
+    // gets its own line, if there is room for one.
     let symbol = ctx.quote(source, version).map(|(symbol, _)| symbol.to_string());
     let mut content = content(ctx, source, version);
     content.drain(..usize::from(symbol.is_some()));

@@ -13,6 +13,8 @@ fn run_experiment(id: &str) -> Trace {
 fn every_experiment_ends_with_its_tally_and_breaks_only_its_guarantee() {
     let jitter = tally(&run_experiment("jitter"))[0];
     assert!((90..130).contains(&jitter), "{jitter} requests are not about half of 220");
+    // Each row has an experiment's id, its [requests, charges, parcels], and the guarantees that it
+    // breaks.
     let all: [(&str, [u32; 3], &[&str]); 13] = [
         ("at-most-once", [1, 0, 0], &["paid"]),
         ("paid-unknown", [1, 1, 1], &["paid"]),

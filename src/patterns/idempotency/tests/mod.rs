@@ -74,7 +74,7 @@ fn two_thousand_runs_with_random_faults_keep_every_guarantee() {
     for number in 0..2_000 {
         let mut rng = seeded_rng(0x1de3, number);
         let mut base = random_link(&lesson, Rules::AllOn, &mut rng);
-        // A crowd multiplies the events, so only every tenth run has one.
+        // Extra customers multiply the number of events, so only every tenth run may have them.
         if number % 10 != 0 {
             base = base.with_param("customers", None);
         }

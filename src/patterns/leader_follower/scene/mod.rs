@@ -34,9 +34,11 @@ pub(super) const NO_POSITIONS: &str = "no-positions";
 pub(super) const LOSS_AFTER_RELOAD: &str = "loss-after-reload";
 /// Cue: point out that the new epoch shuts out the old leader.
 pub(super) const FENCING: &str = "fencing";
-/// Cue: compare the kinds of replication, and sketch the copy that would have survived.
+/// Cue: compare the kinds of replication, and sketch the follower's copy that would have kept a
+/// change from being lost in the failover.
 pub(super) const SECOND_COPY: &str = "second-copy";
-/// Cue: draw the leader as cut off, and compare its two choices.
+/// Cue: draw the leader as cut off from its followers, and show its choice between consistency and
+/// availability (the CAP theorem).
 pub(super) const CAP_CHOICE: &str = "cap-choice";
 
 /// The inputs for drawing one moment.

@@ -17,6 +17,7 @@ pub(super) struct RecordView {
     /// Alternative texts for the record, longest first. The first one that fits is drawn.
     pub(super) wordings: Vec<String>,
     color: Color,
+    /// Time left until the lease expires, or until the coordinator stops waiting out old leases.
     left: Option<Span>,
 }
 

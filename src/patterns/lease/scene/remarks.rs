@@ -15,7 +15,7 @@ pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let key = format!("remark-{}", id.0);
     let mut center = frame.at(frame.width / 2.0, frame.height + 16.0);
     if layout.is_pair && layout.room == Room::Presenting {
-        // Shift the chip outward, so that it does not overlap the store's gate.
+        // Shift the chip outward, so that it does not overlap the gate drawn in front of the store.
         center.x += layout.side(center) * 12.0;
     }
     if let Some(stale) = stale_copy_remark(ctx, id) {
@@ -24,8 +24,8 @@ pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
         }
         let (left, right) = (layout.nodes[0], layout.nodes[1]);
         let gap = right.x - left.right();
-        // If only one node's copy is outdated, its chip goes between the two nodes. Both copies can
-        // briefly be outdated at once, and then each chip goes below its own node.
+        // If only one node's copy of the price is outdated, its chip goes between the two nodes.
+        // Both copies can briefly be outdated at once, and then each chip goes below its own node.
         let is_alone =
             ctx.lease.clients().filter(|it| stale_copy_remark(ctx, *it).is_some()).count() == 1;
         let between = left.at(left.width + gap / 2.0, left.height * 0.25);

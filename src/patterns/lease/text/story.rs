@@ -1,5 +1,5 @@
-//! The text of the story outside the chapters: each part's title and caption, the questions with
-//! their options, and the hints on how to trigger a part that did not occur.
+//! The text that narrates any run other than a chapter's: each story part's title and caption, the
+//! questions with their options, and the hints on how to trigger a part that did not occur.
 
 use super::names::{node, price};
 use crate::lesson::{Phrase, phrase};
@@ -296,7 +296,8 @@ pub(crate) fn expiry(of: NodeId, keeping: Keeping, notified: &[NodeId]) -> Strin
     }
 }
 
-/// Describes a restarted coordinator: the holder that it recovered, or how long it waits.
+/// Narrates a coordinator's restart. `holder` is the lease holder that it found on its disk.
+/// `waits` is how long it grants nothing, so that any lease that it forgot can expire.
 pub(crate) fn restart(lease: &Lease, holder: Option<NodeId>, waits: Option<Span>) -> String {
     match (holder, waits, lease.keeping) {
         (Some(holder), ..) => format!(

@@ -1,5 +1,6 @@
-//! The quorum pattern's picture of one moment in a run. This file assembles the pieces, sets the
-//! colors of reads and writes, and decides when an illustration replaces the messages.
+//! The quorum pattern's picture of one moment in a run. This file assembles the pieces and sets the
+//! colors of reads and writes. It also decides when the story shows an illustration, such as a
+//! hypothetical write-back, instead of the run's real messages.
 //!
 //! Two doctors and the coordinators of their requests are on top. Below them is a row of clinics.
 //! At the bottom, a panel shows which clinics are in which quorum.
@@ -56,7 +57,7 @@ struct SceneContext<'s> {
     layout: Layout,
     requests: Requests,
     write_back: Option<WriteBack>,
-    /// The copy that wins in the example of the `TWO_WRITERS` cue.
+    /// The winning copy, while the story illustrates two concurrent writes (the `TWO_WRITERS` cue).
     later_write: Option<Copy>,
 }
 
@@ -118,7 +119,8 @@ impl SceneContext<'_> {
         if self.later_write.is_some() { OpKind::Write } else { side }
     }
 
-    /// Returns the chart to draw at a clinic.
+    /// Returns the copy of the patient's record to draw at clinic `id`. A hypothetical copy from an
+    /// illustration takes precedence over the real one.
     fn copy(&self, id: NodeId) -> &Copy {
         self.written_back(id)
             .or(self.later_write.as_ref())

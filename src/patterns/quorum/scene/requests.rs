@@ -158,7 +158,8 @@ impl Request {
                 }
                 _ => continue,
             };
-            // A fallback node replies on behalf of other clinics, so it may count several times.
+            // In a sloppy quorum, a fallback node may stand in for several replicas. Each of its
+            // replies counts, so only a replica's reply can be a repeat.
             let is_repeat = lesson.is_replica(sent.from) && self.has_reply_from(sent.from);
             let has_room = self.counted.len() < usize::from(self.needs);
             if has_room && !(is_repeat && lesson.is_enabled(Line::CountOnce)) {

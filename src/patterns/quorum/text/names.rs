@@ -1,6 +1,6 @@
-//! Builds the names of versions and copies, such as "v2 from Clinic A". Badges and other texts use
-//! these names. The clinics' names are in `../record.rs`, and the doctors' names are in
-//! `../scene/doctor.rs`.
+//! Builds the names of the patient record's versions and of the clinics' copies of it, such as "v2
+//! from Clinic A". Badges and other texts use these names. The clinics' names are in
+//! `../record.rs`, and the doctors' names are in `../scene/doctor.rs`.
 
 use crate::patterns::kit::words::listed;
 use crate::patterns::quorum::record::{Copy, Item, Version, clinic};
@@ -11,7 +11,7 @@ pub(super) fn version_label(version: Version) -> String {
     format!("v{}", version.counter)
 }
 
-/// Returns "v2", or "2 siblings".
+/// Returns a label such as "v2", or "2 siblings" if the copy holds conflicting versions.
 pub(super) fn copy_label(copy: &Copy) -> String {
     match copy.items() {
         [one] => version_label(one.version),
@@ -36,6 +36,7 @@ pub(super) fn read_result(copy: &Copy) -> String {
 
 /// Returns "v2 from Clinic A", for texts that compare versions with the same number.
 pub(super) fn origin(version: Version) -> String {
+    // `clinic` counts from 1. It is 0 for the initial version, which no clinic wrote.
     match version.clinic {
         0 => version_label(version),
         writer => format!("{} from {}", version_label(version), clinic(NodeId(writer - 1))),

@@ -86,7 +86,8 @@ fn dimmed(mut server: Item) -> Item {
     server
 }
 
-/// Returns the app server's state: usually the owner that its map gives for the highlighted cart.
+/// Returns the app server's status line. It usually says which node owns the highlighted cart,
+/// according to the app server's own map.
 fn routing(view: &View<'_>) -> StatusLine {
     let (store, app) = (view.store, app(view.shot.world));
     if view.shot.has_cue(CACHE) {
@@ -199,6 +200,8 @@ fn missing_cart(view: &View<'_>, id: NodeId, shard: &Shard) -> Option<Key> {
     Some(latest.request.key).filter(|key| was_empty && !shard.carts.contains_key(key))
 }
 
+/// Returns the carts to draw on a node. A stored cart is plain, or filled for emphasis. A cart that
+/// is leaving, arriving or missing is dashed.
 fn carts(view: &View<'_>, id: NodeId, shard: &Shard) -> Vec<Cart> {
     let stored = shard.carts.keys().map(|&key| {
         if view.shot.has_cue(MISPLACED) && is_misplaced(view, id, shard, key) {

@@ -26,7 +26,7 @@ pub(super) struct ShopperRequest<'s> {
 #[derive(Copy, Clone)]
 pub(super) enum Outcome<'s> {
     Pending,
-    /// `missing` is a confirmed item that the answer lacks.
+    /// Node `by` answered with `items`. `missing` is an item that should be in the cart but is not.
     Shown {
         by: NodeId,
         items: &'s Items,

@@ -101,7 +101,8 @@ fn countdown_arc(
     };
     match server.role {
         _ if ctx.is_down(id) || !ctx.is_replicated() => None,
-        // Draw no arc for these roles. A full arc would contradict the label “timed out”.
+        // Draw no arc for these roles. A pre-candidate is labeled “timed out”, which a full arc
+        // would contradict.
         Role::Halted | Role::PreCandidate(_) => None,
         Role::Leader(_) => {
             let whole = lease_duration(ctx.raft.election, ctx.raft.drift).as_ms();

@@ -1,6 +1,6 @@
 //! The story parts about sensor readings, alerts, shutdowns, reads of the machine's state, leases
-//! and published events, with the right answer to the question of how many nodes will have applied
-//! the alert. The wording is in `text/story/`.
+//! and published events. Also finds the right answer when the story asks how many nodes will have
+//! applied an alert. The wording is in `text/story/`.
 
 use super::{Now, cluster, name, shutdown_counts};
 use crate::patterns::state_machine_replication::Replication;

@@ -189,8 +189,8 @@ fn a_removed_node_disturbs_only_without_prevote_and_check_quorum() {
     };
     let (leaders, trace) = later("disturbs");
     assert!(leaders > 1 && has_part(&trace, "deposed"), "{leaders}");
-    // The violation must be reported when the leader first steps down, even though two of its
-    // followers saw the higher term before the leader.
+    // `NOT_DEPOSED` must be reported as violated when the leader (Node C) first steps down, even
+    // though two of its followers saw the higher term before it did.
     let first = trace
         .records
         .iter()
@@ -334,8 +334,8 @@ fn random_intervention(raft: &Raft, rng: &mut Rng) -> Intervention<Raft> {
     }
 }
 
-/// Plays run `number` with the rule `off` disabled. Returns the number of committed membership
-/// changes, or the first violation.
+/// Plays the random run with seed `number`. `off` is the id of a rule to disable, or "none".
+/// Returns the number of committed membership changes, or the first violation.
 fn play(number: u64, off: &str) -> Result<usize, String> {
     let mut rng = Rng(Random::Seeded(Random::stream(number, Tag::Test, [4, 0, 0])));
     let query = format!("{}&off={off}", random_settings(&mut rng));

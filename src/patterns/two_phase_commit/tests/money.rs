@@ -106,8 +106,9 @@ fn without_a_protocol_money_is_lost_and_the_audit_says_so() {
     assert!(found > 10, "{found} audits found less");
 }
 
-/// Node 2 gets the credit after the audit has read its account, but before the read is on disk. The
-/// reply carries the balance that was read, even when it is resent.
+/// An audit runs during a transfer of $1,000 to Node 2. The money arrives after Node 2 has read its
+/// balance for the audit, but before that read is logged on disk. Node 2 must report the balance
+/// that it read, even when it resends its reply. The audit therefore misses the $1,000.
 #[test]
 fn without_a_protocol_an_audit_adds_up_what_it_has_read() {
     for interventions in ["30ms.audit.C", "0.drop.N2-C.1~30ms.audit.C"] {

@@ -37,6 +37,7 @@ fn claim_15_the_crash_that_blocks_with_one_coordinator_costs_a_timeout_with_thre
 
 #[test]
 fn claim_15_cost_of_replication() {
+    // `copies` is the number of backup coordinators. Each adds two messages and one fsync.
     for (copies, protocol) in [(0, "basic"), (2, "basic"), (2, "presumed-abort"), (4, "basic")] {
         let coordinators = copies + 1;
         let query = format!("protocol={protocol}&coordinators={coordinators}&latency=constant");

@@ -106,8 +106,9 @@ fn a_commit_of_an_unknown_transfer_is_not_acknowledged() {
     }
 }
 
-/// The coordinator remembers the committed T1 as long as its END record is only in memory. The
-/// fsync for T2 makes END durable, and from then on a request about T1 is answered with ABORT.
+/// The coordinator forgets the committed transaction T1 once its END record is on disk. Here, the
+/// fsync for T2 also flushes that record. A participant that asks for T1's decision gets COMMIT
+/// before the fsync, and the presumed ABORT after it.
 #[test]
 fn a_forgotten_transaction_is_presumed_aborted() {
     let transfer = || Input::Command(Command::Transfer { from: N1, to: N2, amount: 1 });
@@ -196,8 +197,9 @@ fn nothing_moves_from_an_account_to_itself() {
     assert!(has_note("do=1ms.transfer.C.N2.N2.5", &first));
 }
 
-/// Node 1 refuses $3,000 and crashes. It then receives $1,000 from Node 3, and the old request is
-/// redelivered. Node 1 could now pay, but its no vote stands.
+/// Node 1 votes no on paying $3,000, which it does not have, and crashes. After restarting, it
+/// receives $1,000 from Node 3. The old PREPARE then arrives again. Node 1 could now pay, but its
+/// no vote stands.
 #[test]
 fn a_no_survives_a_crash() {
     for protocol in ["basic", "presumed-abort", "cooperative"] {

@@ -100,7 +100,8 @@ fn parts_that_cannot_occur_are_not_listed() {
     assert!(parts("mistake=no-locks").contains(&"broken-rule"));
 }
 
-/// Claim 12: the queued transfer gets its lock, and the story reports how long it waited.
+/// Claim 12 in `about.rs`: a second transfer waits for a locked account. When it gets the lock, the
+/// story reports how long it waited.
 #[test]
 fn the_release_of_a_lock_is_narrated() {
     let caption = part_text(&run(link("waits-in-doubt")), "lock-free").expect("it is released");
@@ -108,7 +109,8 @@ fn the_release_of_a_lock_is_narrated() {
     assert_eq!(part_text(&run("latency=constant"), "lock-free"), None, "no transfer waited");
 }
 
-/// One node applies the transfer before the other, whose lock keeps readers out until then.
+/// Node 2 commits the transfer first. The story must say that Node 1's account stays locked until
+/// Node 1 commits too, so that no audit sees half a transfer.
 #[test]
 fn the_story_names_the_account_that_stays_locked() {
     let caption = |query: &str| part_text(&run(query), "carried-out").expect("it is committed");
@@ -255,8 +257,9 @@ struct Observed {
     closed: Vec<(u32, Tx)>,
 }
 
-/// In random runs, with and without broken rules, the story's predictions hold: a commit called
-/// final is never aborted, and no node asks again after the story says that none will.
+/// The story's statements about the future hold in random runs, with and without broken rules. A
+/// commit that it calls final is never aborted. No node asks for a decision after the story says
+/// that none will.
 #[test]
 fn predictions_of_the_story_hold() {
     let lesson = Entry::<TwoPhaseCommit>::new();
@@ -327,7 +330,7 @@ fn predictions_of_the_story_hold() {
     assert!(finals > 50 && ends > 50, "{finals} commits and {ends} ends were narrated");
 }
 
-/// A learner who predicted another answer can open a run in which that answer is correct.
+/// A learner who predicted a wrong answer can open a run in which that answer is correct.
 #[test]
 fn every_other_answer_is_correct_in_some_run() {
     crate::patterns::testing::check_alternative_answers::<TwoPhaseCommit>();

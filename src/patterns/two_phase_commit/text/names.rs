@@ -63,7 +63,8 @@ impl Names<'_> {
         self.name(tx).to_string()
     }
 
-    /// Chooses the form of the name of `tx`.
+    /// Chooses whether to call `tx` by its code ("T1"), without a number ("the transfer") or with
+    /// one ("Transfer 1").
     pub fn name(self, tx: Tx) -> TxName {
         let Names::Words(lesson, history) = self else { return TxName::Code(tx) };
         let task = self.task(tx);
@@ -80,7 +81,8 @@ impl Names<'_> {
         }
     }
 
-    /// Returns "Transfer 2" or "Audit 2", even if the run has only one.
+    /// Returns a name such as "Transfer 1" or "Audit 1". It has a number even if `tx` is the run's
+    /// only transfer or audit.
     pub fn numbered(self, tx: Tx) -> String {
         let task = if self.task(tx) == Task::Audit { "Audit" } else { "Transfer" };
         format!("{task} {}", tx.0)
@@ -98,7 +100,8 @@ impl Names<'_> {
         }
     }
 
-    /// Returns "PREPARED", or "PREPARED for Transfer 2".
+    /// Returns the name of a log record: "PREPARED" if `tx` is the run's only transfer, and
+    /// otherwise a name such as "PREPARED for Transfer 2".
     pub fn entry(self, kind: &str, tx: Tx) -> String {
         entry(kind, self.name(tx))
     }
@@ -113,7 +116,8 @@ impl Names<'_> {
         self.entry(&kind, record.tx())
     }
 
-    /// Returns "PREPARE −$1,000", or "Transfer 2: PREPARE −$1,000".
+    /// Returns a message's label, such as "Transfer 2: PREPARE −$1,000". The prefix is omitted if
+    /// the message belongs to the run's only transfer.
     pub fn message(self, message: &Message) -> String {
         let (tx, title, detail) = self.message_label(message);
         let label = match detail {

@@ -132,6 +132,7 @@ struct Replica {
 /// A local update of one of a replica's CRDTs.
 #[derive(Copy, Clone, Debug)]
 enum Change {
+    // `Grow` updates the G-counter, the next two the PN-counter, and the last two the set.
     Grow,
     Increment,
     Decrement,

@@ -201,8 +201,8 @@ fn the_card_shows_the_likes_and_both_vectors() {
     };
     let expected = [("S1", "1"), ("S2", "1")].map(|(k, v)| (k.to_string(), v.to_string()));
     assert_eq!(cells(&row(text::cards::VERSION).cells), expected);
-    // The badge shows the version vector, the line and the picture show the likes, and the cells
-    // show the event clock.
+    // The badge shows the version vector. Both the summary line and the picture show the likes. The
+    // cells show the event clock.
     assert_eq!((card.badge.as_str(), card.line.as_str()), ("[1, 1]", "2 likes"));
     assert_eq!(card.picture, Some(Picture::Likes { count: 2 }));
     assert_eq!(cells(&card.cells), cells(&row(text::cards::CLOCK).cells));
@@ -227,9 +227,11 @@ fn likes_cost_no_message_delay_and_each_click_is_an_operation() {
     assert_eq!(events(&set, "nothing-to-undo").len(), 1);
 }
 
-/// The question is about one reply, and is settled at Server 3, where that reply overtakes its
-/// parent. About half the time the reply first reaches Server 1, which already has the parent. The
-/// arrival at Server 1 must not settle the question.
+/// A user replies to a comment (the reply's parent), and the reply reaches Server 3 before the
+/// comment does. The story's question about this reply must be settled at Server 3.
+///
+/// About half the time, the reply first reaches Server 1, which already has the comment. That
+/// arrival must not settle the question.
 #[test]
 fn the_reply_question_is_settled_where_the_reply_overtakes_its_parent() {
     let answer = |query: &str| {

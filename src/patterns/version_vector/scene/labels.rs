@@ -26,8 +26,8 @@ pub(super) fn amount(mut value: i64, max_width: f64) -> String {
     label
 }
 
-/// Returns a stock as a number that counts up or down when it changes, or a question mark if
-/// `value` is `None`.
+/// Draws the number of items in stock, or a question mark if `value` is `None`. A change of the
+/// number is animated by counting up or down.
 pub(super) fn stock(center: Point, value: Option<i64>, size: f64, max_width: f64) -> Shape {
     let label = value.map_or("?".to_string(), |value| amount(value, max_width));
     Shape::label(center, label, size).fit(max_width).counting()

@@ -1,6 +1,6 @@
 //! Tests stock counts, in which a person counts the items on the shelves. After a count, the
-//! guarantees calculate the correct stock differently. The correct stock is then the counted
-//! number, plus later deliveries and minus later shipments.
+//! guarantees expect the stock to be the counted number, plus later deliveries and minus later
+//! shipments.
 
 use super::{events, narration, run, shown};
 use crate::patterns::testing::support::{pick, seeded_rng};

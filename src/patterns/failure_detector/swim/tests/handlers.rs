@@ -113,7 +113,6 @@ fn a_member_declared_dead_persists_one_new_instance() {
     assert!(!late.iter().any(|effect| matches!(effect, Effect::Force(_))), "an old instance");
 }
 
-/// Only the instance number on disk survives a crash.
 #[test]
 fn only_the_instance_number_survives_a_crash() {
     let mut fixture = Fixture::new("");
@@ -130,7 +129,8 @@ fn only_the_instance_number_survives_a_crash() {
     assert_eq!(sent(&effects), [(PEER, Message::Join { of: incarnation(2, 0) })]);
 }
 
-/// Each accuser counts once, regardless of which member relayed its update.
+/// A suspicion's timeout shrinks as more members (accusers) suspect the same member. Each accuser
+/// counts once, regardless of which member relayed its update.
 #[test]
 fn confirmations_count_accusers() {
     let mut fixture = Fixture::new("members=8");

@@ -151,7 +151,7 @@ pub fn yes(who: NodeId, tx: &str, behavior: AfterVote) -> String {
     format!("{} votes yes on {tx} and so promises to commit if it is told to. {then}", node(who))
 }
 
-/// The clause that gives the reason for a refusal of `who`; empty if the run does not show one.
+/// Returns the ", because …" clause that says why `who` refused, or `""` if the reason is unknown.
 pub(in crate::patterns::two_phase_commit::text) fn refusal_clause(
     who: NodeId,
     refusal: Option<Refusal>,

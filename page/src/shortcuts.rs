@@ -1,6 +1,7 @@
 //! The keyboard shortcuts for playback, selection, the cut (a snapshot line), clocks, undo and
-//! redo, and the help dialog's list of all keys. A focused field or button can take a key instead.
-//! The diagram's keys (+, −, 0, T) are in `diagram/shortcuts.rs`, the presenter's in `present.rs`.
+//! redo, and the help dialog's list of all keys. A key that a focused field or button needs is not
+//! treated as a shortcut. The diagram's keys (+, −, 0, T) are in `diagram/shortcuts.rs`, and the
+//! presenter's are in `present.rs`.
 //!
 //! Every action can be reached by keyboard, either through a shortcut or with the Tab key.
 //!

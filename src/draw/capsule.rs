@@ -13,7 +13,7 @@ use super::track::Track;
 const HEIGHT: f64 = 28.0;
 const DOT: f64 = 12.0;
 const CELL: f64 = 20.0;
-/// Room for the key icon between a label and a key.
+/// Room for the key icon that precedes `CapsuleContent::key`.
 const KEY_ICON: f64 = 29.0;
 /// Room for the arrowhead or the cross in front of a capsule.
 const TIP: f64 = 17.0;
@@ -63,7 +63,8 @@ pub struct CapsuleContent {
     pub short: String,
     /// A sign before the label.
     pub sign: Option<Sign>,
-    /// A key that the message carries, drawn with a key icon after either label.
+    /// A key that the message carries, such as an idempotency key. It follows the full or short
+    /// label, with a key icon.
     pub key: Option<String>,
     /// Small cells after the full label, such as the entries of a vector.
     pub cells: Vec<(String, Color)>,

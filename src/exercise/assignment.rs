@@ -1,6 +1,7 @@
 //! Assignments, which give each student a variant of a built-in exercise, picked by a hash of the
-//! student ID. Covers `.assigned` and `.id.` in links, the task shown until an ID is entered, and
-//! the `practice` line that marks an exercise as unfit for grading.
+//! student ID. Handles the suffixes `.assigned` and `.id.` in links, and the task shown until an ID
+//! is entered. Also reads the `practice` line in `exercises.txt`, which marks an exercise as unfit
+//! for grading.
 //!
 //! In a link, a suffix on the exercise's name marks an assignment:
 //!
@@ -102,7 +103,7 @@ pub(super) fn named(pattern: &str, text: &str, id: &str) -> Option<Exercise> {
     let section = Section::find(text, base_name(id))?;
     let variants = Variants::of(&section);
     if is_assignment(id) {
-        // The budget is empty, because there is nothing to solve until the student is known.
+        // Allow no interventions (`may`): there is nothing to solve until the student is known.
         let exercise = section.exercise(pattern, None);
         let (id, task) = (id.to_string(), ASSIGNED_TASK.to_string());
         let exercise = Exercise { id, task, may: Vec::new(), least: None, ..exercise };
@@ -112,8 +113,8 @@ pub(super) fn named(pattern: &str, text: &str, id: &str) -> Option<Exercise> {
     Some(Exercise { id: variant_id(id, student_of(id)?), ..exercise })
 }
 
-/// Hashes an exercise's name and a student ID with FNV-1a and the SplitMix64 finalizer. Hand-ins
-/// depend on the result, so it must never change.
+/// Hashes an exercise's name and a student ID with FNV-1a and the SplitMix64 finalizer. The result
+/// must never change, or existing hand-ins would be graded against the wrong variant.
 fn hash(name: &str, student: &str) -> u64 {
     let bytes = name.bytes().chain([0]).chain(student.bytes());
     let step = |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);

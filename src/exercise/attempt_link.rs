@@ -1,5 +1,6 @@
-//! Builds the link for a learner's attempt at an exercise. The link has two forms. The full form is
-//! used to run the attempt, and the short form is handed in.
+//! Builds the link for a learner's attempt at an exercise, in two forms. The full form includes the
+//! exercise's own settings and interventions, and is used to run the attempt. The short form leaves
+//! those out, and is handed in.
 
 use super::Exercise;
 use crate::link::Link;
@@ -26,6 +27,8 @@ impl Exercise {
                 }
             }
         }
+        // A built-in exercise is defined by its id. Its `goal` only records which parts of that
+        // definition `link` has changed, if any.
         let (exercise, goal, may, task) = if self.is_custom() {
             (None, link.goal.clone(), link.may.clone(), link.task.clone())
         } else {

@@ -48,9 +48,9 @@ pub use crate::compat::renamed::lesson_algorithm::*;
 /// step reports this marker along with that line, the second occurrence is highlighted instead of
 /// the first. The marker has no id, so exports never show it.
 pub(crate) const SECOND_OCCURRENCE: Lines = Lines::at(63);
-/// A marker bit for a pseudocode line that is never highlighted. It is set by two tags (see
-/// `algorithm/pseudocode.rs`). With `~id`, it is switched off together with the line `id`. With
-/// `-id`, it replaces the line `id` while that line is switched off.
+/// A marker bit for a pseudocode line that is never highlighted. Two kinds of lines have it (see
+/// `algorithm/pseudocode.rs`). A line tagged `~id` is switched off together with the line `id`. A
+/// line tagged `-id` replaces the line `id` while that one is switched off.
 const NEVER_HIGHLIGHTED: Lines = Lines::at(62);
 /// The comment that is appended to a line that runs in place of a switched-off rule.
 const REPLACEMENT_COMMENT: &str = "  // instead";

@@ -11,6 +11,6 @@ pub struct Outline {
     pub words: String,
     /// The members of the group.
     pub nodes: Vec<NodeId>,
-    /// The drawing style. Use that of the messages that formed the group.
+    /// The drawing style. Use the role of the messages that formed the group, so that both match.
     pub look: MessageRole,
 }

@@ -16,7 +16,7 @@
 //! ```
 //!
 //! A link to an [`exercise`](crate::exercise) has further parts, such as `exercise=` and `goal=`. A
-//! run can also be annotated, with the event number and a text: `note=17.Why+does+D+wait%3F`.
+//! link can also hold notes: `note=17.Why+does+D+wait%3F` attaches a question to event 17.
 //!
 //! Mail, chat and wiki software often damages links, and `pasted.rs` repairs them during parsing.
 //! Parsing does not correct misspelled settings or interventions. Those are interpreted later, once
@@ -49,8 +49,8 @@ pub fn length(text: &str) -> usize {
     text.len() - 2 * text.as_bytes().windows(3).filter(|three| is_escape(three)).count()
 }
 
-/// The name of a placeholder parameter. If a link exceeds `LENGTH_MAX`, this parameter holds its
-/// beginning. No pattern declares the parameter, so it produces a complaint.
+/// The name of a placeholder parameter that holds the start of a link longer than `LENGTH_MAX`. No
+/// pattern declares this parameter, so the user sees a complaint about the link.
 pub(crate) const TOO_LONG: &str = "…";
 
 /// The fragment of a URL: the whole input of a run, plus the state of the view.

@@ -1,6 +1,7 @@
-//! Reads a log with a regular expression that matches one event, given in "How to read it" or on
-//! the file's first line. It suggests an expression, previews the first matches, and reports a
-//! missing group or a lack of matches. By default, `=== name ===` separates executions.
+//! Reads a log with a regular expression that matches one event. The expression is entered under
+//! "How to read it", or is the file's first line. This module also suggests an expression, previews
+//! the first matches, and reports a missing capture group or a lack of matches. By default, a line
+//! `=== name ===` separates the executions (recorded runs) in a file.
 //!
 //! Expressions use JavaScript syntax, as in the log viewer ShiViz. This module does not run them
 //! itself. It gives the caller a [`Search`] to run, and converts the matches that come back into

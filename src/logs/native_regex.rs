@@ -1,6 +1,6 @@
-//! Runs a regular expression ([`Search`]) for `--log`. The expression is translated from JavaScript
-//! syntax to the syntax of the `regex` crate. An expression that uses lookaround or backreferences
-//! causes an error. In the browser, a worker runs the same search in JavaScript.
+//! Finds the events in a log with a regular expression ([`Search`]), for the command line's
+//! `--log`. The expression is translated from JavaScript syntax to that of the `regex` crate, so
+//! lookaround and backreferences are errors. The browser runs the same search in JavaScript.
 
 use super::{Found, Match, Part, Search};
 use regex::{Regex, RegexBuilder};

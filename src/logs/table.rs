@@ -1,6 +1,7 @@
 //! `Table`, the rows and columns into which most log formats are parsed, and its conversion to
-//! events. A row that names a receiver may stand for a whole message or for one end of it. Rows
-//! without a host are reported. The number of rows and the length of column names are limited.
+//! events. A row that names a receiver becomes a whole message, or only a send or a receipt. The
+//! user is told about rows without a host. The number of rows and the length of column names are
+//! limited.
 
 use super::columns::{AMBIGUOUS_NAMES, Columns, Meaning, leaf};
 use super::direction::{Role, role};
@@ -117,8 +118,8 @@ impl Table {
         }
     }
 
-    /// Converts the rows to entries. A row without a host goes to its file's lane in `lanes`, or is
-    /// left out if the file has no lane.
+    /// Converts the rows to entries. A row without a host takes its file's name in `lanes` as the
+    /// host. If `lanes` has no name for the file, the row is left out.
     pub(super) async fn into_draft(self, columns: &Columns, lanes: &Files) -> Draft {
         let mut draft = Draft { omitted: self.omitted, ..Draft::default() };
         let (receiver, notes) = (columns.index_of(Meaning::Receiver), &mut draft.notes);
@@ -150,6 +151,7 @@ impl Table {
                     delivered += usize::from(add_message(&mut draft, entry, &to, &senders));
                 }
                 Some(to) if role == Role::Receive => {
+                    // The host column names the sender, but a receipt happens at the receiver.
                     let from = std::mem::replace(&mut entry.host, to);
                     entry.fields.extend(sender.map(|(name, _)| (name.to_string(), from)));
                     draft.entries.push(entry);
@@ -195,8 +197,8 @@ fn entry(row: &Row, columns: &Columns, lanes: &Files, notes: &mut Notes) -> Opti
         entry.host = lane.to_string();
     }
     if entry.text.is_empty() {
-        // The event column is empty in this row. It may come from another logger, which calls its
-        // text "message" or "msg".
+        // The column for the event's text is empty. This row may come from a different logger than
+        // the other rows, so look for the text in a field such as "message" or "msg".
         let other =
             entry.fields.iter().find(|(name, _)| AMBIGUOUS_NAMES.contains(&leaf(name).as_str()));
         entry.text = other.map(|(_, text)| text.clone()).unwrap_or_default();

@@ -15,8 +15,8 @@ pub(crate) struct Profile {
     pub(crate) name: &'static str,
     /// Other names in links, each with the settings that it implies, such as `detector=swim`.
     pub(crate) aliases: &'static [(&'static str, &'static str)],
-    /// The sort key for the learning path, lowest first. Ranks are not consecutive, so that a new
-    /// pattern can be inserted without renumbering the others.
+    /// The sort key for the learning path, which is the suggested order of the patterns. The lowest
+    /// rank comes first. Ranks have gaps, so that a new pattern fits in without renumbering.
     pub(crate) path_rank: u32,
     /// The card on the home page, in two lines. The first is `# question | …`. The second has four
     /// fields separated by `|`: the pattern's name, a teaser, the duration in minutes, and the link
@@ -26,7 +26,8 @@ pub(crate) struct Profile {
     /// This pattern's rows in the table "Which pattern when?". Each row is preceded by a line
     /// `# rank N`, where N is its sort key among the rows of all patterns.
     pub(crate) which: &'static str,
-    /// The recap cards, one line for each chapter: the id of the part to show, a title and a text.
+    /// The recap cards that close the story, one line for each chapter. A line has the id of the
+    /// story part that the card pictures, a title and a text.
     pub(crate) recap: &'static str,
     /// The closing page: interview questions, advice, misconceptions and figures.
     pub(crate) closing: &'static str,

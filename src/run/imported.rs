@@ -38,9 +38,9 @@ pub struct ImportedRun {
     pub letters: Vec<Message>,
     /// Crashes, pauses and partitions.
     pub stretches: Vec<Stretch>,
-    /// Extra causal edges. Every event already depends on its cause and on its predecessor at the
-    /// same node, and these edges add to that. Each edge is a pair of an event and an earlier event
-    /// that it depends on. The edges are sorted by the dependent event.
+    /// Extra causal edges, sorted by their first element. `(7, 3)` means that event 7 depends on
+    /// event 3. Two dependencies need no edge: the cause that an event's record names, such as the
+    /// send of its message, and the previous event at the same node.
     pub merges: Vec<(u32, u32)>,
     /// The nodes that have an entry in the vector clocks.
     pub keepers: Vec<NodeId>,
@@ -52,7 +52,7 @@ pub struct ImportedRun {
 pub(crate) struct ImportedData {
     merges: Vec<(u32, u32)>,
     is_timed: bool,
-    /// Two shortened names for each host.
+    /// Two shortened names for each node, the longer first, such as `checkout…aaaaa` and `…aaaaa`.
     labels: Vec<[String; 2]>,
 }
 

@@ -1,6 +1,6 @@
 //! Splits the simulation of a run into short time slices, so that the page stays responsive. Even a
-//! slow function, such as a join, is interrupted once it has used up its work budget. The length of
-//! a slice is set in `page/src/app/background_run.rs`.
+//! single slow call, such as an SQL join, is interrupted after a set amount of work (its budget).
+//! The length of a slice is set in `page/src/app/background_run.rs`.
 //!
 //! The recorder is the async function that simulates the run and builds its `Trace`. The recorder
 //! yields after each event, and can be suspended at every such yield point. The page polls the

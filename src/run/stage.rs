@@ -12,12 +12,13 @@ use crate::sim::sorted::SortedSet;
 use crate::sim::time::{LocalTime, NodeId, Span, Time};
 use crate::sim::world::Status;
 
-/// Queries that need the typed state of a run, behind a type-erased interface.
+/// Queries about a run's state. They need the pattern's own types, which this trait hides, so that
+/// views work with any pattern.
 pub trait Stage {
     /// Returns every node's card after event `at`, in order of ids.
     fn cards(&self, at: u32) -> Vec<Card>;
-    /// Like `cards`, but the cards may lack their rows. This is faster, and enough for the page's
-    /// main view, which does not show the rows.
+    /// Like `cards`, but `Card::rows`, the detailed state, may be left out. This is faster, and
+    /// enough for the page's main view.
     fn glances(&self, at: u32) -> Vec<Card>;
     /// Returns the card of `node` after event `at`.
     fn card(&self, at: u32, node: NodeId) -> Card;

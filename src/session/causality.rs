@@ -37,7 +37,7 @@ pub struct Clocks {
     pub columns: Vec<Column>,
     /// The conclusion from the clocks, as a sentence.
     pub verdict: String,
-    /// A sentence that confirms or corrects that conclusion from the trace.
+    /// A sentence that says whether the trace confirms that conclusion, and if not, why.
     pub record: String,
     /// Whether the clocks and the trace agree.
     pub accord: Agreement,

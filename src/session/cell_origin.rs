@@ -7,8 +7,7 @@ use crate::sim::time::NodeId;
 
 impl Session {
     /// Returns the event that gave a cell on the card of `node` its current value: the last event
-    /// up to the cursor that changed it. `row` is the name of the cell's row, and `cell` is its
-    /// label.
+    /// up to the cursor that changed it. `cell` is the cell's label, and `row` is its row's name.
     pub fn origin(&self, node: NodeId, row: &str, cell: &str) -> Option<u32> {
         let stage = self.trace.stage();
         let find = |at: u32| -> Option<Cell> {

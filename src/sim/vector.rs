@@ -178,8 +178,8 @@ fn joined<T: Display>(entries: impl IntoIterator<Item = T>, separator: &str) -> 
     entries.join(separator)
 }
 
-/// A vector clock with a total, lexicographic order, for use in messages and keys. This order says
-/// nothing about causality; compare the inner clocks for that.
+/// A vector clock with a total, lexicographic order, for types that must be `Ord`, such as messages
+/// and map keys. This order says nothing about causality; compare the inner clocks for that.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct OrderedClock<K: Ord = NodeId>(pub VectorClock<K>);
 

@@ -69,7 +69,8 @@ pub fn split_engine(folder: &Path) -> Result {
     Ok(())
 }
 
-/// Renames the imports in the two files that wasm-bindgen wrote to `folder`.
+/// Replaces the hashes in import names with sequence numbers, which compress better. Edits the
+/// script and the wasm module that wasm-bindgen wrote to `folder`.
 fn renumber_imports(folder: &Path) -> Result {
     let paths = ["page.js", "page_bg.wasm"].map(|name| folder.join(name));
     let failed = |error| format!("Cannot rename the imports in {}: {error}.", folder.display());

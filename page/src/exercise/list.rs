@@ -1,6 +1,6 @@
-//! The lists of exercises: one for each pattern, and the "Exercises" page for all patterns. They
-//! have the tags "solved" and "practice only", and the links "For a course". The card that suggests
-//! an exercise on a story's closing page is here too.
+//! The lists of exercises: one for each pattern, and the "Exercises" page for all patterns. An
+//! exercise can be tagged "solved" or "practice only". The links under "For a course" lead to
+//! worksheets and grading. Also renders the card that suggests an exercise when a story ends.
 
 use super::progress_file::ProgressFile;
 use crate::browser::href;
@@ -51,7 +51,8 @@ fn page_link(page: Page) -> Html {
     html! { <a href={format!("#/{}", page.name())}>{ page.title() }</a> }
 }
 
-/// Returns the link to the grading page for the current exercise.
+/// Returns the link to the grading page for the current exercise. If a student's variant is open,
+/// the link is for the whole assignment, so that every student's variant can be graded.
 fn grading_link(panel: &Panel) -> Link {
     let exercise = panel.session.exercise.as_ref().map(|exercise| {
         let mut link = Link { acts: Vec::new(), ..panel.session.hand_in() };

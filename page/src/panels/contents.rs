@@ -35,7 +35,7 @@ pub fn inspect(panel: &Panel) -> Html {
     }
 }
 
-/// The Measure panel: surveys, comparisons and model checks.
+/// The Measure panel: "Many runs" (surveys), "Compare settings" and model checks.
 #[component]
 pub fn MeasurePanel(panel: &Panel) -> Html {
     let session = &panel.session;

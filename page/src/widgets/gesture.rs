@@ -71,6 +71,7 @@ pub struct Gestures {
 #[derive(Default)]
 struct State {
     fingers: Vec<(i32, Point)>,
+    /// The current press, and whether it has moved far enough to count as a drag.
     drag: Option<(Drag, bool)>,
     ignore_click: bool,
 }

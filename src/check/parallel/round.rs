@@ -6,8 +6,8 @@
 //!
 //! The division of the states affects only the speed, not the result. States with adjacent ids
 //! share ancestors, successors and memoized steps, so splitting them between workers would
-//! duplicate work. Each worker therefore gets one contiguous range. The ranges are assigned in the
-//! same order in every round: the first worker always gets the first range, and so on.
+//! duplicate work. Each worker therefore gets one contiguous range. The first worker always gets
+//! the first range, and so on, so a worker tends to get the successors of its own earlier states.
 
 use super::{AnyWorker, NO_PANIC};
 use crate::sim::search::tree::{Batch, Ending, Tree};
@@ -23,7 +23,7 @@ const CHUNK: u32 = 8;
 /// The data that the threads share.
 pub(super) struct Round {
     tree: Tree,
-    /// The limit on the states in the tree.
+    /// Maximum number of states in `tree`, which holds all states found so far.
     states_max: u32,
     /// The ids of the states to expand.
     states: Range<u32>,

@@ -1,6 +1,6 @@
 //! Recognizes the header row and the delimiter of a class list in CSV, by known headings in several
-//! languages. As the column of IDs, a student number ranks above an email address, and an email
-//! address above a user name.
+//! languages. Also ranks the columns that could identify a student: a student number is best, then
+//! an email address, then a user name.
 //!
 //! A hand-in is a link, and a header usually has none. But the row of a student who submitted
 //! nothing has no link either. If that row were taken for a header, the student would be missing
@@ -75,9 +75,9 @@ impl Header {
             || self.labels_ids(below)
     }
 
-    /// Whether this row has a text label above a column of IDs. Only sampled rows that have a link
-    /// are examined. In each of them, a column of IDs must be to the left of the link and must hold
-    /// a number, date or email address.
+    /// Whether this row has a text label above a column of IDs. The next `SAMPLE` rows decide, not
+    /// counting those without a link. A column holds IDs if, in each of these rows, it is left of
+    /// the link and has a number, a date or an email address.
     fn labels_ids(&self, mut below: Reader<'_>) -> bool {
         let records = std::iter::from_fn(|| below.record(&[self.delimiter])).take(SAMPLE);
         let rows: Vec<(usize, Vec<Field>)> =

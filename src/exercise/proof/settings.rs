@@ -67,7 +67,8 @@ fn all_values(param: &Param, values: &Values) -> impl Iterator<Item = Value> {
     numbers.chain(words).chain(param.can_be_off.then_some(Value::Off))
 }
 
-/// Grades `link` as a hand-in. The case holds if the link does not solve `exercise`.
+/// Grades `link` as a hand-in, which is one case of the proof. The result is `Holds` if the link
+/// does not solve `exercise`, and a counterexample if it does.
 pub(super) fn grade(lesson: &dyn AnyLesson, exercise: &Exercise, link: Link) -> Box<dyn Checking> {
     let (params, trace) = (lesson.params(), lesson.run(&link));
     let commands = lesson.commands(&params.resolve(&link.params).0);

@@ -43,6 +43,8 @@ pub(in crate::logs) fn name_components(entries: &mut [Entry], hosts: &Hosts, not
                 .filter(|(_, (fits, owner))| **fits && owner.is_none())
                 .map(|(position, _)| position)
         };
+        // Prefer a host that has only one possible position left. Otherwise guess that the
+        // positions follow the order of the hosts' names.
         let forced = unassigned.iter().position(|host| free(*host).count() == 1);
         guesses += usize::from(forced.is_none());
         let host = unassigned.remove(forced.unwrap_or(0));

@@ -1,6 +1,6 @@
 //! Derives the order of a log's events, and the arrows between them, from their vector clocks. A
-//! host's events are ordered by its count for itself, and a clock that lacks this count is
-//! reported. The arrows are found in `arrows.rs`.
+//! host's events are ordered by that host's own entry in their clocks. The user is told if a clock
+//! lacks this entry. The arrows are found in `arrows.rs`.
 //!
 //! In this example, each line is an event, with its host and its vector clock:
 //!
@@ -18,7 +18,7 @@
 //! this module accepts logs with missing events, with clocks that start at 0 or above 1, and with
 //! clocks that decrease.
 //!
-//! The steps are `parse`, `lists`, `normalize`, `gaps`, `outliers` and `arrows`, in that order.
+//! The submodules run in this order: `parse`, `lists`, `normalize`, `gaps`, `outliers`, `arrows`.
 
 mod arrows;
 mod gaps;

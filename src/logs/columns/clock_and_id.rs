@@ -52,6 +52,7 @@ impl Columns {
         };
         let filled = sample.values(at).count();
         let hosts = self.index_of(Meaning::Host).map_or(1, |host| sample.distinct(host));
+        // One value in every row is not an ID, unless the rows are few enough to be one broadcast.
         if filled == sample.0.len() && filled > hosts.max(2) && sample.distinct(at) == 1 {
             return false;
         }

@@ -20,8 +20,8 @@ const NESTING_MAX: usize = 4;
 /// line where it starts. Looking for the end of an unclosed object scans the rest of the file, so
 /// without the limit many such objects would take quadratic time.
 const DAMAGED_MAX: usize = 8;
-/// Maximum size, in bytes, of an object that is validated as a whole. Larger objects skip this
-/// check, because it cannot be split into time slices.
+/// Maximum size, in bytes, of an object whose syntax is validated. Validation cannot be split into
+/// time slices, so a larger object would block the page.
 const RECORD_MAX: usize = 1024 * 1024;
 
 /// Reads JSON. Returns `None` if `text` is something else.
@@ -93,6 +93,8 @@ async fn split<'t>(text: &'t str, notes: &mut Notes) -> Result<Vec<&'t str>, Str
         }
         let (number, line) = (lines.line(rest), line());
         if line.starts_with('{') {
+            // The damaged object is the whole document if it is pretty-printed or nothing follows
+            // it. Report its syntax error then, instead of skipping it line by line.
             let is_whole =
                 line.trim_end().ends_with(['{', '[']) || line.len() == rest.trim_end().len();
             if objects.is_empty() && is_whole {

@@ -30,9 +30,9 @@ use detect::most_lines_match;
 pub(super) enum Parsed {
     Table(Table),
     Spans(Vec<spans::Span>),
-    /// The entries of each execution.
+    /// The events of each execution (recorded run) in the file.
     Drafts(Vec<Draft>),
-    /// A run of this lab.
+    /// A run that this lab exported as JSON.
     Document(Box<Execution>),
     /// The text must first be searched with a regular expression.
     Search(Search),

@@ -11,7 +11,7 @@ pub fn log(text: &str, typed: &Expressions) -> Result<Log, String> {
     }
 }
 
-/// Returns the only execution of a text whose format is detected.
+/// Reads a text, detecting its format. Asserts that it holds one execution, and returns that.
 #[track_caller]
 pub fn only_execution(text: &str) -> Execution {
     let log = log(text, &Expressions::default()).expect("a log");

@@ -19,6 +19,8 @@ pub(in crate::logs) async fn read_times(
     let mut guesses = Notes::default();
     let times = read(&texts, &mut guesses).await;
     let known = times.iter().flatten().count();
+    // More than half of the times that are present must be readable, and at least a third of all
+    // entries must have a readable time.
     let is_usable = 2 * known > written && 3 * known >= entries.len();
     let missing = entries.iter().zip(&times).filter(|(_, time)| time.is_none());
     for (entry, _) in missing {

@@ -1,5 +1,6 @@
-//! The rules that a learner can switch off, and the ids of the pseudocode lines. A mistake, or a
-//! setting such as `k=0`, can switch off a rule too. The pseudocode itself is in `pseudocode.rs`.
+//! The rules that a learner can switch off, and the ids of the pseudocode lines. Besides `off`, the
+//! `mistake` setting and values such as `k=0` can switch off a rule. The pseudocode itself is in
+//! `pseudocode.rs`.
 //!
 //! Each rule names the guarantee that it protects, and a run in which that guarantee breaks without
 //! the rule.

@@ -1,6 +1,7 @@
-//! The monitor, which receives heartbeats, and raises an alert or suspects a service when they
-//! stop. Covers when a first heartbeat is due, how late a timer may fire before that counts as a
-//! pause, and the queuing of messages during the monitor's garbage collection.
+//! The monitor, which receives the services' heartbeats. If a service falls silent, the monitor
+//! raises an alert and later suspects it. Also defines when a first heartbeat is due, and how late
+//! a timer must fire to show that the monitor itself was paused. During the monitor's garbage
+//! collection, messages are queued.
 //!
 //! A service's *silence* is the time since its last heartbeat. The monitor compares the silence
 //! with the gaps between earlier heartbeats, and computes a suspicion level. At the alert threshold
@@ -27,7 +28,8 @@ pub use super::compat::renamed::monitor::*;
 pub struct Incident {
     /// The number of the suspected instance or, once the service has recovered, of the new one.
     pub life: u32,
-    /// The last routing order sent to the gateway, or `None` if the action involves no failover.
+    /// The last routing order sent to the gateway. `None` if the configured reaction to a suspicion
+    /// involves no failover.
     pub order: Option<Order>,
     /// Whether a heartbeat from a newer instance has arrived since the suspicion.
     pub back: Recovered,
@@ -62,7 +64,7 @@ pub enum Confirmed {
     Yes,
 }
 
-/// The monitor, and its action dispatcher.
+/// The state of the monitor and of its dispatcher, the part that acts on a suspicion.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Monitor {
     /// The detector state of each service. Volatile.
@@ -262,8 +264,8 @@ impl FailureDetector {
         self.on_suspicion(monitor, service, life, io);
     }
 
-    /// Resumes after a garbage collection: checks the clock first, then handles the queued
-    /// messages.
+    /// Resumes after a garbage collection. Corrects the silences for the pause and checks them
+    /// against the thresholds, and only then handles the queued messages.
     fn resume(&self, monitor: &mut Monitor, io: &mut Context<'_, Self>) {
         let queued = monitor.inbox.take().unwrap_or_default();
         io.note(Note::Awake);

@@ -1,5 +1,6 @@
-//! The commands of the default run with a monitor: a connection slows down for a while, and then a
-//! service crashes. The script for SWIM is in `swim/script.rs`.
+//! The script of the default run, in which one monitor watches the services' heartbeats. A
+//! connection slows down for a while, and then a service crashes. The script for SWIM is in
+//! `swim/script.rs`.
 
 use super::message::{Command, FIRST, LinkQuality};
 use super::{FailureDetector, Workload};

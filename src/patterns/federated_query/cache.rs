@@ -26,7 +26,8 @@ impl Federation {
     }
 
     pub(super) fn cache_rows(&self, node: &mut Engine, id: SubId, reply: &Reply, now: LocalTime) {
-        // With a central copy, the cache is never read, so there is no need to fill it.
+        // With `centralised` on, queries read the engine's copy of all tables (the central copy)
+        // and never the cache, so there is no need to fill it.
         if self.cache.is_none() || self.centralised == Switch::On {
             return;
         }

@@ -26,7 +26,8 @@ pub struct History {
     pub skewed: bool,
     /// The time of the latest note. Cards use it as the current time when they compute ages.
     pub now: DisplayOnly<Time>,
-    /// The run's first hedged request, which the story asks a question about.
+    /// The run's first hedged request, which the story asks a question about. A hedged request
+    /// repeats a slow sub-query at another replica, without waiting for the timeout.
     pub(super) first_hedge: DisplayOnly<Option<SubId>>,
 }
 
@@ -37,7 +38,7 @@ pub enum Event {
     Sent(SubId, u8),
     /// A query has a result.
     Answered(Rc<Answer>),
-    /// A source served data of this age, which violates the bound.
+    /// A source served data of this age, which is older than the query's freshness bound allows.
     ServedStale(NodeId, Span),
     /// A replica went back to older data.
     Regressed(NodeId),
@@ -50,7 +51,7 @@ pub enum Event {
 pub struct Stats {
     /// The send time of each unanswered query, in simulation time, by query number.
     pub open: SortedMap<u32, Time>,
-    /// The latency of each finished query, as seen by the manager.
+    /// The latency of each finished query, as seen by the portfolio manager who sent it.
     pub latencies: Vec<Span>,
     /// The age of each result's oldest input.
     pub ages: Vec<Span>,

@@ -9,7 +9,8 @@ use super::{Execution, Federation, Join, text};
 use crate::lesson::{Choice, Switch};
 
 impl Federation {
-    /// Returns the planner options for these settings, including the disabled rules.
+    /// Returns the planner options for these settings. For each planning rule that is switched off,
+    /// the options tell the planner to make the mistake that the rule prevents.
     pub(super) fn options(&self) -> Options {
         let rules = [
             (Line::ProveFirst, plan::Mistake::StaleCatalog),

@@ -1,6 +1,6 @@
 //! Turns a finished plan into the sub-queries that the engine sends, and combines their rows into
-//! the result. This includes the keys of a bind join and the sub-queries that build the central
-//! copy. The planning itself is in `plan/`.
+//! the result. Also computes the keys of a bind join, and the sub-queries that copy all tables to
+//! the engine (the central copy). The planning itself is in `plan/`.
 //!
 //! The engine needs three things to execute a query: the sub-queries (called *parts*), their
 //! dependencies, and a final step that combines their rows. This module does three conversions:
@@ -154,6 +154,7 @@ impl SplitQuery {
         let keys = evaluate(&bind.keys, &answers);
         let Ok(keys) = keys else { return part.query.clone() };
         let column = keys.schema().columns().first().map_or("", |column| column.bare());
+        // Do not send keys that are outside the range that this source holds.
         let ranges = sub.fragments.iter().filter_map(|fragment| protocol.trusted_range(fragment));
         let ranges: Vec<&Range> = ranges.filter(|range| *range.column == *column).collect();
         let is_in_range = |row: &&Row| ranges.iter().all(|range| admits(range, row));
@@ -233,9 +234,9 @@ fn admits(range: &Range, row: &Row) -> bool {
 }
 
 impl Federation {
-    /// Returns the key range that the catalog lists for a fragment. `fragment` is a table name and
-    /// a fragment index. Returns `None` if the fragment has no range, or if the catalog is stale
-    /// and the `prove-first` rule is on.
+    /// Returns the key range that the catalog lists for a fragment, given as a table name and an
+    /// index. Returns `None` if there is no range, or if the catalog is stale and so may be wrong.
+    /// With the `prove-first` rule off, even a stale catalog is trusted.
     fn trusted_range(&self, fragment: &(Name, u32)) -> Option<&Range> {
         let trusts = !self.known.is_stale() || !self.is_enabled(Line::ProveFirst);
         let table = self.known.table(&fragment.0).filter(|_| trusts)?;

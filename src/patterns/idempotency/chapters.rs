@@ -1,6 +1,6 @@
-//! The story's three chapters: a customer is charged twice, the service recognizes a retry, and a
-//! parcel is never shipped. Besides their text, questions and runs, this file lists the settings
-//! above the scene, the colored words and the suggested experiments.
+//! The story's three chapters, with their text, questions and runs: a customer is charged twice,
+//! the service recognizes a retry, and a parcel is never shipped. Also lists the settings shown
+//! above the scene, the colors of the words marked `[[like this]]`, and the suggested experiments.
 
 use super::scene::{
     ANA_COLOR, BACKOFF, CHOICES, EXPIRY, LOOKUP, ONLY_CHARGES, REMEDY, STORAGE, TRANSACTION,

@@ -31,7 +31,8 @@ impl Display for Key {
     }
 }
 
-/// One attempt at a purchase. A reply names its request, as an HTTP connection would.
+/// One attempt at a purchase. A reply carries a copy, so that the phone knows which attempt is
+/// answered. In HTTP, the connection would tell it that.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Request {
     /// The key. With keys off, the service ignores it.
@@ -139,7 +140,7 @@ pub enum Timer {
     Work(u32),
     /// The worker with this number saves its key, separately from the charge.
     SaveKey(u32),
-    /// The outbox is sent again.
+    /// Resends each `OrderPaid` in the outbox, where it stays until the warehouse acknowledges it.
     Relay,
     /// The key has reached its TTL and is deleted.
     Expire(Key),

@@ -1,5 +1,5 @@
-//! The scripted saves, reloads and faults for each value of the **Workload** setting, including the
-//! delay of the slow follower.
+//! The script for each value of the **Workload** setting: when the users Ana and Ben save or reload
+//! the delivery address, and which faults occur. This includes the delay of the slow follower.
 
 use super::address::Address;
 use super::cast::{ANA, BEN, FIRST_LEADER, name, replica};
@@ -61,7 +61,8 @@ fn writes_until_failover(config: &LeaderFollower) -> Script {
     let addresses = [Address::Elm, Address::Pine].into_iter().cycle();
     let saves =
         times.zip(addresses).map(|(us, address)| command_at(Span(us), ANA, Command::Save(address)));
-    // The leader stays connected to Ana, so she hears every confirmation that it sends.
+    // Cut the leader off from the followers and the failover manager, but not from Ana, so that she
+    // receives every confirmation that it sends.
     let others = config.peers(FIRST_LEADER).chain([config.manager()]);
     let cut = others.flat_map(|id| [(FIRST_LEADER, id), (id, FIRST_LEADER)]).collect();
     let failure = [

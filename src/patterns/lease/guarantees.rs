@@ -17,7 +17,7 @@ use crate::sim::{NodeId, Property, Protocol, Status, World};
 pub const ONE: &str = "one";
 /// While a node uses the lease, a majority of the coordinators would not grant it to another node.
 pub const COVERED: &str = "covered";
-/// Each new holder gets a higher token.
+/// Each new holder gets a higher fencing token than the holder before it.
 pub const TOKENS: &str = "tokens";
 /// Writes are accepted in token order, which is the purpose of fencing.
 pub const ORDER: &str = "order";
@@ -71,8 +71,8 @@ pub(super) fn excuse(lease: &Lease, world: &World<Lease>, guarantee: &str) -> Op
     (!is_safe).then(|| unless::drift(fastest, slowest, lease.lease, lease.deadline))
 }
 
-/// Returns the nodes that are using the lease at the moment of the last note, each according to its
-/// own clock.
+/// Returns the nodes that are using the lease, each according to its own clock. The clocks are read
+/// at the history's current time, which is when any node last emitted a note.
 pub fn holders(lease: &Lease, world: &World<Lease>) -> Vec<(NodeId, Holding)> {
     let now = world.history().now();
     let holds = |id: NodeId| {

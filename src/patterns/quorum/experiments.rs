@@ -11,8 +11,8 @@ use crate::patterns::kit::tables::Experiments;
 
 const PRESET_TEXTS: Experiments = Experiments(EXPERIMENTS);
 
-/// The experiments: one or more links for each claim, in claim order, and then one for each value
-/// of the `mistake` setting.
+/// The experiments. Most demonstrate a claim, which is a numbered statement about the pattern, and
+/// are sorted by that number. Then comes one for each value of the `mistake` setting.
 pub(super) const PRESETS: &[Preset] = &[
     PRESET_TEXTS.claim(1, "two-down", "skip=all&do=1ms.crash.D~2ms.crash.E~6ms.write.A.penicillin"),
     PRESET_TEXTS.claim(
@@ -157,6 +157,5 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
 ];
 
-/// The defaults for **Compare settings** and **Many runs**: compare values of W, and measure with
-/// the probe workload.
+/// The defaults for **Compare settings** and **Many runs**.
 pub(super) const STUDY: Study = Study { compare: Some("w"), measure: "workload=probe" };

@@ -1,7 +1,7 @@
 //! Defines the messages, timers and commands of the quorum protocol, and the size of each message
 //! in bytes. `text/events.rs` has the text that learners see for messages, timers and commands.
 //!
-//! This module re-exports the notes from `note.rs`.
+//! The notes, which are what a node reports during a step, are defined in `note.rs`.
 
 use super::record::{Copy, Version};
 use crate::lesson::MessageRole;
@@ -18,7 +18,8 @@ pub use super::note::Note;
 pub enum Message {
     /// Asks a replica to store this copy and acknowledge it.
     Write { op: OpId, copy: Copy, near: bool },
-    /// Asks a fallback node to hold this copy for the unresponsive `owner` and acknowledge it.
+    /// Asks a fallback node to acknowledge this copy and keep it as a *hint*: a write to be
+    /// delivered later to `owner`, the replica that is not responding.
     Hint { op: OpId, copy: Copy, owner: NodeId },
     /// Acknowledges a write on behalf of the replica `owner`. Normally that is the sender. If the
     /// sender holds the write as a hint, `owner` is the replica that the hint is meant for.

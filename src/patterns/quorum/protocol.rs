@@ -91,6 +91,9 @@ impl Protocol for Quorum {
         guarantees::all()
     }
 
+    /// Returns the index of the message's delay distribution: 0 for writes and other transfers of a
+    /// copy, 1 for acknowledgments, 2 for reads and 3 for read replies. Indexes 4 to 7 are the same
+    /// four for the one nearby replica under `latency=wan`.
     fn leg(&self, message: &Message) -> usize {
         let (leg, near) = match message {
             Message::Write { near, .. } => (0, *near),

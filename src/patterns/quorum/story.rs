@@ -1,6 +1,6 @@
-//! The story that narrates a run outside the chapters. This file detects the moments that get a
-//! caption (a story part), such as a lost update, and works out why a read was stale. The wording
-//! is in `text/story.rs`.
+//! The narration of any run that is not a chapter. This file detects the moments that get a text (a
+//! story part), such as a lost update, and works out why a read was stale. The wording is in
+//! `text/story.rs`.
 //!
 //! A part depends only on the run's events, not on `script.rs`, so it can narrate any run. Some
 //! parts ask the learner a question, whose answer comes from `story_questions.rs`.
@@ -23,9 +23,9 @@ pub(super) const A: NodeId = NodeId(0);
 
 /// Returns the story parts that can occur under these settings.
 pub(super) fn parts(quorum: &Quorum) -> Vec<Beat<Quorum>> {
-    // The "at-once" and "clocks" parts assume that the newest version wins. That is true only if
-    // all of these rules are on. If one is off, those parts are left out, and the report of the
-    // violated guarantee explains the outcome instead.
+    // The two parts about lost writes, "at-once" and "clocks", assume that the newest version wins.
+    // That is true only if all of these rules are on. If one is off, those parts are left out, and
+    // the report of the violated guarantee explains the outcome instead.
     let required_rules =
         [Line::NewestCopy, Line::KeepNewest, Line::SaveFirst, Line::BreakTies, Line::NumberOnce];
     let newest_wins = quorum.conflict == Conflict::LastWriterWins
@@ -205,8 +205,8 @@ fn lost_update(now: &Now) -> Option<String> {
     if holders + usize::from(quorum.r) <= usize::from(quorum.n) {
         return None;
     }
-    // A deliberate overwrite is not a lost update. If the winner's clinic had known of the other
-    // write, the winner would have the higher counter. So require that its counter is not higher.
+    // A deliberate overwrite is not a lost update. If the winner's clinic had known of `write`, it
+    // would have given the winner a higher version counter. So that counter must not be higher.
     let counter_of = |write: &Entry| write.version.map(|version| version.counter);
     let beaten = |write: &&Entry| {
         let is_concurrent = !write.precedes(winner) && !winner.precedes(write);

@@ -31,9 +31,9 @@ pub struct Call {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Calls {
     calls: Vec<Call>,
-    /// Replies that contradict the first reply to the same request. They come from other nodes, and
-    /// occur only without replication. The linearizability check must explain them too, so each is
-    /// recorded as an extra read that starts when the original request did.
+    /// Replies that contradict the first reply to the same request. This happens only with
+    /// `replication=none`, where several nodes answer independently. The check must explain these
+    /// replies too, so each is recorded as an extra read that starts when the request did.
     conflicting: Vec<Call>,
     /// Index in `calls` of each client's pending request.
     pending: SortedMap<NodeId, u32>,

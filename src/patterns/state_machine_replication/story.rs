@@ -1,6 +1,6 @@
-//! The narration of runs outside the chapters: which story parts can occur under the settings, and
-//! in which runs a question has another right answer than by default. The conditions that trigger
-//! the parts are in `story/`, and their wording is in `text/story/`.
+//! The narration of any run that is not a chapter. Lists the story parts that can occur under the
+//! settings. Also lists example runs in which a question's right answer differs from that in the
+//! default run. The parts' triggers are in `story/`, and their wording is in `text/story/`.
 //!
 //! A story part is a short text about one kind of event in the factory. Its function examines each
 //! step, and returns the text if the step matches. Some parts also ask the learner to predict what

@@ -78,11 +78,12 @@ impl Protocol for TwoPhaseCommit {
         history.record(now, who, note);
     }
 
-    /// Whether `message`, which is still in flight, may restore a violated guarantee. That is the
-    /// case if it is the only record of a balance change that `to` has yet to apply.
+    /// Whether `message`, which is still in flight, may restore a violated guarantee, so that it is
+    /// too early to report the violation. That is the case if the message is the only record of a
+    /// balance change that `to` has yet to apply.
     ///
-    /// This allowance applies only with `protocol=none` or with a rule disabled. An intact protocol
-    /// must not depend on a single message, so its violations are reported immediately.
+    /// Always false unless `protocol=none` or a rule is off. An intact protocol must not depend on
+    /// a single message, so its violations are reported immediately.
     fn may_restore(
         &self,
         world: &World<Self>,

@@ -77,8 +77,8 @@ impl History {
     /// cause is the server's previous event. If the event receives a message, the other cause is
     /// the send, whose clock is `sent`.
     ///
-    /// The server's previous note is skipped if it has the same timestamp, because two notes of one
-    /// event share a clock.
+    /// One event can emit two notes, and both then carry the same clock. The server's previous
+    /// clock is therefore ignored if it was also recorded at `now`.
     fn check_clock_order(
         &mut self,
         now: Time,
@@ -131,7 +131,7 @@ impl History {
         self.likes
     }
 
-    /// Returns the number of acknowledged likes and unlikes in each slot.
+    /// Returns the number of acknowledged likes and unlikes for each version vector entry (slot).
     pub fn given(&self) -> &VectorClock<Slot> {
         &self.acknowledged
     }
@@ -141,8 +141,8 @@ impl History {
         i128::from(self.likes) - i128::from(self.unlikes)
     }
 
-    /// Returns the number of users who like the post, which is the correct size for a set. A like
-    /// counts until an unlike has observed it.
+    /// Returns the number of users who like the post, which is the correct size for a set. An
+    /// unlike cancels only the likes that its server has already seen.
     pub fn users(&self) -> i128 {
         self.live_likes.values().filter(|dots| !dots.is_empty()).count() as i128
     }

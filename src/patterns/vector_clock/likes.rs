@@ -132,8 +132,9 @@ impl Likes {
         Some(Change::default())
     }
 
-    /// Records an unlike when the `count-apart` rule is disabled: decrements the slot's like count
-    /// instead of counting the unlike separately.
+    /// Records an unlike the wrong way, for when the `count-apart` rule is off. It lowers the
+    /// slot's like count instead of counting the unlike separately, so a merge can bring the like
+    /// back.
     pub(super) fn decrement_in_place(&mut self, slot: Slot) -> Change {
         if let Likes::PerSlot(counter) = self {
             counter.decrement_in_place(slot);

@@ -29,9 +29,9 @@ pub struct Revision {
 pub enum Message {
     /// The sender's record as of `revision`.
     Sync { record: Record, revision: Revision },
-    /// Sync reply, sent if the sender of the `Sync` was behind. It carries the merged record and
-    /// that record's `revision`. It also acknowledges the `Sync`: `heard` is the revision that the
-    /// `Sync` carried.
+    /// Sync reply, sent if the merged record differs from the one in the `Sync`. It carries the
+    /// merged record and its `revision`. It also acknowledges the `Sync`, whose revision was
+    /// `heard`.
     Back { record: Record, revision: Revision, heard: Revision },
     /// Acknowledgment of the record with this `revision`.
     Have { revision: Revision },
@@ -323,8 +323,8 @@ impl Note {
         }
     }
 
-    /// A warehouse's own write completes immediately. A clerk's write completes when it is
-    /// acknowledged.
+    /// Returns the start or the completion of a write, if this note marks one. A warehouse's own
+    /// write completes immediately. A clerk's write completes when it is acknowledged.
     pub(super) fn milestone(&self, warehouses: u16) -> Option<Milestone> {
         match self {
             Note::Sends { op, .. } => Some(Milestone::Begins(*op)),

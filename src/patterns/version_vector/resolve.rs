@@ -1,7 +1,7 @@
 //! The rules of the **On conflict** setting, which derive one stock from conflicting versions:
 //! count every delivery and shipment once, prefer Warehouse A, keep the highest stock, or wait for
-//! a person's decision (see `writes.rs`). Two broken variants add up the stocks or prefer one's
-//! own.
+//! a person's decision (see `writes.rs`). In two deliberately broken variants, the stocks are added
+//! up, or each warehouse prefers its own version.
 //!
 //! A *movement* is a delivery or a shipment. Suppose that the opening stock is 100. Warehouse A
 //! receives 20 and then 10, so its version says 130. Meanwhile, B ships 40, so its version says 60.

@@ -52,9 +52,8 @@ fn scenario(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
     ]
 }
 
-/// The script for `workload=busy`. Each warehouse records three movements (deliveries or
-/// shipments), each slightly after the previous warehouse. After all converge, the first warehouse
-/// records one more.
+/// The script for `workload=busy`. In three rounds, the warehouses take turns to record a delivery
+/// or a shipment. After all converge, the first warehouse records one more delivery.
 fn busy(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
     const TURNS: u64 = 3;
     let mut cues = Vec::new();

@@ -157,7 +157,8 @@ fn compare_records(received: &Record, local: &Record, by: CompareBy) -> CausalOr
 }
 
 impl CompareBy {
-    /// Returns the function that compares two vectors on this basis.
+    /// Returns the function that compares two vectors. For `Time` it is only a placeholder, because
+    /// last-writer-wins compares timestamps.
     fn order(self) -> Compare {
         match self {
             CompareBy::Time | CompareBy::Vector => causal_order,

@@ -1,4 +1,4 @@
-//! Puts a run into words: asks the pattern for each event's caption and notes, the node's badge (a
+//! Puts a run into words. Asks the pattern for each event's caption and notes, each node's badge (a
 //! short summary of its state), and each message's title. Adds a remark to the caption if a node
 //! crashed mid-step. `step_summary.rs` chooses the default captions.
 
@@ -16,7 +16,8 @@ use crate::sim::sorted::sort_by_key;
 use crate::sim::world::{Event, Outcome, World};
 
 impl<L: Lesson> Recorder<'_, L> {
-    /// Returns the details of a step. Must be idempotent, because a slow pattern's step is retried.
+    /// Returns the details of a step. Must be idempotent: if the pattern's code takes too long,
+    /// this function is interrupted and called again (see `retry_until_complete`).
     pub(super) fn describe(
         &mut self,
         moment: &Moment<'_, L>,

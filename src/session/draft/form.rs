@@ -55,8 +55,8 @@ impl GoalKind {
         if self.has_amount() {
             return trace.metrics.iter().map(|metric| (metric.name, metric.label)).collect();
         }
-        // Do not offer to break a "sometimes" property. It is either reached or not, but never
-        // violated.
+        // A "sometimes" guarantee only says that something happens at least once. It cannot be
+        // violated, so do not offer to break it.
         let all = trace.verdicts.iter();
         let all = all.filter(|it| self == GoalKind::Keep || it.when != "sometimes");
         all.map(|it| (it.id.unwrap_or(it.name), it.title)).collect()
@@ -140,7 +140,7 @@ impl GoalRow {
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[non_exhaustive]
 pub struct BudgetRow {
-    /// The verb of the intervention.
+    /// The intervention's keyword in links, such as `crash`.
     pub verb: String,
     /// The maximum number of uses, as the author entered it. Empty for no limit.
     pub count: String,

@@ -17,6 +17,7 @@ fn compared(query: &str, name: &str) -> Variants {
     variants
 }
 
+/// Lists the values of the setting `name` that get a column, with the current value in brackets.
 fn values(query: &str, name: &str) -> String {
     let (catalog, link) = (catalog(), Link::parse(query));
     let found = catalog.get(&link.pattern).and_then(|it| Variants::new(it, &link, name));

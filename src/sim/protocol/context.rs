@@ -21,8 +21,8 @@ pub struct Context<'a, P: Protocol> {
 }
 
 impl<'a, P: Protocol> Context<'a, P> {
-    /// Creates a context for one step of `me`, with a clock that has no offset. For testing a
-    /// single handler.
+    /// Creates a context for testing a single handler at the node `me`. Its wall clock and its
+    /// monotonic clock both read `now`.
     pub fn new(me: NodeId, now: LocalTime, random: &'a mut Random) -> Self {
         let (off, lines) = (Lines::NONE, Lines::NONE);
         Context {
@@ -126,7 +126,8 @@ impl<'a, P: Protocol> Context<'a, P> {
         self.push_effect(Effect::Force(token));
     }
 
-    /// Announces `note`.
+    /// Reports something that happened in this step, for the protocol's history and the captions.
+    /// Other nodes do not see it.
     pub fn note(&mut self, note: P::Note) {
         self.push_effect(Effect::Note(note));
     }

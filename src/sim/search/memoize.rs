@@ -5,7 +5,7 @@
 //!
 //! A state consists of four kinds of parts, and each distinct part has an id. A *slot* is one
 //! node's state. The *history* is the record that the checked properties read. The *mail* is the
-//! messages in flight, and the *rest* is all remaining state.
+//! messages in flight. The *rest* is everything else, such as the budget of faults.
 //!
 //! A *move* is one step from a state to the next. The cache has one table for each kind of part:
 //!
@@ -65,7 +65,7 @@ pub(in crate::sim) fn compute_successors<S: Local>(
     })
 }
 
-/// Calls `run` for every sequence of rolls and collects the results.
+/// Calls `run` once for every sequence of random values that it can draw, and collects the results.
 fn for_all_rolls<T>(mut run: impl FnMut(&mut Random) -> T) -> Vec<T> {
     let mut random = Random::Exhaustive(Odometer::default());
     let mut all = Vec::new();

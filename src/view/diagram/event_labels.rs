@@ -1,6 +1,6 @@
-//! Draws the small labels beside the events of the space-time diagram: chips, which summarize a
-//! node's new state (its badge), flags, which show what it announced, and logical clocks. Long
-//! chips and flags are truncated.
+//! Draws the small labels beside the events of the space-time diagram: chips, flags and logical
+//! clocks. A chip summarizes the node's new state (its badge). A flag shows what the node
+//! announced. Long chips and flags are truncated.
 //!
 //! Labels are placed greedily, so that none overlap. A label that finds no room is omitted.
 

@@ -119,7 +119,8 @@ impl<'t> Plot<'t> {
         self.last_revealed == self.trace.last()
     }
 
-    /// Returns the y-coordinate of a node's lane, or of its position in the band if it is folded.
+    /// Returns the y-coordinate of a node's lane. A *folded* node has no lane of its own, and gets
+    /// a position in a shared band below the lanes.
     pub fn lane_y(&self, node: NodeId) -> f64 {
         match self.lanes.row(node) {
             Some(row) => self.first_lane + self.gap * f64::from(row),
@@ -165,7 +166,7 @@ impl<'t> Plot<'t> {
     /// short of that lane. If the message is lost on the way, the arrow ends between the two lanes.
     pub fn arrow_end_y(&self, message: &Message) -> f64 {
         let (from, to) = (self.lane_y(message.name.from), self.lane_y(message.name.to));
-        // Measured in rows, not node ids, because the nodes between the two may be folded.
+        // The signed distance in lanes. Node ids would not give it, as folded nodes have no lane.
         let apart = ((to - from) / self.gap * 1_000.0).round() / 1_000.0;
         match message.ending {
             Ending::Lost(..) if message.name.from == message.name.to => to - self.loop_height(),
@@ -252,7 +253,9 @@ impl<'t> Plot<'t> {
     }
 }
 
-/// Returns the CSS class for an event's relation to the selected event, with a leading space.
+/// Returns the CSS class for an event's causal relation to the selected event, with a leading
+/// space. The opposite of `past` is `after`. The class `future` instead means "beyond the
+/// playhead".
 pub fn relation_class(relation: Option<Relation>) -> &'static str {
     match relation {
         Some(Relation::Before) => " past",

@@ -32,9 +32,8 @@ pub struct Scale {
 }
 
 impl Scale {
-    /// Maps the `window` of `trace`, given as fractions of the axis, to `left..right`. The window
-    /// is inset by a small padding at both ends, in which the events just outside it remain
-    /// visible.
+    /// Maps the `window` of `trace`, given as fractions of the axis, to `left..right`, leaving a
+    /// small margin at both ends. Events just outside the window are still visible in that margin.
     pub fn new(trace: &Trace, axis: Axis, window: (f64, f64), left: f64, right: f64) -> Scale {
         let whole = axis_length(trace, axis);
         let (from, to) = normalize_window(window);
@@ -104,8 +103,7 @@ impl Scale {
         first..self.events_until(trace, self.to).max(first)
     }
 
-    /// Returns the number of events at or before an axis value, which is also the number of the
-    /// first event after it.
+    /// Counts the events at or before an axis value. The count is also the next event's index.
     pub fn events_until(&self, trace: &Trace, value: f64) -> u32 {
         match self.axis {
             Axis::Time => trace.records.partition_point(|r| r.time.0 as f64 <= value) as u32,

@@ -286,8 +286,8 @@ fn label(
     let (from, to) = (marker.motion.from, marker.motion.to);
     let loops = marker.message.name.from == marker.message.name.to;
     let is_steep = (to.y - from.y).abs() > (to.x - from.x).abs() * 0.8;
-    // Two more positions, above and below but behind the message. On a flat path, they do not cover
-    // the path.
+    // `over` and `under` are like `above` and `below`, but the label extends back toward the
+    // sender. On a flat path, they do not cover the path.
     let (back, behind) = if to.x > from.x { (2.0, Anchor::End) } else { (-2.0, Anchor::Start) };
     let (over, under) = ((Point::new(back, up), behind), (Point::new(back, down), behind));
     let order = match (loops, is_steep) {

@@ -1,6 +1,7 @@
 //! The ring view, which shows a run's nodes as a ring of cards with messages between them. It is
-//! used if a run has no scene or is too large for it. This file stacks the layers, words the
-//! summary for screen readers, and splits the nodes along a line that the user draws.
+//! the fallback if the pattern has no scene, or the run is too large for the scene. This file
+//! stacks the drawing's layers and writes the summary for screen readers. It also finds the nodes
+//! on each side of a line that the user draws to split the network.
 //!
 //! In this module, "stage" means the area in which the ring is drawn.
 
@@ -82,7 +83,7 @@ pub struct Stage<'t> {
     pub options: &'t TopologyOptions,
     /// The layout of the nodes.
     pub ring: Ring,
-    /// The kind of row on the cards, if there is room for one.
+    /// The kind of extra content on the cards, such as cells or a picture, if there is room for it.
     pub row: Option<Row>,
     /// The nodes from left to right, if they are drawn in a row, as in a thumbnail. Empty for a
     /// ring.

@@ -1,5 +1,6 @@
-//! Tests how selections and direct manipulation are drawn: compared events, drag handles, ghosts,
-//! and cuts (lines that divide the events into past and future).
+//! Tests how selections and direct manipulation are drawn: compared events, drag handles, the ghost
+//! (the previous run, drawn behind the current one), and cuts (lines that divide the events into
+//! past and future).
 
 use super::invariants::{check, class_of, groups, texts};
 use super::runs;
@@ -35,7 +36,7 @@ fn group_of(scene: &Scene, class: &str, target: Target) -> Option<Group> {
 fn a_drawing_with_everything_at_once_is_sound() {
     let runs = runs();
     for (number, (link, trace)) in runs.iter().enumerate() {
-        // The ghost is the next link in the list, run by the catalog's first pattern.
+        // Any other run will do as the ghost. Run the next link with the catalog's first pattern.
         let other = &runs[(number + 1) % runs.len()].0;
         let lesson = crate::patterns::catalog();
         let other = lesson
@@ -289,8 +290,7 @@ fn one_way_cuts_are_marked() {
     }
 }
 
-/// Concurrent versions are labeled strands that branch off the lane where they begin and rejoin it
-/// where they end.
+/// While a node holds concurrent versions, its lane forks into one labeled strand for each.
 #[test]
 fn concurrent_versions_fork_the_lane() {
     let catalog = crate::patterns::catalog();

@@ -1,5 +1,5 @@
-//! Invariants of any drawing: coordinates are finite and in bounds, boxes do not overlap, and
-//! groups are labeled.
+//! Checks what must hold for any drawing: coordinates are finite and in bounds, nodes do not
+//! overlap, nor do event labels, and each group of shapes has a label or can be selected.
 
 use crate::view::label_placement::BoundingBox;
 use crate::view::labels::{Face, SMALL, text_width};

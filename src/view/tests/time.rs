@@ -103,7 +103,7 @@ fn a_set_clock_jumps_and_a_pause_leaves_a_gap() {
     let jumps = texts(&scene, "local-time jump");
     assert_eq!(jumps.len(), 1, "{jumps:?}");
     assert!(jumps[0].1 == "+2.3\u{a0}s" && (jumps[0].0.x - x(2.1)).abs() < 0.1, "{jumps:?}");
-    // After the jump, each long tick is 0.3 s before a grid line.
+    // After the jump, the long ticks are at round readings of A's clock, which is 2.3 s ahead.
     let (step, _) = scale.step();
     let a = ticks(&trace, &scene, "A");
     let after = a.iter().filter(|tick| tick.1 > 6.0 && tick.0 > x(2.11)).map(|tick| tick.0);

@@ -1,6 +1,6 @@
-//! The final edits to the built `index.html`. They insert the Content Security Policy, the list of
-//! wasm chunks and the size of the main wasm file (the engine), and defer the preloads of the
-//! engine and its script until `static/boot.js` asks for them.
+//! The final edits to the built `index.html`. Inserts the Content Security Policy, the list of wasm
+//! chunks and, for the progress bar, the size of the main wasm file (the engine). Also defers the
+//! preloads of the engine and its script until `static/boot.js` asks for them.
 
 use serde_json::{Value, json};
 
@@ -38,7 +38,7 @@ pub(super) fn page_with(html: &str, policy: &str, metas: &str, files: &[File]) -
     replace_one(&html, "<progress", &progress)
 }
 
-/// If the page has a static home page, defers the preloads of the script and the engine until
+/// If `html` contains the static home page, defers the preloads of the engine and its script until
 /// static/boot.js asks for them. A visitor who only reads the home page does not load them.
 fn defer_preloads(html: &str) -> String {
     if !html.contains("id=\"home\"") {

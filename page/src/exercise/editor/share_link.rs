@@ -78,8 +78,8 @@ pub(super) fn Output(Props { review }: &Props) -> Html {
     }
 }
 
-/// Says what the link contains. Also repeats the warning of the "Check" section, which may be
-/// scrolled out of view.
+/// Says what the link contains, and warns if the exercise is already solved at its start or the
+/// author's solution fails. The editor's "Check" section warns too, but may be out of view.
 fn summary(review: &Review, link: &Link) -> String {
     let kind = if link.goal.is_some() || link.exercise.is_some() { "exercise" } else { "run" };
     let notes = match review.notes {

@@ -1,6 +1,6 @@
 //! The column that replaces the story during an exercise, with its heading ("Exercise 2 of 5"),
-//! task and "Start again". It warns of a refused change, an altered hand-in or an exercise that
-//! cannot be judged, and records a solution in the saved progress.
+//! task and "Start again". It warns if the learner's last change was refused, if a hand-in altered
+//! the exercise, or if the exercise cannot be judged. It records a solution in the saved progress.
 //!
 //! The submodules add the verdict, the budget, the learner's interventions, the hints and the
 //! explanation.

@@ -1,5 +1,5 @@
 //! The three selectors of the "Many runs" tool: the metric to measure, the parameter to vary, and
-//! whether the runs include the story.
+//! whether the runs play the story's scripted commands and faults.
 
 use super::{Msg, Surveys, select_value};
 use patternscope::session::Session;

@@ -78,9 +78,9 @@ pub(super) fn key_settings(session: &Session) -> Markup {
     }
 }
 
-/// Renders a setting. Its fields are `inert`, because another value would not match the picture. A
-/// click on an inert field reaches the surrounding element instead, and is passed on to the same
-/// field on the live page.
+/// Renders a setting. Its fields are `inert`, because the static scene cannot follow a change. A
+/// click on an inert field reaches the surrounding element instead. That element's `data-live`
+/// names the field that gets the click once the engine has loaded.
 fn setting(session: &Session, param: &Param, label: &str) -> Markup {
     let values = &session.declared.values;
     let (value, (least, most)) = (values.get(param.name), param.range_for(values));

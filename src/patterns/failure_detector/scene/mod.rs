@@ -27,8 +27,10 @@ use crate::sim::NodeId;
 pub(super) use poster::poster;
 
 /// Cues: names with which a chapter of the story asks the scene to show something extra.
+///
+/// A *gap* is the time between two heartbeats, and a *silence* is the time since the last one.
 pub(super) mod cue {
-    /// Keeps the inset on Service 2.
+    /// Makes the inset (the detail panel) always show Service 2.
     pub(crate) const SERVICE_2: &str = "service-2";
     /// Explains the gateway, the standby and the orchestrator.
     pub(crate) const ROLES: &str = "roles";

@@ -21,10 +21,11 @@ use crate::sim::Span;
 const PHI_MAX: f64 = 17.0;
 /// The text that stands for a value of φ that is too large to show.
 const PHI_OFF_SCALE: &str = "φ > 99";
-/// The position of the timeout mark, as a fraction of the gauge's length.
+/// For a detector that uses a timeout instead of φ: the position of the timeout's mark, as a
+/// fraction of the gauge's length.
 const TIMEOUT_FRACTION: f64 = 0.8;
-/// The distance that a heart slides in one heartbeat interval: (in the layout with rows, in the
-/// layout with columns).
+/// The distance that a heart slides in one heartbeat interval. The first value applies if each
+/// service has a row. The second is for the narrow layout, in which each has a column.
 const PERIOD_LENGTH: (f64, f64) = (56.0, 34.0);
 /// The thickness of a gauge, which is also the length of an empty one.
 const GAUGE_THICKNESS: f64 = 12.0;

@@ -45,10 +45,10 @@ fn a_service_that_is_never_heard_is_suspected() {
     }
 }
 
-/// The first heartbeat is due after 1.02 s: one interval plus the network delay. The suspicion
-/// follows 2.403 s later. The monitor starts with two assumed gaps, 0.75 s and 1.25 s, whose mean
-/// is 1 s and whose σ is 0.25 s. φ reaches 8 at 5.612 σ above the mean, which is 1 s + 5.612 · 0.25
-/// s.
+/// The first heartbeat is due after 1.02 s: one interval plus the network delay. The monitor starts
+/// with two assumed gaps, 0.75 s and 1.25 s, so the mean is 1 s and σ is 0.25 s. φ reaches the
+/// failover threshold, 8, at 5.612 σ above the mean. The suspicion therefore follows after a
+/// silence of 1 s + 5.612 · 0.25 s = 2.403 s.
 #[test]
 fn silence_begins_when_the_first_heartbeat_is_due() {
     let trace = run("services=1&latency=constant&workload=empty&do=100ms.stop.S1");
@@ -125,8 +125,8 @@ fn a_restart_does_not_set_the_clock_back() {
 }
 
 /// The monitor cannot detect a backward clock jump that is smaller than the time since its last
-/// step. Such a jump shortens the measured silence, so `EXACTLY` is violated but is not promised
-/// for this run.
+/// step. Such a jump shortens the measured silence, so the suspicion no longer coincides with φ
+/// reaching the threshold. That violates `EXACTLY`, which is therefore not promised for this run.
 #[test]
 fn a_clock_that_was_set_back_a_little_excuses_the_monitor() {
     let base = "workload=empty&services=1&model=exponential&latency=constant&do=20s.crash.S1";

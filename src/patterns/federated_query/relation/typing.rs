@@ -16,7 +16,8 @@ impl Expr {
         self.bind(schema).map(|(_, kind)| kind)
     }
 
-    /// Returns the expression with every column reference expanded to its full label.
+    /// Returns the expression with each column reference replaced by the column's label in
+    /// `schema`. For example, `name` can become `table.name`.
     pub fn resolved(&self, schema: &Schema) -> Result<Expr, Error> {
         match self {
             Expr::Column(name) => {

@@ -23,7 +23,7 @@ pub(super) struct Layout {
     /// Number of replicas per source, excluding the primary.
     replicas: f64,
     pub(super) screen: Rect,
-    /// The point on which the manager stands.
+    /// The point on which the figure of the portfolio manager stands.
     pub(super) feet: Point,
     pub(super) bubble: Rect,
     pub(super) inset: Rect,
@@ -288,7 +288,7 @@ impl Layout {
     pub(super) fn label_position(&self, source: u8, replica: u16) -> Point {
         let track = self.sub_query_track(source, replica);
         if self.is_narrow() {
-            // Shift a replica's outcome label, so that it does not cover the track to the primary.
+            // Shift a replica's label left, so that it does not cover the track to the primary.
             let x = self.source_area(source).center().x - if replica > 0 { 11.0 } else { 0.0 };
             return Point::new(x.max(44.0), self.engine.bottom() + 24.0);
         }

@@ -1,5 +1,6 @@
-//! Triggers for the story parts about the start of a query: the question, its plan, the queue of
-//! waiting queries, and the engine's central copy of the sources' tables.
+//! The story parts about the start of a query: what it asks, its plan, the queue of waiting
+//! queries, and the engine's central copy of the sources' tables. A part's function returns its
+//! text if the current step triggers the part.
 
 use super::{Now, note};
 use crate::lesson::Switch;
@@ -49,7 +50,7 @@ pub(super) fn query(now: &Now) -> Option<String> {
     Some(text::query(&text::question_text(&it.question), &locations, coverage))
 }
 
-/// Returns the number of the query that a worker has just taken.
+/// Returns the number of the query that the engine has planned in this step, if any.
 fn planned(now: &Now) -> Option<u32> {
     note(now, |_, note| match note {
         Note::Planned { number, .. } => Some(*number),

@@ -103,7 +103,8 @@ impl View<'_> {
         }
     }
 
-    /// Returns whether a sub-query that supplies the bind join keys of `part` is unfinished.
+    /// Returns whether sub-query `part` still waits for another one, whose rows supply the keys
+    /// that `part` looks up (a bind join).
     fn awaits_keys(&self, part: u32) -> bool {
         let suppliers = &self.protocol.split.parts[part as usize].depends_on;
         suppliers.iter().any(|at| !self.sub_queries[usize::from(*at)].is_closed())

@@ -56,7 +56,8 @@ pub(super) fn coin(left: Point, number: u32) -> [Shape; 3] {
     let frame = Rect::new(left.x, left.y - 11.0, coin_width(number), 22.0);
     [
         Shape::rect(frame, 11.0).fill(Color::GOLD).stroke(Color::Ink, 1.2),
-        // No text color is readable on gold in both themes.
+        // Put the number on a tinted center, because no text color is readable on gold in both
+        // themes.
         Shape::rect(frame.grown(-3.0), 8.0).solid(Color::Warn.tint()),
         Shape::label(frame.center(), number.to_string(), MIN_SIZE).counting(),
     ]

@@ -48,8 +48,8 @@ pub(super) fn add_capsules(view: &View<'_>, scene: &mut Scene) {
         if view.shot.has_cue(FENCING) && matches!(sent.message, Message::Replicate { .. }) {
             continue;
         }
-        // In the narrow layout, hide a `NewEpoch` message that was lost at an earlier event. If it
-        // stayed, the failover's later messages would push it back and forth.
+        // In the narrow layout, hide a `NewEpoch` message that was lost at an earlier event.
+        // Otherwise it would jump around to make room for each later message of the failover.
         let is_current = view.shot.trace.record(view.shot.event).message == Some(delivery.id);
         let was_lost_earlier = delivery.progress == Progress::Lost && !is_current;
         let is_new_epoch = matches!(sent.message, Message::NewEpoch { .. });
@@ -98,8 +98,8 @@ fn held_reads<'s>(view: &View<'s>) -> Vec<(Flight, SentMessage<'s, LeaderFollowe
     latest.flatten().collect()
 }
 
-/// Whether a user received a stale page in the current event. A page is stale if it lacks a
-/// confirmed save, or a change that the user has already seen.
+/// Whether a user's read returned a stale address in the current event. The address is stale if it
+/// is older than a confirmed save, or than an address that the user has already seen.
 fn has_loaded_stale_page(view: &View<'_>) -> bool {
     let earlier = view.shot.before.history().pages.len();
     let page = view.shot.world.history().pages.get(earlier);

@@ -51,8 +51,8 @@ struct SceneContext<'s> {
     holders: Vec<NodeId>,
     /// The last trade of each trader.
     trades: [Option<Trade>; 2],
-    /// The write that set the current price, if it came from a former holder and did harm (see
-    /// `harmful_write`).
+    /// The write that set the current price, if it came from a former lease holder and did harm: it
+    /// replaced a newer write, or left the current holder with an outdated copy.
     late_write: Option<LateWrite>,
 }
 

@@ -30,6 +30,8 @@ impl Trade {
             Note::Traded { op, .. } if *by == trader => Some(*op),
             _ => None,
         })?;
+        // Walk back from the trade to its request, collecting the prices that were set in between,
+        // newest first. Then go on to the price that was current at the request.
         let (mut prices, mut is_before) = (Vec::new(), false);
         let when_asked = earlier.find_map(|(.., note)| {
             match note {

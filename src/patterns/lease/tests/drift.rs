@@ -65,8 +65,9 @@ fn cut_off(query: &str) -> String {
 
 #[test]
 fn the_ratio_is_exact() {
-    // A 15 s lease with a 10 s deadline is safe if the coordinator's clock runs at most 1.5 times
-    // as fast as the holder's. In the `skew` values below, 0.0001% is one part per million.
+    // The coordinator reserves the lease for 15 s, and the holder uses it for 10 s (the deadline).
+    // That is safe if the coordinator's clock runs at most 1.5 times as fast as the holder's. In
+    // the `skew` values below, 0.0001% is one part per million.
     let setting = "lease=15s&deadline=10s&renew=4s";
     for (skew, safe) in
         [("-28.5714%", true), ("-33.3333%", true), ("-33.3334%", false), ("-33.34%", false)]
@@ -77,8 +78,8 @@ fn the_ratio_is_exact() {
             assert_no_violations(&trace);
         }
     }
-    // Well beyond the bound, the leases overlap. The holder's clock runs at 66%, so it needs 15.151
-    // s to count 10 s. That is 151 ms longer than the coordinator's 15 s.
+    // Well beyond the bound, the leases overlap. At 66%, the holder's clock needs 15.151 s to count
+    // 10 s. That is 151 ms longer than the coordinator's 15 s.
     let trace = run(&cut_off(&format!("{setting}&skew=-34%&do=1s.cut.A-L")));
     assert_violated(&trace, ONE);
     // Both clocks may be wrong: the coordinator's at 120% and the holder's at 85.8% have a ratio of

@@ -24,7 +24,8 @@ fn the_lease_survives_rolling_coordinator_restarts() {
     let interventions = "do=1s.crash.L1~1.5s.restart.L1~8s.crash.L2~8.5s.restart.L2~15s.crash.L3";
     let observed =
         observe(&format!("coordinator=replicated&latency=constant&skip=all&{interventions}"));
-    // Each restarted coordinator waits five seconds, then rejoins when Node A renews.
+    // A restarted coordinator has forgotten the holder, so it waits for one lease duration (5 s).
+    // It rejoins at Node A's next renewal.
     first!(observed, "L1", Note::Back { waits: Some(_), .. });
     assert_eq!(times!(observed, "A", Note::Lost { .. }), [0_u64; 0]);
     let joined = first!(observed, "L1", Note::Extended { to: A, token: 33 });
@@ -62,9 +63,9 @@ fn five_competing_nodes_converge_on_a_holder() {
 
 #[test]
 fn a_late_grant_for_an_abandoned_request_is_ignored() {
-    // Replies take almost as long as the deadline, so nodes keep retrying and abandon requests
-    // whose grants are still in flight. This is a regression test: such a grant once made a node
-    // the holder, at 18 s of this run.
+    // Replies are so slow that nodes keep retrying, and abandon requests whose grants are still in
+    // flight. This is a regression test: such a grant once made a node the holder, at 18 s of this
+    // run.
     let observed = observe(
         "coordinator=replicated&nodes=3&deadline=0.5s&retry=0.1s&latency=exponential&\
                     delay=80ms&loss=10%&seed=33&skip=all&do=20s.read.T1.A",

@@ -25,7 +25,7 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
 }
 
 /// Returns the copy with which clinic `id` replied to `read`, even if the reply came too late to
-/// count. Returns `None` unless the `REPAIR` cue is set.
+/// count. Returns `None` unless the story asks to show the read repair (the `REPAIR` cue).
 pub(super) fn reply<'s>(ctx: &SceneContext<'s>, read: &Request, id: NodeId) -> Option<&'s Copy> {
     if !ctx.shot.has_cue(REPAIR) {
         return None;

@@ -93,13 +93,15 @@ pub(crate) mod unless {
 pub(crate) mod broken {
     use super::{Copy, NodeId, Time, Version, clinic, origin, origins};
 
-    /// A read's coordinator and start time.
+    /// The coordinator and the start time of a read. `answered` uses it for writes too.
     pub type Read = (NodeId, Time);
 
     fn read((at, began): Read) -> String {
         format!("the read that began at {began} at {}", clinic(at))
     }
 
+    /// Describes a stale read, which returned `copy` and not the confirmed write `missed`.
+    /// `by_clocks` means that `copy` counts as the newer one, although `missed` was written later.
     pub fn fresh(by: Read, copy: &Copy, missed: Version, by_clocks: bool) -> String {
         let (copy, missed) = (origins(copy), origin(missed));
         let later = if by_clocks { " and written later" } else { "" };

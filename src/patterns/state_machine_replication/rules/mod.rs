@@ -1,6 +1,6 @@
-//! Raft's decisions as pure functions, which the nodes call and table-driven tests cover. The size
-//! of a majority, and whether a leader has heard from enough voters to stay leader (CheckQuorum),
-//! are in this file.
+//! Raft's decisions as pure functions, so that they can be tested without a cluster. This file
+//! computes the size of a majority, and whether a leader has heard from enough voters to stay
+//! leader (CheckQuorum).
 //!
 //! The main functions, by topic:
 //!

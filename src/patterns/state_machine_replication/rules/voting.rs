@@ -60,7 +60,7 @@ pub enum LeaderContact {
     Leader,
     /// The voter has not heard from a leader.
     Nobody,
-    /// The voter restarted within that time, so it cannot know.
+    /// The voter restarted less than that timeout ago, and has forgotten what it heard before.
     Forgotten,
 }
 
@@ -73,8 +73,8 @@ pub struct Voter {
     pub vote: Option<NodeId>,
     /// The position of its last log entry.
     pub last: Position,
-    /// Whether it has heard from a leader recently. The caller passes `LeaderContact::Nobody` if
-    /// leader stickiness does not apply to this request.
+    /// Whether it has heard from a leader recently, which is a reason to refuse (leader
+    /// stickiness). To skip that check, the caller passes `LeaderContact::Nobody`.
     pub hears: LeaderContact,
 }
 

@@ -1,6 +1,6 @@
-//! Draws the table of logs: its title, headings, highlighted column, the vertical line after the
-//! last committed entry, and up to two status lines below. The text of those lines is in
-//! `footer_lines.rs`, and `row.rs` draws the entries.
+//! Draws the table that shows each Raft node's log in a row: its title, headings, highlighted
+//! column, the vertical line after the last committed entry, and up to two status lines below. The
+//! text of the status lines is in `footer_lines.rs`, and `row.rs` draws the entries.
 
 use super::cue::OVERWRITTEN;
 use super::factory_state::OperatorUpdate;

@@ -139,9 +139,9 @@ fn the_first_conflicting_entry_is_found() {
 
 #[test]
 fn conflict_hint_finds_the_last_possible_match() {
-    // `TestFindConflictByTerm`: each row has a log, the index and term of an entry in another log,
-    // and the expected index of the hint. The hint's term must be the log's term at that index, or
-    // 0 if that is unknown.
+    // `TestFindConflictByTerm`: the hint is the last position at which two logs may still match.
+    // Each row has a log, the index and term of an entry in the other log, and the hint's expected
+    // index. The hint's term must be the first log's term at that index, or 0 if that is unknown.
     let whole = Log::of_terms(&[2, 2, 5, 5, 5]);
     let short = Log::new(at(3, 10), Log::of_terms(&[3, 3, 4, 4, 4]).entries().to_vec());
     for (log, index, term, expected) in [
@@ -223,9 +223,10 @@ fn backtracking_skips_whole_terms() {
 
 #[test]
 fn a_rejection_lowers_next_index() {
-    // `TestProgressMaybeDecr`, for a leader that is probing. Each row has matchIndex, the rejected
-    // index, the follower's hint and the expected nextIndex. All of the leader's entries are of
-    // term 1, so only the hint's index matters.
+    // `TestProgressMaybeDecr`, for a leader that is still searching for where a follower's log
+    // matches its own. Each row has matchIndex, the rejected index, the follower's hint and the
+    // expected nextIndex. All of the leader's entries are of term 1, so only the hint's index
+    // matters.
     let log = Log::of_terms(&[1; 12]);
     for (matched, rejected, hint, expected) in [
         (0, 9, at(1, 9), 9),

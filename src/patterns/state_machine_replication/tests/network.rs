@@ -25,7 +25,7 @@ const C: NodeId = NodeId(2);
 enum Initial {
     /// An empty disk.
     Fresh,
-    /// A current term, and the terms of its log.
+    /// A current term, and the term of each log entry.
     With(u32, &'static [u32]),
     /// A current term, and the node that it voted for.
     Voted(u32, NodeId),
@@ -210,7 +210,8 @@ fn every_node_can_lead_in_turn() {
 
 #[test]
 fn newer_entries_are_overwritten_by_older_ones() {
-    // `TestLeaderElectionOverwriteNewerLogs`: C won term 2, and no other node received its entry.
+    // `TestLeaderElectionOverwriteNewerLogs`: C won term 2, and no other node received its entry. A
+    // then wins term 3, and its entry from term 1 replaces C's entry from term 2.
     for rules in ["", "prevote"] {
         let initial = [With(1, &[1]), With(1, &[1]), With(2, &[2]), Voted(2, C), Voted(2, C)];
         let mut net = network(rules, &initial);
@@ -358,7 +359,8 @@ fn votes_are_refused_while_a_leader_is_alive() {
 
 #[test]
 fn a_candidate_stuck_in_a_later_term_is_freed() {
-    // `TestFreeStuckCandidateWithCheckQuorum`.
+    // `TestFreeStuckCandidateWithCheckQuorum`: C raises its term but cannot win, because B has
+    // recently heard from A. C's reply to A's next heartbeat carries that term, so A steps down.
     let mut net = network("check_quorum", &[Fresh; 3]);
     net.campaign(&[A]);
     net.isolate(A);

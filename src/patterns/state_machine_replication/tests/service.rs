@@ -64,7 +64,8 @@ fn events_are_consumed_once_and_in_order_despite_faults() {
 
 #[test]
 fn a_request_whose_answer_is_lost_is_applied_once() {
-    // The first reply to the sensor is lost. Its retry is answered from the session table.
+    // The first reply to the sensor is lost. The leader recognizes the retry from the sensor's
+    // session, which records its last applied request, and only answers again.
     let trace = run(&format!("{BASE_QUERY}~0.drop.A-S1.1~300ms.alert.S1"));
     assert!(announces(&trace, "answers-again"));
     assert_eq!(metric(&trace, "answered"), Some(1.0));
@@ -111,8 +112,8 @@ fn a_lost_log_is_reported_and_needs_manual_repair() {
 
 #[test]
 fn a_repaired_node_votes_by_the_log_that_it_lost() {
-    // C is behind: an entry is on A and B only. B loses its log and is repaired while A is down. C
-    // must not be elected with B's vote, and B must not campaign.
+    // A committed entry is on A and B, but not on C. B loses its log and is repaired while A is
+    // down. If B voted for C, or campaigned itself, the new leader would lack that entry.
     let query = format!(
         "election=50ms&{BASE_QUERY}~250ms.cut.A,B-C~300ms.alert.S1~400ms.damage.B~400ms.crash.A\
          ~401ms.crash.B\

@@ -240,8 +240,9 @@ fn logs_are_compared_by_last_term_then_length() {
 
 #[test]
 fn a_vote_depends_on_the_log_and_on_an_earlier_vote() {
-    // `TestRecvMsgVote` and `TestRecvMsgPreVote`: the log is 2 2, and both nodes are in the same
-    // term.
+    // `TestRecvMsgVote` and `TestRecvMsgPreVote`: the voter's log is 2 2, and it is in the
+    // candidate's term. Each row has the index and term of the candidate's last entry, the voter's
+    // earlier vote, and the expected result.
     let last = Log::of_terms(&[2, 2]).last();
     let (a, b, c) = (NodeId(0), NodeId(1), NodeId(2));
     for (index, term, before, expected) in [

@@ -86,7 +86,8 @@ fn forgetting_transactions_preserves_agreement() {
     }
 }
 
-/// A long-delayed decision request finds no record and is answered with abort. The requester has
+/// A participant's request for the decision is delayed until the coordinator has removed the
+/// transaction from its log. The coordinator therefore answers with abort. The participant has
 /// committed by then and ignores the answer.
 #[test]
 fn a_presumed_abort_for_a_stale_request_is_ignored() {

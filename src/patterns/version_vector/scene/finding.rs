@@ -1,6 +1,6 @@
-//! The report on the latest write or sync in the inset (the scene's explanatory panel): a verdict
-//! such as "newer" or "false conflict", its reason, the rule that resolves a conflict, the sum that
-//! gives the merged stock, and a note if the stock is wrong.
+//! The report on the latest write or sync, shown in the inset (the scene's explanatory panel). It
+//! gives a verdict, such as "newer" or "false conflict", with its reason. For a conflict, it adds
+//! the resolution rule and the sum that gives the merged stock. A note says if the stock is wrong.
 //!
 //! A report is a `Finding`, and is about one of four things:
 //!

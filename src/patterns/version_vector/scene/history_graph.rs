@@ -1,6 +1,6 @@
-//! The record's version history as a graph of cards and arrows. A branch stays on one side, and old
-//! cards are dropped if space runs out. The limits on rows and columns are in `inset.rs` and
-//! `narrow_inset.rs`.
+//! Draws the version history of the stock record as a graph, with a card for each version. A branch
+//! of the history keeps to one side of the graph, and old cards are dropped if space runs out. The
+//! limits on rows and columns are in `inset.rs` and `narrow_inset.rs`.
 //!
 //! A version's *parents* are the versions that its writer had read, and an arrow leads from each
 //! parent to the version.

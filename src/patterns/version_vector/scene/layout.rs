@@ -18,7 +18,7 @@ const MIN_ENTRY_WIDTH: f64 = 18.0;
 pub(super) enum Arrangement {
     /// Warehouses A and B in the top corners, and C centered below them.
     Triangle,
-    /// Two rows that face each other, with the clerks at the end of the lower one.
+    /// An upper and a lower row, with the messages between them. The clerks end the lower row.
     Rows,
 }
 

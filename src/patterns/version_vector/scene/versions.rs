@@ -1,6 +1,6 @@
-//! Selects the versions for the graph of the record's history: the last few writes, and any that a
-//! record still holds. Each gets a label for its arrow, such as "+20" or "merge", and counts as
-//! overwritten if it was replaced unread.
+//! Selects the versions for the graph of the stock record's history: the last few writes, and any
+//! that a warehouse still holds. Each gets a label for its arrow, such as "+20" or "merge". A
+//! version is marked as overwritten if it was replaced by a writer who had not read it.
 //!
 //! Each version becomes a `VersionCard`. The card also lists the version's parents, which are the
 //! earlier versions that the writer had read.
@@ -74,8 +74,9 @@ pub(super) fn recent(ctx: &SceneContext<'_>, siblings: &[Dot]) -> Vec<VersionCar
     cards
 }
 
-/// If the last card is a write that replaced several siblings, inserts a card with the siblings'
-/// merged stock between the siblings and that write.
+/// If the last card is a write that replaced several siblings, inserts a card with their merged
+/// stock before it. That stock is read from a warehouse that still holds the siblings, so nothing
+/// is inserted if there is no such warehouse.
 fn insert_merged(ctx: &SceneContext<'_>, cards: &mut Vec<VersionCard>) {
     let Some(write) = cards.last_mut() else { return };
     let holder = ctx.stocks.iter().find(|it| {

@@ -149,7 +149,7 @@ fn every_variant_lists_its_own_lines_and_fits_the_column() {
     lists("scheme=last-writer-wins&context=omit", &times);
 }
 
-/// A line that is not in the listing cannot be switched off.
+/// If the settings leave a line out of the listing, naming it in `off=` does not change the run.
 #[test]
 fn an_unlisted_line_cannot_be_switched_off() {
     for (query, off) in [

@@ -13,7 +13,7 @@ fn siblings_with_the_same_stock_show_that_stock() {
     assert_eq!(shown(&trace), ["115"; 3]);
     assert_holds(&trace, STOCK);
     for text in texts(&trace) {
-        // The stock is not listed twice, whichever word joins the two.
+        // No text says "115 or 115", "115 and 115" or the like.
         let words: Vec<&str> = text.split(' ').collect();
         let is_repeat = |it: &[&str]| it[0].ends_with("115") && it[2].starts_with("115");
         assert!(!words.windows(3).any(is_repeat), "{text}");

@@ -176,8 +176,8 @@ fn claim_7_two_clerks_with_one_context_through_one_warehouse() {
     assert_eq!(shown(&dotted), ["80"; 2]);
     assert_holds(&dotted, KEEPS);
     assert_holds(&dotted, TRUE_CONFLICTS);
-    // With the same seed, both schemes have the same kinds of events at the same times and nodes.
-    // The lost update therefore comes from the scheme, not from the timing.
+    // Plain and dotted version vectors produce the same kinds of events at the same times and
+    // nodes. The lost update therefore comes from the scheme, not from the timing.
     let times = |trace: &crate::run::Trace| -> Vec<_> {
         trace.records.iter().map(|record| (record.time, record.kind, record.node)).collect()
     };
@@ -229,10 +229,9 @@ fn claim_9_vectors_grow_with_the_warehouses_and_pruning_causes_false_conflicts()
     );
     assert!(promised(&trace, TRUE_CONFLICTS).is_err());
     assert!(!events(&trace, "drops-entries").is_empty());
-    // Without pruning there is no false conflict. With pruning, the dotted scheme has a false
-    // conflict only if the pruned entry belongs to the warehouse that wrote the old version. This
-    // run therefore cuts off A, which keeps its old version A.1 while B and C write on top of that
-    // version.
+    // Both schemes have a false conflict with pruning, and none without. The dotted scheme needs a
+    // special run: the pruned entry must be that of the warehouse whose version was overwritten. So
+    // A is cut off and keeps A.1, while B and C overwrite A.1 and A's entry is pruned.
     let link = "sync=off&skip=all&do=10ms.receive.A.20~20ms.sync.A~40ms.split.A.B,C~\
                 50ms.receive.B.10~60ms.sync.B~80ms.ship.C.30~100ms.heal~110ms.sync.C";
     for scheme in ["version-vector", "dotted"] {

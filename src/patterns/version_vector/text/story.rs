@@ -1,5 +1,8 @@
-//! The text of the story outside the chapters: each part's title and text, hints on how to trigger
-//! a part, and the questions with their options. The chapters' text is in `../chapters.rs`.
+//! The narration of runs that are not a chapter: each story part's title and text, hints on how to
+//! trigger a part, and the questions with their options. The chapters' text is in `../chapters.rs`.
+//!
+//! A *movement* is a delivery or a shipment. A *dot*, such as A.1, names a write and the version
+//! that it creates. *Siblings* are conflicting versions that a record holds side by side.
 
 use super::formatting::{
     counted_twice, describe_correct_stock, describe_movement, items, letters, shipment, short_list,
@@ -298,8 +301,8 @@ pub enum LossCause {
     LaterTime,
     /// A write replaced all versions. This happens only if the rule `replace-what-was-read` is off.
     ReplacedAll,
-    /// The sum of the lost write's vector was not larger than the sum of the other vector. Vectors
-    /// are compared by their sums only if the rule `by-entry` is off.
+    /// In a sync, the lost write's vector did not have a larger sum than the surviving version's.
+    /// Vectors are compared by their sums only if the rule `by-entry` is off.
     SmallerSum,
     /// A surviving version's vector has a higher count in the entry of the warehouse that made the
     /// lost write. That version therefore appears to include the lost write.

@@ -113,11 +113,13 @@ pub enum RefusalReason {
     Restarted,
     /// The voter has voted for this node, which may be itself.
     Voted(NodeId),
-    /// The voter's log is more up to date, and the rules that protect committed entries are on.
+    /// The voter's log is more up to date than the candidate's. The text adds that such refusals
+    /// protect committed entries.
     LogBehind,
-    /// The voter's log is more up to date, but a rule that protects committed entries is off.
+    /// Like `LogBehind`, but without that claim, because a rule that it depends on is off.
     LogBehindOnly,
-    /// The log that the voter lost was more up to date.
+    /// The voter has lost its log to disk damage, and that log was more up to date than the
+    /// candidate's.
     LostLogAhead,
 }
 

@@ -1,6 +1,6 @@
-//! The palette of a scene. Colors are named after their meaning, and five more tell nodes apart.
-//! Each maps to a CSS variable and a pale tint. The values for the light and dark themes are in
-//! `static/drawing.css` and `static/style.css`.
+//! The palette of a scene. Most colors are named after their meaning, such as `Warn`. Five numbered
+//! colors tell nodes apart. Each color maps to a CSS variable and a pale tint. The values for the
+//! light and dark themes are in `static/drawing.css` and `static/style.css`.
 
 /// A color of the palette.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

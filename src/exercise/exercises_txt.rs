@@ -36,8 +36,8 @@ use crate::link::Link;
 /// differs. The third is a solution in link syntax. That solution is for the
 /// [`solver`](super::solver), whose own search finds only short solutions.
 ///
-/// The lines `vary`, `let` and `assign` declare the variants of an [`assignment`]. A `practice`
-/// line gives the reason why those variants are unfit for grading.
+/// The lines `vary`, `let` and `assign` declare an [`assignment`], which gives each student a
+/// different variant. If those variants are unfit for grading, a `practice` line says why.
 pub(super) struct Section<'t> {
     pub(super) id: &'t str,
     pub(super) title: &'t str,

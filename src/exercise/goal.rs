@@ -104,8 +104,8 @@ impl Goal {
     }
 }
 
-/// Parses a decimal such as `12`, `-3` or `0.25`. With at most 15 digits, the digits as an integer
-/// and the power of ten that divides them are both exact as floats, so their quotient is correctly
+/// Parses a decimal such as `12`, `-3` or `0.25`, of at most 15 digits. `0.25` is computed as
+/// 25 / 100. The digit limit keeps both operands exact as floats, so the result is correctly
 /// rounded.
 fn parse_decimal(text: &str) -> Option<f64> {
     let (sign, number) = text.strip_prefix('-').map_or((1.0, text), |number| (-1.0, number));

@@ -200,7 +200,8 @@ pub trait Lesson: Protocol {
     /// Returns the size of `message` in bytes, according to the pattern's nominal field sizes.
     fn bytes(message: &Self::Message) -> u64;
 
-    /// Computes the metrics of a finished run. Surveys and exercise goals refer to them by name.
+    /// Computes the metrics of a finished run. Surveys (**Many runs**) and exercise goals refer to
+    /// them by name.
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric>;
 
     // Wording
@@ -462,8 +463,9 @@ pub trait Lesson: Protocol {
         &[]
     }
 
-    /// Starts one of the [`checks`](Self::checks) with the untimed checker. A pattern with timed
-    /// checks overrides this with [`begin_timed`](crate::check::begin_timed).
+    /// Starts one of the [`checks`](Self::checks) with the untimed checker, which explores orders
+    /// of events and ignores durations. A pattern with timed checks overrides this with
+    /// [`begin_timed`](crate::check::begin_timed).
     fn begin_check(check: &Check) -> Box<dyn Checking> {
         crate::check::begin::<Self>(check)
     }

@@ -48,7 +48,8 @@ const LEGACY_ENTITIES: &[(char, &str)] = &[
     ('¤', "&curren"),
 ];
 
-/// Returns `text` with entities decoded, and accidentally decoded ones restored.
+/// Decodes the HTML entities in `text`. Also restores parameter names that were mistaken for an
+/// entity, as in `¢er=1`.
 pub(super) fn repair_entities(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;

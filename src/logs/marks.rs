@@ -77,6 +77,7 @@ pub(super) fn is_error(text: &str, fields: &[(String, String)]) -> bool {
                 // The Node.js loggers Bunyan and pino write 50 for "error" and 60 for "fatal".
                 is_in(value, ERROR_LEVELS) || matches!(number, Some(50 | 60))
             }
+            // In systemd's journal, priorities 0 to 3 are "emerg", "alert", "crit" and "err".
             "priority" => name == "PRIORITY" && number.is_some_and(|it| it <= 3),
             "error" | "err" | "exception" => !is_blank(value) && !is_in(value, "false no 0 {} []"),
             "status" | "statuscode" | "httpstatus" | "type" | "result" | "outcome" => {

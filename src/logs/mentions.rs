@@ -34,7 +34,8 @@ pub(super) struct Mention<'e> {
     pub(super) entry: u32,
     pub(super) host: u32,
     pub(super) text: &'e str,
-    /// The message's ID, or its content.
+    /// The message's ID (always `Cow::Borrowed`) or its content (always `Cow::Owned`). `kind`
+    /// relies on this to tell them apart.
     pub(super) key: Cow<'e, str>,
     pub(super) role: Role,
     /// The receiver of a send or the sender of a receipt, if the event names it.
@@ -94,7 +95,7 @@ impl Mention<'_> {
 
 /// Returns what entry `at` says about a message, or `None` if the entry cannot be paired. Pairing
 /// by ID needs an ID, and pairing by content needs a known host at the other end. A negated send or
-/// receipt also gives `None`, unless it reports a retry.
+/// receipt, such as "not sent", also gives `None`, unless it reports a retry.
 pub(super) fn mention<'e>(
     entries: &'e [Entry],
     hosts: &Hosts,
@@ -173,6 +174,7 @@ fn is_retry(text: &str) -> bool {
     for word in words(text) {
         if is_in(word, "retry retrying retried retries") {
             let is_over = words(text).any(|it| is_in(it, "exhausted exceeded giving gave gives"));
+            // "t" is the end of a word such as "won't".
             return !is_over && !is_planned(before, previous) && !is_in(previous, "not no never t");
         }
         (before, previous) = (previous, word);
@@ -200,8 +202,9 @@ pub(super) fn correct_roles(group: &mut [Mention<'_>]) {
                 (this.role, this.peer) = (Role::Send, send.peer);
             }
             (_, Role::Neither | Role::Unknown) => continue,
-            // A host that enqueues or dequeues the message locally is not sending or receiving it
-            // over the network.
+            // An enqueue or dequeue normally counts as a send or receipt. It does not if the queue
+            // is local. That shows in three sequences at one host: enqueue then dequeue, receive
+            // then dequeue, and (in the next arm) enqueue then send.
             (Some(before), Role::Receive) if is_queued(this) => {
                 if before.role == Role::Send && is_queued(before) {
                     (before.role, this.role) = (Role::Neither, Role::Neither);

@@ -10,13 +10,17 @@ const HEAD: usize = 8;
 /// Only this many characters of a name are compared.
 const LENGTH_MAX: usize = 300;
 
-/// Returns two labels for each name, the longer first: `checkout…aaaaa` and `…aaaaa`.
+/// Returns two labels for each name, the longer first. For example, next to
+/// `checkout-service-bbbbb`, the name `checkout-service-aaaaa` gets `checkout…aaaaa` and `…aaaaa`.
 pub(super) fn abbreviations<'n>(names: impl Iterator<Item = &'n str>) -> Vec<[String; 2]> {
     let names: Vec<Vec<char>> = names.map(|it| it.chars().take(LENGTH_MAX).collect()).collect();
     let mut order: Vec<usize> = (0..names.len()).collect();
     sort_by_key(&mut order, |at| &names[*at]);
     // For each name, the positions at which it first differs from one of the other names.
     let mut forks = vec![Vec::new(); names.len()];
+    // In sorted order, it is enough to compare neighbors. `open` holds the positions at which the
+    // current name first differs from the names before it. The second pass runs in reverse to cover
+    // the names after it.
     for _ in 0..2 {
         let mut open: Vec<usize> = Vec::new();
         for pair in order.windows(2) {

@@ -106,10 +106,10 @@ impl Blame {
 
     /// Chooses the broken guarantee to show for `line`, and returns it with the line's role in it.
     ///
-    /// A guarantee that would hold with this line on is preferred. Among equally ranked guarantees,
-    /// the one that the line's rule protects is preferred.
+    /// The first criterion is that the guarantee would hold with this line on. The second, which
+    /// breaks ties, is that the line's rule exists to protect that guarantee.
     ///
-    /// A broken guarantee that meets neither condition is shown only if no other rule is off.
+    /// A broken guarantee that meets neither criterion is shown only if no other rule is off.
     pub fn shown<'v>(&self, line: &Line, verdicts: &'v [Verdict]) -> Option<(&'v Verdict, Cause)> {
         let is_its_own = |verdict: &Verdict| line.rule.is_some_and(|it| it.breaks == verdict.name);
         let broken = verdicts.iter().filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));

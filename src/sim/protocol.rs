@@ -65,8 +65,9 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     /// Records in the history that `who` announced `note` at true time `now`.
     fn remember(_history: &mut Self::History, _now: Time, _who: NodeId, _note: &Self::Note) {}
 
-    /// Records in the history a fault that took effect at true time `now`. A node cannot announce
-    /// its own crash, so a mid-step crash also arrives here, as [`Fault::Crash`].
+    /// Records in the history a fault that took effect at true time `now`. If a node crashes
+    /// partway through a step, this is called with [`Fault::Crash`] too, because the node cannot
+    /// announce its own crash.
     fn befalls(_history: &mut Self::History, _now: Time, _fault: &Fault) {}
 
     /// Returns the pseudocode lines that the learner has switched off.
@@ -108,8 +109,8 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
 
     /// Whether delivering `message` to `to` could restore `property`, which does not hold in
     /// `world`. A violation is reported only when no such message is left in flight. For example,
-    /// money in an undelivered message is not missing yet. Applies to invariants over the whole
-    /// world.
+    /// money in an undelivered message is not missing yet. Applies to properties with
+    /// `When::Always` and `Scope::World`.
     fn may_restore(
         &self,
         _world: &World<Self>,
@@ -132,8 +133,8 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     }
 
     /// Returns how long the run continues after the last intervention, once only background
-    /// activity is pending in `world`. `None` means the full wait, `Limits::settle`, so return
-    /// `None` while progress is still possible. A longer wait is capped at that limit.
+    /// activity is pending in `world`. The maximum is `Limits::settle`, and `None` selects that
+    /// maximum. Return `None` while the protocol can still make progress.
     fn rests(&self, _world: &World<Self>) -> Option<Span> {
         None
     }

@@ -32,7 +32,8 @@ pub fn event(trace: &Trace, event: u32) -> String {
     format!("event {event}{time}: {}{clock}", record.text)
 }
 
-/// Returns a message's name, such as "ACK v2 from Clinic B to Clinic A". Copies are marked as such.
+/// Returns a message's name, such as "ACK v2 from Clinic B to Clinic A". A duplicate that the
+/// network made is marked "(a copy)".
 fn message_name(trace: &Trace, message: &Message) -> String {
     let (from, to) = (trace.name(message.name.from), trace.name(message.name.to));
     let to = if message.name.from == message.name.to { "itself" } else { to };

@@ -98,7 +98,8 @@ impl Worksheet {
         file::has_header(text)
     }
 
-    /// Returns the worksheet as students get it: without answer keys or attempts at its exercises.
+    /// Returns the worksheet as students get it. It has no answer keys, and no attempted solutions
+    /// that were left in the links of its exercises.
     pub fn without_keys(&self) -> Worksheet {
         Worksheet { items: self.items.iter().map(Item::without_key).collect(), ..self.clone() }
     }

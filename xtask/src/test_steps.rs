@@ -157,8 +157,9 @@ const FIREFOX_TESTS: [&str; 11] = [
     "workers::",
 ];
 
-/// Name filters for the tests that Firefox skips although they match, because they are slow there.
-/// The dark theme differs only in colors, so one browser is enough for its accessibility checks.
+/// Name filters for the tests that Firefox skips although they match `FIREFOX_TESTS`, because they
+/// are slow there. The dark theme differs only in colors, so one browser is enough for its
+/// accessibility checks.
 const FIREFOX_SKIPS: [&str; 3] =
     ["on_a_desktop_in_dark_mode", "on_a_phone_in_dark_mode", "every_chapter_without_a_jump"];
 

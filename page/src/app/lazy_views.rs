@@ -43,8 +43,9 @@ pub fn render(lazy_view: &LazyView) -> Html {
     }
 }
 
-/// Renders a view of the lazy chunk. Code in the main chunk must not call these components
-/// directly, or the splitter would move them into the main chunk.
+/// Renders a view from the chunk "later", which the `split_point!` below defines. Code in the main
+/// chunk must not call these components directly, or the splitter would move them into the main
+/// chunk.
 fn render_view(view: &LazyView) -> Html {
     match view {
         LazyView::Guide(context, link) => {

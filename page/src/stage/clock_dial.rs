@@ -20,7 +20,7 @@ const HALF: f64 = 54.0;
 const RING: f64 = 46.0;
 const HAND: f64 = 29.0;
 const TRUE_HAND: f64 = 34.0;
-/// Radius beyond which a press turns the ring.
+/// Radius beyond which a drag grabs the ring instead of the hand.
 const RING_INNER: f64 = 39.0;
 /// Time after the last key press until the previewed setting is applied, in ms.
 const DEBOUNCE_MS: u32 = 600;

@@ -15,8 +15,8 @@ use patternscope::view::{Target, labels, number};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Limit on how far a scene is enlarged. Its smallest text may grow to this multiple of the
-/// requested minimum text size.
+/// Limit on how far a scene is enlarged. Its smallest text may grow to this multiple of `text_px`,
+/// the minimum text size that is passed to `Fitted::new`.
 const ENLARGEMENT_MAX: f64 = 1.7;
 /// The length of a transition after a single step, in ms.
 const STEP_MS: f64 = 800.0;
@@ -41,8 +41,8 @@ impl Fitted {
         Fitted { scene, scale, frame }
     }
 
-    /// Returns the nodes on either side of a line. Its ends are in scene units, but relative to the
-    /// top left corner of the stage.
+    /// Returns the nodes on either side of a line that the user draws to split the network. The
+    /// line's ends are in scene units, but relative to the top left corner of the stage.
     pub fn sides(&self, from: Point, to: Point) -> (Vec<NodeId>, Vec<NodeId>) {
         sides_of_line(&self.scene, self.frame.at(from.x, from.y), self.frame.at(to.x, to.y))
     }

@@ -1,6 +1,6 @@
 //! A story's closing page, "What you have seen": a recap of key parts, the number of right
 //! predictions, and "See it again". `src/guide/closing.rs` renders the interview questions and the
-//! advice.
+//! advice on when to use the pattern.
 
 use crate::browser::href;
 use crate::context::AppContext;

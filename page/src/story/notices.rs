@@ -89,7 +89,7 @@ fn divergence(panel: &Panel) -> Option<Html> {
     let (_, differs) = panel.session.previous.as_ref()?;
     let link = &panel.session.link;
     if link.same_experiment(&Link::of(&link.pattern)) {
-        // Undoing every change leaves nothing to report.
+        // The user has undone every change, and is back at the pattern's default run.
         return None;
     }
     if panel.session.experiment().is_some() || panel.session.chapter().is_some() {

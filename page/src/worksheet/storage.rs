@@ -20,11 +20,12 @@ thread_local! {
 /// A key in the browser's storage, under which one string is stored.
 #[derive(Copy, Clone)]
 pub enum Slot<'s> {
-    /// The builder's worksheet, in the worksheet file format.
+    /// The worksheet that the lecturer is editing in the worksheet builder, in the file format.
     Draft,
     /// A backup of the draft for undo, made before the draft is replaced or an item is removed.
     PreviousDraft,
-    /// The fingerprint that the draft had when it was last handed out.
+    /// The fingerprint (a hash of the title and the questions) that the draft had when it was last
+    /// handed out.
     HandedOut,
     /// The link of the opened worksheet with this fingerprint.
     Sheet(&'s str),

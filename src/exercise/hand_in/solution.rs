@@ -1,6 +1,6 @@
 //! Reduces a hand-in to the student's choices (settings, up to 64 interventions, and their times),
-//! which `gradebook/copied_solutions.rs` compares to detect copying. Each time is classified as
-//! offered by the page, round or arbitrary.
+//! which `gradebook/copied_solutions.rs` compares to detect copying. Each time is classified as an
+//! event's time (which the page offers), a round number, or an arbitrary one.
 //!
 //! The result ignores how interventions are spelled and ordered, and omits those that have no
 //! effect. Each number is stored with its likely [`Origin`]: for example, it may be the time of an
@@ -85,6 +85,7 @@ impl Solution {
             if matches!(verb, "drop" | "dup" | "hold" | "delay") {
                 continue;
             }
+            // Time 0, or a time that an earlier intervention already has, is no new choice.
             let origin = if !earlier.insert(us) || us == 0 {
                 Origin::Implied
             } else if is_offered(us) || verb == "crash" && is_offered(us + 1) {

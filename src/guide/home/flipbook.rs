@@ -67,8 +67,9 @@ impl Flipbook {
                 cel.until.get_or_insert(now);
             }
         };
-        // Reuse a visible cel only if it lies in front of the cel that the previous shape uses.
-        // This keeps `cels` sorted from back to front for every frame.
+        // If a shape is unchanged since the last frame, keep its cel. Search for that cel only from
+        // `next` on, which is in front of the shapes handled so far. This keeps `cels` sorted from
+        // back to front for every frame.
         let mut next = 0;
         for (markup, opacity) in shapes {
             let is_same =

@@ -134,6 +134,7 @@ pub fn normalize_selection(cast: &[Actor], text: &str) -> String {
     }
     let mut normalizer = Normalizer { cast, warnings: Vec::new() };
     if text.contains(['-', '→', '>']) {
+        // A message is written like the argument of `drop`.
         normalizer.builtin_args("drop", &text)
     } else {
         normalizer.node(&text)

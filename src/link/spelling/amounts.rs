@@ -7,10 +7,10 @@
 use super::normalize_text;
 use crate::sim::time::parse_us;
 
-/// A canonical text that the input may stand for.
+/// One possible meaning of a loosely written value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Guess {
-    /// The canonical text.
+    /// The value in standard link syntax, such as `0.5s` for the input `0,5s`.
     pub text: String,
     /// Whether the guess may be wrong, so that the user must be warned.
     pub needs_warning: bool,
@@ -111,6 +111,8 @@ fn interpretations(number: &str) -> Vec<String> {
     };
     let mut all = Vec::new();
     let separators = digits.matches([',', '.']).count();
+    // Try the input as a whole number. A lone period (`1.500`), or a lone comma in a number that
+    // starts with zero (`0,500`), can only be a decimal separator.
     if (separators > 0 && !digits.starts_with('0') && digits.contains(',')) || separators != 1 {
         all.extend(whole(digits));
     }

@@ -40,8 +40,8 @@ pub enum Meaning {
     Message,
     /// A request ID. Consecutive events of one request at different hosts are joined by arrows.
     Request,
-    /// The host that receives a message. A row that has one usually stands for the whole message,
-    /// and becomes a send event and a receive event.
+    /// The host that receives a message. A row that names a receiver usually stands for the whole
+    /// message, and becomes a send event and a receive event.
     Receiver,
     /// A field that is only displayed.
     Other,

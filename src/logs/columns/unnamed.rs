@@ -32,7 +32,8 @@ impl Columns {
         let varying: Vec<usize> =
             free.iter().copied().filter(|at| sample.distinct(*at) > 1).collect();
         // A column with the same value in every row makes a useless event text, so prefer the
-        // varying columns. If the host column is still unknown, one of them must be left for it.
+        // varying columns. If the host column is still unknown, do so only if at least two columns
+        // vary, so that one remains for the host.
         let has_choice = varying.len() > usize::from(self.index_of(Meaning::Host).is_none());
         let event = if has_choice { &varying } else { &free }.iter().copied().max_by_key(letters);
         let event = event.filter(|_| self.index_of(Meaning::Event).is_none());

@@ -97,6 +97,8 @@ impl Reader<'_> {
         let stretches = stretches.filter_map(|stretch| self.stretch(stretch, count)).collect();
         let messages = messages?;
         yield_now().await;
+        // An event has only one `cause`, but may receive several messages. Collect the others as
+        // pairs of (receiving event, sending event).
         let mut merges: Vec<(u32, u32)> = Vec::new();
         for message in &messages {
             let Ending::Arrived(event) = message.ending else { continue };
@@ -225,8 +227,8 @@ impl Reader<'_> {
     }
 }
 
-/// Restores a record's marks. A saved document stores each mark only as a sentence among the
-/// record's announcements.
+/// Restores an event's marks, such as "error" or "never received". An export stores each mark only
+/// as a sentence in the event's `notes`.
 fn restore_marks(record: &mut Record) {
     for mark in Mark::ALL {
         if let Some(at) = record.notes.iter().position(|note| note.text == mark.sentence()) {

@@ -27,6 +27,8 @@ fn an_order_without_times_or_clocks_is_reported() {
     assert_eq!(noted_lines(&open("host,event\na,x\nb,y")), [0]);
 }
 
+/// A `host` field that only a few rows have, or that is nested in an arbitrary object, may name a
+/// peer instead of the writer. The lane is then named after the file.
 #[test]
 fn a_peer_is_no_host_and_no_row_is_dropped() {
     let (nested, plain) = (r#"{"t":1,"msg":"x","ctx":{"host":"p"}}"#, r#"{"t":2,"msg":"y"}"#);

@@ -24,7 +24,7 @@ fn events(execution: &Execution) -> Vec<String> {
     records.map(|(host, text)| format!("{host}: {text}")).collect()
 }
 
-/// Returns the lines that the notes are about. 0 stands for the whole log.
+/// Returns the line number of each of the importer's notes. 0 stands for the whole log.
 fn noted_lines(execution: &Execution) -> Vec<u32> {
     execution.notes.iter().map(|note| note.line).collect()
 }
@@ -51,7 +51,7 @@ fn arrows(execution: &Execution) -> Vec<String> {
     all
 }
 
-/// Returns the notes as `12: …`, with a `!` before contradictions.
+/// Returns the importer's notes as `<line number>: <text>`, with a `!` before contradictions.
 fn notes(execution: &Execution) -> Vec<String> {
     let notes = execution.notes.iter();
     let prefix = |is_wrong: bool| if is_wrong { "! " } else { "" };

@@ -30,6 +30,7 @@ pub(in crate::logs) async fn read(texts: &[(u32, &str)], notes: &mut Notes) -> V
         Value::Stamp(Stamp { date: Some(date), .. }) => Some(2 + usize::from(date.has_year())),
         Value::Stamp(_) => Some(1),
         Value::Number(number) if unit.is_none() || epoch_unit(*number).is_some() => Some(3),
+        // A duration of at least a billion seconds (about 32 years) is really a Unix time.
         Value::Duration(ns) if *ns >= SECOND * SECOND => Some(3),
         Value::Number(_) | Value::Duration(_) => Some(0),
         Value::Unreadable => None,
@@ -66,8 +67,8 @@ pub(in crate::logs) async fn read(texts: &[(u32, &str)], notes: &mut Notes) -> V
 /// Reports timestamps that may not be comparable with the others: those that lack a time zone
 /// although others have one, and those that differ in a part that could not be parsed.
 ///
-/// Unparsed parts are compared with that of a reference: the first timestamp that was parsed
-/// completely, or simply the first if none was.
+/// Each timestamp's unparsed part is compared with the unparsed part of one reference timestamp.
+/// The reference is the first timestamp that was parsed completely, or the very first if none was.
 fn report_differences(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: &mut Notes) {
     let plain = stamps.iter().find(|(_, stamp)| stamp.rest.is_empty());
     let Some((first_at, first)) = plain.or(stamps.first()) else { return };

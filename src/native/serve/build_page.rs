@@ -171,8 +171,8 @@ impl Installation {
                 self.copy_sources(&path, &copy)?;
             } else if path.is_file() {
                 // Do not use `fs::copy`. It would keep read-only modes and, on some systems, the
-                // old modification time. With that old time, Cargo would treat another version's
-                // compiled files as up to date.
+                // old modification time. With that old time, Cargo would treat files left by the
+                // build of another patternscope version as up to date.
                 fs::write(&copy, fs::read(&path).map_err(with_path(&path))?)
                     .map_err(with_path(&copy))?;
             }

@@ -3,8 +3,8 @@
 //!
 //! A slow client must never keep a file open. So each file is read completely into memory, and only
 //! one file is read at a time. Every request reads its file again, so the files of a new build are
-//! served at once. The server keeps a cache only to avoid compressing and storing the same content
-//! twice.
+//! served at once. The server keeps a cache only so that unchanged content is compressed once, and
+//! so that responses share one copy of it.
 //!
 //! Brotli compression is too slow to run on demand, so a file is sent with Brotli only if the build
 //! has left a `.br` copy of it.

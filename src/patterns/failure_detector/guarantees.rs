@@ -1,6 +1,9 @@
 //! Judges the guarantees of the heartbeat monitor and its failovers, including completeness and
 //! accuracy. In a run, each guarantee holds, breaks, or is not judged. The wording is in
 //! `text/guarantees.rs` and `verdicts.rs`.
+//!
+//! φ is the monitor's level of suspicion that a service has crashed. It grows with the service's
+//! silence, the time since its last heartbeat.
 
 use super::algorithm::Line;
 use super::history::{Evidence, ServiceHistory, Truth, Violation};
@@ -95,7 +98,8 @@ fn monitor(world: &Cluster) -> Option<&Monitor> {
 }
 
 /// Returns a copy of `detector` that computes φ correctly, for use as a reference. The copy has no
-/// mistake, and its `true-tail` rule is on, so it does not compute the tail as 1 − cdf.
+/// mistake, and its `true-tail` rule is on, so it does not compute the tail probability as 1 − cdf.
+/// That difference rounds to 0 after a long silence, which makes φ infinite.
 fn with_true_tail(detector: &FailureDetector) -> FailureDetector {
     let off = detector.off.without(Line::TrueTail.into());
     FailureDetector { mistake: Mistake::None, off, ..detector.clone() }
@@ -170,9 +174,10 @@ fn no_violation(world: &Cluster, is_relevant: fn(&Violation) -> bool) -> CheckRe
     violation.map_or(Ok(()), |violation| Err(broken::violation(violation)))
 }
 
-/// Checks the gateway's route for each service. If the service has no open incident, its traffic
-/// must go to the service itself. If the gateway has confirmed the incident's last order, the route
-/// must match that order. All other routes pass.
+/// Checks where the gateway routes each service's traffic. If the monitor is not handling a failure
+/// of the service (an incident), the traffic must go to the service itself. If the gateway has
+/// confirmed the monitor's last routing order, the route must match that order. In any other case,
+/// every route is accepted.
 fn follows_latest_order(_: &FailureDetector, world: &Cluster) -> CheckResult {
     let (Some(monitor), Node::Gateway(gateway)) = (monitor(world), world.node(GATEWAY)) else {
         return Ok(());

@@ -11,7 +11,7 @@ use crate::sim::{Context, LocalTime, Span};
 impl FailureDetector {
     /// Detects a pause of the monitor (an overdue timer) or a clock jump. If there was one, the
     /// time since the monitor's last step does not count toward any service's silence. Returns
-    /// whether this correction was made, which requires the `own-pause` rule.
+    /// whether this correction was made, which never happens with the `own-pause` rule off.
     ///
     /// After a pause, timers are overdue and messages are waiting. In a real system the timer
     /// thread races with the receiving thread. Here the timers go first, which is the dangerous

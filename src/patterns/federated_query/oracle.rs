@@ -1,6 +1,6 @@
 //! The check that a federated query returns the same result as a single database (the guarantee
-//! `equal`). This file also finds the first value that differs, and a result's total at current
-//! prices.
+//! `equal`). If the two results differ, it reports their totals or the first value that differs.
+//! This file also computes what a result's total would be at current prices.
 //!
 //! The single database is the test oracle. It holds each source's data in the version that the
 //! query engine read, and the query is evaluated again on that data.

@@ -1,6 +1,6 @@
 //! The settings: their ranges, defaults and options, and when the lab offers each setting and each
-//! mistake. The maximum number of measured queries (`asks`) shrinks as `rows` grows. Labels and
-//! help texts are in `text/settings.rs`.
+//! mistake (a rule broken on purpose). The maximum number of measured queries (`asks`) shrinks as
+//! `rows` grows. Labels and help texts are in `text/settings.rs`.
 
 use super::algorithm::Line;
 use super::data::Data;
@@ -107,7 +107,7 @@ settings! {
         known: Rc<Catalog> = |_| Rc::default();
         /// The query, split into sub-queries.
         split: Rc<SplitQuery> = |_| Rc::new(SplitQuery::empty());
-        /// For each feed, the symbol whose price appears on its card.
+        /// For each market feed, the stock whose price appears on the feed's card.
         shown: Rc<[Option<Name>]> = |_| Rc::new([]);
     }
 }
@@ -269,7 +269,7 @@ impl Asked {
         }
     }
 
-    /// Returns whether one average is computed from the positions of several sources.
+    /// Returns whether the query computes an average over rows from several portfolio databases.
     pub(super) fn averages_sources(self, sources: u32) -> bool {
         self == Asked::Crowded && sources > 4
     }

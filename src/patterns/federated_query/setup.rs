@@ -88,6 +88,7 @@ fn cached_sources(data_key: DataKey) -> Sources {
         generator.map_or_else(|| Generator::new(&data_key.0), |(_, generator)| generator);
     if !in_slices(u64::from(data_key.0.rows), || generator.advance()) {
         GENERATOR.set(Some((data_key.0, generator)));
+        // The time slice is over. `retry_until_complete` discards this placeholder and tries again.
         return (Rc::new(Data::empty()), Rc::default());
     }
     let mut data = generator.data;

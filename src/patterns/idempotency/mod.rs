@@ -209,7 +209,8 @@ impl Lesson for Idempotency {
         measures::theory(self)
     }
 
-    /// Sets no practical limit, because `Protocol::rests` ends the run as soon as resending the
+    /// Returns how long a run may continue once only periodic events remain. One day is in effect
+    /// no limit. None is needed, because `Protocol::rests` ends the run as soon as resending the
     /// outbox can change nothing more.
     fn settle(&self) -> Span {
         Span::seconds(86_400)

@@ -12,7 +12,8 @@ pub fn fault<'m, P: Protocol>(now: &Moment<'m, P>) -> Option<&'m Fault> {
     }
 }
 
-/// Returns the node that crashed in this step, whether by a crash fault or mid-step.
+/// Returns the node that crashed in this step. Either the step is a crash fault, or the node
+/// crashed partway through handling an input.
 pub fn crashed<P: Protocol>(now: &Moment<'_, P>) -> Option<NodeId> {
     match fault(now) {
         Some(Fault::Crash(node)) => Some(*node),

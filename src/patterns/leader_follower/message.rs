@@ -16,17 +16,20 @@ pub enum Message {
     Write { request: u32, address: Address },
     /// The reply to `Write`.
     Saved { request: u32, position: Position },
-    /// From a user to a replica, which must have reached `session` before it answers.
+    /// From a user to a replica. `session` is the log position that the replica must reach before
+    /// it answers.
     Read { request: u32, session: Position },
     /// The reply to `Read`.
     Value { request: u32, address: Address, position: Position },
-    /// From the leader to a follower. It carries the whole log, so no log repair is needed.
+    /// From the leader to a follower. It carries the whole log, so the follower can simply replace
+    /// its own.
     Replicate { end: Position, log: Vec<Address>, attempt: Attempt },
     /// The reply to an accepted `Replicate`.
     Ack { end: Position },
     /// The reply to a `Replicate` from an old epoch, with the follower's own epoch.
     Fenced { epoch: u32 },
-    /// From the manager to every replica.
+    /// From the failover manager to every replica. Starts a failover, which ends the old leader's
+    /// term (its epoch).
     NewEpoch { epoch: u32 },
     /// The reply to `NewEpoch`.
     Report { epoch: u32, end: Position },

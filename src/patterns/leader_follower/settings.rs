@@ -24,9 +24,10 @@ settings! {
     pub struct LeaderFollower with SETTINGS {
         /// The acknowledgments that the leader waits for before it confirms a write.
         replication: Replication;
-        /// The routing of reads, and whether they carry a session.
+        /// The node that answers a read, and whether it must first have all that the user wrote or
+        /// saw.
         reads: Reads;
-        /// The mean time that a log takes to reach a follower.
+        /// The mean time that a change takes to get from the leader to a follower.
         lag: Span, range(|_| (10_000, 5_000_000)), default(|_| Value::Span(Span::ms(200)));
         /// Number of nodes, including the leader.
         nodes: u16, range(|_| (2, 5)), default(|_| Value::Number(3));
@@ -61,7 +62,7 @@ choice! {
 }
 
 choice! {
-    /// The routing of reads, and whether they carry a session.
+    /// The node that answers a read, and whether it must first have all that the user wrote or saw.
     pub enum Reads {
         Session = "session", "a node answers once it has all that the user wrote or saw";
         Any = "any", "any node answers at once";

@@ -20,6 +20,7 @@ pub(super) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
     });
     let margin = margin_us(lease.lease, lease.term(), TRUE_RATE_PPM, lease.skewed_rate_ppm());
     let count = |count: u32| Some(f64::from(count));
+    // These must be in the order of `text::METRICS`.
     let values = [
         gaps.reduce(f64::max),
         (renewals > 0).then_some(rate),

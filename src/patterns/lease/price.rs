@@ -149,9 +149,9 @@ impl Lease {
         }
     }
 
-    /// Whether a `Loaded` reply with `token` belongs to the node's current lease. With the
-    /// `ShowNewToken` rule off, `Load` carries no token, so the node cannot tell and accepts any
-    /// reply while it holds a lease.
+    /// Whether the store's `Loaded` reply, which carries the price and `token`, belongs to the
+    /// node's current lease. With the `ShowNewToken` rule off, the `Load` request carries no token.
+    /// The node then cannot tell, and accepts any reply while it holds a lease.
     fn is_for_current_lease(&self, client: &Client, token: u32) -> bool {
         if self.is_enabled(Line::ShowNewToken) {
             client.holds_with(token)

@@ -3,9 +3,10 @@
 //! sloppy quorum. `record.rs` merges copies, and `protocol.rs` decides what survives a crash.
 //!
 //! Every clinic can also coordinate requests (`coordinator.rs`), and its own copy is one of the N
-//! replicas. The clinic accesses that copy by sending itself a message, because the model counts
-//! disk time as part of a message's delay. This matches Probabilistically Bounded Staleness (Bailis
-//! and others 2012), which samples all N replicas' delays from the same distribution.
+//! replicas. The clinic accesses that copy by sending itself a message. The model counts disk time
+//! as part of a message's delay, so a direct access would take no time. This matches
+//! Probabilistically Bounded Staleness (Bailis and others 2012), which samples all N replicas'
+//! delays from the same distribution.
 //!
 //! Stale copies catch up through `read_repair.rs`, `hinted_handoff.rs` and `anti_entropy.rs`.
 
@@ -91,8 +92,9 @@ impl Quorum {
         }
     }
 
-    /// Stores `copy` if it is newer than the replica's own. The result is durable at once: the
-    /// fsync is part of the message delay and is not counted as a cost.
+    /// Merges `copy` into the replica's own copy, so that a newer version replaces an older one.
+    /// The result is durable at once: the fsync is part of the message delay and is not counted as
+    /// a cost.
     fn store(&self, clinic: &mut Clinic, copy: &Copy, io: &mut Context<'_, Self>) {
         let (local, incoming) = (clinic.copy.newest(), copy.newest());
         let tied = !self.keeps_siblings() && local.ties(incoming);
@@ -107,8 +109,8 @@ impl Quorum {
             changed
         };
         if changed {
-            // This call only highlights the pseudocode line. If the rule is off, `boot` discards
-            // the copy when the clinic restarts after a crash.
+            // This call only highlights the pseudocode line. If the `SaveFirst` rule is off, `boot`
+            // in `protocol.rs` discards the copy when the clinic restarts after a crash.
             io.line(Line::SaveFirst);
         }
     }

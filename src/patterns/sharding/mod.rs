@@ -92,7 +92,8 @@ impl Lesson for Sharding {
         Network { legs, ..Network::calm(Delay::Constant(Span(0))) }
     }
 
-    /// Leaves time for a move to finish even if half of all messages are lost.
+    /// Lets a run continue long enough for carts to reach their new owners, even if half of all
+    /// messages are lost.
     fn settle(&self) -> Span {
         Span::seconds(600)
     }

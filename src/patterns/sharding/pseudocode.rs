@@ -74,6 +74,7 @@ pub(super) fn algorithm(settings: &Settings) -> Algorithm {
     if settings.placement == Placement::Mod {
         code.reword(Line::Owner, "return nodes[hash(key) mod nodes.size]");
     }
+    // The page highlights one of these minor lines only if a step ran no other line.
     let asides = [Line::Reply, Line::SendAck, Line::Done];
     code.finish(asides.into_iter().fold(Lines::NONE, |all, line| all.with(line.into())))
 }

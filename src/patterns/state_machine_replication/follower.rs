@@ -53,6 +53,8 @@ impl Raft {
         if let Some(from) = replace_from {
             self.replace_entries(s, from, &entries[(from - prev.index) as usize - 1..], io);
         }
+        // With the `CutOnConflict` rule off, drop everything after the message's last entry, even
+        // if there is no conflict.
         if s.log.last().index > matched && !self.is_enabled(Line::CutOnConflict) {
             self.replace_entries(s, matched + 1, &[], io);
         }

@@ -1,5 +1,8 @@
 //! The experiments that test the limits of lease reads: a slow clock, a restart and a late
 //! response. Each is written as the query string of a link.
+//!
+//! In a lease read, the Raft leader answers without asking a majority. It trusts that no other
+//! leader can be elected for a while after an acknowledged heartbeat.
 
 /// Builds a link query with a slow leader: Node C, whose clock runs at 40%. A partition separates
 /// Node C and the operators from everyone else. Node D is elected and shuts the machine down at 613
@@ -15,9 +18,9 @@ macro_rules! slow_leader {
     };
 }
 
-/// A leader whose clock is slower than the drift bound allows.
+/// A leader whose clock is slower than the `drift` setting allows.
 pub const SLOW_LEADER: &str = slow_leader!("");
-/// The slow leader, with a drift bound that exactly covers its clock.
+/// The same run as `SLOW_LEADER`, but `drift` allows exactly the 60% by which the clock is slow.
 pub const SLOW_LEADER_ALLOWED: &str = slow_leader!("&drift=60%");
 /// The same run as `SLOW_LEADER_ALLOWED`, but with the lease's safety margin switched off.
 pub const SLOW_LEADER_MISTAKE: &str = slow_leader!("&drift=60%&off=lease-margin");

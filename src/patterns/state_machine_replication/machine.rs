@@ -183,8 +183,8 @@ pub struct Machine {
     pub sessions: SortedMap<NodeId, Session>,
     /// Every transition, oldest first. The event stream numbers them from 1.
     pub transitions: Vec<Transition>,
-    /// The last applied configuration, kept here so that snapshots include it. `None` before the
-    /// first membership change.
+    /// The set of voting nodes after the last applied membership change. It is kept here so that
+    /// snapshots include it. `None` before the first membership change.
     pub voters: HashIfSet<Option<Voters>>,
 }
 

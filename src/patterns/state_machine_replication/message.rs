@@ -89,11 +89,12 @@ pub enum Timer {
     Quorum,
     /// Resends the report of a node that cannot replay its log.
     Report,
-    /// Triggers the leader's failure in the election workload.
+    /// With `workload=election`: triggers the first leader's crash.
     Fail,
     /// A client's request timeout.
     Retry,
-    /// A client's request timeout after many retries. Unlike `Retry`, it does not keep a run going.
+    /// A client's request timeout after many retries. Unlike `Retry`, it does not prevent the
+    /// simulation from ending.
     Persist,
     /// Resends the operators' unacknowledged `Subscribe` or `Unsubscribe`.
     Subscribe,
@@ -246,11 +247,11 @@ pub enum Note {
     Unsubscribed { who: NodeId },
     /// A subscriber consumed an event.
     Took { number: u32, item: Item },
-    /// The leader is about to crash, as scripted by the election workload.
+    /// With `workload=election`: the leader is about to crash.
     Fails,
     /// The status of a requested membership change.
     Reconfigures { change: Change, course: ChangeStatus },
-    /// A node switches to this configuration.
+    /// A node starts to use this set of voters for its majorities.
     Counts { voters: Voters },
 }
 

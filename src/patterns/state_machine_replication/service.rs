@@ -1,6 +1,9 @@
-//! A server's interface to its clients and the event stream. It redirects a request to the leader,
-//! recognizes it as a retry, or appends it to the log (without replication, applies it at once).
-//! The leader publishes each transition, which is a change of the machine's status.
+//! A server's interface to its clients and the event stream. A follower redirects a request to the
+//! leader. The leader appends it to the log, unless it is a retry. Without replication, a server
+//! applies it at once.
+//!
+//! The leader also publishes each transition (a change of the machine's status) to the event
+//! stream, a node that passes it on to subscribers.
 //!
 //! The steps that keep a read from being stale are in `read_index.rs` and `lease.rs`.
 

@@ -36,8 +36,8 @@ const CRASH_AFTER_PROPOSAL: &[&str] = &[
     "timer.N1",
 ];
 
-/// Exhaustive checks of the guarantees, and the shortest counterexamples for properties that are
-/// not guaranteed.
+/// The checks with their expected results. The last argument of `holds` is the number of states
+/// explored. That of `breaks` is the length of the shortest counterexample.
 pub(super) const CHECKS: &[Check] = &[
     holds(check("basic-agrees"), "protocol=basic", TRANSFER, UNRELIABLE_AND_CRASH, AGREEMENT, 8390),
     holds(
@@ -131,7 +131,7 @@ pub(super) const CHECKS: &[Check] = &[
         11,
     ),
     // This check fits the page's limit on search states only because Nodes 2 and 3 are
-    // interchangeable.
+    // interchangeable: states that differ only by swapping them are explored once.
     holds(
         check("three-agree"),
         "protocol=basic&participants=3",

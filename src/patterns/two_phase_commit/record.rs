@@ -241,8 +241,8 @@ impl Log {
         self.removed.extend::<Vec<(u32, Line)>>(removed);
     }
 
-    /// Discards the records that `forget` removed, once the latest forced writes have been
-    /// reported.
+    /// Discards the records that `forget` removed. Call this only when `made_durable_by` is no
+    /// longer needed to describe the forced writes that just completed.
     pub fn drop_removed(&mut self) {
         self.removed.clear();
     }

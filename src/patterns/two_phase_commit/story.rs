@@ -1,6 +1,6 @@
-//! The story that narrates a run outside the chapters. This file lists each protocol's story parts
-//! and the runs in which a question has another answer. It also picks the events that get a custom
-//! caption. The wording is in the `text` module.
+//! The story that narrates a run outside the chapters. This file lists each protocol's story parts,
+//! and picks the events that get a custom caption. For the questions that parts ask, it lists runs
+//! in which the correct answer differs from the usual one. The wording is in the `text` module.
 //!
 //! Each part is a function that examines the current step, and returns its narration if it applies.
 //! Parts depend only on the run's events, so they can narrate any run. Most of them are in the
@@ -107,8 +107,9 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
     all.into_iter().filter_map(|(can_occur, part)| can_occur.then_some(part)).collect()
 }
 
-/// Runs in which a question has a different correct answer than in the story. Each gives the story
-/// part that asks, the index of the correct option, and a link that opens at the question.
+/// Runs that make other options of the story's questions correct, because the answer depends on the
+/// run. Each gives the story part that asks, the index of the correct option, and a link that opens
+/// at the question.
 pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("order", 1, "protocol=none&at=1"),
     when("order", 2, "protocol=none&amount=3000&at=1"),
@@ -167,7 +168,8 @@ pub(super) fn name(now: &Now, tx: Tx) -> String {
     text::tx_name(now.protocol, now.world, tx)
 }
 
-/// Returns the name of `tx` for a text whose wording depends on the form of the name.
+/// Like `name`, but returns a `TxName`. A text can then adapt to whether `tx` is a transfer or an
+/// audit, and to whether it is the run's only one.
 pub(super) fn name_form(now: &Now, tx: Tx) -> text::TxName {
     text::Names::Words(now.protocol, now.world.history()).name(tx)
 }
@@ -185,8 +187,8 @@ fn in_doubt(now: &Now) -> Vec<NodeId> {
 }
 
 /// Returns a custom caption for three kinds of step: a customer's request, a timer, and a completed
-/// fsync. The generic caption would show only the number of the write, whereas this one names its
-/// records. Returns `None` for other steps.
+/// fsync. For an fsync, the generic caption would show only the number of the write, whereas this
+/// one names its records. Returns `None` for other steps.
 pub(super) fn describe_step(now: &Now) -> Option<String> {
     if let Some((_, command)) = now.command() {
         return (now.step.applied.outcome == Outcome::Done)

@@ -1,6 +1,6 @@
 //! The lines of pseudocode that the learner or a setting can switch off (the rules), each with the
-//! guarantee that it protects and a run that breaks without it. `MINOR_LINES` affects which line a
-//! step highlights. The text of the lines is in `pseudocode.rs`.
+//! guarantee that it protects and a run that breaks without it. Also lists the minor lines, which
+//! the page avoids highlighting. The text of the lines is in `pseudocode.rs`.
 //!
 //! The settings choose a versioning scheme and a way to resolve conflicts. Each of these choices
 //! has its own lines. If a line does not apply under the current settings, the listing leaves it
@@ -88,7 +88,8 @@ const CLERK_LINES: Lines = line_set([Line::OnLook, Line::OnBook, Line::BookOnce]
 /// Returns the line that resolves conflicting versions, given that the lines in `off` are disabled.
 ///
 /// Disabling `MovementsOnce` replaces that line with code that sums the versions' stocks, whatever
-/// the `resolve` setting is. The replacement has the same id, so this function returns that id.
+/// the `resolve` setting is. The replacement keeps the id `MovementsOnce`, so that is the result
+/// even though the line is off.
 fn resolution(lesson: &VersionVectors, off: Lines) -> Line {
     match lesson.resolve {
         _ if off.meets(Line::MovementsOnce.into()) => Line::MovementsOnce,

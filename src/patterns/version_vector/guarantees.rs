@@ -2,8 +2,9 @@
 //! the settings, or a stock count at a warehouse that had missed a write. `history.rs` detects lost
 //! writes and false conflicts.
 //!
-//! A *movement* is a delivery or a shipment. *Siblings* are conflicting versions that a warehouse's
-//! record holds side by side.
+//! A *movement* is a delivery or a shipment. A *stock count* sets the stock to the number of items
+//! found on the shelves. *Siblings* are conflicting versions that a warehouse's record holds side
+//! by side.
 
 use super::message::ShownStock;
 use super::record::Record;
@@ -272,6 +273,8 @@ fn final_stock_is_correct(
     Ok(())
 }
 
+/// Checks that the final stock can be judged: no user has discarded siblings by picking one, and
+/// all warehouses can reach each other.
 fn all_connected(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
     nothing_discarded(lesson, world)?;
     match groups(lesson, world).as_slice() {

@@ -91,7 +91,7 @@ async fn record_run<L: Lesson>(link: Link, events: u32, progress: SharedProgress
             Err(end) => break end,
         }
         // Estimate the progress. Assume that the run continues until the last planned intervention,
-        // and then for the settle time.
+        // and then for the time that `Lesson::settle` allows.
         let now = simulation.now();
         let rest = last_planned.since(now).0 + lesson.settle().0.max(1);
         progress.set(now.0 as f64 / (now.0 + rest) as f64);
@@ -103,6 +103,7 @@ async fn record_run<L: Lesson>(link: Link, events: u32, progress: SharedProgress
 /// Creates a simulation that is limited to the given number of events.
 fn new_simulation<'l, L: Lesson>(lesson: &'l L, values: &Values, events: u32) -> Simulation<'l, L> {
     let mut network = lesson.network();
+    // Both settings are in tenths of a percent.
     network.loss_ppm = values.count("loss") * 1_000;
     network.duplication_ppm = values.count("dup") * 1_000;
     let seed = values.number(SEED).unsigned_abs();
@@ -150,6 +151,8 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             Moment { protocol: self.lesson, world, step: &step, flights: simulation.flights() };
         let summary = StepSummary::of(&step);
         let details = retry_until_complete(|| self.describe(&moment, &summary)).await;
+        // The nodes whose bars and countdowns may have changed: all nodes at the start, and later
+        // only the node at which the event occurred.
         let nodes = match summary.kind_and_node().1 {
             _ if step.index == 0 => (0..).map(NodeId).take(world.slots().len()),
             Some(node) => (node.0..).map(NodeId).take(1),

@@ -81,6 +81,8 @@ impl<'l, L: Lesson> PropertyMonitor<'l, L> {
                     Err(why) => PropertyStatus::Broken(last, why),
                 };
             }
+            // For a property that broke during the run, `set` has already checked for an exemption,
+            // using the state at that moment.
             if !matches!(verdict.standing, PropertyStatus::Broken(..))
                 || property.when == When::Finally
             {

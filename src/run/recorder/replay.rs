@@ -23,8 +23,8 @@ use std::cell::RefCell;
 
 /// Minimum number of events between key frames.
 const KEY_FRAME_INTERVAL: usize = 128;
-/// Minimum number of events between key frames, per node. A large cluster has large frames, so it
-/// stores them less often. The larger of the two minimums applies.
+/// A large cluster has large key frames, so it stores them less often. Its interval is this many
+/// events times the number of nodes, if that exceeds `KEY_FRAME_INTERVAL`.
 const KEY_FRAME_INTERVAL_PER_NODE: usize = 5;
 
 /// The data for replay: key frames, and every event with its time and its random draws.

@@ -51,7 +51,7 @@ pub struct Draft {
     removed: Option<DraftNote>,
     /// The settings that students may change, each as its name and its starting value.
     settings: Vec<(String, String)>,
-    /// The texts of the given interventions.
+    /// The interventions that students start with, in link syntax.
     given: Vec<String>,
     /// The author's run, with its notes, as of the draft's last update from the session.
     run: Link,
@@ -60,7 +60,7 @@ pub struct Draft {
     left: Recent,
     /// The lists of notes that the draft recently wrote to the session's link. The session can lag
     /// behind, and show such a list after the draft has changed again. The list must then still
-    /// count as the draft's own.
+    /// count as the draft's own, because a link with unknown notes starts a new draft.
     sent: Recent,
 }
 

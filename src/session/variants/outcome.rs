@@ -65,7 +65,8 @@ impl Outcome {
     }
 }
 
-/// Returns the cell for a guarantee's final verdict, whether or not it is promised.
+/// Returns the cell for a guarantee's final verdict. Adds "not guaranteed" if the pattern does not
+/// promise that guarantee for this run.
 fn verdict_cell(verdict: &Verdict) -> Cell {
     let (word, tone, event) = match &verdict.standing {
         PropertyStatus::Held => ("holds", Tone::Good, None),

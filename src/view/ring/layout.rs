@@ -39,7 +39,8 @@ pub struct Ring {
     pub center: Point,
     /// The horizontal and vertical radii of the ring.
     pub radii: Point,
-    /// Whether the cards have room for a row of cells.
+    /// Whether the cards have room for a row of cells, such as the entries of a vector clock or a
+    /// log.
     pub has_cells: bool,
 }
 
@@ -56,9 +57,11 @@ pub struct Requirements<'n> {
     pub compact_card: Option<Point>,
     /// The width of each node's widest badge. Empty if no node has a badge.
     pub badges: &'n [f64],
-    /// The width of each node's dial, which is beside the badge. Empty if no node has a dial.
+    /// The width of each node's countdown dial, which is beside the badge. Empty if no node has a
+    /// dial.
     pub dials: &'n [f64],
-    /// The tag size that a log strip or a picture needs, or zero if the nodes have neither.
+    /// The tag size that a log strip (a row of log entries) or a picture on the node needs, or zero
+    /// if the nodes have neither.
     pub tag: Point,
 }
 
@@ -81,8 +84,8 @@ pub const LOOP_MARGIN: f64 = 38.0;
 const MARGIN: f64 = 12.0;
 /// With at least this many nodes, they are staggered on two concentric rings.
 const STAGGER_MIN: usize = 60;
-/// Maximum number of nodes for which `spread` is tried on cards and tags. More nodes than that fit
-/// only as discs anyway.
+/// Maximum number of nodes for which the layout tries to fit cards or tags by spacing them evenly
+/// (`Ring::spread`). More nodes than that fit only as discs anyway.
 const SPREAD_MAX: usize = 32;
 /// The extra gap between two kinds of nodes, as a fraction of the angle between neighbors.
 const KIND_GAP: f64 = 0.5;

@@ -14,7 +14,8 @@ const DIGITS: usize = 16;
 
 /// Renames the imports in `module` and in the `script` that provides them.
 pub(super) fn renumber(script: &mut [u8], module: &mut [u8]) {
-    // Overloads differ only in their hashes, so the names are counted per stem.
+    // Overloads differ only in their hashes, so they need different numbers. The numbering restarts
+    // at 0 for each stem (the name without its hash).
     let mut hashes: BTreeMap<Vec<u8>, Vec<Vec<u8>>> = BTreeMap::new();
     for bytes in [script, module] {
         for name in hashed_names(bytes) {

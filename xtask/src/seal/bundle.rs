@@ -79,7 +79,8 @@ impl Kind {
 pub(super) fn bundle(folder: &Path) -> Result {
     let page = folder.join("index.html");
     let html = STYLE.join(&SCRIPT.join(&read_text(&page)?, folder)?, folder)?;
-    // The script comes first, so that it need not wait for the style sheets before it runs.
+    // The script's tag precedes the style sheets' tags, so that the script need not wait for them.
+    // Insert preloads before the script, so that the style sheets are still requested at once.
     let preload = |name| format!("<link rel=\"preload\" as=\"style\" href=\"./{name}\">");
     let preloads: String = STYLE.names(&html).map(preload).collect();
     write(&page, &html.replacen(SCRIPT.before, &(preloads + SCRIPT.before), 1))

@@ -25,6 +25,7 @@ pub(super) fn Check(Props { link, solvability }: &Props) -> Html {
     // Key the search result by the run, the goals and the budget only, so that it stays valid when
     // the task's text or a note is edited.
     let exercise = Link { goal: link.goal.clone(), may: link.may.clone(), ..link.experiment() };
+    // The exercise that was last searched, and the result, which is `None` while the search runs.
     let search = use_state(|| None::<(Link, Option<SolveResult>)>);
     let found = search.as_ref().filter(|(link, _)| *link == exercise).map(|(_, found)| *found);
     let notify = {

@@ -45,6 +45,7 @@ impl Grading {
         self.slice(ctx)
     }
 
+    /// Grades for one time slice. Then schedules the next slice, or shows the finished gradebook.
     pub(super) fn slice(&mut self, ctx: &Context<Self>) -> Result<(), String> {
         let State::Grading(grader, timer) = &mut self.state else { return Ok(()) };
         let start = Date::now();

@@ -216,9 +216,9 @@ impl Grading {
         let is_open = listing.open == Some(at);
         let onclick = link
             .callback(move |_| Msg::List(Listing { open: (!is_open).then_some(at), ..listing }));
-        // The reasons normally appear only when the row is expanded. The row itself shows them if
-        // there is only one item. It also shows them if all items have the same reason and no
-        // answer is right.
+        // The reasons for a student's points normally appear only when the row is expanded. The row
+        // itself shows them if only one question or exercise is graded, or if no answer is right
+        // and all have the same reason.
         let shows_reasons = book.items.len() == 1
             || student
                 .grades

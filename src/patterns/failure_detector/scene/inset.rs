@@ -114,7 +114,8 @@ fn phi_conclusion(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Conclusion {
 }
 
 /// Returns the gap between the service's last two heartbeats. Returns `None` if the monitor has
-/// received fewer than two since it started, or if the last one was its instance's first.
+/// received fewer than two since it started, or if the last heartbeat was the first since the
+/// service restarted.
 fn last_gap(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>) -> Option<Span> {
     let latest = fleet.shot.notes().iter().rev().find_map(|(.., note)| match note {
         Note::Heard { service, gap, learning: handling, newest, .. } if *service == row.id => {

@@ -9,7 +9,8 @@ use crate::lesson::{Bounds, Check};
 use crate::patterns::failure_detector::model_checks::TIMERS;
 use crate::patterns::kit::tables::{CRASH, breaks, holds};
 
-/// Model checks: exhaustive ones, and searches for the shortest counterexample to a broken rule.
+/// The checks with their expected results. The last argument of `holds` is the number of states
+/// explored. That of `breaks` is the length of the shortest counterexample.
 pub const CHECKS: &[Check] = &[
     holds(
         check("lives"),

@@ -23,8 +23,8 @@
 //! E = Σ miss(j)^(n − 1)
 //! ```
 
-/// e / (e − 1). For large groups, the expected time to the first probe tends to this value, with
-/// both random and round-robin targets.
+/// e / (e − 1). For large groups, the expected number of periods until a crashed member is first
+/// probed tends to this value, with both random and round-robin targets.
 pub const LIMIT: f64 = 1.581_976_706_869_326_4;
 
 /// Returns the expected periods until a crashed member is first probed, with random targets.

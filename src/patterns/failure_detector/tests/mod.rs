@@ -1,5 +1,6 @@
-//! Tests of the φ accrual detector. They run each claim's experiments, and check statistical claims
-//! over many seeds. Claims 9 to 12 are about SWIM and are tested in `swim/tests/`.
+//! Tests of the φ accrual detector. Many of them check a claim (a numbered statement about the
+//! pattern), by running its experiments or by averaging over many seeds. Claims 9 to 12 are about
+//! SWIM and are tested in `swim/tests/`.
 
 mod algorithm;
 mod clock_jumps;
@@ -56,7 +57,7 @@ pub(super) fn count(trace: &Trace, fact: &str) -> usize {
     notes.filter(|note| note.fact == fact).count()
 }
 
-/// Returns the silences after which the monitor suspected a crash.
+/// Returns, for each suspicion of a crash, how long the monitor had not heard from the service.
 fn silences(query: &str) -> Vec<Span> {
     let all = notes::<FailureDetector>(query).into_iter();
     let silences = all.filter_map(|(_, _, note)| match note {
@@ -81,7 +82,8 @@ fn claim_1_a_crash_is_found_at_the_closed_form_time() {
     assert_eq!(first_time_of(&trace, "suspects"), Time(19_520_000 + 18_420_681));
 }
 
-/// Covers several heartbeat intervals and models, including runs in which σ is far above its floor.
+/// Covers several heartbeat intervals and models, including runs in which σ, the standard deviation
+/// of the gaps between heartbeats, is far above `sigma_min`.
 #[test]
 fn every_model_suspects_at_its_closed_form_time() {
     for (heartbeat, heartbeats) in
@@ -190,7 +192,8 @@ fn claim_8_a_paused_monitor_suspects_no_service() {
     assert_holds(&trace, AWAKE);
     let unguarded = run_experiment("own-pause");
     assert_eq!(metric(&unguarded, "false_alarms"), Some(4.0), "everybody");
-    // An external pause or a forward clock jump causes no false alarm either.
+    // A `pause` fault, as opposed to the monitor's `freeze` command, causes no false alarm either.
+    // Nor does a forward clock jump.
     for intervention in ["5200ms.pause.M~10200ms.resume.M", "5200ms.clock.M.5s,100%"] {
         let trace = run(&format!("workload=empty&do={intervention}"));
         assert_eq!(metric(&trace, "false_alarms"), Some(0.0), "{intervention}");
@@ -225,7 +228,8 @@ fn every_broken_rule_breaks_a_guarantee() {
     }
 }
 
-/// Despite lost and duplicated orders, traffic fails back to a running service.
+/// Traffic returns to the restarted service, even if the messages that order the failover and the
+/// failback are lost or duplicated.
 #[test]
 fn the_dispatcher_converges_despite_loss_and_duplication() {
     for seed in 0..60 {

@@ -1,5 +1,6 @@
-//! The wording of commands (such as "Slow its connection"), messages, timers and notes in a run
-//! with a monitor, and of the short labels (flags) that mark events in the diagram.
+//! The wording of commands (such as "Slow its connection"), messages, timers and notes, and of the
+//! short labels (flags) that mark events in the diagram. This file covers runs in which a monitor
+//! watches heartbeats. SWIM's wording is in `swim/text/`.
 
 use super::card;
 use super::story::silent;

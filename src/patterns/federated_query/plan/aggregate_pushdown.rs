@@ -98,7 +98,7 @@ impl Placer<'_> {
         }))
     }
 
-    /// Estimates the number of bytes that these branches send.
+    /// Estimates the number of bytes that the sources send for `branches`, their sub-queries.
     fn estimate_bytes(&self, branches: &[Branch]) -> Result<u64, Error> {
         let model = CostModel { catalog: self.catalog, parts: &self.parts };
         let mut all = 0;
@@ -177,6 +177,8 @@ impl Placer<'_> {
             self.record_decision(Rule::Limit, words::limits_itself(&self.names(&branches)));
             return Ok(Placement::Remote(branches, schema));
         }
+        // Only the engine can apply the offset, because it counts rows from all sources. So for
+        // `LIMIT 10 OFFSET 5`, each source sends its first 15 rows.
         let take = window.take.saturating_add(window.skip);
         self.explain_limit(&branches, take, keys.as_deref());
         for branch in &mut branches {

@@ -23,6 +23,7 @@ impl HashAggregate {
         let (index, accumulators) = (Index::default(), Vec::new());
         let mut grouping =
             HashAggregate { keys, functions, index, accumulators, at: 0, emitted: 0 };
+        // Without GROUP BY, the result has one row even if the input is empty.
         if grouping.keys.is_empty() {
             grouping.group(&[]);
         }
@@ -36,6 +37,8 @@ impl HashAggregate {
         number
     }
 
+    /// Continues the aggregation, and returns whether it is finished. Each row that is read or
+    /// emitted costs one unit of `budget`.
     pub(super) fn advance(
         &mut self,
         input: &[Row],

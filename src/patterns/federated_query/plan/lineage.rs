@@ -37,8 +37,8 @@ impl Lineage {
         let schema = plan.schema()?;
         let columns = columns(&schema).into_iter().chain(marks.iter().map(identity)).collect();
         let plan = Plan::Project(Rc::new(marked), columns);
-        // List the tables in marker order. A table that was pruned entirely is not scanned, so it
-        // has no marker and is not listed.
+        // List the tables in marker order. A table whose scan was replaced by `Plan::Nothing` has
+        // no marker and is not listed.
         let tables = marks.iter().map(|mark| tables[marker_index(mark)].clone()).collect();
         Ok(Lineage { plan, schema, tables })
     }

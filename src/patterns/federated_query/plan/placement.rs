@@ -45,8 +45,10 @@ pub(super) struct Placer<'c> {
 pub(super) enum PushdownMode {
     /// Push down everything that the sources support.
     Everything,
-    /// Push down only operations that shrink a reply. Sources do not join. An optional bind join is
-    /// not used if it is slower than a hash join and saves no bytes.
+    /// Push down only operations that make a source send less data. Sources do not join.
+    ///
+    /// A bind join sends the join keys to a source to fetch only the matching rows. Unless one is
+    /// required, it is not used if it is slower than a hash join and saves no bytes.
     ShrinkingOnly,
 }
 
@@ -85,7 +87,8 @@ impl Placer<'_> {
         self.options.pushdown == Switch::On
     }
 
-    /// Returns whether the planner relies on the catalog's ranges.
+    /// Returns whether the planner trusts the catalog about which range of values each source
+    /// holds.
     pub(super) fn trusts_ranges(&self) -> bool {
         !self.catalog.is_stale() || self.options.mistake.has(Mistake::StaleCatalog)
     }
@@ -286,8 +289,8 @@ fn is_column_subset(columns: &[Named]) -> bool {
     columns.iter().all(is_identity)
 }
 
-/// Returns whether the branches have pairwise disjoint ranges on a column for which `holds` is
-/// true.
+/// Returns whether no two branches can share a value of their partitioning column. Returns `false`
+/// if a branch has no such column, or if `holds` rejects that column's label.
 pub(super) fn have_disjoint_ranges(branches: &[Branch], holds: impl Fn(&Name) -> bool) -> bool {
     let range = |branch: &Branch| branch.range.clone().filter(|(label, _)| holds(label));
     let Some(ranges) = branches.iter().map(range).collect::<Option<Vec<_>>>() else { return false };
@@ -296,12 +299,14 @@ pub(super) fn have_disjoint_ranges(branches: &[Branch], holds: impl Fn(&Name) ->
 }
 
 impl Branch {
-    /// Renames the column of the range constraint. Drops the constraint if `name` returns `None`.
+    /// Updates `range` after an operator has renamed columns. `name` maps an old label to the new
+    /// one. If it returns `None`, the partitioning column is gone, and `range` is cleared.
     pub(super) fn rename(&mut self, name: impl Fn(&Name) -> Option<Name>) {
         self.range = self.range.take().and_then(|(label, range)| Some((name(&label)?, range)));
     }
 
-    /// Returns whether the source would refuse this plan because it has no key predicate.
+    /// Returns whether the source would refuse this plan: the source supports only lookups by key,
+    /// and the plan has no filter on that key.
     pub(super) fn is_refused(&self) -> bool {
         let keyed = |plan: &&Plan| {
             matches!(plan, Plan::Filter(_, predicate)

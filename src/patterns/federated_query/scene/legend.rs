@@ -7,8 +7,9 @@ use super::{SceneContext, cue};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
 use crate::patterns::federated_query::message::Message;
 
-/// Returns the heading or the legend. Both are omitted if the sources have no replicas, and if the
-/// top edge has no space: in the narrow layout, or while a sale's messages travel along it.
+/// Returns the heading or the legend. Returns nothing if the sources have no replicas, or if the
+/// top edge has no space. It has none in the narrow layout, and while a `Sell` or `Sold` message
+/// travels along it.
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let (lesson, layout) = (ctx.lesson, &ctx.layout);
     let messages = || ctx.deliveries.iter().map(|(_, sent)| sent.message);

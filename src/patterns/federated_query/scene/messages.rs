@@ -36,6 +36,8 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     for source in lesson.all_sources() {
         let node = |number| lesson.replica(source, number);
         for number in 0..lesson.replicas {
+            // Every replica is a usual receiver. The primary (number 0) is one only if it has no
+            // replicas.
             add(ENGINE, node(number), Some(node(number.max(1).min(lesson.replicas - 1))));
         }
         if lesson.is_feed(source) && lesson.is_sellable() {
@@ -112,8 +114,8 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
         let content = CapsuleContent::new(label, short);
         match sent.message {
             Message::Sold { .. } => scene.send(*delivery, track, content),
-            // Do not draw an update on a cut connection if it would cover the cross on the arrow.
-            // The cross already shows that the update is lost.
+            // A cut connection from a primary to a replica is marked with a cross. Do not draw an
+            // update that would cover this cross, which already shows that the update is lost.
             Message::Replicate { .. }
                 if ctx.shot.is_cut(sent.from, sent.to)
                     && (delivery.progress == Progress::Lost || !ctx.layout.is_stacked()) => {}

@@ -108,6 +108,7 @@ impl<'s> PriceChart<'s> {
         }
         line.push(Point::new(end, y(self.live())));
 
+        // Push the two price labels apart if they would overlap.
         let apart = y(self.live()) - flat[0].y;
         let shift = (16.0 - apart.abs()).max(0.0) / if apart < 0.0 { -2.0 } else { 2.0 };
         let label = |caption: &str, y: f64, ink: Color| {

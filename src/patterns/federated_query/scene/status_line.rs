@@ -7,7 +7,7 @@ use crate::draw::{Color, things};
 use crate::patterns::federated_query::cast::ENGINE;
 use crate::patterns::federated_query::text::short_duration;
 
-/// Returns the verdict on the result that the manager sees.
+/// Returns the status line's text and color. `shown` is the result that the portfolio manager sees.
 pub(super) fn verdict<'s>(
     ctx: &SceneContext<'s>,
     shown: Option<&ShownResult<'s>>,

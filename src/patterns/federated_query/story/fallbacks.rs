@@ -1,6 +1,8 @@
 //! Triggers for the story parts about a sub-query that takes an unusual path: a cache hit, a
 //! rejection, a hedged request, a failover, a missing source, and a reply that is late or counted
 //! twice.
+//!
+//! Each function returns its part's text if the current event starts that part.
 
 use super::{Now, note};
 use crate::patterns::federated_query::algorithm::Line;

@@ -107,7 +107,8 @@ pub mod broken {
     use crate::patterns::kit::words::pluralize;
     use crate::sim::{LocalTime, Span};
 
-    /// A row count and, if there is one, the total in cents.
+    /// A summary of a query result: its number of rows and, if they have one, their total value in
+    /// cents.
     pub type Sum = (u64, Option<i64>);
 
     fn describe_sum((rows, total): Sum) -> String {

@@ -70,6 +70,7 @@ fn labels(
         Message::Ask { .. } => pair("Query".into(), "Query"),
         Message::Query { id, query, .. } => {
             let table = query.tables.last().map_or("rows", |name| table_word(name));
+            // Query number 0 marks a request that fills the central copy.
             if id.query == 0 {
                 pair(format!("Copy {table}"), "Copy")
             } else {

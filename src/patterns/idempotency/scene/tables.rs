@@ -1,6 +1,6 @@
-//! The small tables that some story parts show in the detail panel in place of the totals, with
-//! their text: "The phone cannot tell", "At most once" versus "At least once", the bars for backoff
-//! and key expiry, and others.
+//! The small tables that some story parts show in the scene's detail panel, with their text.
+//! Examples are "The phone cannot tell", "At most once" versus "At least once", and the bars for
+//! backoff and key expiry.
 
 use super::{BACKOFF, CHOICES, EXPIRY, LOOKUP, REMEDY, STORAGE, TWO_WRITES, UNKNOWNS, View, inset};
 use crate::draw::text::MIN_SIZE;
@@ -82,7 +82,7 @@ fn backoff_table(view: &View<'_>) -> Item {
 }
 
 /// Draws three durations for comparison: how long the usual retries take, how long a key is kept,
-/// and how late the retry in the example arrives.
+/// and how late the retry from a paused phone arrives.
 fn expiry_table(view: &View<'_>) -> Option<Item> {
     let spans = [view.settings.retry_window(), view.settings.key_ttl?, view.late_retry?];
     let longest = spans[0].0.max(spans[2].0) as f64;

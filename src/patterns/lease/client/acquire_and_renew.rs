@@ -1,6 +1,9 @@
 //! How a client acquires and renews the lease: when it first asks, how long it waits to retry after
 //! a rejection or a split vote, and from which moment it counts the lease's duration. With
 //! `workload=crash`, the holder's failure is scheduled here too.
+//!
+//! With three coordinators, a majority must first promise the lease to the client, and then confirm
+//! its fencing token. In a split vote, some coordinators promise and others reject the request.
 
 use super::{Client, Holding, Leaving, PendingRequest, Stage};
 use crate::patterns::lease::algorithm::Line;
@@ -128,7 +131,8 @@ impl Lease {
     }
 
     /// Starts using a granted lease and schedules its renewal. A holder without a cached price also
-    /// loads the price, which shows its fencing token to the store.
+    /// asks the store for the price. That request carries the fencing token, so the store learns of
+    /// the new token before the holder's first write.
     fn hold(
         &self,
         client: &mut Client,

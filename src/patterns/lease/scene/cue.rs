@@ -2,9 +2,10 @@
 //! hides a distraction.
 
 /// Hides two elements until the story introduces them. The timeline panel appears once the store
-/// has seen a token, and the store's gate appears once the store has accepted a write.
+/// has seen a token, and the store's gate (its fencing token check) appears once the store has
+/// accepted a write.
 pub(crate) const GRADUAL: &str = "gradual";
-/// Explains that the key stands for the lease, and that its number is the fencing token.
+/// Explains that the drawn key stands for the lease, and that its number is the fencing token.
 pub(crate) const TOKEN: &str = "token";
 /// Explains the store's gate, which stands for the fencing token check.
 pub(crate) const FENCING: &str = "fencing";

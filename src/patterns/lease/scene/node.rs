@@ -1,6 +1,6 @@
 //! Draws a node that competes for the lease: its copy of the price, the key that stands for its
-//! lease, and a state such as "no lease", "expired" or "thinks it is valid". A node whose late
-//! write did harm gets a red outline.
+//! lease, and a state such as "no lease", "expired" or "thinks it is valid". A node gets a red
+//! outline if its late write (one made under an expired lease) did harm.
 
 use super::key::Key;
 use super::labels::{amount, bold, fitting, seconds};

@@ -30,7 +30,7 @@ pub(super) struct Term {
     pub(super) to: Time,
     /// The moment of a crash that ended the countdown early.
     pub(super) crash: Option<Time>,
-    /// The token, or 0 if there is none yet.
+    /// The lease's fencing token, or 0 if there is none yet.
     pub(super) token: u32,
     /// The event that started the term.
     pub(super) start_event: u32,
@@ -96,8 +96,8 @@ pub(super) fn recent(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Term> {
             renewal_event: event,
         });
     }
-    // A holder that does not stop in time may still use a lease that it acquired before `horizon`.
-    // The loop above saw no note for that lease, so add its term here.
+    // A holder may still use a lease that it last renewed before `horizon`, for example because the
+    // `StepDown` rule is off. The loop above saw no note for that lease, so add its term here.
     for by in lease.clients().filter(|id| shot.status(*id) != Status::Down) {
         let slot = shot.world.slot(by);
         let now = slot.clock.monotonic(shot.now());
@@ -125,8 +125,8 @@ pub(super) fn recent(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Term> {
     terms
 }
 
-/// If the node crashed between the last renewal of `term` and its end, returns the event and the
-/// moment of that crash.
+/// Returns the event and the moment of the crash that cut `term` short, if any. That is a crash of
+/// the node `term.by` between the term's last renewal and its end.
 fn crash(shot: &Shot<'_, Lease>, term: &Term) -> Option<(u32, Time)> {
     let crashes = shot.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(term.by));
     let event =

@@ -43,8 +43,8 @@ fn measurements_match_the_theory() {
         for expected in theory {
             let measured = mean::<Lease>(query, expected.metric, 4 * SEEDS);
             // The standard error of the mean time without a holder, in ms. The moment of the crash
-            // is uniform over one renewal interval, so its standard deviation is that interval /
-            // √12.
+            // is uniform over one renewal interval, so its standard deviation is that interval
+            // divided by √12.
             let std_error = lesson.renew.as_ms() / 12.0_f64.sqrt() / (4.0 * SEEDS as f64).sqrt();
             let tolerance = match expected.metric {
                 "unavailable_ms" => 4.0 * std_error,

@@ -24,7 +24,7 @@ impl Layout {
     }
 
     /// Returns whether the layout is wide or presenting. Only those draw both coordinators and the
-    /// titles of the inset's rows.
+    /// titles of the quorum rows below the clinics.
     pub(super) fn is_wide(&self) -> bool {
         self.room != Room::Narrow
     }
@@ -51,7 +51,7 @@ impl Layout {
         Rect::around(Point::new(x, top + height / 2.0), step - gap, height)
     }
 
-    /// Returns the cell below a clinic in a row of the inset.
+    /// Returns a clinic's cell in one of the quorum rows below the clinics.
     pub(super) fn cell(&self, node: NodeId, row: usize) -> Rect {
         let clinic = self.clinic(node);
         let (margin, pitch, height) = match self.room {

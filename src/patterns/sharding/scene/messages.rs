@@ -35,12 +35,12 @@ pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
             let middle = track.length() / 2.0;
             scene.send(flight, track.resting_before_end(middle), content);
         } else if is_map && sent.to != APP && !view.layout.is_narrow() {
-            // The new map is sent to all nodes at the same time. To keep these messages apart, each
-            // is drawn above its receiver.
+            // The new shard map is sent to all nodes at the same time. To keep these messages
+            // apart, each is drawn above its receiver.
             scene.deliver(flight, track.resting_before_end(48.0), content);
         } else if matches!(sent.message, Message::Handoff { .. } | Message::Ack { .. }) {
-            // Handoffs and their ACKs share one lane. Each pauses below its sender, so that they do
-            // not swap places.
+            // Handoffs and their ACKs travel along the same line below the nodes. While in flight,
+            // each is drawn below its sender, so that the messages do not swap places.
             let distance = track.length() - if view.layout.is_narrow() { 32.0 } else { 56.0 };
             scene.deliver(flight, track.resting_before_end(distance), content);
         } else {

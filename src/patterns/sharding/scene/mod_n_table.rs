@@ -14,7 +14,8 @@ use crate::patterns::sharding::settings::Hashes;
 const ROWS: usize = 12;
 
 /// Returns the center of a cell. Row 0 is the heading, and the columns are the cart, its old owner,
-/// its new owner and the comparison. The narrow layout swaps rows and columns.
+/// its new owner and a sign that says whether the cart moves. The narrow layout swaps rows and
+/// columns.
 fn cell(view: &View<'_>, row: usize, column: usize) -> Point {
     let (frame, row) = (view.layout.inset, row as f64);
     if view.layout.is_narrow() {
@@ -48,8 +49,9 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
     (panel.child(heading(0, first.to_string())).children(owners).children(rows), conclusion)
 }
 
-/// Returns the table's owner columns: one for the old map and, after a change, one for the new map.
-/// Each is given as its column index and the nodes of its map.
+/// Returns the table's owner columns, each as its index and the nodes that share the carts. At
+/// first there is one column. Once a node has joined or left, there are two: before and after the
+/// latest such change.
 fn columns(view: &View<'_>) -> impl Iterator<Item = (usize, NodeSet)> {
     let changed = (view.map.version > 1).then_some((2, view.map.nodes));
     [(1, view.map.previous)].into_iter().chain(changed)

@@ -6,10 +6,10 @@ use crate::patterns::state_machine_replication::log::{Entry, Log, Position};
 /// The result of the AppendEntries consistency check.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum AppendCheck {
-    /// The log does not contain the preceding entry. The value is a hint: a position at which the
-    /// log may agree with the leader's.
+    /// The follower's log lacks the entry that precedes the message's entries. The value is a hint:
+    /// a position at which the log may agree with the leader's.
     Mismatch(Position),
-    /// The log contains the preceding entry.
+    /// The follower's log has the entry that precedes the message's entries.
     Matches {
         /// Index of the first entry not yet in the log. The log is replaced from there on. `None`
         /// if all entries are already present, in which case even a longer log is unchanged.

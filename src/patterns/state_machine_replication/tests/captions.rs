@@ -22,7 +22,8 @@ const BASE_QUERY: &str = "latency=constant&skip=all";
 /// Number of steps, from the start of each nemesis run, whose captions are checked.
 const STEPS: u32 = 1_500;
 
-/// Returns the text of part `id`, if the run reached it.
+/// Runs `BASE_QUERY` with the extra parameters `more`. Returns the text of the story part `id`, if
+/// the run reached it.
 fn part(more: &str, id: &str) -> Option<String> {
     let mut parts = run(&format!("{BASE_QUERY}&{more}")).beats.into_iter();
     parts.find(|part| part.name == id && part.at.is_some()).map(|part| part.text)
@@ -48,8 +49,10 @@ fn a_lease_that_expires_before_the_answers_arrive_is_not_announced() {
     assert!(part("reads=lease&delay=30ms&election_most=600ms", "lease").is_some());
 }
 
-/// Returns the wording that `text::no_winner` uses for one reason of refusal, without any node
-/// names. `refused` takes a voter, and returns that voter's refusal for this reason.
+/// Returns the words with which the text for a lost election gives one reason for a refused vote.
+/// `refused` selects the reason: it takes a voter, and returns that voter's refusal.
+///
+/// To leave out node names, this builds the text for two different voters and keeps the common end.
 fn reason(refused: impl Fn(NodeId) -> text::Refusals) -> String {
     let [one, other] = [(NodeId(0), NodeId(1)), (NodeId(2), NodeId(3))].map(|(who, voter)| {
         let lost = |refused| text::no_winner(who, 1, text::NoWinner::TimedOut, &refused);
@@ -108,7 +111,8 @@ fn survivors(now: &Now<'_>) -> (usize, usize, usize) {
     (up.len(), reach.unwrap_or(0), voters.majority())
 }
 
-/// Clauses in addition to `PREMISES`, each with the condition under which it is true.
+/// Clauses of the story's texts, each with the condition that must hold whenever it is shown. They
+/// are checked in addition to `PREMISES` from `narration.rs`.
 const MORE_PREMISES: &[(&str, Premise)] = &[
     (text::MAJORITY_LEFT, |now| matches!(survivors(now), (_, reach, needed) if reach >= needed)),
     (

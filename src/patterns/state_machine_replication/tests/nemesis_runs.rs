@@ -57,6 +57,7 @@ impl Coverage {
 #[derive(Default)]
 struct Freshness {
     max_alerts: u32,
+    /// For each client, the value of `max_alerts` when it sent its latest request.
     floors: BTreeMap<NodeId, u32>,
 }
 
@@ -152,7 +153,8 @@ fn changes_are_accounted_for(now: &Now<'_>, queued: &mut [usize]) -> Result<(), 
     Ok(())
 }
 
-/// Checks that a healed run did not end while its leader had work left.
+/// Checks that the run did not end while its leader had changes of the machine's status left to
+/// publish or replicate. The nemesis heals the network before the end, so the leader can finish.
 fn is_complete(raft: &Raft, end: End, world: &World<Raft>) -> Result<(), String> {
     if !matches!(end, End::Settled | End::Waiting) {
         return Err(format!("the run ends with {end:?}"));

@@ -47,6 +47,7 @@ fn the_measured_split_vote_rate_matches_theory() {
              &election=150ms&election_most={}ms",
             150 + range
         );
+        // A candidate's request is delayed by the network and by an fsync, 5 ms by default.
         let expected = split_vote(nodes, nodes - 1, f64::from(delay + 5) / f64::from(range));
         const RUNS: u64 = 300;
         let found = mean::<Raft>(&query, "split_share", RUNS);

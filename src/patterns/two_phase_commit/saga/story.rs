@@ -1,5 +1,8 @@
-//! Decides when the story shows its parts about a saga. These parts describe, for example, a
-//! pending credit or a step that was undone. The wording is in `text/saga.rs`.
+//! Decides when the story shows its parts about a saga, such as a pending credit or a step that was
+//! undone. The wording is in `text/saga.rs`.
+//!
+//! A function that returns an `Option` is a trigger. It returns its part's text if the current
+//! event starts that part.
 
 use crate::patterns::two_phase_commit::algorithm::Line;
 use crate::patterns::two_phase_commit::balances::{bank_state, initial_total, money_in_transit};

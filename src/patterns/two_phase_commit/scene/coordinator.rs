@@ -55,7 +55,7 @@ fn uncredited(ctx: &SceneContext<'_>) -> Option<NodeId> {
 }
 
 /// Returns the label "No CREDIT arrived" on the track to the node that was never credited. It is
-/// shown only while the coordinator is down, and only in the two-bank layout.
+/// shown only while the coordinator is down, and only if the banks are drawn at full size.
 pub(super) fn missing_credit(ctx: &SceneContext<'_>) -> Option<Item> {
     let is_down = ctx.shot.status(COORDINATOR) == Status::Down;
     let to = uncredited(ctx).filter(|_| is_down && ctx.layout.is_spacious())?;

@@ -34,8 +34,8 @@ pub fn on_disk(who: NodeId, records: &[Record], names: Names<'_>) -> String {
     format!("{} {are} on {}'s disk.", listed(&labels), node(who))
 }
 
-/// The message labels that exports and the model checker use, unchanged since their release. The
-/// page shows `Names::message` instead.
+/// The message labels that exports and the model checker use. They keep the wording with which they
+/// were first released. The page shows `Names::message` instead.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

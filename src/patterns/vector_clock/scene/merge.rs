@@ -55,8 +55,9 @@ impl<'s> ComparisonPanel<'_, 's> {
         self.ctx.clicks_in(&self.comparison.mine, self.id)
     }
 
-    /// Returns the clicks that the merged copy includes. With `merge=set-of-users`, these are only
-    /// the likes that are still in the set, at most one per user.
+    /// Returns the clicks (likes and unlikes) that the merged copy includes. With
+    /// `merge=set-of-users`, these are only the likes that are still in the set, at most one per
+    /// user.
     fn merged(&self) -> Vec<&Click<'s>> {
         let mut clicks = self.ctx.clicks_in(&self.comparison.clock, self.id);
         if let Likes::Users(users) = &self.ctx.post(self.id).likes {
@@ -111,6 +112,8 @@ impl<'s> ComparisonPanel<'_, 's> {
     fn differences(&self) -> Vec<Item> {
         let Comparison { theirs, mine, .. } = self.comparison;
         let layout = &self.ctx.layout;
+        // Put an invisible cell of the merged row on the larger cell of each column. When the
+        // merged row appears in the next scene, its cells slide down from there.
         let rows = self.merged_row(self.tops[0]).into_iter().zip(self.merged_row(self.tops[1]));
         let larger = rows.zip(&self.columns.slots).map(|((received, own), slot)| {
             hidden(if theirs.counts().get(*slot) > mine.counts().get(*slot) {

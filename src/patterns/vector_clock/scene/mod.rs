@@ -171,8 +171,8 @@ impl<'s> SceneContext<'s> {
     }
 
     /// Returns the inset, if there is one to draw. Unless a cue selects its content, the content
-    /// depends on the latest event that emitted a note. Receiving an ACK emits none, so it leaves
-    /// the inset unchanged.
+    /// depends on the latest event at which a server reported a `Note`. Receiving an ACK produces
+    /// none, so it leaves the inset unchanged.
     fn inset(&self) -> Option<Item> {
         if !self.layout.has_inset() {
             return None;

@@ -23,12 +23,12 @@ const NOT_EQUAL: &str = "M-11-4h22M-11 4h22M5-12L-5 12";
 /// The data that is needed to draw the inset.
 struct Panel<'p> {
     ctx: &'p SceneContext<'p>,
-    /// The warehouse that the finding is about.
+    /// The warehouse that the lower part of the inset is about.
     id: NodeId,
     frame: Rect,
     graph: Graph,
-    /// The factor for vertical distances: 1 in the wide room, and less in the shorter presenting
-    /// room.
+    /// The factor for vertical distances: 1 in the wide layout, and less in the layout for
+    /// presenting, which is not as tall.
     scale: f64,
 }
 
@@ -203,7 +203,8 @@ impl Panel<'_> {
         items
     }
 
-    /// Returns the two vectors, one above the other, or `None` if their numbers do not fit.
+    /// Draws the two version vectors that a warehouse compared, one above the other, with the
+    /// outcome. Returns `None` if their numbers do not fit.
     fn compared(&self, compared: &VectorComparison) -> Option<Vec<Item>> {
         let VectorComparison { rows: [(_, new), (_, old)], verdict: (verdict, ink), reason } =
             compared;

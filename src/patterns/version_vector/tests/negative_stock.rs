@@ -12,6 +12,8 @@ const OVERSOLD: &str =
 fn a_delivery_is_recorded_while_the_stock_is_below_zero() {
     let trace = run(&format!("{OVERSOLD}~50ms.receive.B.2"));
     assert_eq!(shown(&trace), ["−8"; 2]);
+    // This digest is from a release in which the run had a bug. A link that carries it must be
+    // reported as coming from an earlier release.
     assert_eq!(compare("f8-0tyAxURnUXgH", &trace), DigestMatch::Earlier(8));
     let by_clerk = run(&format!("clerks=1&{OVERSOLD}~60ms.look.K1.B~100ms.in.K1.B.2"));
     assert_eq!(events(&by_clerk, "rejects"), [0; 0]);

@@ -1,5 +1,5 @@
-//! Tests the symmetry that patterns declare. If a pattern says that some nodes are interchangeable,
-//! its event handlers must not depend on the names of those nodes.
+//! Tests the symmetry that patterns declare for the model checker. If a pattern says that some
+//! nodes are interchangeable, its event handlers must treat them alike, whatever their ids.
 
 use crate::lesson::Lesson;
 use crate::link::Link;
@@ -15,9 +15,11 @@ fn checker<L: Lesson>(query: &str, commands: Vec<(NodeId, L::Command)>) -> Check
     Checker { states_max: 8_000, ..Checker::new(L::new(&values), commands) }
 }
 
-/// Asserts that if two states have the same canonical form, then their successors also have the
-/// same canonical forms. That fails if a handler depends on the names of nodes, or if a renaming
-/// misses a node id.
+/// Asserts that equivalent states have equivalent successors. Two states are equivalent (have the
+/// same canonical form) if swapping interchangeable nodes turns one into the other.
+///
+/// The assertion fails if a handler treats one of those nodes specially, or if the swap overlooks a
+/// node id that is stored in the state.
 #[track_caller]
 fn assert_symmetric<L: Lesson>(checker: Checker<L>) {
     let mut search: Search<_> = checker.reduced_search(&["no property"]);

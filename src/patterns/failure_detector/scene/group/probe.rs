@@ -9,12 +9,12 @@ use crate::patterns::failure_detector::swim::{Message, Note};
 use crate::run::trace::Ending;
 use crate::sim::NodeId;
 
-/// Candidate positions for a hop's label, as fractions of its length.
+/// Candidate positions for an arrow's label, as fractions of the arrow's length.
 const LABEL_POSITIONS: [f64; 7] = [0.5, 0.38, 0.62, 0.28, 0.72, 0.2, 0.8];
 
 /// An indirect probe.
 pub(super) struct Probe<'s> {
-    /// The event at which the ping-reqs were sent.
+    /// The event at which the prober asked the relays to ping the target (`PingReq`).
     event: u32,
     pub(super) prober: NodeId,
     target: NodeId,
@@ -86,6 +86,7 @@ impl<'s> Probe<'s> {
                 let ending = shot.trace.letters[*id as usize].ending;
                 matches!(ending, Ending::Lost(at, _) if at <= shot.event)
             };
+            // A relay received the request, but its own ping to the target was lost.
             if sent.sent_by == self.event && shot.trace.record(*event).sent.iter().any(is_lost) {
                 add(hop(sent.to, self.target, "Ping", Color::Bad));
             }

@@ -115,6 +115,7 @@ pub fn Deferred(props: &Props) -> Html {
     html! { <Shown panel={Panel { session, ..props.panel.clone() }} ..props.clone() /> }
 }
 
+/// A separate component, so that Yew skips `view` while the deferred session stays the same.
 #[component]
 fn Shown(props: &Props) -> Html {
     props.view.emit(props.panel.clone())

@@ -36,7 +36,7 @@ pub fn local_time(time: LocalTime) -> String {
     format!("{sign}{number}\u{a0}{unit}")
 }
 
-/// Inserts markup that its producer has already escaped.
+/// Renders `markup` as HTML without escaping it. Any text in it must already be escaped.
 pub fn raw(markup: String) -> Html {
     Html::from_html_unchecked(AttrValue::from(markup))
 }

@@ -1,4 +1,5 @@
-//! Native tests of the browser-independent film code: the timeline, word wrapping and GIF encoding.
+//! Runs the unit tests of the film export (GIF and video) natively. It includes the modules that
+//! need no browser: the timeline, word wrapping and GIF encoding.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "../src/film/encoder.rs"]

@@ -35,9 +35,9 @@ impl Rounds {
         self.all.retain(|(at, _)| *at != index);
     }
 
-    /// Advances the next check by one step, and by further steps while `more` returns true.
-    /// `states` is the approximate size of a step. Returns its index and progress. A finished check
-    /// leaves the queue.
+    /// Advances the check at the front by about `states` states, and repeats that while `more`
+    /// returns true. Returns the check's index and progress. The check then goes to the back of the
+    /// queue, unless it has finished.
     pub fn turn(&mut self, states: u32, more: impl Fn() -> bool) -> Option<(usize, Checked)> {
         let (index, mut check) = self.all.pop_front()?;
         let checked = loop {

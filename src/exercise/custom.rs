@@ -34,6 +34,8 @@ impl Exercise {
             skips: link.skips.clone(),
             ..Link::default()
         };
+        // The learner may have changed these settings in the link, so restore the starting values
+        // that `may=` records.
         for (name, original) in may.iter().flat_map(Allowed::settings) {
             if let Some(original) = original {
                 start = start.with_param(name, Some(original));

@@ -21,7 +21,7 @@ pub struct Storyboard {
     /// The settings that are shown above the scene, as (parameter name, short label) pairs. A
     /// parameter is left out while it does not [apply](super::Param::applies).
     pub settings: &'static [(&'static str, &'static str)],
-    /// Display names for the values of those settings: the value in a link, and its name.
+    /// Display names for the values of those settings, as (value in a link, display name) pairs.
     pub value_names: &'static [(&'static str, &'static str)],
     /// The colored words. The text of a part refers to one as `[[word]]`.
     pub words: &'static [Word],
@@ -143,7 +143,8 @@ impl Part {
         Part { cues, ..self }
     }
 
-    /// Keeps the part's cues set until the next part. This suits a panel that explains the text.
+    /// Keeps the part's cues set until the next part. Use it if a cue shows a panel that should
+    /// stay visible for as long as the part's text.
     pub const fn lasting(self) -> Part {
         Part { is_lasting: true, ..self }
     }

@@ -83,7 +83,7 @@ pub struct Operator {
     pub node: Option<NodeId>,
     /// The execution state.
     pub progress: Progress,
-    /// The tone of the result, which may be stale or partial.
+    /// The tone (display color) of the output, which can mark it as stale or partial.
     pub tone: Tone,
     /// The statistics of the output, one for each column of the tree. Trailing ones may be omitted.
     pub readings: Vec<Reading>,

@@ -7,7 +7,8 @@ use std::fmt;
 
 impl fmt::Display for Link {
     /// Formats the text after `#`: `/quorum?n=3&do=…`, or `/` for the home page. A link with a
-    /// digest is meant for sharing, and is formatted like [`Link::address`].
+    /// digest (the run's checksum, in `run=`) is meant for sharing, and is formatted like
+    /// [`Link::address`].
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&if self.run.is_some() { self.address() } else { self.format("-_.,:%") })
     }
@@ -28,6 +29,8 @@ impl Link {
     fn format(&self, unescaped: &str) -> String {
         let mut parts: Vec<String> = Vec::new();
         let encoded = encode(&self.pattern, "-_.");
+        // The marker stops the parser from turning an escape in the pattern's name, such as `%3F`,
+        // back into a delimiter.
         if encoded.contains('%') {
             parts.push(pasted::VERBATIM_MARKER.to_string());
         }
@@ -51,9 +54,9 @@ impl Link {
             let all: Vec<String> =
                 interventions.iter().map(|intervention| encode(intervention, unescaped)).collect();
             let mut all = all.join("~");
-            // A literal `~` tells the parser that the separators are intact. Without one, the
-            // parser assumes that other software encoded them, and also splits at `%7E`. So prepend
-            // a `~` if the parser would otherwise misread this list.
+            // `~` separates the interventions. If a list has no literal `~`, the parser assumes
+            // that other software encoded the separators, and splits at `%7E` too. That could cut a
+            // single intervention in two, so prepend a `~` in that case.
             if all.contains('%')
                 && !all.contains('~')
                 && split::split_interventions(&all) != *interventions

@@ -1,6 +1,6 @@
 //! Parses text into a `Link`. Each part of the text, such as `do` or `at`, is stored in the
 //! matching field. A link that is too long is replaced with a short placeholder link. The length
-//! limit is in `mod.rs`, and the complaint about the length is in `params/resolve.rs`.
+//! limit is in `mod.rs`, and `params/resolve.rs` tells the user that the link was too long.
 
 use super::percent_encoding::{decode, decode_text};
 use super::{LENGTH_MAX, Link, TOO_LONG, length, pasted, split};

@@ -1,6 +1,6 @@
-//! The limits on a log: its size (with the error for a file that is too large), its numbers of
-//! events, executions, hosts and field names, and the number of hosts up to which vector clocks are
-//! shown. The limit on the length of an event's text is in `entry.rs`.
+//! The limits on an imported log: its size, and its numbers of events, executions (recorded runs),
+//! hosts and field names. Also has the error for a file that is too large, and the maximum number
+//! of hosts for showing vector clocks. The limit on the length of an event's text is in `entry.rs`.
 
 /// Maximum size of a log, in bytes.
 pub const BYTES_MAX: u64 = 20 * 1024 * 1024;

@@ -18,11 +18,12 @@ pub(super) struct Merger {
     /// The tables, each with the names and meanings of its host, event and time columns. Files that
     /// agree in these columns are appended to the same table.
     tables: Vec<(Vec<(String, Meaning)>, Table)>,
-    /// Maps a line to the lane named after its file, for rows that name no host.
+    /// For each file, the offset of its first line and the lane named after the file. Rows that
+    /// name no host go to that lane.
     lanes: Files,
     spans: Vec<spans::Span>,
-    /// The drafts of files that contain a single execution. They are merged into one if they fit
-    /// together.
+    /// The drafts (parsed events, not yet a diagram) of files that contain a single execution.
+    /// `finish` merges them, unless they turn out to be separate runs.
     parts: Vec<Draft>,
     /// The drafts of files that contain several executions. They stay separate.
     executions: Vec<Draft>,

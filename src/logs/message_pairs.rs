@@ -1,6 +1,6 @@
-//! Finds a log's arrows by pairing each send with its receipts, by message ID or by content. Notes
-//! report guessed arrows, and messages that are ambiguous, never received or without a sender.
-//! Request IDs are handled in `request_ids.rs`.
+//! Finds the message arrows of an imported log by pairing each send with its receipts, by message
+//! ID or by content. Tells the user about guessed arrows, and about messages that are ambiguous,
+//! never received or without a sender. Request IDs are handled in `request_ids.rs`.
 //!
 //! A wrong arrow is worse than none. If a receipt matches several sends, the events are paired in
 //! chronological order, which is reported as a guess. Where that is unsafe, as with overlapping
@@ -17,8 +17,8 @@ use super::time_slices::{checkpoint, yield_now};
 use crate::lesson::pluralize;
 use crate::sim::sorted::{sort_by, sort_by_key};
 
-/// Maximum number of sends with the same key that are compared with each receipt. If there are
-/// more, the messages are paired in chronological order.
+/// Maximum number of sends with the same key (message ID or content) that are compared with each
+/// receipt. If there are more, the messages are paired in chronological order.
 const SENDS_MAX: usize = 64;
 
 /// The result of pairing. The lists of events hold entry indexes.
@@ -111,7 +111,8 @@ impl Pairs {
         true
     }
 
-    /// Pairs the mentions that share one ID or content. `group` is in chronological order.
+    /// Pairs the events that mention the same message ID or content. `group` is in chronological
+    /// order.
     fn add_group(&mut self, group: &[Mention<'_>]) {
         let with = |role: Role| group.iter().filter(move |it| it.role == role);
         let (sends, receipts) = (with(Role::Send).count(), with(Role::Receive).count());
@@ -151,6 +152,7 @@ impl Pairs {
         // mentions the message.
         let before = group.iter().take_while(|it| it.host == first.host);
         let guess = before.filter(|it| it.role == Role::Unknown).last();
+        // Guess only if that host does not mention the message again after another host has.
         let turns = group.chunk_by(|a, b| a.host == b.host).filter(|it| it[0].host == first.host);
         let send = match sends[..] {
             [only] => Some(only),

@@ -13,12 +13,14 @@ use std::ops::Range;
 /// Number of messages in a `MessageBlock`.
 const BLOCK_SIZE: usize = 64;
 
-/// Consecutive messages and the events that they span, so that a view can skip them all at once.
+/// A block of consecutive messages, with the range of events that they span. A view can skip the
+/// whole block if it does not show that range.
 pub(crate) struct MessageBlock {
     pub(crate) ids: Range<u32>,
     /// The first event that sends one of them.
     pub(crate) first: u32,
-    /// The last event that sends or ends one of them, or `None` if one of them never ends.
+    /// The last event at which one of them is sent, arrives or is lost. `None` if one of them is
+    /// still in flight when the run ends.
     pub(crate) last: Option<u32>,
 }
 
@@ -84,7 +86,8 @@ impl Trace {
         })
     }
 
-    /// Returns the distinct sets of lines that the events up to `until` reached.
+    /// Returns the sets of pseudocode lines that the events up to `until` reached: one set per
+    /// event, without duplicates.
     pub(crate) fn distinct_lines(&self, until: u32) -> impl Iterator<Item = Lines> {
         let all = self.cache.distinct_lines.get_or_init(|| {
             let mut seen = SortedSet::new();

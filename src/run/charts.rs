@@ -128,8 +128,9 @@ impl Trace {
         values
     }
 
-    /// Returns the distribution from which a chart's line gets its value, right after event `at`.
-    /// `chart` and `line` are indexes. Infinite and NaN values are removed.
+    /// Returns the probability distribution behind a line's value right after event `at`, such as
+    /// the heartbeat gaps behind φ. `chart` and `line` are indexes. Infinite and NaN values are
+    /// removed.
     pub fn distribution(&self, chart: usize, line: usize, at: u32) -> Option<Distribution> {
         let (name, now) = (self.charts.get(chart)?.name, self.record(at).time);
         let mut it = self.stage.distribution((name, line), at, now)?;

@@ -68,8 +68,8 @@ fingerprints! {
 /// The result of comparing a shared link's digest with the run that the link produced.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum DigestMatch {
-    /// The run is the same. It may continue past the end of the shared run, because stories get
-    /// extended.
+    /// The run is the same. It may continue past the end of the shared run, because a later release
+    /// may add events to the end of a story.
     Yes,
     /// The first difference lies between these two events, inclusive.
     Differs(u32, u32),

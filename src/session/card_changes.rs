@@ -9,7 +9,8 @@ use crate::sim::time::NodeId;
 /// that changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// The name of the row, cell or mark that changed.
+    /// The name of the row, cell or mark that changed. A mark points to a position in a row of
+    /// cells, such as the commit index in a log.
     pub name: String,
     /// The old value, or `None` if the row was added.
     pub was: Option<String>,

@@ -8,7 +8,7 @@ use crate::exercise::{Allowed, Exercise};
 use crate::run::trace::{RecordKind, Source};
 
 impl Session {
-    /// Returns the event that this link shows if it has no `at`.
+    /// Returns the event that is shown first if the link does not name one with `at=`.
     ///
     /// An unmodified exercise opens at the end of its setup (see `end_of_setup`). Two kinds of link
     /// do not skip the setup. One is a hand-in, so that stored hand-ins still open where they

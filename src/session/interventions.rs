@@ -1,6 +1,7 @@
-//! Adds, edits and removes the user's interventions in the link, and skips or restores the story's
-//! own. A new intervention happens at the current time, and the cursor moves to its effect.
-//! Dragging an arrowhead adds a message delay, of at least 1 µs.
+//! Adds, edits and removes the user's interventions (commands and faults) in the link. Also skips
+//! or restores the interventions of the story's script. A new intervention happens at the current
+//! time, and the cursor moves to its effect. Dragging a message's arrowhead in the diagram adds a
+//! message delay, of at least 1 µs.
 //!
 //! Dragging the same arrowhead again replaces the earlier intervention. So does setting the same
 //! clock again at the same moment.
@@ -29,6 +30,8 @@ impl Session {
         link
     }
 
+    /// Returns a link that no longer skips this `line` of the story's script. `skip=all` becomes a
+    /// list of all the other lines.
     pub(super) fn without_skip(&self, line: u32) -> Link {
         let mut link = self.link.clone();
         let text = line.to_string();

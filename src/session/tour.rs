@@ -32,7 +32,7 @@ impl Session {
         self.is_guided() && !self.hides_story()
     }
 
-    /// Whether the story, or the notes that replace it, lead the reader through the run.
+    /// Whether the reader is led through the run, by the story or by a teacher's notes in the link.
     fn is_guided(&self) -> bool {
         let is_in_story = self.story.is_none() && self.exercise.is_none();
         is_in_story && self.embed().is_none_or(|part| part == super::Embed::Story)
@@ -84,8 +84,8 @@ impl Session {
     /// Returns the first and the last event of the story part that is playing. The range runs from
     /// the last stop before the cursor to the next stop.
     ///
-    /// The last message that an event in this range delivers or otherwise affects may have been
-    /// sent earlier. The range then starts at the event that sent it.
+    /// The range is extended backward, if needed, to include the sending of its last message. That
+    /// is the last message that is delivered, lost or hit by a fault within the range.
     pub fn part_range(&self) -> Option<(u32, u32)> {
         let stops = self.trace.beats.iter().filter_map(|part| part.at);
         stops.clone().next().filter(|_| self.follows())?;
@@ -125,9 +125,8 @@ mod tests {
         let catalog = catalog();
         for lesson in catalog.iter() {
             let name = lesson.about().name;
-            // `seed=1` gives the same run as the default link. But with this setting the link is no
-            // longer a chapter's link, so the session shows the story that is not divided into
-            // chapters.
+            // Open the story without chapters. Adding `seed=1` does that: the run stays the default
+            // one, but the link no longer matches a chapter's link.
             let mut session = open(&format!("{name}?seed=1"));
             let stops = session.stops().len();
             // Each part of a stop is on the page, either by itself or as the explanation of an

@@ -39,8 +39,8 @@ impl<'s> Progress<'s> {
         }
     }
 
-    /// Returns a line's CSS class, its icon name, and the text for screen readers. `owner` is the
-    /// line with the switch that turns `line` on and off.
+    /// Returns a line's CSS class, its icon name, and the text for screen readers. One switch can
+    /// control several lines. `owner` is the line that has the switch for `line`.
     fn state(&self, session: &Session, line: &Line, owner: &Line) -> [&'static str; 3] {
         let has_run = self.ran.contains(line);
         let with_now = |now: &Line| has_run && now.line == line.line;

@@ -1,6 +1,7 @@
-//! The log viewer, "Your own log", which shows the user's logs in the space-time diagram. Key
-//! presses go to the pane that was used last, and actions that would change the run are ignored.
-//! The heading and the introduction are in `src/guide/page_list.rs`.
+//! The log viewer, "Your own log", which shows the user's logs as space-time diagrams in one or two
+//! panes. Key presses go to the pane that was used last. A log is read-only, so actions such as
+//! crashing a node are ignored. The page's heading and introduction are in
+//! `src/guide/page_list.rs`.
 //!
 //! In a release build, the viewer is a separate wasm chunk, loaded when its page is opened.
 //!
@@ -68,7 +69,8 @@ pub struct LogViewer {
     expressions: Expressions,
     /// The files or pasted text that were opened most recently, even if parsing them failed.
     last_sources: Vec<Source>,
-    /// The beginning of the log that was most recently opened or pasted, for the preview.
+    /// The beginning of the log that was most recently opened or pasted. The form previews the
+    /// user's regular expression on it.
     sample: AttrValue,
     /// Whether the most recent log could not be parsed, although it contains text. If so, the form
     /// expands to show the regular expression fields.
@@ -145,8 +147,8 @@ impl Component for LogViewer {
             Msg::Reveal(pane, event) => {
                 self.dispatch(pane, Action::Go(event));
                 self.dispatch(pane, Action::Select(Some(Target::Event(event))));
-                // Wait until the lists below are rendered, so that the page is long enough to
-                // scroll.
+                // Scroll to the pane only after the next render. Until the lists below the diagram
+                // are rendered, the page may be too short to scroll that far.
                 Timeout::new(0, move || pane::reveal(pane)).forget();
             }
             Msg::Search(pane, query) => {

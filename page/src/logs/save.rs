@@ -44,9 +44,9 @@ enum Format {
 
 /// Lane height in an exported picture, in pixels.
 const LANE_HEIGHT: f64 = 48.0;
-/// Caption metrics in pixels: `LINE_HEIGHT` is the line height, and `CHAR_WIDTH` is an upper bound
-/// on the average character width.
+/// Height of a caption line, in pixels.
 const LINE_HEIGHT: f64 = 22.0;
+/// An upper bound on the average width of a caption's characters, in pixels.
 const CHAR_WIDTH: f64 = 8.0;
 
 /// A button for every format.

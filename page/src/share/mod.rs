@@ -113,8 +113,9 @@ pub fn Share(Props { panel, open_editor }: &Props) -> Html {
 
 /// Blocks the page's shortcuts while the dialog is open.
 ///
-/// After the focused button is removed, key events have a target outside the dialog. Without this
-/// hook, the page would consume Escape and the dialog would stay open.
+/// The dialog stops its own key events. But if a render removes the button that has the focus, key
+/// events target an element outside the dialog. Without this hook, the page would then consume
+/// Escape, and the dialog would stay open.
 #[hook]
 fn use_block_shortcuts(is_open: bool) {
     use_effect_with(is_open, |is_open| {

@@ -80,9 +80,9 @@ fn group(panel: &Panel, title: &str, hint: &str, presets: &[&Preset]) -> Html {
     }
 }
 
-/// Returns all experiments in groups, one for each topic. A topic's id says at which experiment its
-/// group begins. The group ends where the next one begins. Experiments before the first topic form
-/// two more groups: claims and broken rules.
+/// Returns all experiments in groups, one for each topic. A topic has the id of the first
+/// experiment in its group, and the group ends where the next one begins. Experiments before the
+/// first topic form two more groups: "What the pattern claims" and "Broken rules".
 fn groups(panel: &Panel) -> Vec<Html> {
     let declared = &panel.session.declared;
     let (mut before, mut all) = (declared.presets, Vec::new());

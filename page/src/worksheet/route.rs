@@ -1,4 +1,5 @@
-//! Chooses the worksheet view that the address asks for, or says why the link cannot be opened.
+//! Chooses the worksheet view that the URL asks for: the builder, a student's worksheet, or the
+//! review of a hand-in. If the link cannot be opened, says why.
 
 use super::{builder, controls, review, student};
 use crate::browser::hash;

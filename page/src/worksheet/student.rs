@@ -127,6 +127,7 @@ impl Component for Student {
         set_title(&format!("{} · patternscope", sheet.title));
         let tab =
             storage::tab().filter(|(fingerprint, _)| *fingerprint == self.submission.worksheet);
+        // A student who comes back from the lab returns to the item that this tab had open.
         match tab.and_then(|(_, item)| item) {
             Some(at) if at < sheet.items.len() => focus(&card_selector(at)),
             Some(_) => focus(".hand-in"),
@@ -226,7 +227,7 @@ impl Student {
     }
 
     /// The button that opens a chapter, run or exercise in the lab. Next to it is the "seen"
-    /// checkbox of a chapter or run, or a warning if a saved solution does not count.
+    /// checkbox of a chapter or run, or a warning if the saved solution is for another student ID.
     fn open_button(
         &self,
         ctx: &Context<Self>,

@@ -1,6 +1,7 @@
-//! The gradebook's CSV files and their columns. One has a row per student, with points, `reasons`
-//! and shortened item titles as headings. If a single exercise is graded, another has a row per
-//! hand-in, with the ID, the flags, and a `same_as` that includes near copies.
+//! Writes the gradebook's two CSV files and defines their columns. One has a row per student, with
+//! points, shortened item titles as headings, and the `reasons` for lost points. The other has a
+//! row per hand-in, with the student ID and flags, and exists only if a single exercise is graded.
+//! Its `same_as` column points to an earlier hand-in that is identical or a near copy.
 
 use super::{Gradebook, Grader, Status, Student, points_text};
 use crate::exercise::hand_in::{HEAD, Row};
@@ -77,7 +78,7 @@ impl Grader {
         self.plan.is_single()
     }
 
-    /// Returns a CSV file with one row per hand-in, if the plan is a single exercise.
+    /// Returns a CSV file with one row per hand-in, or `None` unless a single exercise is graded.
     pub fn hand_ins_csv(&self) -> Option<String> {
         if !self.plan.is_single() {
             return None;

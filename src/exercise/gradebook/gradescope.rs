@@ -59,7 +59,8 @@ fn test<'b>(((number, item), grade): (&'b (usize, Item), &Grade)) -> Test<'b> {
         // not show it as failed.
         max_score: grade.points.map(|_| item.points),
         status: match grade.status {
-            // Without a status, Gradescope goes by the score.
+            // The lecturer has overridden the points. Omit the status, so that Gradescope derives
+            // it from the score.
             _ if grade.overruled.is_some() => None,
             Status::Right => Some("passed"),
             Status::Wrong | Status::Missing => Some("failed"),

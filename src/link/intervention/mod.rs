@@ -1,6 +1,7 @@
-//! The text form of interventions, such as `12ms.crash.E`: its syntax, and the conversion of loose
-//! spellings to the canonical one. `strict.rs` parses it, with `lenient.rs` as a fallback. Each
-//! button or gesture writes its own text, which `src/session/interventions.rs` adds to the link.
+//! The syntax of interventions (timed commands and faults) in links, such as `12ms.crash.E`. Also
+//! converts loose spellings to the canonical one. The parser is in `strict.rs`, with `lenient.rs`
+//! as a fallback. Each button or gesture formats its intervention itself, and
+//! `src/session/interventions.rs` adds that text to the link.
 //!
 //! An intervention is a time, a verb and arguments, separated by dots. The examples below show each
 //! verb, without the time. A to E are node codes, and `A-B.3` names the third message from A to B.

@@ -10,7 +10,7 @@ use crate::logs::time_slices::checkpoint;
 
 impl EdgeFinder<'_> {
     /// Repairs counts in the clocks of `host` that are too high. A count is suspect if the host's
-    /// next clock has a lower count in the same component. If `is_outlier` confirms the error, the
+    /// next clock has a lower count for the same sender. If `is_outlier` confirms the error, the
     /// lower count replaces the suspect one.
     ///
     /// Arrows are drawn only where a count reaches a new maximum, so without this repair one wrong
@@ -51,11 +51,13 @@ impl EdgeFinder<'_> {
         let Ok(index) = self.counts[other as usize].binary_search(&count) else { return is_denied };
         let theirs = &self.clocks[self.lanes[other as usize][index] as usize];
         let (host, ours) = (self.hosts.of_entry[at as usize], &self.clocks[at as usize]);
+        // The claim is impossible if the claimed event has itself already seen entry `at`.
         let comes_later = count_of(theirs, host) >= count_of(ours, host).max(1);
         if comes_later || !is_denied || self.work > WORK_MAX {
             return comes_later;
         }
         self.work += theirs.len();
+        // An entry that has seen an event has also seen everything that the event had seen.
         theirs.iter().any(|(third, count)| *count > count_of(ours, *third))
     }
 }

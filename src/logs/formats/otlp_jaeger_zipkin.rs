@@ -11,6 +11,7 @@ use crate::logs::time_slices::{checkpoint, yield_now};
 use crate::logs::times::format_unix;
 use crate::logs::{EVENTS_MAX, FIELDS_MAX};
 
+// Throughout this file, a string with spaces lists alternative names for one JSON member.
 const OTLP_SPANS: &str = "resourceSpans resource_spans batches";
 const OTLP_LOGS: &str = "resourceLogs resource_logs";
 
@@ -69,6 +70,7 @@ impl<'t> TraceReader<'t> {
         Ok(is_trace)
     }
 
+    /// Like `read`, for an object that is not wrapped in the response of a query API.
     async fn read_bare(
         &mut self,
         source: &str,
@@ -174,8 +176,8 @@ fn is_zipkin(span: &Object<'_>) -> bool {
     span.has("localEndpoint remoteEndpoint") || (span.has("duration") && !span.has("message msg"))
 }
 
-/// Reads a member that holds a positive number, quoted or not, and converts it to nanoseconds.
-/// `unit` is the number of nanoseconds in the member's unit.
+/// Reads a JSON member that holds a positive number, quoted or not, and converts it to nanoseconds.
+/// `unit` is the conversion factor, such as 1,000 for microseconds.
 fn nanos(object: &Object<'_>, names: &str, unit: i64) -> Option<i64> {
     let text = object.text(names);
     let number = text.parse::<i64>().ok().or_else(|| Some(text.parse::<f64>().ok()? as i64))?;
@@ -236,6 +238,7 @@ fn log_record(record: &Object<'_>, service: &str) -> Fields {
     let time = nanos(record, "timeUnixNano time_unix_nano", 1)
         .or_else(|| nanos(record, "observedTimeUnixNano observed_time_unix_nano", 1));
     let level = match record.text("severityNumber severity_number").parse::<u8>() {
+        // OpenTelemetry's severity numbers for ERROR and FATAL start at 17.
         Ok(17..) => "error".to_string(),
         _ => record.text("severityText severity_text"),
     };

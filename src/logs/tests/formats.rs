@@ -22,6 +22,7 @@ pub const OTLP: &str = r#"{"resourceSpans":[{
 "resource":{"attributes":[{"key":"service.name","value":{"stringValue":"db"}}]},
 "scopeSpans":[{"spans":[{"traceId":"a","spanId":"2","parentSpanId":"1","name":"get","kind":2,
  "startTimeUnixNano":"110","endTimeUnixNano":"130"}]}]}]}"#;
+/// A Jepsen history with one failed operation, as EDN, as log lines and as JSON.
 pub const HISTORIES: [&str; 3] = [
     "[{:process 0, :type :invoke, :f :cas, :value [1 2]}\n \
      #jepsen.history.Op{:process 0, :type :fail, :f :cas,\n :value [1 2]}]",

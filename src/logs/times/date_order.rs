@@ -27,6 +27,7 @@ pub(super) fn date_order(
     let (best, order, name) = *scored.iter().min_by_key(|it| it.0).unwrap_or(&scored[0]);
     let mut ambiguous =
         stamps.iter().filter(|(_, stamp)| stamp.date.is_some_and(|it| it.is_ambiguous()));
+    // Report the guess only if another order is equally valid but gives the log a different length.
     if scored.iter().any(|((invalid, span), ..)| *invalid == best.0 && *span != best.1)
         && let Some((at, _)) = ambiguous.next()
     {

@@ -47,8 +47,8 @@ pub(super) fn documents(catalog: &Catalog) -> Vec<Document> {
     patterns.chain(pages).collect()
 }
 
-/// Renders plain links to the static pages, because crawlers do not follow `#/` links. These links
-/// are not part of `home`, because that function is also used in development builds, which have
+/// Renders the home page's plain links to the static pages, because crawlers do not follow `#/`
+/// links. `guide::home` does not render them, because it also serves development builds, which have
 /// no static pages.
 pub(super) fn links(documents: &[Document]) -> Markup {
     html! {

@@ -1,4 +1,4 @@
-//! Tests of the files that `--pages` writes.
+//! Tests the static pages, link previews and sitemap that the command line writes with `--pages`.
 
 use super::metadata::PREVIEW;
 use super::*;

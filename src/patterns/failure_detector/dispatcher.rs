@@ -1,6 +1,6 @@
-//! The dispatcher: the part of the monitor that orders a failover and a restart when a service is
-//! suspected, and later a failback. The interval at which it and the orchestrator resend their
-//! orders is set here.
+//! The dispatcher: the part of the monitor that acts when a service is suspected of having crashed.
+//! It orders a failover and a restart, and later a failback. The interval for resending unconfirmed
+//! orders is set here. The orchestrator, which restarts services, uses the same interval.
 //!
 //! The dispatcher opens an *incident* for the suspected service and sends commands, called
 //! *orders*. Three nodes carry them out. The gateway routes client traffic, and the standby is a
@@ -19,7 +19,7 @@
 //!
 //! The dispatcher's incidents, the gateway's routes and the orchestrator's desired state survive a
 //! crash. A real system would need fsyncs to keep them. Those fsyncs are not modeled: they take no
-//! time and do not count as costs.
+//! time, and the run's count of disk writes leaves them out.
 
 use super::algorithm::Line;
 use super::message::{GATEWAY, LinkQuality, Message, Note, ORCHESTRATOR, Site, Timer};

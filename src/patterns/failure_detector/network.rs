@@ -6,8 +6,8 @@ use super::{Detector, FailureDetector, Latency};
 use crate::sim::{Delay, NodeId, Span};
 
 impl FailureDetector {
-    /// Returns the delay distributions of calm, slow and jittery connections, in the order of
-    /// `LinkQuality::leg`.
+    /// Returns the delay distributions ("legs") of calm, slow and jittery connections.
+    /// `LinkQuality::leg` gives the index into this list.
     pub(super) fn legs(&self) -> Vec<Delay> {
         let FailureDetector { latency, delay, slow, jitter, .. } = *self;
         let calm = match latency {

@@ -1,6 +1,7 @@
-//! The `Protocol` of both failure detectors, which passes each input to the handler for its node.
-//! It names the monitor, gateway, orchestrator and standby, and defines what they remember after a
-//! crash and which timers keep a run from ending.
+//! The `Protocol` of the two failure detectors, the φ accrual monitor and SWIM. It passes each
+//! input to the handler for its node. It also defines the names of the monitor, gateway,
+//! orchestrator and standby, what nodes remember after a crash, and which timers keep a run from
+//! ending.
 
 use super::algorithm::{Line, switched_off};
 use super::dispatcher::{self, Gateway, Orchestrator};
@@ -69,8 +70,8 @@ impl Protocol for FailureDetector {
                 Node::Member(swim::boot(self, me, Some(before)))
             }
             (Detector::Swim, ..) => Node::Member(swim::boot(self, me, None)),
-            // The dispatcher's open incidents (`cases`) and its count of routing orders survive a
-            // crash. The detector state does not.
+            // The monitor's open incidents (`cases`) and its count of routing orders survive a
+            // crash. Its heartbeat statistics and suspicions do not.
             (_, _, Some(Node::Monitor(Monitor { cases, orders, .. }))) => Node::Monitor(Monitor {
                 cases: cases.clone(),
                 orders: *orders,

@@ -157,9 +157,9 @@ pub fn with_quote(quotes: &Relation, symbol: &str, price: Decimal, as_of_us: i64
     Relation::new_unchecked(quotes.schema().clone(), quotes.rows().iter().map(changed).collect())
 }
 
-/// Returns the stock symbol at this index. A symbol at an even index starts with a letter from A to
-/// M, and one at an odd index with a letter from N to Z. One feed gets the even indices and the
-/// other the odd ones, so their key ranges are disjoint.
+/// Returns the stock symbol at this index. Symbols at even indices start with A to M, and those at
+/// odd indices with N to Z. With two feeds, one gets the even indices and the other the odd ones.
+/// Each feed therefore covers its own part of the alphabet.
 fn symbol(at: u32) -> Name {
     let letter = (at % 26) / 2 + 13 * (at % 2);
     match at / 26 {
@@ -168,8 +168,8 @@ fn symbol(at: u32) -> Name {
     }
 }
 
-/// An incremental data generator. It creates one source or computes one fragment's statistics per
-/// step, because large tables take milliseconds.
+/// Generates the data in small steps, because large tables take milliseconds. A step creates one
+/// source, or computes the statistics of one fragment (the part of a table that one source holds).
 pub(super) struct Generator {
     pub(super) data: Data,
     setup: Setup,

@@ -1,6 +1,7 @@
-//! The query engine, which answers a query from several sources: its queue and workers, parallel or
-//! sequential sub-queries, late and duplicate replies (`count-once`), the age of rows, and how far
-//! back `moment=common` reads. It forgets everything in a crash.
+//! The query engine, which answers a query from several sources. It has a queue and workers, and
+//! runs sub-queries in parallel or sequentially. It handles late and duplicate replies (the
+//! `count-once` rule), and computes the age of rows. With `moment=common`, it chooses how far in
+//! the past all sources are read. It forgets everything in a crash.
 //!
 //! A query goes through these steps:
 //!
@@ -30,7 +31,7 @@ use std::rc::Rc;
 pub struct Engine {
     /// Queries that wait for a worker, each as its number and its arrival time.
     pub queue: Vec<(u32, LocalTime)>,
-    /// Running queries by number. Number 0 is the refresh of the central copy.
+    /// Running queries by number. Number 0 refreshes the central copy (see `copies`).
     pub running: SortedMap<u32, RunningQuery>,
     /// Cached sub-query results, by source, version and normalized SQL.
     pub cache: SortedMap<(u8, u32, Rc<str>), CacheEntry>,
@@ -38,7 +39,8 @@ pub struct Engine {
     pub versions: SortedMap<u8, u32>,
     /// Recent sub-query latencies in microseconds, by source.
     pub latencies: SortedMap<u8, Vec<u32>>,
-    /// The central copy, by source and table.
+    /// The central copy: the engine's own copy of all tables, by source and table. With the
+    /// `centralised` setting on, queries read it instead of the sources.
     pub copies: SortedMap<(u8, Name), Reply>,
     /// Total number of rows copied so far.
     pub copied: u64,
@@ -271,9 +273,9 @@ impl Federation {
         }
     }
 
-    /// Returns how far in the past a query reads with `moment=common`. This is the sum of one
-    /// update interval, the replication lag and a network delay. Within that time, the replicas can
-    /// catch up.
+    /// Returns how far in the past a query reads if all sources must be read as of one moment
+    /// (`moment=common`). The replicas need time to catch up to that moment: one update interval,
+    /// the replication lag and a network delay.
     pub(super) fn snapshot_lag(&self) -> Span {
         Span(self.tick.0 + self.lag.0 + self.delay.0)
     }

@@ -1,6 +1,7 @@
 //! The portfolio manager: the node that sends queries to the engine and chooses a holding to sell.
-//! Her timeout and retries are here, as are the `probe` and `burst` workloads, the pause between
-//! queries, and the maximum number of queries in a run.
+//! It retries a query after a timeout, and limits the number of queries in a run. In the `probe`
+//! workload, it sends queries one by one with a pause between them. In `burst`, it sends them all
+//! at once.
 
 use super::answer::Answer;
 use super::cast::ENGINE;
@@ -163,11 +164,11 @@ impl Federation {
 }
 
 impl Federation {
-    /// Returns how long the manager waits for a result before she sends the query again. A query
-    /// can need two rounds of sub-queries. In each round, the wait allows for every node of every
-    /// source to time out, one after another.
+    /// Returns how long the manager waits for a result before resending the query. A query can need
+    /// two rounds of sub-queries, if some need the keys that others return. In each round, the wait
+    /// allows for every node of every source to time out, one after another.
     pub(super) fn manager_timeout(&self) -> Span {
-        let rounds = u64::from(self.replicas) * u64::from(self.sources) * 2;
-        Span(self.timeout.times(rounds).0 + self.delay.times(20).0 + 1_000_000)
+        let timeouts = u64::from(self.replicas) * u64::from(self.sources) * 2;
+        Span(self.timeout.times(timeouts).0 + self.delay.times(20).0 + 1_000_000)
     }
 }

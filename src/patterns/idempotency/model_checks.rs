@@ -1,4 +1,5 @@
-//! The model checks that **All orderings** offers, with their titles and bounds.
+//! The idempotency pattern's model checks (**All orderings** in the lab), with their titles and
+//! bounds.
 
 use super::guarantees::{ONCE, ONE_PARCEL, SHIPPED};
 use crate::lesson::phrase::phrase_by_id;
@@ -47,6 +48,8 @@ const fn title(id: &str) -> &'static str {
     phrase_by_id(id, CHECK_TITLES).title
 }
 
+/// The last argument is the expected number of states for `holds`, and the length of the shortest
+/// counterexample for `breaks`.
 pub(super) const CHECKS: &[Check] = &[
     holds(title("once"), THREE_ATTEMPTS, PAY, ANY_NETWORK, ONCE, 10_053),
     holds(title("one-parcel"), THREE_ATTEMPTS, PAY, ANY_NETWORK, ONE_PARCEL, 10_053),

@@ -7,6 +7,7 @@ use crate::lesson::Algorithm;
 use crate::lesson::algorithm::Pseudocode;
 use crate::sim::Lines;
 
+/// The full listing. `src/lesson/algorithm/pseudocode.rs` explains the tags, such as `# +id`.
 const LISTING: &str = "
 ## Phone: each customer's app
 on Pay(amount):                             # on-pay

@@ -10,8 +10,8 @@ use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::{find_note, part};
 use crate::sim::{Event, Fault};
 
-/// The titles of the story parts. Each part's text is empty here, which hides the part in runs
-/// where it does not occur.
+/// The ids and titles of the story parts. The third field is a hint for runs in which the part does
+/// not occur. It is empty, so such runs do not list the part. The narration is in `parts`.
 pub(super) const PARTS: &[Phrase] = &[
     phrase("pay", "Ana pays $40", ""),
     phrase("busy", "The service is full", ""),

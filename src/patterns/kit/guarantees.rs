@@ -20,8 +20,9 @@ pub(crate) fn require(condition: bool, reason: &str) -> Finding {
     if condition { Ok(()) } else { Err(reason.to_string()) }
 }
 
-/// Creates the guarantee `id`, whose wording comes from the pattern's `phrases`. By default the
-/// guarantee applies under all settings, and `holds` may read the state of the whole cluster.
+/// Creates the guarantee `id`, whose wording comes from the pattern's `phrases`. `holds` checks it,
+/// and returns the reason if it is violated. By default the guarantee applies under all settings,
+/// and `holds` may read the state of the whole cluster.
 pub fn guarantee<P: Protocol>(
     id: &'static str,
     when: When,

@@ -14,8 +14,8 @@ use crate::patterns::kit::tables::{Rules, shortest};
 use crate::sim::Lines;
 
 lines! {
-    /// The pseudocode lines that the protocol reports as it executes them, in the order that
-    /// exports and links use.
+    /// The pseudocode lines that the protocol reports as it executes them. Exports and links list
+    /// lines in the order of these variants.
     pub enum Line {
         CountFromRequest = "count-from-request",
         Ask = "ask",

@@ -32,7 +32,8 @@ pub enum Tenure {
 pub enum Note {
     /// A node holds the lease, with `left` remaining on its own clock.
     Holds { token: u32, tenure: Tenure, left: Span },
-    /// A grant arrived so late that the holder's time, counted from its request, was already over.
+    /// A grant arrived too late to use. A node counts the lease's duration from its request, and
+    /// that time was already over.
     TooLate { request: u32 },
     /// A node stopped holding the lease.
     Lost { token: u32, why: Loss },
@@ -53,8 +54,8 @@ pub enum Note {
     RanOut { of: NodeId },
     /// A coordinator frees the lease after a release.
     Freed { by: NodeId },
-    /// A coordinator restarted. `holder` is the holder that it found on disk, and `waits` is how
-    /// long it will grant nothing because it has no record.
+    /// A coordinator restarted. `holder` is the lease holder that it found on disk. If it has
+    /// forgotten who holds the lease, `waits` is how long it will grant no new one.
     Back { holder: Option<NodeId>, waits: Option<Span> },
     /// A node checks its lease and starts an update.
     Checked { op: OpId, price: i64, token: u32 },
@@ -70,7 +71,7 @@ pub enum Note {
     Dropped { op: OpId, price: i64 },
     /// A node sends a write without checking its lease again.
     Writing { op: OpId, price: i64, token: u32 },
-    /// Without leases: a node sets its own copy.
+    /// Without leases: a node changes its own copy of the price.
     Changed { op: OpId, price: i64 },
     /// The store has set the price.
     Accepted { op: OpId, price: i64, token: u32 },

@@ -1,5 +1,6 @@
-//! The questions that the story asks outside the chapters: when each is asked, and which answer is
-//! correct. Also lists the runs offered after a wrong answer, in which that answer is right.
+//! The prediction questions that the story asks outside the chapters: when each is asked, and which
+//! answer is correct. A learner who picks a wrong answer is offered another run, in which that
+//! answer would be right. This file also lists those runs.
 //!
 //! Each `*_answer` function returns `None` until an event reveals the answer. It then returns an
 //! index into the question's options in `text/story.rs`.
@@ -13,8 +14,8 @@ use crate::lesson::AlternateAnswer;
 use crate::patterns::kit::tables::when;
 use crate::sim::Envelope;
 
-/// Runs in which a question has a different answer than in the default story. Each link opens at
-/// the event where the question is asked.
+/// Runs in which a question has a different answer than in the default story. Each entry holds the
+/// id of the story part that asks, the index of the answer, and a link that opens at the question.
 pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("holds", 1, "off=one-at-a-time&at=2"),
     when("update", 1, "coordination=none&at=1"),
@@ -39,6 +40,7 @@ pub(super) fn has_one_holder(now: &Now) -> bool {
     holders(now.protocol, now.world).len() == 1
 }
 
+/// Answers "Another node asks for the lease now. What happens?"
 pub(super) fn second_request_answer(now: &Now) -> Option<usize> {
     const IT_IS_REJECTED: usize = 0;
     const IT_GETS_THE_LEASE: usize = 1;
@@ -55,6 +57,7 @@ pub(super) fn b_is_up(now: &Now) -> bool {
     now.world.is_up(B)
 }
 
+/// Answers "What will Node B show to the next trader who asks it?", after a price change.
 pub(super) fn b_price_answer(now: &Now) -> Option<usize> {
     const THE_NEW_PRICE: usize = 0;
     const AN_OLDER_PRICE: usize = 1;
@@ -72,6 +75,7 @@ pub(super) fn b_price_answer(now: &Now) -> Option<usize> {
     })
 }
 
+/// Answers "The holder has crashed. When can another node get the lease?"
 pub(super) fn takeover_answer(now: &Now) -> Option<usize> {
     const AS_SOON_AS_IT_ASKS: usize = 0;
     const WHEN_IT_HAS_EXPIRED: usize = 1;
@@ -86,6 +90,7 @@ pub(super) fn takeover_answer(now: &Now) -> Option<usize> {
     })
 }
 
+/// Answers "A write with an old token is on its way. What will the store do with it?"
 pub(super) fn old_token_answer(now: &Now) -> Option<usize> {
     const IT_REJECTS: usize = 0;
     const IT_ACCEPTS: usize = 1;

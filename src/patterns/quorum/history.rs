@@ -51,7 +51,7 @@ pub struct History {
     /// The `Entry` of each write in `saved`, in the same order. They are cached here because every
     /// read scans them all.
     confirmed_writes: Vec<Rc<Entry>>,
-    /// The coordinator of the first write whose timestamp differed from true time.
+    /// The first clinic that gave a write a timestamp other than the true (simulated) time.
     skewed: Option<NodeId>,
     /// The highest confirmed version.
     highest: Option<Version>,
@@ -90,8 +90,9 @@ impl History {
         }
     }
 
-    /// Records an invocation. If the operation is already recorded, its start is kept: with
-    /// `write_back`, a write is announced twice, first for its query and then with its version.
+    /// Records an invocation. If the operation is already recorded, its start is kept. A write is
+    /// reported twice if it first asks the clinics for their versions: as `Note::Asking`, and then
+    /// as `Note::Writing`.
     fn begin(&mut self, op: OpId, now: Time, kind: OpKind, value: &str) {
         self.clock += 1;
         self.just_ended = None;
@@ -206,9 +207,12 @@ impl History {
     /// returned `copy`. A write counts as missed if both conditions hold: it was confirmed before
     /// the read began, and it is later than the write that the read returned.
     ///
-    /// "Later" follows real time where possible: a write is later than another if it began after
-    /// the other was confirmed. Only concurrent writes are compared by version. With siblings, real
-    /// time plays no part in this: a write is later unless `copy` holds or supersedes it.
+    /// Under last writer wins, "later" follows real time where possible: a write is later than
+    /// another if it began after the other was confirmed. Only concurrent writes are compared by
+    /// version.
+    ///
+    /// If conflicting writes are kept as siblings, a write is later unless `copy` holds or
+    /// supersedes it.
     pub fn missed(&self, copy: &Copy, position: u32, conflict: Conflict) -> Vec<Version> {
         let returned = match conflict {
             Conflict::LastWriterWins => self.write_of(copy.newest()),

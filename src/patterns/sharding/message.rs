@@ -35,7 +35,8 @@ pub struct Request {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Get or Add, with the version of the map that routed it.
+    /// A Get or Add request. `version` is the version of the map (from carts to nodes) by which the
+    /// sender routed it.
     Ask {
         request: Request,
         version: u32,

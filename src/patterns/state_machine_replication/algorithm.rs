@@ -129,15 +129,16 @@ const RULE: Rules = Rules(text::RULES);
 /// remaining rules apply only with lease reads.
 #[cfg(test)]
 const BASE_RULE_COUNT: usize = 16;
-/// The rules that do not require lease reads, from top to bottom.
+/// The rules that do not require lease reads, in the order of the pseudocode.
 #[cfg(test)]
 pub(super) static RULES: std::sync::LazyLock<&[Rule]> =
     std::sync::LazyLock::new(|| &ALL_RULES[..BASE_RULE_COUNT]);
-/// The lease rules, from top to bottom.
+/// The rules for lease reads, in the order of the pseudocode.
 #[cfg(test)]
 pub(super) static LEASE_RULES: &[Rule] = ALL_RULES.split_at(BASE_RULE_COUNT).1;
 
-/// Every rule that can be switched off, from top to bottom, with the lease rules last.
+/// Every rule that can be switched off, in the order of the pseudocode, except that the rules for
+/// lease reads come last.
 pub(super) static ALL_RULES: [Rule; 19] = [
     Rule {
         off: Some(("mistake", "uncommitted")),

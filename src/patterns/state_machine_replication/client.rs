@@ -1,6 +1,6 @@
-//! The clients: the sensors and the operators. Each sends one request at a time, with redirects and
-//! retries, of which only the first 20 keep a run from ending. The 100 sensor readings of the
-//! "steady" workload are generated here.
+//! The Raft clients: the sensors and the operators. Each sends one request at a time, follows
+//! redirects, and retries after a timeout. After 20 retries, a request no longer keeps the run from
+//! ending. This file also generates the 100 sensor readings of the "steady" workload.
 //!
 //! A client sends each request to the node that it believes is the leader. If that node replies
 //! with a redirect, the client follows the redirect. After a timeout, the client tries the next

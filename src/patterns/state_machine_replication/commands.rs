@@ -26,8 +26,8 @@ pub(super) fn specs(raft: &Raft) -> Vec<CommandSpec> {
         spec("damage", text::DAMAGE, "node", &[]),
         spec("repair", text::REPAIR, "node", &[]),
     ];
-    // Only a node's first few commands appear as buttons beside it. So if there is a standby
-    // node, put `add` before `damage` and `repair`.
+    // Only a node's first few commands appear as buttons beside it. If a standby node is waiting to
+    // join the cluster, `add` should be one of them, so put it before `damage` and `repair`.
     let at = all.len() - if raft.standby > 0 { 2 } else { 0 };
     all.insert(at, spec("add", text::ADD, "node", NEW));
     all.push(spec("remove", text::REMOVE, "node", OLD));

@@ -2,7 +2,7 @@
 //! node ignores candidates after it has heard from a leader or has restarted. The conditions for
 //! granting a vote and for winning are in `rules/voting.rs`.
 //!
-//! See Ongaro 2014, 3.4, 4.2.3 and 9.6.
+//! See sections 3.4, 4.2.3 and 9.6 of Ongaro's thesis (2014).
 //!
 //! PreVote is a trial round that changes no node's term. With CheckQuorum, a leader steps down if
 //! it no longer hears from a majority.
@@ -34,7 +34,8 @@ impl Raft {
         }
         io.line(Line::RandomTimeout);
         self.reset_election_timer(s, io);
-        // A node that lost acknowledged entries must not become leader without them.
+        // This node's disk lost entries that it had acknowledged. It must not become leader without
+        // them.
         if s.disk.lost.is_some() {
             s.role = Role::Follower(None);
             return;

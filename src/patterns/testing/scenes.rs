@@ -6,7 +6,7 @@ use crate::draw::{Room, Scene};
 use crate::lesson::{Direction, Lesson};
 use crate::view::stage;
 
-/// Returns the id and the wide scene of every part, in the order of the chapters.
+/// Returns the id and the scene of every chapter part, in order. The scenes use the wide layout.
 #[track_caller]
 pub(crate) fn part_scenes<L: Lesson>() -> Vec<(&'static str, Scene)> {
     let mut all = Vec::new();

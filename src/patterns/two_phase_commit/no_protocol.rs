@@ -5,8 +5,8 @@
 //! The coordinator logs nothing, so a crash between the debits and the credits loses the money in
 //! transit.
 //!
-//! Under the saga protocol, audits also run this way. An audit only reads balances, so losing it in
-//! a crash does no harm.
+//! An audit is a transaction that only reads and sums the balances. Under the saga protocol, audits
+//! also run without a log at the coordinator, because losing an audit in a crash does no harm.
 
 use super::algorithm::Line;
 use super::coordinator::{Coordinator, Phase};

@@ -1,6 +1,7 @@
-//! The termination protocols, by which a participant learns a decision that has not reached it:
-//! when it asks the coordinator, its peers or the backups, and how a peer answers. The
-//! participant's side of three-phase commit is here too: precommit, and when and how it takes over.
+//! The termination protocols, by which a participant learns a commit or abort decision that it has
+//! missed. The participant asks the coordinator, its peers or the backup coordinators. This file
+//! also has a peer's answer, and the participant's side of three-phase commit: precommit, and
+//! taking over from the coordinator.
 //!
 //! A participant is *in doubt* if it has voted yes and has not learned the decision.
 //!
@@ -96,8 +97,8 @@ impl TwoPhaseCommit {
         // time.
         let wait = match (self.variant, asks_peers) {
             (Variant::Cooperative, false) => self.vote_timeout.max(self.retry),
-            // Likewise, wait before asking the backups. One of them would take over, although the
-            // coordinator may still be waiting for votes.
+            // Likewise, wait before asking the backups. A backup takes over when it is asked, even
+            // if the coordinator is only waiting for votes.
             _ if self.is_replicated() && !asks_backups => self.vote_timeout.max(self.retry),
             _ => self.retry,
         };
@@ -192,8 +193,8 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Three-phase: handles PRECOMMIT, which means that every node voted yes. A participant that
-    /// has replied to a new coordinator ignores the old one.
+    /// Three-phase: handles PRECOMMIT, which means that every node voted yes. Once a participant
+    /// has replied to a peer that took over, it ignores the original coordinator's PRECOMMIT.
     pub(super) fn precommit(
         &self,
         bank: &mut Bank,

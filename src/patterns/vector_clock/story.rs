@@ -135,11 +135,12 @@ fn sends(now: &Now) -> Option<String> {
     })
 }
 
-/// Returns the correct like count of a copy at `version`, or `None` if the version does not
-/// determine it. A version that includes every click should show the final count.
+/// Returns the like count that a copy of the post should show at `version`, or `None` if the
+/// version does not determine it. A version that includes every click (like or unlike) so far
+/// should show the true count.
 ///
 /// Any other version should show the sum of its entries, provided that every click added one like.
-/// That is not the case after an unlike, or after a set of users has ignored a repeated like.
+/// That is not the case after an unlike, or after a repeated like with `merge=set-of-users`.
 fn expected_likes_at(version: &PostClock, now: &Now) -> Option<i128> {
     let (history, expected) = (now.world.history(), expected_likes(now.protocol, now.world));
     if version.counts().covers(history.given()) {
@@ -249,6 +250,8 @@ fn resends_known_copy(now: &Now) -> Option<String> {
     })
 }
 
+/// Returns the right answer to `text::WHAT_CHANGES`: 0 if the receiver's likes stay the same, 1 if
+/// some are added, and 2 if some are lost.
 fn what_changed(now: &Now) -> Option<usize> {
     let (_, comparison) = compared(now)?;
     if !comparison.mine.counts().covers(comparison.theirs.counts()) {
@@ -332,8 +335,8 @@ fn comment(now: &Now) -> Option<String> {
     commented(now).map(|(node, comment)| text::comment(node, comment))
 }
 
-/// Whether a reply could still reach some server before its parent does. That is the case if one
-/// server shows the reply, while another running server shows neither the reply nor its parent.
+/// Whether a reply could still reach some server before its parent (the comment that it answers).
+/// That is the case if one server shows the reply, while another running server shows neither.
 fn has_reply_ahead_of_parent(now: &Now) -> bool {
     now.world.nodes().any(|(id, node)| {
         let shown_elsewhere = now.world.nodes().flat_map(|(_, other)| other.feed.thread.comments());
@@ -370,6 +373,8 @@ fn is_asked_about(now: &Now, reply: &Comment) -> bool {
     reply.answers.is_some() && open.next().is_some_and(|first| first.dot == reply.dot)
 }
 
+/// Returns the right answer to `text::EARLY_REPLY_QUESTION`: 0 if the reply is shown before its
+/// parent, 1 if it is held back, and 2 if the parent arrives first everywhere.
 fn reply_answer(now: &Now) -> Option<usize> {
     now.notes().find_map(|(_, note)| match note {
         Note::Shown { comment, early } if is_asked_about(now, comment) => match early {

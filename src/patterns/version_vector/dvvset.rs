@@ -210,10 +210,12 @@ impl<I: Ord + Copy, V: Clone> DvvSet<I, V> {
         DvvSet::with_context(&self.join(), make(self.values().collect()))
     }
 
-    /// Returns the newest value, or `None` if the set has no values. `at_most(a, b)` must return
-    /// whether `a` is not newer than `b`. Among equally new values, the last one examined wins. Of
-    /// each replica's values, only the latest write is considered, because its earlier writes
-    /// cannot be newer.
+    /// Returns the newest value according to `at_most`, or `None` if the set has no values.
+    /// `at_most(a, b)` must return whether `a` is not newer than `b`.
+    ///
+    /// The candidates are each replica's latest write, followed by the anonymous values. In a tie,
+    /// the later candidate wins. A replica's earlier writes are skipped, because they cannot be
+    /// newer than its latest.
     pub fn last(&self, at_most: impl Fn(&V, &V) -> bool) -> Option<&V> {
         self.newest(at_most).map(|(_, value)| value)
     }

@@ -1,6 +1,7 @@
-//! A simulation step without the pattern's types. It gives the step's kind, its default caption
-//! (worded in `src/lesson/text.rs`), and the fault intervals that it begins or ends, in which a
-//! node is down, paused, skewed, slow or cut off.
+//! A summary of one simulation step, without the pattern's types. It gives the step's kind, its
+//! default caption, and the fault intervals that it begins or ends. In a fault interval, a node is
+//! down, paused or cut off, or has a skewed clock or a slow disk. The captions' wording is in
+//! `src/lesson/text.rs`.
 //!
 //! Code that works on this summary is not generic, so it is compiled once instead of once per
 //! pattern.

@@ -1,6 +1,6 @@
-//! Splits an author's run into two parts: the run in which students start, and the solution. The
-//! author marks each intervention as **Given** or **Solution**. This file also tracks which
-//! settings students may change, and the starting value of each such setting.
+//! Splits the run of an exercise's author into two parts: the run in which students start, and the
+//! solution. The author marks each intervention as **Given** or **Solution**. This file also tracks
+//! which settings students may change, and the starting value of each such setting.
 
 use super::Draft;
 use crate::link::Link;

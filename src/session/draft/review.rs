@@ -1,6 +1,7 @@
-//! Builds the link that an author shares, or reports the problem that prevents sharing. The problem
-//! can be, for example, a missing goal, an empty budget, or a link that is too long. Also grades
-//! the author's own solution for **Check** in the author's panel.
+//! Builds the link with which an author shares an exercise or a run with notes, or reports why it
+//! cannot be shared. For example, the goal is missing, the budget (what students may do) is empty,
+//! or the link is too long. Also grades the author's own solution for **Check** in the author's
+//! panel.
 
 use super::Draft;
 use crate::exercise::{Exercise, Vocabulary};
@@ -20,7 +21,8 @@ pub struct Runs {
 }
 
 impl Runs {
-    /// Simulates the runs of `draft` that differ from the run of `session`.
+    /// Simulates the starting run and the solution of `draft`. If one of them is the run that
+    /// `session` shows, its trace is reused.
     pub fn new(catalog: &Catalog, draft: &Draft, session: &Session) -> Runs {
         let run = |link: Link| {
             let other = Some(link).filter(|link| !link.same_experiment(&session.link));

@@ -243,7 +243,7 @@ fn a_steps_changes_are_described_in_a_sentence() {
 }
 
 /// A story part that does not occur in the run moves to the end of the list of parts. It moves only
-/// once the story has passed it.
+/// once the reader has reached a later part, or the end of the run.
 #[test]
 fn a_part_that_was_passed_over_is_no_longer_announced() {
     let link = "two-phase-commit?seed=1";

@@ -7,7 +7,7 @@ use std::fmt;
 /// Width of the label column. A longer label gets a row of its own.
 const LABEL_WIDTH: usize = 32;
 
-/// A table with one column per value. A star marks the current value.
+/// A table with one column for each value of the compared setting. A star marks the current value.
 impl fmt::Display for Variants {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (lines, all) = (self.lines(), &self.all);

@@ -4,6 +4,13 @@
 //! stores its own states and caches its own transitions. It reports only hashes to the shared
 //! [`Tree`] of visited states.
 //!
+//! The search runs in rounds. In a round, each worker expands some states, and collects the
+//! successors that may be new (*candidates*) in a `Batch`. The batches are then *merged* into the
+//! tree, which gives each new state an id.
+//!
+//! A worker stores a state as a *key*: the ids of the state's interned parts. The state's
+//! *position* is the index of that key among the worker's own keys.
+//!
 //! A worker may have to expand a state that another worker generated. It then rebuilds that state
 //! by replaying the moves from the nearest ancestor that it holds.
 
@@ -101,8 +108,9 @@ impl<S: Space> Worker<S> {
         batch: &mut Batch,
     ) -> Option<(&'static str, String)> {
         let hash = self.hash(key);
-        // A worker may expand states out of order, and the merge needs the earliest origin. So a
-        // state that is already in the batch is skipped only if its origin there is earlier.
+        // A state can be reached from several parents (origins), and the merge needs the earliest.
+        // A worker may expand states out of order. So a state that is already in the batch is
+        // skipped only if its origin there is earlier.
         let is_earlier = |at: u32| {
             let other = &batch.candidates[at as usize];
             other.hash == hash && other.origin < origin
@@ -150,7 +158,8 @@ impl<S: Space> Worker<S> {
         let width = self.search.parts.width();
         for child in missing.into_iter().rev() {
             let (next, _) = self.follow(self.positions[at as usize]);
-            // Siblings have adjacent ids, so they are probably needed next.
+            // Store the siblings of `child` too. They have adjacent ids, so they are probably
+            // needed next.
             for (sibling, successor) in tree.children(at, child) {
                 if self.positions[sibling as usize] == ABSENT {
                     let key = &next.keys[successor as usize * width..][..width];

@@ -1,5 +1,5 @@
-//! The resolution at which a diagram, a scene or the ring view is saved as PNG. It is reduced if
-//! the picture would exceed the size that browsers allow for a canvas.
+//! Chooses the resolution at which a diagram, a scene or the ring view is saved as PNG. The
+//! resolution is reduced if the picture would exceed the size that browsers allow for a canvas.
 
 /// Preferred number of pixels per drawing unit, in each dimension.
 const SCALE: f64 = 2.0;

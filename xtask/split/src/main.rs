@@ -115,7 +115,8 @@ fn target_modules<'n>(users: &[&'n str], patterns: &[&str], is_constant: bool) -
     if modules.len() == patterns.len() {
         return vec![COMMON];
     }
-    // A pattern's checks are loaded after the pattern itself.
+    // A pattern's model checks are loaded after the pattern itself. So they need no copy of a piece
+    // that is already in the pattern's module.
     let is_covered =
         |user: &&str| user.strip_suffix(CHECKS).is_some_and(|it| modules.contains(&it));
     if !others.iter().all(is_covered) {

@@ -12,7 +12,8 @@ pub(super) struct File {
     pub(super) bytes: Vec<u8>,
 }
 
-/// Returns all files of the build, sorted so that the version hash is deterministic.
+/// Returns all files of the build, sorted by name. The build's version is a hash of the files, so
+/// their order must be deterministic.
 pub(super) fn list_files(folder: &Path) -> Result<Vec<File>> {
     let mut files = Vec::new();
     let mut folders = vec![folder.to_owned()];

@@ -11,8 +11,8 @@ use yew::prelude::*;
 
 const ADD: &str = "[data-test=add-goal]";
 
-/// Returns an event handler that edits the goals. From the first edit on, they are no longer
-/// suggested from the author's solution.
+/// Returns an event handler that edits the goals. Until the first edit, the goals are suggestions
+/// that follow the author's solution. After it, they stay as the author has set them.
 fn on_rows<E: 'static>(
     form: &Form,
     edit: impl Fn(&mut Vec<GoalRow>, &Session, E) + 'static,

@@ -36,7 +36,8 @@ impl Surveys {
         }
     }
 
-    /// Lists the violations of each row, unless the summary above already shows them all.
+    /// Lists the violations for each value of the varied setting. If no setting is varied, lists
+    /// them only if the summary above the charts cannot show them all.
     pub(super) fn broken(&self, survey: &Survey) -> Html {
         let is_in_verdict =
             survey.over.is_none() && survey.rows().all(|row| row.broken.len() <= FINDINGS_SHOWN);

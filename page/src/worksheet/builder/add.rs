@@ -1,6 +1,6 @@
 //! The worksheet builder's "Add an item" panel, for a chapter, a built-in exercise, a pasted link
-//! or a new question. By default, a built-in exercise with variants gives each student their own,
-//! and a practice-only exercise is worth no points.
+//! or a new question. If a built-in exercise has variants, each student gets their own variant by
+//! default. A practice-only exercise is worth no points by default.
 
 use crate::browser::href;
 use crate::chunks::when_loaded;

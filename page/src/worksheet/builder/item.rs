@@ -69,8 +69,9 @@ pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<M
     };
     let up: fn(usize) -> Msg = |at| Msg::Move(at, at - 1);
     let down: fn(usize) -> Msg = |at| Msg::Move(at, at + 1);
-    // While the item's form is open, the lecturer is probably still writing. So a missing text is
-    // reported only once `is_checked` is set. Other problems are reported at once.
+    // While the item's form is open, the lecturer is probably still writing, so do not report a
+    // missing text yet. The exception is `is_checked`: the lecturer has tried to hand out the
+    // worksheet, or has opened an existing one. Other problems are reported at once.
     let is_due = |problem: &&Problem| {
         problem.item == Some(at) && (builder.is_checked || !is_open || !problem.is_omission())
     };

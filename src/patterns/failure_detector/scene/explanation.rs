@@ -1,5 +1,5 @@
-//! The explanation panels below the gateway, such as "The monitor’s helpers", with their text and
-//! the long timeout that the first chapter shows for comparison.
+//! Draws the explanation panels that the chapters show below the gateway, such as "The monitor’s
+//! helpers", and holds their text. One panel compares the configured timeout with a long timeout.
 //!
 //! A chapter requests a panel with one of the names in the `cue` module.
 
@@ -42,7 +42,8 @@ enum Bullet {
     Sign(Sign, Color),
 }
 
-/// Returns the explanation that the cues ask for, about the service in the inset.
+/// Returns the explanation that the current part of the chapter requests with a cue. `subject` is
+/// the service that the inset (the detail panel) is about.
 pub(super) fn from_cues(fleet: &Fleet<'_>, subject: &Row<'_>) -> Option<Explanation> {
     let (detector, view) = (fleet.detector, subject.view.as_ref()?);
     let has = |cue: &str| fleet.shot.has_cue(cue);
@@ -110,8 +111,8 @@ fn scale(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Body {
     Body::Lines((1..=if view.alarm().is_some() { 3 } else { 2 }).map(line).collect())
 }
 
-/// Returns two bars that show the silence needed for a failover. The bar "before" leaves the newest
-/// gap out of the sampling window, and the bar "now" includes it.
+/// Returns two bars that show how the newest gap between heartbeats changed the silence that
+/// triggers a failover. The bar "before" is computed without that gap, and the bar "now" with it.
 fn failover_time_bars(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Body {
     let (detector, gaps, mut earlier) = (fleet.detector, &view.watch.gaps, Gaps::default());
     for gap in gaps.iter().take(gaps.iter().len().saturating_sub(1)) {

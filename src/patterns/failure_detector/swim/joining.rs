@@ -113,7 +113,7 @@ impl Handler<'_, '_> {
         self.io.force(u64::from(life));
     }
 
-    /// Starts running as instance `life`, which is now on disk.
+    /// Starts running under the instance number `life`, which is already on disk.
     pub(super) fn start_instance(&mut self, life: u32) {
         self.member.life_on_disk = life;
         self.member.life_in_writing = None;

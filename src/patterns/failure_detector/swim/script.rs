@@ -7,7 +7,7 @@ use crate::lesson::Cue;
 use crate::patterns::failure_detector::{FailureDetector, Workload};
 use crate::sim::{Fault, Intervention, NodeId, Span, Time};
 
-/// Number of periods before the scripted crash.
+/// Number of SWIM protocol periods (rounds of pings) before the scripted crash.
 pub(super) const CRASH_AFTER: u64 = 2;
 
 /// The member that is paused later in the story.

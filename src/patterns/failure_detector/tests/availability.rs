@@ -51,8 +51,8 @@ fn claim_13_failover_lowers_downtime() {
     assert!((5.35..5.45).contains(&yearly_nines(failover)), "{failover}");
 }
 
-/// With failover, a false alarm causes almost no downtime. Without failover, clients wait for the
-/// whole restart.
+/// After a false alarm, a healthy service is restarted. With failover, this causes almost no
+/// downtime. Without failover, clients wait for the whole restart.
 #[test]
 fn without_failover_a_false_alarm_is_an_outage() {
     let jitter = "services=1&workload=empty&jitter=300ms&start=30s&do=30s.jitter.S1~90s.calm.S1";

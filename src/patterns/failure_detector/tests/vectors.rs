@@ -1,5 +1,6 @@
 //! Checks the φ accrual detector against test vectors from Pekko's `AccrualFailureDetectorSpec` and
-//! Cassandra's `ArrivalWindow`. The tests are newly written, but use the same numbers.
+//! Cassandra's `ArrivalWindow`. The tests are newly written, but use the same numbers. The
+//! quotations below identify the corresponding tests in Pekko.
 
 use crate::lesson::Lesson;
 use crate::patterns::failure_detector::gaps::Gaps;

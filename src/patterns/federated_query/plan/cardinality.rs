@@ -54,12 +54,14 @@ const ALL_ROWS: Selectivity = 1_000_000;
 pub(super) struct Estimator<'k> {
     /// Returns the estimate for a scan.
     pub(super) scan: &'k dyn Fn(&Scan) -> RelationStats,
-    /// Number of keys that a bind join ships.
+    /// Number of join keys that a bind join sends to a source, which returns only the matching
+    /// rows.
     pub(super) keys: u64,
 }
 
 impl RelationStats {
-    /// Merges the statistics of a table's fragments. The columns get their labels from `schema`.
+    /// Merges the statistics of a table's fragments (the parts of the table that different sources
+    /// hold). The columns get their labels from `schema`.
     pub(super) fn of(schema: &Schema, fragments: &[&Fragment]) -> RelationStats {
         let mut rows = 0;
         let mut columns: Vec<(Name, ColumnStatistics)> = Vec::new();
@@ -74,10 +76,10 @@ impl RelationStats {
                 all.distinct = all.distinct.max(fragment_stats.distinct);
                 all.nulls += fragment_stats.nulls;
                 all.bytes = all.bytes.max(fragment_stats.bytes);
-                widen(all, fragment_stats);
+                widen_range(all, fragment_stats);
             }
         }
-        // Fragments with different ranges hold different values, so their distinct counts add up.
+        // Assume that the fragments hold different values, so that their distinct counts add up.
         // For an integer column, the sum is capped by the number of integers between its bounds.
         for (at, (_, all)) in columns.iter_mut().enumerate() {
             let counts = fragments.iter().filter_map(|f| f.statistics.columns.get(at));
@@ -155,7 +157,7 @@ fn merge_frequencies<'s>(parts: impl Iterator<Item = &'s [(Value, u64)]>) -> Vec
     all
 }
 
-fn widen(all: &mut ColumnStatistics, other: &ColumnStatistics) {
+fn widen_range(all: &mut ColumnStatistics, other: &ColumnStatistics) {
     if all.least.is_null() || !other.least.is_null() && other.least < all.least {
         all.least = other.least.clone();
     }
@@ -391,7 +393,7 @@ fn union_statistics(mut all: RelationStats, next: &RelationStats) -> RelationSta
         column.nulls = column.nulls.saturating_add(other.nulls);
         column.bytes = column.bytes.max(other.bytes);
         column.common = merge_frequencies([&*column.common, &*other.common].into_iter());
-        widen(column, other);
+        widen_range(column, other);
     }
     all
 }

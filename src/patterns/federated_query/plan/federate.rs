@@ -15,8 +15,9 @@ use crate::lesson::Switch;
 use crate::patterns::federated_query::relation::Error;
 use crate::patterns::federated_query::text::plan as words;
 
-/// Plans a query over the sources in the catalog. Unless a mistake is enabled, the plan returns the
-/// same rows as [`evaluate`](super::evaluate) on a single database.
+/// Plans a query over the sources in the catalog. The plan returns the same rows as
+/// [`evaluate`](super::evaluate) on a single database, unless `options.mistake` enables a
+/// deliberate bug.
 ///
 /// The planner tries up to three plans:
 ///
@@ -25,8 +26,8 @@ use crate::patterns::federated_query::text::plan as words;
 ///    shrink a reply.
 /// 3. If the second plan also costs more, it fetches whole tables.
 ///
-/// Pushdown can cost more because a join at a source repeats a row for each match, and because
-/// shipping keys costs a round trip.
+/// Pushdown can cost more for two reasons. A join at a source repeats a row for each match, which
+/// enlarges the reply. And sending one source's join keys to another costs a round trip.
 pub fn federate(query: &Plan, catalog: &Catalog, options: &Options) -> Result<Federated, Error> {
     let maximal = plan_with(query, catalog, options, PushdownMode::Everything)?;
     if options.pushdown == Switch::Off {

@@ -1,4 +1,5 @@
-//! The fields of relations and expressions that go into a run's digest, as part of node state.
+//! The fields of relations and expressions that go into a run's digest (the hash of its events and
+//! node states).
 //!
 //! Shared links carry the digest, so that the lab can verify that they still produce the same run.
 //! To keep these digests valid, add no field to the lists below, and add an enum variant only at

@@ -72,7 +72,7 @@ pub(super) fn engine(ctx: &SceneContext<'_>) -> Item {
 
 fn step_titles(ctx: &SceneContext<'_>) -> (&'static str, Vec<String>) {
     match ctx.lesson.query {
-        // The story shows the central copy before it explains a join.
+        // Avoid the word "Join": the story shows the central copy before it explains joins.
         Asked::Holdings if ctx.is_central() => ("Combine", vec!["Sum".into()]),
         Asked::Holdings => ("Join", vec!["Sum".into()]),
         Asked::Sectors => ("Join", vec!["Sum by sector".into(), "Sum".into()]),

@@ -80,9 +80,9 @@ fn fallback_parts(it: &Federation) -> Vec<Beat<Federation>> {
     }
     if it.hedge == Hedge::P95 && is_replicated {
         let hedge = part("hedge", hedges);
-        // Ask the question "whose rows count?" only if the `count-once` rule is on. With the rule
-        // off, the answer depends on timing, because the result may be computed before the second
-        // reply arrives.
+        // A hedged sub-query goes to two nodes, and the question asks whose rows count. Ask it only
+        // if the `count-once` rule is on. With the rule off, the answer depends on timing, because
+        // the result may be computed before the second node replies.
         all.push(if it.is_enabled(Line::CountOnce) {
             hedge.asking(text::WHOSE_ROWS, |_| true, whose_rows)
         } else {
@@ -101,7 +101,8 @@ fn fallback_parts(it: &Federation) -> Vec<Beat<Federation>> {
     all
 }
 
-/// Returns the story parts about price changes and the sale.
+/// Returns the story parts about price changes, and about the manager's sale of shares at a price
+/// that may be stale.
 fn market_parts(it: &Federation) -> Vec<Beat<Federation>> {
     let (is_replicated, is_sellable) = (it.replicas > 1, it.is_sellable());
     let mut all = Vec::new();

@@ -1,6 +1,8 @@
-//! Triggers for the story parts about outcomes: a result, a violated guarantee, and the end of a
-//! measured workload. They collect the facts for their captions, such as how long the sub-queries
-//! would take one by one.
+//! The story parts about outcomes: a query's result, a violated guarantee, and the end of a
+//! measured workload. Collects the facts for their captions, such as how long the sub-queries would
+//! take one by one.
+//!
+//! A part's function returns its caption if the part occurs at the current event.
 
 use super::questions::has_several_sub_queries;
 use super::{Now, received_result};
@@ -50,7 +52,7 @@ pub(super) fn result(now: &Now) -> Option<String> {
 pub(super) fn wait_times(now: &Now, result: &Answer) -> Option<(Span, Span)> {
     let last: Option<&FinishedQuery> = now.world.node(ENGINE).engine()?.last.as_deref();
     let FinishedQuery { running, .. } = last.filter(|it| it.answer.number == result.number)?;
-    // A sub-query that returned no rows counts as lasting until the result was computed.
+    // A sub-query whose rows never arrived counts as lasting until the result was computed.
     let latencies = running.sub_queries.iter().filter_map(|sub| match sub.reply() {
         Some(reply) => Some(reply.latency.0),
         None => sub.attempts.first().map(|attempt| result.finished_at.since(attempt.sent).0),

@@ -53,7 +53,9 @@ fn questions_are_answered_by_the_run() {
     assert_eq!(answers("freshness=3s"), all(0, 1, 0));
 }
 
-/// The primary of Feed B answers the hedged request, and Feed A is missing without a hedge.
+/// The question "whose rows count?" is only about the hedged sub-query, which Feed B's primary
+/// answers. Feed A is missing from the same result, but was not hedged, so it must not affect the
+/// answer.
 #[test]
 fn the_hedge_question_ignores_other_missing_sources() {
     let query = "hedge=p95&freshness=1s&skip=all&do=1.9s.crash.FB2~1.9s.crash.FA1~2s.ask.M";
@@ -221,8 +223,8 @@ fn a_source_is_dropped_silently() {
     assert_eq!(metric(&trace, "partial"), 0.0);
 }
 
-/// In a burst, one step of the engine can finish one query and start the next. The guarantee must
-/// therefore examine all notes of a step.
+/// In a burst of queries, one step of the engine can finish one query and start the next. The check
+/// for unreported missing sources must therefore examine all notes of a step.
 #[test]
 fn every_result_of_a_burst_is_checked() {
     let link = "workload=burst&latency=constant&join=hash&workers=1&mistake=silent&replicas=1&\
@@ -301,8 +303,9 @@ fn the_story_parts_follow_the_settings() {
     assert!(!ids("").contains(&"next-replica"), "parts that did not occur are not listed");
 }
 
-/// The guarantees `tried`, `forward`, `order` and `traced` hold when messages are duplicated, lost
-/// or reordered, as long as their rules are on.
+/// Duplicated, lost or reordered messages break no guarantee. In particular, all replicas are asked
+/// before a source counts as missing (`tried`), and no replica goes back to older data (`forward`).
+/// No order is executed twice (`order`), and every row names its source (`traced`).
 #[test]
 fn updates_and_orders_may_come_late_and_twice() {
     for seed in 0..12 {

@@ -231,7 +231,7 @@ impl fmt::Display for Note {
 pub fn note(lesson: &Federation, note: &Note) -> String {
     match note {
         Note::Sent { source, why: Why::First, id, .. } => {
-            // Query number 0 is the central copy, which fetches each table with its own sub-query.
+            // Query number 0 copies all tables to the engine, with one sub-query per table.
             let verb = if id.query == 0 { "copies a table of" } else { "asks" };
             format!("It {verb} {}.", lesson.source_name(*source))
         }

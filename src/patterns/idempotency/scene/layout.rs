@@ -10,6 +10,7 @@ pub(super) type TrackPair = [Track; 2];
 
 pub(super) struct Layout {
     pub room: Room,
+    /// The point where Ana, the customer, stands.
     pub feet: Point,
     pub bubble: Rect,
     pub phone: Rect,

@@ -1,6 +1,6 @@
-//! The scene of a card payment, and its description for screen readers. This file assembles the
-//! parts, decides when a parcel counts as missing, and defines the flags (cues) with which a
-//! chapter changes the scene, such as the example of a late retry with an expired key.
+//! Assembles the scene of a card payment, and its description for screen readers. Decides when a
+//! parcel counts as missing. Also defines the flags (cues) with which a chapter changes the scene.
+//! For example, one cue shows a late retry with an expired key.
 //!
 //! The scene shows the customer Ana with her phone and card, the payment service with its database,
 //! and the warehouse. A panel shows the tally: the numbers of requests, charges and parcels for her
@@ -43,13 +43,15 @@ pub(super) const STORAGE: &str = "storage";
 pub(super) const LOOKUP: &str = "lookup";
 /// Cue: show how the wait grows with each retry, in place of the tally.
 pub(super) const BACKOFF: &str = "backoff";
-/// Cue: show which of the service's two writes a transaction covers, in place of the tally.
+/// Cue: show that a transaction covers saving the charge but not telling the warehouse, in place of
+/// the tally.
 pub(super) const TWO_WRITES: &str = "two-writes";
 /// Cue: draw a frame around the rows that one transaction saves.
 pub(super) const TRANSACTION: &str = "transaction";
 /// Cue: draw the outbox that this run lacks, and list its benefits in place of the tally.
 pub(super) const REMEDY: &str = "remedy";
-/// Cue: draw a labeled example, in which the retry of this run arrives after its key has expired.
+/// Cue: show what would happen if Ana's retry arrived after its key had expired. This does not
+/// happen in the run, so the scene labels it as an example.
 pub(super) const EXPIRY: &str = "expiry";
 
 /// The color of Ana and her things.
@@ -63,7 +65,8 @@ struct View<'s> {
     service: Cow<'s, Service>,
     /// Ana's latest purchase.
     purchase: Option<Purchase>,
-    /// The charges whose OrderPaid a crash has erased for good.
+    /// The charges that will never ship, because a crash erased their OrderPaid message to the
+    /// warehouse.
     lost_orders: Vec<ChargeId>,
     /// The requests for Ana's latest purchase, with their replies.
     exchanges: Vec<Exchange>,

@@ -174,7 +174,8 @@ fn outbox(view: &View<'_>) -> Option<Entry> {
     })
 }
 
-/// Returns the content of the memory, or `None` if it is drawn as one slot for each worker.
+/// Returns the content of the service's memory. Returns `None` if the memory should instead show
+/// one slot per worker, which happens only in runs with a crowd of other customers.
 fn memory(view: &View<'_>) -> Option<Entry> {
     let is_down = view.is_down(SERVICE);
     let jobs: Vec<_> = view.service.running.values().filter(|_| !is_down).collect();

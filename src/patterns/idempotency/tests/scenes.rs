@@ -13,7 +13,7 @@ fn scene(query: &str, event: u32, room: Room) -> Scene {
     stage::scene(&run(query), event, room, &Direction::default()).expect("a scene")
 }
 
-/// Returns the labels of the capsules, from top to bottom.
+/// Returns the labels of the capsules (the drawn messages), from top to bottom.
 fn labels(scene: &Scene) -> Vec<&str> {
     let mut capsules: Vec<_> = scene.visible_capsules().collect();
     assert!(capsules.iter().all(|it| it.form != Form::Dot), "{:?}", scene.room);

@@ -1,6 +1,6 @@
 //! Draws the chart in the panel "Each node over time". Each replica has a bar that shows which
-//! addresses it held and when it was down. Marks show the latest save, failover and reload, and the
-//! time axis grows with the run.
+//! delivery addresses it stored and when it was down. Marks show the latest save, failover and
+//! reload (a shopper's read). The time axis grows with the run.
 
 use super::{View, icons};
 use crate::draw::text::{self, MIN_SIZE};
@@ -135,8 +135,8 @@ impl Chart<'_> {
             segments.push(segment(format!("bar-{}-{number}", id.0), frame, address.as_ref()));
             left += width;
         }
-        // Add an invisible segment at the end of the bar, with the key of the next segment. When
-        // the real one appears, it then grows from there without a gap.
+        // Prepare the animation of the next segment: add an invisible placeholder with its key at
+        // the end of the bar. The real segment then grows from there without a gap.
         let (key, tip) =
             (format!("bar-{}-{}", id.0, changes.len()), Rect { x: left, width: 0.0, ..row });
         let address = changes.last().and_then(|(_, address)| address.as_ref());

@@ -7,7 +7,7 @@ use crate::patterns::leader_follower::cast::letter;
 use crate::sim::NodeId;
 
 /// Returns the node that the current sketch is about, and the words that complete its "What if"
-/// question.
+/// question. In "What if C had it?", "it" is the write that was lost in the failover.
 fn hypothesis(view: &View<'_>) -> Option<(NodeId, &'static str)> {
     if view.shot.has_cue(CAP_CHOICE) {
         Some((view.leader().0, "is cut off"))

@@ -13,7 +13,8 @@ pub(super) struct Layout {
     pub(super) nodes: Vec<Rect>,
     pub(super) coordinators: Vec<Rect>,
     pub(super) store: Rect,
-    /// The barrier in front of the store, from post to post.
+    /// The gate in front of the store, which depicts the check of fencing tokens. Includes both
+    /// gateposts.
     pub(super) gate: Rect,
     /// The center of the chip (a small label) that says whether the store accepted or rejected a
     /// write. `None` if there is no room for it.

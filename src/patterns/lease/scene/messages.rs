@@ -1,6 +1,7 @@
 //! Draws the messages with their short labels, colors and fencing tokens, and the tracks that they
-//! travel on. Hides distracting messages and unused tracks, and highlights the path of a trade's
-//! price or a late write. The messages' full names are in `text/names.rs`.
+//! travel on. Hides distracting messages and unused tracks. Highlights the path by which a price
+//! reached a trader, and the path of a late write (one from a former lease holder). The messages'
+//! full names are in `text/names.rs`.
 
 use super::{SceneContext, cue};
 use crate::draw::{CapsuleContent, Color, Progress, Room, Scene};
@@ -37,6 +38,8 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
         if is_decision && sent.sent_by == ctx.shot.event {
             continue;
         }
+        // Messages between nodes and coordinators, whose ids are below the store's, would distract
+        // from a late write.
         let is_distraction = has_late_write && sent.from.max(sent.to) < ctx.lease.store();
         if is_distraction && ctx.shot.has_cue(cue::ONLY_WRITE) {
             continue;

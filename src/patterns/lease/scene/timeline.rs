@@ -1,6 +1,6 @@
-//! Draws the panel "The lease over time", with its time range and ticks, a limited number of bars,
-//! and marks for pauses, crashes and the safety margin. Also words the conclusion below the bars,
-//! such as "The pause outlasted the lease".
+//! Draws the panel "The lease over time", which shows who held the lease when. It has a time axis
+//! with ticks, a limited number of bars, and marks for pauses, crashes and the safety margin. A
+//! conclusion follows below the bars, such as "The pause outlasted the lease".
 //!
 //! The panel has two rows of bars on one time axis. The upper row shows when each holder uses the
 //! lease. The lower row shows when the coordinators reserve the lease. The period that a bar
@@ -23,7 +23,7 @@ const PITCH: f64 = 24.0;
 struct Timeline<'t> {
     ctx: &'t SceneContext<'t>,
     terms: &'t [Term],
-    /// The terms that holders measured, without those of the coordinators.
+    /// The terms of the upper row, in which a holder uses the lease.
     held: Vec<&'t Term>,
     /// The area of the upper row, which shows the holders' terms.
     row: Rect,
@@ -42,9 +42,9 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let to = Time(latest.clamp(now.0 + length / 25, now.0 + 2 * length));
     let from = Time(to.0.saturating_sub(length * 5 / 2));
     terms.retain(|term| term.to > from);
-    // `start_event` is part of a bar's item key, which must stay stable between scenes. For a long
-    // term, `start_event` keeps changing, because `terms::recent` looks back only a limited
-    // distance. So set `start_event` to 0 for every term that began before the visible range.
+    // A bar's key includes `start_event`, and must stay the same from scene to scene. But the
+    // `start_event` of a long term keeps changing, because `terms::recent` looks back only a
+    // limited time. So use 0 for every term that began before the visible range.
     terms.iter_mut().filter(|term| term.from < from).for_each(|term| term.start_event = 0);
     let terms = &terms[terms.len().saturating_sub(TERMS_MAX)..];
 
@@ -197,8 +197,9 @@ impl Timeline<'_> {
         ticks
     }
 
-    /// Finds the most recent term in which its holder's latest pause began. Returns the node, the
-    /// start of the pause, its end (or the current time if it is not over), and the term.
+    /// Finds a pause that began while the paused node was using the lease. Searches the newest
+    /// terms first, and considers only each node's latest pause. Returns the node, the start of the
+    /// pause, its end (or the current time if it is not over), and the term.
     fn pause(&self) -> Option<(NodeId, Time, Time, &Term)> {
         self.held.iter().rev().find_map(|held| {
             let (from, to) = self.ctx.pause(held.by)?;
@@ -284,7 +285,8 @@ impl Timeline<'_> {
                 (format!("No writes for {gap} after the crash"), Color::Ink)
             }
             (_, Some(_)) => line(NO_OVERLAP, Color::Answer),
-            // Until the reply arrives, only the coordinator counts the renewed lease.
+            // While a reply to a renewal is in flight, the coordinator has extended its term but
+            // the holder has not. The difference is then not the safety margin.
             (_, None) if self.awaits_reply(last.by) => {
                 line("A reply is on its way to the holder", Color::Soft)
             }

@@ -60,10 +60,10 @@ fn no_write_of_the_old_holder_follows_a_release() {
     let mut finished = 0;
     for seed in 0..120_u64 {
         let work = [0, 20, 300, 900][(seed % 4) as usize];
-        let keeping = ["single", "durable", "replicated"][(seed % 3) as usize];
+        let coordinator = ["single", "durable", "replicated"][(seed % 3) as usize];
         let fate = ["0.delay.A-S.2.7s", "0.drop.A-S.2", "0.drop.S-A.2", "0.dup.A-S.2"];
         let query = format!(
-            "work={work}ms&fencing=off&coordinator={keeping}&skip=all&seed={seed}&\
+            "work={work}ms&fencing=off&coordinator={coordinator}&skip=all&seed={seed}&\
              do=1s.update.A.95~1.01s.update.A.94~{}ms.release.A~{}~6s.update.B.96~9s.read.T1.B",
             1_000 + 37 * (seed % 29),
             fate[(seed / 4 % 4) as usize]
@@ -84,24 +84,24 @@ fn no_write_of_the_old_holder_follows_a_release() {
 /// A late reply to a renewal must not make the node a holder again.
 #[test]
 fn a_renewal_under_way_does_not_outlive_the_release() {
-    for keeping in ["single", "durable", "replicated"] {
+    for coordinator in ["single", "durable", "replicated"] {
         for ms in (1_980..2_120).step_by(5) {
             let observed = observe(&format!(
-                "coordinator={keeping}&latency=constant&skip=all&do={ms}ms.release.A"
+                "coordinator={coordinator}&latency=constant&skip=all&do={ms}ms.release.A"
             ));
             let released_at = first!(observed, "A", Note::Lost { why: Loss::Released, .. });
             assert_eq!(released_at, ms * 1_000, "nothing was open");
             let held = times!(observed, "A", Note::Holds { .. });
             let again = held.into_iter().find(|time| *time > released_at);
-            assert!(again.is_none_or(|time| time >= released_at + 5_000_000), "{keeping} {ms}");
+            assert!(again.is_none_or(|time| time >= released_at + 5_000_000), "{coordinator} {ms}");
             first!(observed, "B", Note::Holds { tenure: Tenure::New, .. });
             assert_no_violations(&observed);
         }
     }
 }
 
-/// The store is down, so the write stays pending. The lease expires instead of being released, and
-/// the next holder waits for the expiry.
+/// Node A is asked to release its lease, but cannot finish its pending write because the store is
+/// down. It lets the lease expire instead, and the next holder waits for the expiry.
 #[test]
 fn a_node_that_cannot_finish_lets_the_lease_expire() {
     let observed =

@@ -1,5 +1,5 @@
-//! Tests how versions are ordered, and when an update is lost. Also tests that event captions agree
-//! with the cards that show the clinics' state.
+//! Tests which of two writes to a patient's chart wins, and when an update is lost. Also tests that
+//! event captions agree with the cards that show the clinics' state.
 
 use super::{answers, assert_holds, assert_violated, metric, part_text, promised, run};
 use crate::patterns::quorum::guarantees::{CONVERGED, FRESH, LINEARIZABLE};
@@ -156,9 +156,9 @@ fn events_and_cards_agree() {
                 assert_eq!(shown.badge, text::badge(copy, |_| names_clinic), "{query}");
                 with_clinic += usize::from(shown.badge != text::badge(copy, |_| false));
                 let caption = &trace.record(now.step.index).text;
-                let newer = [true, false]
+                let captions = [true, false]
                     .map(|newer| text::own_message(now.protocol, to, message, copy, newer));
-                assert!(newer.contains(caption), "{query}: {caption}");
+                assert!(captions.contains(caption), "{query}: {caption}");
                 checked += 1;
             });
         }

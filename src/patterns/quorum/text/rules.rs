@@ -1,4 +1,5 @@
-//! Explains why each rule of the algorithm exists.
+//! The learner-facing explanation of why each rule of the quorum algorithm exists, by rule id. A
+//! rule is a line of the pseudocode that the learner can switch off.
 
 pub(crate) const RULES: &[(&str, &str)] = &[
     (

@@ -53,7 +53,8 @@ impl Cart {
             let tag = paint(Shape::rect(frame, 4.0).stroke(color, 1.1));
             return Item::new(format!("tag-{key}"), frame).shapes([tag, label(center)]);
         }
-        // The outline is relative to the frame, so that it slides along with the number.
+        // Give the basket's path relative to the frame. When the cart moves in an animation, the
+        // basket then moves together with its number.
         let right = width.round() as u32;
         let basket = format!("M4 4H{}l-3 20H7z", right - 1);
         let wheel = |x| Shape::circle(frame.at(x, 29.0), 2.4).solid(color);

@@ -30,13 +30,14 @@ use shopper::ShopperRequest;
 
 pub(super) use shopper::poster;
 
-/// Cue: hide the words about maps and moves, which the story has not introduced yet.
+/// Cue: hide the labels about the map of cart owners and about moving carts, because the story has
+/// not introduced them yet.
 pub(super) const NO_MOVE: &str = "no-move";
 /// Cue: keep showing the answer to Ana's request after it has arrived.
 pub(super) const SHOW_ANSWER: &str = "show-answer";
 /// Cue: mark every cart that is stored on a node that no longer owns it.
 pub(super) const MISPLACED: &str = "misplaced";
-/// Cue: compare the ring with one that has a single point for each node.
+/// Cue: compare the hash ring with a ring without virtual nodes, which has one point per node.
 pub(super) const COMPARE_POINTS: &str = "compare-points";
 /// Cue: mark the arc from Ana's cart to the next point on the ring.
 pub(super) const TRACE_KEY: &str = "trace-key";
@@ -105,7 +106,8 @@ impl View<'_> {
         self.store.settings.traffic > 0 && self.shopper_request.is_none()
     }
 
-    /// Returns the cart to highlight: the hot cart, or the one that Ana asked for.
+    /// Returns the cart to highlight. With a crowd, that is the hot (most requested) cart, if there
+    /// is one. Otherwise it is the cart that Ana last asked for, or her own.
     fn highlighted_cart(&self) -> Option<Key> {
         let hashing = &self.store.hashing;
         if self.shows_crowd() {

@@ -31,7 +31,7 @@ pub(super) struct Layout {
     pub room: Room,
     /// The radius of a node.
     pub radius: f64,
-    /// Whether there is a second line under a node's role.
+    /// Whether there is room for a second line of text under a node's role, such as "leader".
     pub has_second_line: bool,
     pub nodes: Vec<Point>,
     /// The box around the centers of the nodes.
@@ -150,19 +150,19 @@ impl Layout {
         for track in BENDS.into_iter().map(bent).filter(|it| it.length() >= self.min_track_length())
         {
             let samples = (1..16).map(|step| track.at(f64::from(step) / 16.0));
-            let hits = samples.map(|point| self.obstacles_at(point, [from, to])).sum();
-            if hits == 0 {
+            let penalty = samples.map(|point| self.penalty_at(point, [from, to])).sum();
+            if penalty == 0 {
                 return track;
             }
-            if best.as_ref().is_none_or(|(fewest, _)| hits < *fewest) {
-                best = Some((hits, track));
+            if best.as_ref().is_none_or(|(lowest, _)| penalty < *lowest) {
+                best = Some((penalty, track));
             }
         }
         best.map_or_else(|| bent(300.0), |(_, track)| track)
     }
 
     /// Returns the penalty for a track between `ends` that passes through `point`.
-    fn obstacles_at(&self, point: Point, ends: [Point; 2]) -> usize {
+    fn penalty_at(&self, point: Point, ends: [Point; 2]) -> usize {
         let dot = Rect::around(point, 0.0, 0.0);
         let is_near = |it: &&Point| it.distance(point) < self.radius + 14.0 && !ends.contains(it);
         let is_outside = !self.room.area().grown(-6.0).contains(dot);
@@ -231,7 +231,8 @@ fn grid(raft: &Raft, room: Room) -> Grid {
         return Grid { frame, cells, row_height: pitch, columns };
     }
     // Without replication, no vote or replica counts are shown below the table, so remove their
-    // space. Also give up two columns, so that each node's machine state fits as a word.
+    // space. Also give up two columns, to make room for a word beside the icon of each node's
+    // machine state.
     cells.width -= 2.0 * cells.width / f64::from(columns);
     frame.height = cells.bottom() + 8.0 - frame.y;
     Grid { frame, cells, row_height: pitch, columns: columns - 2 }

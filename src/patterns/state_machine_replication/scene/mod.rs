@@ -1,6 +1,6 @@
-//! The Raft scene: the factory machine, the ring of nodes and the table of logs. This file
-//! assembles it, and has the colors of the terms, the summary for screen readers, and the picture
-//! for the home page.
+//! Assembles the Raft scene: the factory machine, the ring of nodes and the table of logs. Also has
+//! the colors of the election terms, the summary for screen readers, and the picture for the home
+//! page.
 
 mod factory;
 mod factory_state;
@@ -29,9 +29,9 @@ use factory_state::{Condition, FactoryState};
 use layout::Layout;
 pub(super) use remarks::cue;
 
-/// Cue that simplifies the scene for chapters. Messages that a chapter does not explain become
-/// dots. The operator, the event stream and the database are hidden, except that the operator
-/// appears after sending a request in a run without replication.
+/// A cue (an instruction from a chapter to the scene) that simplifies the scene. Messages that the
+/// chapter does not explain become dots. The operator, the event stream and the database are
+/// hidden. In a run without replication, the operator appears once it has sent a request.
 pub(super) const GUIDED: &str = "guided";
 /// Cue: label one of the election timers.
 pub(super) const TIMER: &str = "timer";

@@ -11,7 +11,7 @@ use crate::sim::NodeId;
 
 /// The cues that select a remark. Some also change the rest of the scene.
 pub(in crate::patterns::state_machine_replication) mod cue {
-    /// States the job of the two nodes without replication.
+    /// Introduces the setup without replication, in which two nodes control one machine.
     pub const TWO_NODES: &str = "two-nodes";
     /// States how many crashes clusters of odd and even size survive.
     pub const ODD_SIZE: &str = "odd-size";
@@ -25,19 +25,21 @@ pub(in crate::patterns::state_machine_replication) mod cue {
     pub const NO_OP: &str = "no-op";
     /// Explains a committed entry, and the dots that stand for routine messages.
     pub const ROUTINE: &str = "routine";
-    /// Explains a dashed entry and a vibration reading.
+    /// States that a dashed log entry is not committed yet, and that “5 mm/s” is a vibration
+    /// reading.
     pub const APPENDING: &str = "appending";
-    /// Explains the check marks and a vibration reading.
+    /// States that a check mark on a log entry means "reported as stored", and that “5 mm/s” is a
+    /// vibration reading.
     pub const CONFIRMED: &str = "confirmed";
     /// Marks the node that has restarted.
     pub const RESTARTED: &str = "restarted";
-    /// States the rule by which the leader won its votes.
+    /// States that the leader's log is up to date, and that voters reject an older log.
     pub const UP_TO_DATE: &str = "up-to-date";
     /// Marks the leader that steps down, and hides routine traffic.
     pub const STEPS_DOWN: &str = "steps-down";
     /// Shows the entries that were just removed, and the messages that replace them.
     pub const OVERWRITTEN: &str = "overwritten";
-    /// States how many tries the alert took, and for how long the machine overheated.
+    /// States how often the sensor had to send its alert, and for how long the machine overheated.
     pub const TRIES: &str = "tries";
     /// Shows where the partition was, and what each side could do.
     pub const RECAP: &str = "recap";

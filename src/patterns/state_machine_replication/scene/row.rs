@@ -38,6 +38,8 @@ impl Window {
         let logs: Vec<&Log> = ctx.servers().map(|(id, server)| ctx.log_of(id, server)).collect();
         let longest = logs.iter().map(|log| log.last().index).max().unwrap_or(0);
         let hidden = longest.saturating_sub(grid.columns);
+        // Switch to dense tiles if two logs conflict at an index that would otherwise be out of
+        // view.
         let conflict = |a: &Log, b: &Log| {
             let index = hidden.min(a.last().index).min(b.last().index);
             a.term(index).zip(b.term(index)).is_some_and(|(a, b)| a != b)

@@ -146,8 +146,8 @@ fn rejected(now: &Now<'_>) -> Option<String> {
 }
 
 /// Returns the leader that has just stepped down, its term and the reason. Candidates emit
-/// `StepsDown` too, but another part covers them. A leader is recognized by the fact that it also
-/// stops its heartbeat timer.
+/// `StepsDown` too, and are ignored here. A leader differs from them in that it also stops its
+/// heartbeat timer.
 fn former_leader(now: &Now<'_>) -> Option<(NodeId, u32, Why)> {
     let ends = Effect::Disarm(Timer::Heartbeat);
     let effects = &now.step.applied.effects;

@@ -1,4 +1,5 @@
-//! Checks each of the pattern's numbered claims against the experiments that demonstrate it.
+//! Tests the pattern's numbered claims, such as claim 4: a minority commits nothing. Each test runs
+//! the experiments (preset links) that demonstrate the claim.
 
 use super::{Observed, announces, has_part, link, run};
 use crate::lesson::Latency;
@@ -270,7 +271,8 @@ fn claim_10_a_rejoining_node_disrupts_without_prevote() {
     assert_no_violations(&with.trace);
 }
 
-/// `paper.rs` checks the events of these runs. This test checks that the story narrates them.
+/// Checks that the story narrates the runs that reproduce Figures 7 and 8 of the Raft paper.
+/// `paper.rs` checks their events.
 #[test]
 fn figures_7_and_8_are_narrated() {
     for (id, parts) in [

@@ -1,6 +1,8 @@
 //! Detects the failures that the story narrates: a crash, a restart, a node in doubt, a wait for a
 //! lock, or a skipped rule. Also decides when to ask the learner about them, and which answer is
 //! right. The wording is in `text/story/`.
+//!
+//! A participant is *in doubt* if it has prepared a transaction and has not learned the decision.
 
 use super::{Now, find_note, in_doubt, name, tx_history};
 use crate::patterns::kit::faults::crashed;
@@ -41,6 +43,7 @@ pub(super) fn leaves_doubt(now: &Now) -> bool {
     crashed(now) == Some(COORDINATOR) && !decision_in_flight && !in_doubt(now).is_empty()
 }
 
+/// Answers the question of what the nodes in doubt do while the coordinator is down.
 pub(super) fn in_doubt_answer(now: &Now) -> Option<usize> {
     const ASK: usize = 0;
     const ABORT: usize = 1;
@@ -86,6 +89,7 @@ pub(super) fn can_be_answered(now: &Now) -> bool {
     first_ask(now).is_some() && (asks_others || now.world.is_up(COORDINATOR))
 }
 
+/// Answers "A node in doubt has asked for the decision. What will happen next?"
 pub(super) fn responder_answer(now: &Now) -> Option<usize> {
     const THE_COORDINATOR: usize = 0;
     const ANOTHER_NODE: usize = 1;

@@ -8,7 +8,7 @@ use crate::run::trace::{RecordKind, StretchKind};
 use crate::sim::time::parse_us;
 use crate::sim::{NodeId, Time};
 
-/// The duration of a forced write without an override.
+/// The duration of a forced write, unless a `disk` intervention overrides it.
 const DEFAULT_FORCE_US: u64 = 10_000;
 
 /// Returns the `disk` interventions in order, each as its time, its node and the new duration of a
@@ -27,8 +27,8 @@ fn disk_overrides(interventions: &str) -> Vec<(u64, NodeId, u64)> {
 /// Returns the time at which a forced write becomes durable, in microseconds. `node` requested the
 /// write at `requested_at`. An override during the write changes its total duration, but cannot
 /// move its end into the past.
-fn durable_at(requested_at: u64, node: NodeId, settings: &[(u64, NodeId, u64)]) -> u64 {
-    let overrides = settings.iter().filter(|(_, target, _)| *target == node);
+fn durable_at(requested_at: u64, node: NodeId, all_overrides: &[(u64, NodeId, u64)]) -> u64 {
+    let overrides = all_overrides.iter().filter(|(_, target, _)| *target == node);
     let before = overrides.clone().rfind(|(time, ..)| *time < requested_at);
     let mut due = requested_at + before.map_or(DEFAULT_FORCE_US, |(.., duration)| *duration);
     for (time, _, duration) in overrides.filter(|(time, ..)| *time >= requested_at) {
@@ -42,14 +42,14 @@ fn durable_at(requested_at: u64, node: NodeId, settings: &[(u64, NodeId, u64)]) 
 #[track_caller]
 fn check(interventions: &str, min_writes: usize) -> Trace {
     let trace = run(&format!("latency=constant&force=10ms&do={interventions}"));
-    let settings = disk_overrides(interventions);
+    let all_overrides = disk_overrides(interventions);
     let mut writes = 0;
     for record in trace.records.iter().filter(|record| record.kind == RecordKind::Forced) {
         let requested_at = trace.record(record.cause.expect("a forced write has a cause")).time.0;
         let node = record.node.expect("a disk is at a node");
         assert_eq!(
             record.time,
-            Time(durable_at(requested_at, node, &settings)),
+            Time(durable_at(requested_at, node, &all_overrides)),
             "{interventions}: asked at {requested_at}"
         );
         writes += 1;

@@ -1,4 +1,5 @@
-//! Tests each of the pattern's numbered claims by running its experiment and asserting the outcome.
+//! Tests the pattern's numbered claims, such as claim 3: last writer wins loses a like. Each test
+//! runs the experiment (a preset link) that demonstrates the claim, and asserts the outcome.
 //! Statistical claims are asserted over many seeds.
 
 mod algorithm;
@@ -295,8 +296,8 @@ fn claim_9_vectors_grow_with_the_number_of_servers() {
     };
     let all: Vec<f64> = (2..=6).map(bytes).collect();
     assert!(all.windows(2).all(|pair| pair[1] > pair[0] + 4.0), "{all:?}");
-    // A message carries at most two vectors (a state carries two and an ACK one), and each vector
-    // has at most one 12-byte entry per server. Check that bound for 2 and for 6 servers.
+    // A message with a server's state carries two vectors, and an ACK carries one. Each vector has
+    // at most one 12-byte entry per server. Check the resulting bound for 2 and for 6 servers.
     assert!(all[0] < 2.0 * 2.0 * 12.0 && all[4] < 2.0 * 6.0 * 12.0, "{all:?}");
     assert!(all[4] > 2.0 * all[0], "{all:?}");
     assert!(metric(&run(link("six-servers")), "clock_bytes") > Some(all[0]));

@@ -168,7 +168,8 @@ pub fn merge(who: NodeId, comparison: &Comparison) -> String {
 pub enum NewerReason {
     /// It includes all updates of the other version.
     Includes,
-    /// Its sum is larger. This only counts as newer if the `by-entry` rule is off.
+    /// The sum of its entries is larger. Versions are compared this way only if the `by-entry` rule
+    /// is off.
     BySum,
     /// Its entries are larger, but the `own-entry` or `new-entry` rule is off, so it may still lack
     /// updates of the other version.

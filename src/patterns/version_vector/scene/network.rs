@@ -87,7 +87,7 @@ fn partition(ctx: &SceneContext<'_>) -> Vec<Item> {
             x = crossing.x;
         }
     }
-    // In the presenting room, leave space for the speech bubble beside Warehouse C.
+    // In the layout for presentations, leave space for the speech bubble beside Warehouse C.
     let clearance = if layout.room == Room::Presenting { 96.0 } else { 0.0 };
     corners.push(Point::new(x, layout.stage.bottom() - clearance));
     let crack = Shape::line(&zigzag(&corners)).stroke(Color::Bad, 2.5);

@@ -38,8 +38,8 @@ fn stocks(scene: &Scene) -> [String; 3] {
     WAREHOUSES.map(|key| text_of(child(scene, key, "stock")))
 }
 
-/// Returns the number of crates in the warehouse `key` whose item key starts with `kind`, which is
-/// "crate" or "missing". A partly full crate counts as a fraction.
+/// Counts the crates of one `kind`, "crate" or "missing", in the warehouse whose item key is `key`.
+/// A partly full crate counts as a fraction.
 fn crates(scene: &Scene, key: &str, kind: &str) -> f64 {
     let all = child(scene, key, "crates").expect("a pile").children.iter();
     let share = |item: &Item| match item.shapes[0].geometry {

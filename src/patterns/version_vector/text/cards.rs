@@ -46,8 +46,8 @@ pub fn stock(shown: &ShownStock, version_count: usize) -> String {
 }
 
 /// Returns the summary line that a card shows in the main view, which has room for about 18
-/// characters. `missing` lists the known movements that the stock leaves out, and `version_count`
-/// is the number of versions in the record.
+/// characters. `missing` lists the movements (changes to the stock) that the warehouse knows of,
+/// but that `shown` does not count. `version_count` is the number of versions in the record.
 pub fn line(shown: &ShownStock, missing: &[Dot], version_count: usize) -> String {
     match (missing, shown) {
         ([only], _) => format!("{shown}, without {}", dotted(*only)),
@@ -66,7 +66,8 @@ pub fn stocks(stocks: &[i64]) -> String {
     }
 }
 
-/// Formats movements with their dots, such as "A.1 +20, B.1 −40".
+/// Formats changes to the stock, such as "A.1 +20, B.1 −40". Each follows its dot, the id of its
+/// write: "A.1" is the first write at warehouse A.
 pub fn movements(all: &SortedMap<Dot, i64>) -> String {
     let one = |(dot, delta): (&Dot, &i64)| format!("{} {}", dotted(*dot), signed(*delta));
     let all: Vec<String> = all.iter().map(one).collect();

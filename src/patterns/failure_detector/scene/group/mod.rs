@@ -1,9 +1,9 @@
 //! Assembles the scene of a SWIM group, and draws each member as a numbered disc. Chooses the
-//! member that the inset describes. Also chooses which messages get a label.
+//! member that the inset (detail panel) describes. Also chooses which messages get a label.
 //!
-//! The members monitor each other, with SWIM or with all-to-all heartbeats, and sit on an ellipse.
-//! The inset (detail panel) shows what the others believe about one member. If a ping to that
-//! member went unanswered, arrows show the indirect probe that followed.
+//! The members sit on an ellipse. They monitor each other with SWIM or with all-to-all heartbeats.
+//! The inset shows what the others believe about one member. If a ping to that member went
+//! unanswered, arrows show the indirect probe that followed.
 
 mod beliefs;
 mod connections;
@@ -46,8 +46,8 @@ pub(super) fn draw(
     let group = Group { detector, shot, ring: Ring::new(detector.swim.members, room)? };
     let subject = group.subject();
     let decided = group.latest_decision();
-    // When a member has just made a decision, hide a probe by any other member, which would
-    // distract from it.
+    // If a member has just made a decision, such as suspecting a peer, show only that member's
+    // probe. Another member's probe would distract from the decision.
     let probe = Probe::in_progress(&group, subject)
         .filter(|probe| decided.as_ref().is_none_or(|(id, _)| *id == probe.prober));
     let mut scene = Scene::new(room);

@@ -31,8 +31,8 @@ pub fn mismatch(who: NodeId, at: Position, hint: u32, is_in_flight: bool) -> Str
 pub enum TruncationEffect {
     /// No truncated entry was committed.
     Uncommitted,
-    /// None of the truncated entries was committed. Nodes may still have applied them, because in
-    /// this run nodes do not wait for the commit.
+    /// No truncated entry was committed. Nodes may still have applied them, because the rule to
+    /// apply only committed entries is switched off.
     Applied,
     /// At least one truncated entry was committed.
     Committed,

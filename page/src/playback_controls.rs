@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 /// Every event gets a mark on the scrubber if the index of the last event is at most this.
 const MARK_ALL: u32 = 80;
-/// Maximum number of marks that stay legible.
+/// Maximum number of marks on the scrubber. More could not be told apart.
 const MARKS_MAX: usize = 240;
 
 /// The playback bar at the bottom of a pattern's page.

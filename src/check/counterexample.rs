@@ -110,7 +110,8 @@ type Name = String;
 pub(crate) trait LinkRunner {
     /// Returns the nodes.
     fn cast(&self) -> &[Actor];
-    /// Runs `link` until `keep_going` returns false, and returns the messages sent so far.
+    /// Runs `link` until `keep_going` returns false, and returns the messages sent so far. `rest`
+    /// says whether the messages that the link does not mention are held or delivered.
     fn probe(
         &self,
         link: &Link,
@@ -150,7 +151,7 @@ fn slowdown(kind: RecordKind) -> (&'static str, [&'static str; 2]) {
     }
 }
 
-/// The policy for fsyncs and timers that would complete before their turn.
+/// The policy for fsyncs and timers that would complete earlier in the run than the path says.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 enum EarlyPolicy {
     /// Postpone them, so that the run follows the path exactly.

@@ -60,7 +60,7 @@ pub enum Timers {
 /// The discrete-time model of a timed check.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Pace {
-    /// The length of a tick, in true time.
+    /// The length of a tick in simulated time, regardless of any node's clock.
     pub tick: Span,
     /// The last tick to explore.
     pub ticks: u32,

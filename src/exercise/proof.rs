@@ -1,5 +1,5 @@
-//! Proves that an exercise cannot be solved with fewer interventions ("Can it be done with N?"), by
-//! an exhaustive search with a limit on the total number of states.
+//! Proves that N interventions are too few to solve an exercise ("Can it be done with N?"). The
+//! proof is an exhaustive search, with a limit on the total number of states.
 //!
 //! A proof must cover every answer (hand-in) that the grader would accept. That is possible for two
 //! kinds of exercise. If only settings may change, the `settings` module grades every combination

@@ -1,6 +1,6 @@
 //! Exports a run as JSON (`--json`). The other text exports share its wording for verdicts, for why
-//! a run ended and for why a message was lost. The fields of `cards` are named in
-//! `src/lesson/inspect.rs`, and those of `costs` in `src/lesson/metric.rs`.
+//! a run ended and for why a message was lost. Two parts of the document are defined elsewhere:
+//! `cards` in `src/lesson/inspect.rs`, and `costs` in `src/lesson/metric.rs`.
 //!
 //! docs/command-line.md describes the JSON schema, and tests keep the schema from changing. Fields
 //! may be added, but are never changed or removed.
@@ -327,7 +327,8 @@ impl<'t> Document<'t> {
     }
 }
 
-/// Returns the fact ids of an event's announcements, skipping those without one.
+/// Returns the stable id (`fact`) of each note that a node reported in this event, such as
+/// "commits". Skips notes without an id.
 fn facts(record: &Record) -> Vec<&'static str> {
     let facts = record.notes.iter().map(|note| note.fact);
     facts.filter(|fact| !fact.is_empty()).collect()

@@ -4,7 +4,8 @@
 
 use super::read::{Section, sections};
 
-/// The text of the questions, in the format of a closing page's `ask` sections.
+/// The text of the questions, in the same format as the `ask` sections in a pattern's
+/// `closing.txt`.
 pub const TEXT: &str = include_str!("texts/designs.txt");
 /// The topic of these questions in links and in saved progress, in place of a pattern's name.
 pub const TOPIC: &str = "designs";

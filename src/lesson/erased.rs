@@ -254,8 +254,8 @@ impl<L: Lesson> AnyLesson for Entry<L> {
     }
 }
 
-/// Returns the statement that the guarantee with this title was broken. It takes a title instead of
-/// an id, because surveys and comparisons identify guarantees by title.
+/// Returns the sentence that reports a violation of the guarantee with this title. It takes a title
+/// instead of an id, because surveys and comparisons identify guarantees by title.
 #[doc(hidden)]
 pub fn violation_by_title(lesson: &dyn AnyLesson, title: &str) -> String {
     let phrase = lesson.phrases().guarantees.iter().find(|phrase| phrase.title == title);

@@ -26,8 +26,8 @@ pub enum Cue<P: Protocol> {
     /// An intervention that happens a fixed delay after the first step at which the condition
     /// holds.
     Once(Condition<P>, Span, Intervention<P>),
-    /// A fault for the first message that matches the predicate, however many messages were sent
-    /// before it. The string describes the fault while the message is not yet known, such as "the
+    /// A fault for the first message that matches the predicate. The string describes the fault in
+    /// the list of interventions, which is made before any message is sent. An example is "the
     /// write to Clinic D is slow".
     Sent(MessagePredicate<P>, MessageFault, String),
 }
@@ -48,8 +48,8 @@ impl<P: Protocol> Cue<P> {
         Cue::Once(Box::new(when), wait, intervention)
     }
 
-    /// Applies the fault `fate` to the first message that matches `pick`. `description` describes
-    /// the fault while that message is not yet known.
+    /// Applies the fault `fate` to the first message that matches `pick`. `description` is the
+    /// fault's text in the list of interventions.
     pub fn sent(
         pick: impl Fn(NodeId, NodeId, &P::Message) -> bool + 'static,
         fate: MessageFault,
@@ -129,8 +129,8 @@ impl<'m, P: Protocol> Moment<'m, P> {
 /// A part of the story. It waits for a trigger and then narrates what happened. If the trigger
 /// never occurs, the story says so.
 pub struct Beat<P: Protocol> {
-    /// The part's id. A pattern without phrases puts the displayed title here, which must then be
-    /// true under all settings.
+    /// The part's id, under which `Lesson::phrases` has its title. A pattern that declares no
+    /// phrases puts the displayed title here, which must then be true under all settings.
     pub title: &'static str,
     /// The trigger: returns the narration if the part occurs at this moment.
     pub when: fn(&Moment<'_, P>) -> Option<String>,

@@ -25,8 +25,8 @@ pub struct Difference {
 }
 
 /// Returns the events that only one of two executions has. Two events are equal if they have the
-/// same host and text. Repetitions count: an event that occurs three times in one execution and
-/// once in the other differs twice.
+/// same host and text. Repetitions count: if an event occurs three times in one execution and once
+/// in the other, its two extra occurrences are returned.
 pub fn compare(first: &Execution, second: &Execution) -> Difference {
     let (one, other) = (SortedEvents::of(first), SortedEvents::of(second));
     let mut difference = Difference::default();

@@ -1,5 +1,6 @@
-//! `Entry`, one event as it is written in a log. Overlong texts and fields are cut here, as are the
-//! excerpts that notes quote. Placeholders such as `null` and `n/a` count as empty.
+//! `Entry`, one event as it is written in a log. Overlong texts and fields are cut here, and so are
+//! quotations from the log in notes and error messages. Placeholders such as `null` and `n/a` count
+//! as empty.
 
 use super::clocks::parse_clock;
 use super::columns::{Meaning, unit_of};
@@ -49,8 +50,8 @@ impl Entry {
             }
             return;
         }
-        // Colors were removed when the file was decoded, but a JSON string can hide more of them
-        // behind escapes such as `\u001b`.
+        // ANSI color codes were removed when the file was decoded, but a JSON string can hide more
+        // of them behind escapes such as `\u001b`.
         let kept = &trimmed[..trimmed.floor_char_boundary(TEXT_MAX)];
         let mut value: String = without_colors(kept).collect();
         if kept.len() < trimmed.len() {

@@ -1,6 +1,6 @@
-//! Builds an `Execution`, one run of the logged system, from parsed events: it reads their times,
-//! finds the arrows and orders the events. A log that starts with its newest event is reversed. A
-//! log without times, or with too many executions, gets a note.
+//! Builds an `Execution`, one run of the logged system, from parsed events. It reads their times,
+//! finds the messages (arrows) between them and orders them. A log that starts with its newest
+//! event is reversed. A note tells the user if the log has no times or too many executions.
 
 use super::draft::Draft;
 use super::entry::{Entry, is_blank};
@@ -63,7 +63,8 @@ impl Execution {
     }
 }
 
-/// Builds an execution from each draft. All of them get the `shared` notes.
+/// Builds an execution from each draft (the parsed entries of one run). All executions get the
+/// `shared` notes.
 pub(super) async fn build_all(
     mut drafts: Vec<Draft>,
     mut shared: Notes,
@@ -118,6 +119,7 @@ async fn build(mut draft: Draft, mut notes: Notes) -> Result<Execution, String> 
     let chronology = times.as_ref().unwrap_or(&file_order);
     let has_ids = entries.iter().any(|it| !it.message.is_empty() || !it.request.is_empty());
     let is_connected = has_clocks || has_ids || has_all_edges || !edges.is_empty();
+    // Match sends to receipts by their content only if the log has nothing better to link events.
     let key = if is_connected { Key::Id } else { Key::Content };
     let mut pairs = message_pairs::pair(&entries, &hosts, chronology, key, &mut notes).await;
     if !has_clocks && pairs.edges.is_empty() {

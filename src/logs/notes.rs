@@ -194,7 +194,8 @@ mod tests {
 
     const NAMES: [&str; 2] = ["a.log", "a.log.1"];
 
-    /// Returns the local line of a note about `line`, and whether it may be about each of `NAMES`.
+    /// Creates a note about `line`. Returns its line number within its file, and whether it may be
+    /// about each of the files in `NAMES`.
     fn locate_note(files: &Files, line: u32) -> (u32, [bool; 2]) {
         let mut notes = Notes { files: Rc::new(files.clone()), ..Notes::default() };
         notes.add_line(line, "a remark.");

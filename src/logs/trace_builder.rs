@@ -1,6 +1,6 @@
-//! Converts a log's ordered events into a `Trace`, which the diagram can draw. The events become
-//! records, after an added first one ("The log begins."). The arrows between them become messages,
-//! with labels such as "a call".
+//! Converts a log's ordered events into a `Trace`, which the diagram can draw. The trace starts
+//! with an extra record, "The log begins.", followed by a record for each event. The arrows between
+//! events become messages, with labels such as "a call".
 
 use super::CLOCKS_MAX;
 use super::clocks::PartialOrder;

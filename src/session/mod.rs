@@ -144,7 +144,8 @@ pub struct Session {
     pub beside: Option<NodeId>,
     /// The cut: a line across the diagram's lanes that selects a global state.
     pub cut: Option<Cut>,
-    /// During free play, the link at which the user left the story. `None` otherwise.
+    /// The link at which the user left the story for free play, which is exploring the run without
+    /// the story's guidance. `None` outside free play.
     pub story: Option<Rc<Link>>,
     /// The exercise that the run belongs to.
     pub exercise: Option<Rc<Exercise>>,
@@ -159,13 +160,15 @@ pub struct Session {
     storyboard: Option<&'static Storyboard>,
     /// The index of the chapter that this run belongs to.
     chapter: Option<usize>,
-    /// The index of the chapter that the reader edited to get this run.
+    /// The index of the chapter that the reader left by changing its run, such as by adding a
+    /// fault.
     left_chapter: Option<usize>,
     /// The link to the chapter and part that the reader saw last, while another run is open.
     left_part: Option<Rc<Link>>,
     /// The experiment (one of the pattern's prepared runs) that this run belongs to.
     experiment: Option<&'static Preset>,
-    /// The number of the chapter's parts at the current event that have not been shown yet.
+    /// Several story parts can belong to one event. This is the number of the current event's parts
+    /// that have not been shown yet.
     pending_parts: usize,
 }
 
@@ -204,7 +207,8 @@ impl Session {
         self.trace.complaints.iter().chain(&self.complaints)
     }
 
-    /// Returns the link for the address bar, without anything that the exercise itself defines.
+    /// Returns the link for the address bar. In an exercise, the link omits what the exercise
+    /// already implies, such as its initial settings.
     pub fn address(&self) -> Link {
         match &self.exercise {
             Some(exercise) => exercise.brief(&self.link),

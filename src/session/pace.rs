@@ -15,8 +15,8 @@ const SAME_TIME_MS: f64 = 250.0;
 /// Target for the maximum duration of playback. A run that would take longer at 1× starts at a
 /// higher speed.
 const PLAYBACK_MAX_MS: f64 = 240_000.0;
-/// Reading time stops shrinking above this playback speed, in percent. The gaps between events keep
-/// shrinking.
+/// The highest speed, in percent, that applies to the time for reading captions. Faster playback
+/// shortens only the gaps between events.
 const READING_SPEED_MAX: u16 = 200;
 /// Reading speed at 1×, in words per minute.
 const WORDS_PER_MINUTE: f64 = 200.0;
@@ -111,8 +111,8 @@ impl Session {
         if chosen { self.speed } else { next.speed }
     }
 
-    /// Returns the extra time for reading the current event's caption. It is 0 if the reader does
-    /// not follow the story, or if playback stops at this event anyway.
+    /// Returns the extra time for reading the current event's caption. It is 0 outside the story
+    /// (see `follows`), or if playback stops at this event anyway.
     fn reading_ms(&self) -> f64 {
         if self.follows() && !self.stops_at(self.cursor) {
             caption_ms(&self.trace, self.cursor) * self.pace.reading_fraction

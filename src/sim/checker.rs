@@ -164,8 +164,8 @@ impl<P: Protocol> Checker<P> {
         }
     }
 
-    /// Runs the search. Checks the properties named in `only`, or all promised properties if `only`
-    /// is empty.
+    /// Runs the search. Checks the properties named in `only`. If `only` is empty, checks all
+    /// properties that the protocol guarantees under its settings.
     pub fn explore(&self, only: &[&str]) -> Explored<P> {
         Search::new(Memoized::new(self.clone()), only).finish()
     }

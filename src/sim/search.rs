@@ -66,7 +66,7 @@ pub trait Space: Sized {
     fn successors(&self, state: &State<Self>, mv: &Move<Self::Protocol>) -> Vec<State<Self>>;
     /// Adds all successors of a state to `next`. The state is given by its `key`: the ids under
     /// which `parts` stores its nodes, history, messages and remaining state. Returns whether that
-    /// state is quiescent.
+    /// state is quiescent, meaning that `is_idle` is true for all of its moves.
     fn follow(&self, parts: &mut Parts<Self>, key: &[u32], next: &mut Successors) -> bool {
         let state = parts.state(key);
         let moves = self.moves(&state);
@@ -174,8 +174,8 @@ struct Visited {
 }
 
 impl<S: Space> Search<S> {
-    /// Starts a search of `space`. Checks the properties named in `only`, or all promised
-    /// properties if `only` is empty.
+    /// Starts a search of `space`. Checks the properties named in `only`. If `only` is empty,
+    /// checks all properties that the protocol guarantees under its settings.
     pub fn new(space: S, only: &[&str]) -> Self {
         Search::reduced(space, only, None)
     }
@@ -295,6 +295,7 @@ impl<S: Space> Search<S> {
     /// state's history has not been checked yet, and `Scope::World` if it has. Marks the history as
     /// checked.
     fn scope(&mut self, key: &[u32]) -> Scope {
+        // A key ends with the ids of the history, the messages and the remaining state.
         let history = key[key.len() - 3];
         let scope = if history < self.histories_checked { Scope::World } else { Scope::History };
         self.histories_checked = self.histories_checked.max(history + 1);
@@ -339,7 +340,8 @@ impl<S: Space> Search<S> {
         None
     }
 
-    /// Whether a message in flight in the state `key` may still restore `property`.
+    /// Whether delivering a message that is in flight in the state `key` could make the violated
+    /// `property` true again. For example, money in an undelivered message is not missing yet.
     fn may_be_restored(&self, property: &'static str, key: &[u32]) -> bool {
         let state = self.parts.state(key);
         self.space.moves(&state).iter().any(|mv| match mv {

@@ -1,8 +1,8 @@
 //! Listens for the start and end of a drag anywhere on the page. Releasing a key or committing a
 //! field's value also counts as an end.
 //!
-//! `Address` uses this to record a whole drag as one history entry, and to update the address bar
-//! as soon as the drag ends.
+//! `Address` uses this to record a whole drag, such as that of a slider, as one entry in the
+//! browser's history. It also updates the address bar as soon as the drag ends.
 
 use crate::browser::window;
 use wasm_bindgen::JsCast;

@@ -23,7 +23,8 @@ pub struct LegendProps {
     pub show: Callback<usize>,
 }
 
-/// The chart's legend with the values at the playhead, and a histogram of the chosen series.
+/// The chart's legend with the values at the playhead, and a histogram of one series (curve). The
+/// series of a hovered or selected node has priority.
 #[component]
 pub fn ChartLegend(props: &LegendProps) -> Html {
     let LegendProps { panel, chart: number, show } = props;

@@ -36,7 +36,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};
 
-/// Maximum zoom of the cards on the stage.
+/// Maximum zoom of the nodes' cards, which the stage shows if the pattern has no scene that fits.
 const CARD_ZOOM_MAX: f64 = 1.6;
 /// In a run with at most `FEW_NODES` nodes, the cards grow with the stage. If the stage is wider
 /// than `BASE_WIDTH` pixels, their zoom is at least the stage's width divided by `BASE_WIDTH`.
@@ -190,7 +190,7 @@ impl Renderer {
     /// Draws a frame on the canvas. Yields to the browser after rendering the stage and after
     /// rendering the diagram.
     pub async fn draw(&self, frame: Frame, caption: &Caption) -> Result<(), JsValue> {
-        let stage = self.scene(frame, caption).unwrap_or_else(|| self.stage(frame));
+        let stage = self.scene(frame, caption).unwrap_or_else(|| self.ring_of_cards(frame));
         pause(0.0).await;
         let diagram = self.diagram(frame);
         pause(0.0).await;
@@ -206,8 +206,8 @@ impl Renderer {
         self.context.draw_image_with_html_canvas_element(&self.canvas, 0.0, 0.0)
     }
 
-    /// Returns synthetic pixels in every theme color, for building the palette. Sampled frames
-    /// alone can miss colors that are rare or appear late.
+    /// Returns synthetic pixels in every theme color, to add to a GIF's palette. The palette is
+    /// built from a sample of the frames, which can miss colors that are rare or appear late.
     pub fn theme_pixels(&self) -> Vec<u8> {
         const REPEATS: usize = 1_000;
         let colors = self.caption_css.split('#').skip(1).filter_map(|rest| rest.get(..6));
@@ -248,7 +248,7 @@ impl Renderer {
         ))
     }
 
-    fn stage(&self, frame: Frame) -> String {
+    fn ring_of_cards(&self, frame: Frame) -> String {
         let (session, [left, top, area_width, area_height]) =
             (&self.session, self.size.layout().stage);
         let options = TopologyOptions {
@@ -264,7 +264,7 @@ impl Renderer {
 
     fn diagram(&self, frame: Frame) -> String {
         let [left, top, _, area_height] = self.size.layout().diagram;
-        // Hide later events, which would give answers away.
+        // Hide later events, which would give away what happens next.
         let until = Some(self.diagram.until.unwrap_or(frame.event).max(frame.event));
         let options = SpacetimeOptions { until, ..self.diagram.clone() };
         let scene = spacetime(&self.session.trace, frame.event, &options);

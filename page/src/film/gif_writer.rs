@@ -58,8 +58,8 @@ impl Histogram {
         );
         let mut chosen = Vec::new();
         while chosen.len() < COLORS {
-            let missed = all.iter().max_by_key(|(count, _, gap)| count * gap);
-            let Some((_, color, _)) = missed.copied().filter(|(_, _, gap)| *gap > 0) else {
+            let best = all.iter().max_by_key(|(count, _, gap)| count * gap);
+            let Some((_, color, _)) = best.copied().filter(|(_, _, gap)| *gap > 0) else {
                 break;
             };
             for (_, other, gap) in &mut all {

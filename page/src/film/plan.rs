@@ -111,8 +111,8 @@ impl Plan {
 /// followed.
 ///
 /// A stop is an event at which the story pauses. The range normally leads from the previous stop to
-/// the current one, as the "Next part" button plays it. A range without any message only introduces
-/// what follows. In that case, the range from the current stop to the next is preferred.
+/// the current one, as the "Next part" button plays it. If no message arrives or is lost in that
+/// range, there is little to watch, so the range from the current stop to the next is preferred.
 pub fn part_range(session: &Session) -> (u32, u32) {
     let (first, last) = whole_range(session);
     if !session.follows() {
@@ -238,8 +238,8 @@ fn gaps(trace: &Trace, from: u32, to: u32, moving_ms: u32) -> Vec<u32> {
             gap
         }
     };
-    // GIF delays are in hundredths of a second, and programs differ in how they play delays below
-    // 0.05 s.
+    // Round down to 10 ms, the unit of GIF delays. Use at least 50 ms, because programs differ in
+    // how they play shorter delays.
     gaps.into_iter().map(|gap| (scaled(gap) / 10 * 10).max(FRAME_MS / 2)).collect()
 }
 
@@ -399,7 +399,7 @@ mod tests {
         assert!((15_000..28_000).contains(&film.ms()), "{}", film.ms());
     }
 
-    /// A part's caption is its text, even where the page asks a question.
+    /// A film shows the text of each story part, but not the question that the page asks there.
     #[test]
     fn a_film_asks_nothing() {
         let session = open("quorum");

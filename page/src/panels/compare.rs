@@ -45,9 +45,8 @@ pub struct Compare {
     is_open: bool,
     /// Whether rows that are equal in all runs are shown.
     shows_same: bool,
-    /// The displayed comparison. While the same parameter is compared again, the old results stay
-    /// until the new ones are complete. For a newly chosen parameter, the table starts with
-    /// placeholders.
+    /// The displayed comparison. When the run changes, the old results stay until the new ones are
+    /// complete. When the user chooses another parameter, the table starts with placeholders.
     shown: Option<Variants>,
     /// The comparison being computed to replace `shown`.
     pending: Option<Variants>,
@@ -146,7 +145,7 @@ impl Component for Compare {
                     }
                 </div>
                 if open && is_hidden {
-                    // Hide the results, which would give the answer away.
+                    // The results would give away the answer to the story's question.
                     <p class="hint">{ "Shown when the open question is answered." }</p>
                 }
                 if let Some(variants) = shown {

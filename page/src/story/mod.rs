@@ -46,8 +46,8 @@ pub fn Column(panel: &Panel) -> Html {
 fn Story(panel: &Panel) -> Html {
     let session = &panel.session;
     let page = session.page();
-    // The number of graded answers to scroll to in the effect below. It is 0 in a chapter, because
-    // scrolling to the answers could hide the explanation above them.
+    // The effect below scrolls to the graded answers if there are any. In a chapter, pretend that
+    // there are none, because scrolling to them could hide the explanation above them.
     let verdicts = if session.part().is_some() { 0 } else { page.judged.len() };
     let shown = (page.number, verdicts, page.question.is_some());
     use_effect_with(shown, move |&(part, verdicts, has_question)| {
@@ -64,7 +64,7 @@ fn Story(panel: &Panel) -> Html {
     let note = session.notes_now().first().map(|note| note.at);
     use_effect_with(note, |_| scroll_into_view(".column .own-note", (0.0, 12.0)));
     // When the run changes, scroll to the notice about the change, which is above the story. The
-    // notice for teachers below an exercise is permanent, so it does not count.
+    // selector skips the notice for teachers below an exercise, which is always there.
     let experiment = use_experiment(&session.link);
     use_effect_with(experiment, |_| scroll_into_view(".notice:not(.assign > *)", (0.0, 0.0)));
     html! {

@@ -1,6 +1,7 @@
-//! The form field that edits one setting, with a button that restores the default and the hint
-//! "Does nothing here". A choice gets a list or a switch. A number gets a text field with a slider
-//! or, for durations and wide ranges, with plus and minus buttons, whose step size is set here.
+//! The form field that edits one setting, with a button that restores the default. A setting
+//! without effect gets the hint "Does nothing here". A choice gets a list or a switch. A number
+//! gets a text field and a slider. Durations and wide ranges get plus and minus buttons instead of
+//! the slider, and their step size is set here.
 
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
@@ -56,7 +57,8 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
         Kind::Choice(words) if words == Switch::WORDS => switch(editor, value, &id),
         Kind::Choice(words) => choice(editor, words, value, &id, &[]),
         Kind::Number { .. } | Kind::Span => amount(&editor, value, &id),
-        // Read-only here, because the algorithm listing has the switches for these rules.
+        // This is the set of rules that are switched off. It is read-only here, because the
+        // algorithm listing has a switch for each rule.
         Kind::Several(_) => html! { <output>{ param.text(value) }</output> },
     };
     let meaning = match param.kind {
@@ -204,6 +206,7 @@ pub fn off_switch(editor: Editor, value: Value, id: &str) -> Html {
     let onchange = Callback::from(move |_: Event| {
         let param = &editor.param;
         let (least, most) = param.range_for(editor.values());
+        // If the default is off, switching on picks a round value near the range's geometric mean.
         let middle = ((least.max(1) as f64) * (most.max(1) as f64)).sqrt() as i64;
         let on = match param.default_for(editor.values()) {
             Value::Off => param.of(round_down(middle).clamp(least, most)),

@@ -68,8 +68,8 @@ impl Component for Bar {
         if is_new_run {
             self.locate(ctx);
         }
-        // If only the cursor has moved, the student may have reached the end of a chapter or run,
-        // but cannot have solved an exercise. So only an unseen chapter or run needs another check.
+        // Decide whether the item may have just been finished. Moving the cursor cannot solve an
+        // exercise. It can only finish an item that is to be watched to its end.
         let is_unread = |(sheet, at): (&Worksheet, usize)| {
             !sheet.items[at].kind.is_graded() && self.submission.answers[at].is_blank()
         };
@@ -129,7 +129,7 @@ impl Bar {
         self.submission = storage::submission(sheet);
         let found =
             ctx.props().session.worksheet_item(sheet, &self.submission.student, self.opened);
-        // A student may open an item in a new tab, so items count there too. Chapters are the
+        // A student may open an item in a new tab, so recognize items in any tab. Chapters are the
         // exception: in a tab that did not come from the worksheet, a chapter is more likely an
         // ordinary visit to the lab.
         let counts =

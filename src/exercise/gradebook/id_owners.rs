@@ -31,7 +31,7 @@ enum Strength {
 struct Claimant {
     /// The student's `Identity::key`.
     key: String,
-    /// The index of the entry with the student's strongest evidence.
+    /// The index in `List::hand_ins` of the row with the student's strongest evidence.
     entry: usize,
     strength: Strength,
     /// Whether the ID is in a cell of one of the student's rows. An ID inside a link does not
@@ -46,9 +46,10 @@ pub(super) enum Ownership {
     Own,
     /// The ID is not in the student's row, and no other student has evidence for it.
     Unlisted,
-    /// The ID belongs to the student of the entry with this index.
+    /// The ID belongs to another student. Holds that student's index in `List::hand_ins`.
     Foreign(usize),
-    /// The student of the entry with this index has equally strong evidence for the ID.
+    /// Another student has equally strong evidence for the ID. Holds that student's index in
+    /// `List::hand_ins`.
     Contested(usize),
 }
 

@@ -1,5 +1,5 @@
-//! Grades a whole class from a list of up to 64 MB. The limit on the number of rows is in
-//! `hand_in.rs`.
+//! Grades a whole class from a list of the students' submissions. The list may have up to 64 MB.
+//! The limit on its number of rows is in `hand_in.rs`.
 //!
 //! The input is a list of hand-ins, which are the links that students submit. They can be any mix
 //! of solutions to exercises, solutions to per-student variants, and answers to a worksheet.

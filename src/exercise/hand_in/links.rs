@@ -20,8 +20,8 @@ use std::ops::Range;
 
 /// Maximum number of links that are examined in a field, and in a record.
 pub(crate) const LINKS_MAX: usize = 64;
-/// Maximum number of occurrences of each marker (`http`, `#/` or `?`) that are examined when
-/// searching for the next link.
+/// Maximum number of occurrences of each marker (`http`, `#/` or `?`) that one call of `find`
+/// examines.
 const CANDIDATES_MAX: usize = 16;
 /// Maximum number of fields that are tested one by one with `fit` and appended to a link.
 const PIECES_MAX: usize = 256;

@@ -74,7 +74,7 @@ pub(crate) struct List {
 
 impl List {
     /// Reads up to `count` more records of `text`, skipping headers and blank rows. Returns whether
-    /// any text remains.
+    /// any text remains. The node codes in `cast` help to rejoin a link that was split at a comma.
     pub(crate) fn read(&mut self, text: &str, cast: &[Actor], count: usize) -> bool {
         let mut reader = Reader::new(&text[self.bytes_read..]);
         reader.line += self.lines_read;

@@ -33,9 +33,9 @@ pub(super) struct Interleavings<'e> {
     exercise: &'e Exercise,
     property: &'static str,
     cast: Vec<Actor>,
-    /// The given commands, in order of time.
+    /// The commands that the exercise itself provides (`given=` in its link), in order of time.
     given: Vec<String>,
-    /// The budget's entries for commands, each with its maximum number of uses.
+    /// The kinds of command that the student may add, each with its maximum number of uses.
     entries: Vec<(&'e Allowed, CommandSpec, u32)>,
 }
 
@@ -45,7 +45,7 @@ struct Sequence {
     commands: Vec<&'static str>,
     /// Number of given commands in it.
     given: usize,
-    /// Number of uses of each entry.
+    /// Number of uses of each of `Interleavings::entries`.
     uses: Vec<u32>,
 }
 
@@ -76,6 +76,7 @@ impl<'e> Interleavings<'e> {
             let (time, text) = split_time(&text)?;
             let verb = text.split('.').next()?;
             if !MESSAGE_FAULTS.contains(&verb) {
+                // Give up if this is not a command, or if it has the same time as an earlier one.
                 // The checker cannot give two commands the same timestamp.
                 spec(verb).filter(|_| given.iter().all(|(other, _)| *other != time))?;
                 given.push((time, text.to_string()));

@@ -49,8 +49,8 @@ impl Param {
             .default(mean)
     }
 
-    /// Declares `off`, the set of rules that are switched off, by the [ids][options] of their
-    /// lines.
+    /// Declares `off`, the set of rules that are switched off. A rule is a line of the pseudocode,
+    /// and is named by that line's [id][options].
     ///
     /// [options]: crate::lesson::algorithm::rule_options
     pub fn off(rules: &'static [(&'static str, &'static str)]) -> Param {
@@ -88,6 +88,7 @@ impl Params {
         for id in ["loss", "dup"] {
             all.push(number(id, 1, "%", |_| (0, 500)).default(|_| Value::Number(0)));
         }
+        // The maximum is 2^53 − 1, JavaScript's `Number.MAX_SAFE_INTEGER`.
         let seed = number("seed", 0, "", |_| (0, 9_007_199_254_740_991));
         all.push(seed.default(|_| Value::Number(1)));
         for (at, param) in all.iter().enumerate() {

@@ -153,8 +153,8 @@ impl Param {
         Param { applies, ..self }
     }
 
-    /// Sets which options apply, as a function of the parameters declared earlier. The default must
-    /// always apply.
+    /// Sets which options of a choice are available. `offers` gets the parameters declared earlier
+    /// and an option's keyword. The default must always be available.
     pub fn offering(self, offers: fn(&Values, &str) -> bool) -> Param {
         Param { offers, ..self }
     }
@@ -179,7 +179,7 @@ impl Param {
         (self.applies)(values)
     }
 
-    /// Whether the option `value` applies under `values`.
+    /// Whether the option `value` is available under `values`.
     pub fn offers(&self, values: &Values, value: Value) -> bool {
         match value {
             Value::Choice(word) => (self.offers)(values, word),

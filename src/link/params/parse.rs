@@ -24,7 +24,9 @@ pub struct ParsedValue {
 }
 
 impl Param {
-    /// Parses `text`. The error mentions neither the parameter's name nor its default.
+    /// Parses `text`, also accepting other spellings than the canonical one. `values` holds the
+    /// earlier parameters, on which the valid range may depend. The error mentions neither the
+    /// parameter's name nor its default.
     pub fn parse(&self, text: &str, values: &Values) -> Result<Value, String> {
         self.read(text, values).map(|parsed| parsed.value)
     }

@@ -32,8 +32,8 @@ pub(in crate::logs) const RECEIVERS: [&str; 6] =
     ["to", "receiver", "recipient", "dst", "dest", "destination"];
 
 /// Returns the meaning that a column name suggests, and the name's rank. A lower rank is more
-/// reliable. The rank is the name's row in `NAMES` and its position in that row. For a nested name,
-/// a penalty is added to the row number.
+/// reliable. The rank is the name's row in `NAMES` and its position in that row. For a path such as
+/// `kubernetes.pod`, a penalty is added to the row number.
 pub(in crate::logs) fn rank(name: &str) -> Option<(Meaning, (usize, usize))> {
     let find = |name: &str, penalty: usize| {
         (penalty..).zip(NAMES).find_map(|(row, (names, meaning))| {
@@ -49,8 +49,9 @@ pub(in crate::logs) fn rank(name: &str) -> Option<(Meaning, (usize, usize))> {
     find(&normalize(name), 0).or_else(with_unit).or_else(by_path)
 }
 
-/// Whether a path describes a request, a user or an error instead of the logged event, as
-/// `req.headers.host` does. A path that ends in "id" is exempt.
+/// Whether a path describes a request, a user or an error instead of the logged event. For example,
+/// `req.headers.host` is not the host that wrote the log. Always false for a path that ends in
+/// "id", such as `req.trace_id`.
 fn is_foreign(path: &str) -> bool {
     let is_id = leaf(path).ends_with("id");
     let mut parents = path.rsplit('.').skip(1);

@@ -196,6 +196,8 @@ impl<'t> Records<'t> {
         let end = usize::try_from(self.strict.position().byte()).ok()?;
         let raw = self.text.get(start..end)?;
         let source = raw.trim_start_matches('\n');
+        // Match the parsed cells against the raw text, to detect quotes that the `csv` crate
+        // dropped.
         let mut rest = source;
         for cell in record.iter().filter(|_| source.contains('"')) {
             rest = match rest.strip_prefix('"') {

@@ -18,9 +18,9 @@ use crate::logs::time_slices::checkpoint;
 use crate::logs::times::split_leading;
 
 const TYPES: [&str; 4] = ["invoke", "ok", "fail", "info"];
-/// Maximum number of damaged maps to tolerate. Beyond this limit, each map must end on the line
-/// where it starts. Looking for the end of an unclosed map scans the rest of the file, so without
-/// the limit many such maps would take quadratic time.
+/// Number of unclosed EDN maps after which each further map must end on the line where it starts.
+/// Looking for the end of an unclosed map scans the rest of the file, so without this limit many
+/// such maps would take quadratic time.
 const DAMAGED_MAX: usize = 8;
 
 type Fields = Vec<(String, String)>;
@@ -28,8 +28,8 @@ type Fields = Vec<(String, String)>;
 /// Reads a history in EDN or in Jepsen's text format. Returns `None` for any other text.
 pub(super) async fn read(text: &str, notes: &mut Notes) -> Option<Table> {
     let is_edn = sample(text).lines().take(20).any(|line| map_start(line).is_some());
-    // Search more than the usual sample, because `jepsen.log` has a long setup phase before its
-    // first operation.
+    // Search 2 MB, far more than `sample` returns, because `jepsen.log` has a long setup phase
+    // before its first operation.
     let start = &text[..text.floor_char_boundary(2 * 1024 * 1024)];
     let is_text = || start.lines().any(|it| it.contains(":invoke") && operation(it).is_some());
     let (mut table, mut own_notes) = (Table::default(), Notes::default());

@@ -82,6 +82,7 @@ fn a_link_from_a_consumer_to_a_producer_is_an_arrow() {
     let link = r#""links":[{"traceId":"A","spanId":"01"}]"#;
     let linked = OTLP.replace(r#""parentSpanId":"1""#, link);
     assert_eq!(arrows(&open(&linked)), [""; 0]);
+    // Change the OTLP span kinds: client (3) to producer (4), and server (2) to consumer (5).
     let queued = linked.replace(":3,", ":4,").replace(":2,", ":5,");
     assert_eq!(arrows(&open(queued)), ["web 1 → db 1"]);
 }

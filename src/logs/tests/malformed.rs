@@ -14,6 +14,8 @@ fn line(text: &str) -> String {
     format!("event\n{} {{{}}}\n", words[0], entries.join(","))
 }
 
+/// Reads a log of `events` (see `line`), and checks its arrows and the start of each note. A note
+/// begins with its line number, after `!` if it is a contradiction. Each event takes two lines.
 #[track_caller]
 fn check(events: &[&str], expected_arrows: &[&str], expected_notes: &[&str]) {
     let execution = only_execution(&events.iter().map(|event| line(event)).collect::<String>());
@@ -92,7 +94,8 @@ fn a_log_may_begin_late_have_gaps_and_end_early() {
     );
     check(&["a 1", "b 1 a 9"], &[], &["3: it knows of event 9 of a, whose log ends with event 1"]);
     check(&["a 1", "b 1 x 9"], &[], &["3: its clock counts events of x, but this log has none"]);
-    // b has seen event 3 of a, which is not in the log. It must still come after a's event 1.
+    // b has seen event 3 of a, which is not in the log. b's event must still come after event 1 of
+    // a.
     let execution = only_execution(&["a 1", "a 4", "b 1 a 3"].map(line).concat());
     assert_eq!(
         execution.trace.chain(1, 3).or(execution.trace.chain(1, 2)).map(|it| it.len()),

@@ -19,8 +19,8 @@ pub(in crate::logs) enum TimeFormat {
 pub(in crate::logs) fn time_format(text: &str) -> TimeFormat {
     match Value::parse(text) {
         Value::Number(number) if epoch_unit(number).is_some() => TimeFormat::Epoch,
-        // A short uppercase remainder is tolerated, because it may be an unknown time zone
-        // abbreviation.
+        // Allow a few uppercase characters after the timestamp, because they may be an unknown time
+        // zone abbreviation.
         Value::Stamp(stamp)
             if stamp.rest.len() <= 5 && !stamp.rest.contains(char::is_lowercase) =>
         {

@@ -33,7 +33,7 @@ use serde_json::{Map, Value, json};
 use std::hash::{DefaultHasher, Hasher};
 use std::path::Path;
 
-/// Beginning of the tag that holds the index.
+/// Start of the `<meta>` tag that lists the prerendered files.
 const INDEX: &str = "<meta name=\"first-paint\"";
 
 /// A prerendered page.
@@ -77,7 +77,8 @@ fn openings(catalog: &Catalog, listed: &CatalogEntry) -> Vec<Opening> {
         let aliases = aliases.filter(|alias| catalog.resolve_alias(alias.clone()) == link);
         let spellings = |link: Link| [format!("#{link}"), format!("#{}", link.address())];
         let links = aliases.chain([link.clone()]).flat_map(spellings).collect();
-        // With the hash in the name, a cached file never shows the picture of another version.
+        // Put a hash of the content in the name, so that a browser never uses a cached file from
+        // another version of the lab.
         let mut hasher = DefaultHasher::new();
         hasher.write(json.as_bytes());
         let file = format!("first-{name}-{number}-{:08x}.json", hasher.finish() as u32);

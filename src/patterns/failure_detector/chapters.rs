@@ -1,5 +1,6 @@
-//! The story's three chapters, with their runs, texts and questions. The suggested experiments, the
-//! colored words and the settings shown above the scene are also chosen here.
+//! The story's three chapters, with their runs, texts and questions. Also chooses the suggested
+//! experiments, the settings shown above the scene, and the color of each word that a text marks as
+//! `[[word]]`.
 //!
 //! In the first chapter, a fixed timeout restarts a healthy service. The second replaces the
 //! timeout with a suspicion level, φ, which adapts to the network. The third shows that no

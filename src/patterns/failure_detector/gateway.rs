@@ -64,7 +64,7 @@ impl FailureDetector {
         }
     }
 
-    /// Handles an input to the standby, which is always warm.
+    /// Handles an input to the standby. It needs no startup time, so it answers `Ready` at once.
     pub(super) fn step_standby(&self, input: Input<Self>, io: &mut Context<'_, Self>) {
         if let Input::Message { from, message: Message::Serve { service, order } } = input {
             io.line(Line::AskStandby);

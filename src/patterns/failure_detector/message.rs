@@ -1,6 +1,6 @@
-//! The messages, timers, commands and notes of the heartbeat-based detector, with the message sizes
-//! in bytes, the node ids, and the services' names and codes in links. The text of the events is in
-//! `text/events.rs`.
+//! The messages, timers, commands and notes of the heartbeat-based detector. Also defines the
+//! message sizes in bytes, the node ids, and each service's name ("Service 1") and code in links
+//! ("S1"). The text of the events is in `text/events.rs`.
 
 use super::gaps::Gaps;
 use super::swim;
@@ -79,7 +79,7 @@ pub enum Timer {
     Started,
     /// Service or monitor: garbage collection ends.
     Awake,
-    /// Service: the crash of the `probe` workload is due.
+    /// Service: it is time to crash. Only the `probe` workload arms this timer.
     Fail,
     /// Monitor: this service's suspicion level reaches the alert threshold.
     Alert(NodeId),
@@ -132,7 +132,8 @@ pub enum SilenceStart {
     Due,
 }
 
-/// The effect of a heartbeat on the sampling window.
+/// The effect of a heartbeat on the sampling window, which holds the recent gaps between
+/// heartbeats.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum GapHandling {
     /// This is the first heartbeat, so there is no gap yet. The window is initialized with two
@@ -194,7 +195,7 @@ pub enum Note {
     Swim(swim::Note),
 }
 
-/// The monitor, with its action dispatcher.
+/// The monitor. It includes the dispatcher, which orders failovers and restarts.
 pub const MONITOR: NodeId = NodeId(0);
 /// The gateway that routes client traffic.
 pub const GATEWAY: NodeId = NodeId(1);

@@ -1,6 +1,7 @@
 //! Two failure detectors: φ accrual, in which services send heartbeats to a monitor, and SWIM, in
-//! which members probe each other. The `Lesson` here sets how long a run with a monitor continues
-//! after the last intervention, and which nodes stay hidden until they are first involved.
+//! which members probe each other. This file implements `Lesson` for both. For φ accrual, it sets
+//! how long a run continues after the last intervention, and which nodes stay hidden until they are
+//! first involved.
 //!
 //! A monitor cannot see a crash, only *silence*: the time since the last heartbeat. It compares the
 //! silence with the *gaps* between earlier heartbeats, and computes a suspicion level,
@@ -353,8 +354,8 @@ impl Lesson for FailureDetector {
 impl FailureDetector {
     /// Returns how long to keep running after the last intervention. This is long enough to detect
     /// a failure (with a 50% margin), restart the service and receive its heartbeat. The detection
-    /// time is computed from the two initial estimated gaps. The `probe` workload also adds the
-    /// time until its crash.
+    /// time is that of a monitor that has not measured any gap yet and uses its initial guesses.
+    /// The `probe` workload crashes a service by a timer, so that timer's delay is added.
     fn settling_time(&self) -> Span {
         let bootstrap = gaps::Gaps::around(self.heartbeat);
         let needed = self.crossing(&bootstrap, self.threshold()).0;

@@ -1,8 +1,6 @@
-//! Implements the orchestrator, which starts a new process for a service when the monitor orders a
-//! replacement. The orchestrator repeats its START message until a new process answers. The resend
-//! interval is in `dispatcher.rs`.
-//!
-//! The replacement order comes from the dispatcher, which is a part of the monitor.
+//! Implements the orchestrator, which starts a new process (instance) for a service when the
+//! monitor orders a replacement. The orchestrator repeats its START message until a new process
+//! answers. The monitor's side and the resend interval are in `dispatcher.rs`.
 
 use super::FailureDetector;
 use super::algorithm::Line;

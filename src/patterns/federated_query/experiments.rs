@@ -6,103 +6,104 @@ use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Plot, Preset, Setting, Spacing, Study, Sweep};
 use crate::patterns::kit::tables::Experiments;
 
-const WORDS: Experiments = Experiments(EXPERIMENTS);
+const BUILDER: Experiments = Experiments(EXPERIMENTS);
 
-/// The experiments for each claim in order, followed by one for each rule that `mistake` can break.
+/// The experiments (prepared runs). First come those that demonstrate the pattern's numbered
+/// claims, then one for each rule that the setting `mistake` can break.
 ///
 /// Timing, for reading the links below: with constant delays of 10 ms and a service time of 10 ms,
 /// parallel sub-queries take 30 ms. Each primary sends an update every 2 s, the first at 0.4 s
 /// (portfolios), 0.8 s (Feed A), 1.2 s (Feed B) or 1.6 s (analytics). The replicas receive each
 /// update 300 ms later.
 pub(super) const PRESETS: &[Preset] = &[
-    WORDS.claim(1, "stale-replica", "latency=constant"),
-    WORDS.claim(1, "bound", "freshness=3s&latency=constant"),
-    WORDS.claim(1, "bound-missing", "freshness=3s&latency=constant&do=6s.crash.FB1"),
-    WORDS.claim(2, "in-place", "latency=constant&skip=all&do=14s.ask.M"),
-    WORDS.claim(2, "central-copy", "centralised=on&latency=constant&skip=all&do=14s.ask.M"),
-    WORDS.claim(
+    BUILDER.claim(1, "stale-replica", "latency=constant"),
+    BUILDER.claim(1, "bound", "freshness=3s&latency=constant"),
+    BUILDER.claim(1, "bound-missing", "freshness=3s&latency=constant&do=6s.crash.FB1"),
+    BUILDER.claim(2, "in-place", "latency=constant&skip=all&do=14s.ask.M"),
+    BUILDER.claim(2, "central-copy", "centralised=on&latency=constant&skip=all&do=14s.ask.M"),
+    BUILDER.claim(
         3,
         "at-once",
         "join=hash&latency=constant&service=exponential&rows=40&workload=probe",
     ),
-    WORDS.claim(
+    BUILDER.claim(
         3,
         "in-turn",
         "join=hash&execution=sequential&latency=constant&service=exponential&rows=40&\
          workload=probe",
     ),
-    WORDS.claim(4, "pushdown", "query=crowded&rows=2000&latency=constant&skip=all&do=2s.ask.M"),
-    WORDS.claim(
+    BUILDER.claim(4, "pushdown", "query=crowded&rows=2000&latency=constant&skip=all&do=2s.ask.M"),
+    BUILDER.claim(
         4,
         "whole-tables",
         "query=crowded&rows=2000&pushdown=off&latency=constant&skip=all&do=2s.ask.M",
     ),
-    WORDS.claim(5, "cache", "cache=10s&latency=constant&skip=all&do=2s.ask.M~7s.ask.M"),
-    WORDS.claim(
+    BUILDER.claim(5, "cache", "cache=10s&latency=constant&skip=all&do=2s.ask.M~7s.ask.M"),
+    BUILDER.claim(
         5,
         "cache-bound",
         "cache=10s&freshness=3s&latency=constant&skip=all&do=2s.ask.M~7s.ask.M",
     ),
-    WORDS.claim(6, "fail-over", "latency=constant&skip=all&do=1.9s.crash.FB2~2s.ask.M"),
-    WORDS.claim(6, "partial", "replicas=1&latency=constant&skip=all&do=1.9s.crash.FB1~2s.ask.M"),
-    WORDS.claim(7, "only-needed", "sources=6&latency=constant&skip=all&do=2s.ask.M"),
-    WORDS.claim(
+    BUILDER.claim(6, "fail-over", "latency=constant&skip=all&do=1.9s.crash.FB2~2s.ask.M"),
+    BUILDER.claim(6, "partial", "replicas=1&latency=constant&skip=all&do=1.9s.crash.FB1~2s.ask.M"),
+    BUILDER.claim(7, "only-needed", "sources=6&latency=constant&skip=all&do=2s.ask.M"),
+    BUILDER.claim(
         7,
         "stale-catalog",
         "sources=6&catalog=stale&latency=constant&skip=all&do=2s.ask.M",
     ),
-    WORDS.claim(
+    BUILDER.claim(
         8,
         "tail",
         "join=hash&service=tail&latency=constant&rows=40&workload=probe&asks=100",
     ),
-    WORDS.claim(
+    BUILDER.claim(
         8,
         "hedged",
         "join=hash&service=tail&hedge=p95&latency=constant&rows=40&workload=probe&asks=100",
     ),
-    WORDS.claim(9, "one-worker", "workload=burst&latency=constant&join=hash"),
-    WORDS.claim(9, "four-workers", "workload=burst&latency=constant&join=hash&workers=4"),
-    WORDS.claim(9, "eight-workers", "workload=burst&latency=constant&join=hash&workers=8"),
-    WORDS.claim(
+    BUILDER.claim(9, "one-worker", "workload=burst&latency=constant&join=hash"),
+    BUILDER.claim(9, "four-workers", "workload=burst&latency=constant&join=hash&workers=4"),
+    BUILDER.claim(9, "eight-workers", "workload=burst&latency=constant&join=hash&workers=8"),
+    BUILDER.claim(
         10,
         "few-rows",
         "query=limits&rows=50&delay=2ms&work=2ms&latency=constant&skip=all&do=2s.ask.M",
     ),
-    WORDS.claim(
+    BUILDER.claim(
         10,
         "many-rows",
         "query=limits&rows=10000&delay=2ms&work=2ms&latency=constant&skip=all&do=2s.ask.M",
     ),
-    WORDS.claim(11, "apart", "latency=constant&skip=all&do=6s.ask.M"),
-    WORDS.claim(11, "common-moment", "moment=common&latency=constant&skip=all&do=6s.ask.M"),
-    WORDS.broken(
+    BUILDER.claim(11, "apart", "latency=constant&skip=all&do=6s.ask.M"),
+    BUILDER.claim(11, "common-moment", "moment=common&latency=constant&skip=all&do=6s.ask.M"),
+    BUILDER.broken(
         "count-once",
         "mistake=double&hedge=p95&execution=sequential&join=hash&latency=constant&skip=all&\
          do=1s.slow.FB2.10~1s.speed.R2.10~2s.ask.M",
     ),
-    WORDS.broken(
+    BUILDER.broken(
         "say-missing",
         "mistake=silent&replicas=1&latency=constant&skip=all&do=1.9s.crash.FB1~2s.ask.M",
     ),
-    WORDS.broken(
+    BUILDER.broken(
         "prove-first",
         "mistake=prune&catalog=stale&client=3&join=bind&latency=constant&skip=all&do=2s.ask.M",
     ),
-    WORDS.broken(
+    BUILDER.broken(
         "age-of-data",
         "mistake=age-of-request&freshness=2s&cache=10s&latency=constant&skip=all&\
          do=2s.ask.M~3.5s.ask.M",
     ),
-    WORDS.broken(
+    BUILDER.broken(
         "limit-again",
         "mistake=limit-once&query=largest&sources=5&latency=constant&skip=all&do=2s.ask.M",
     ),
-    WORDS.broken(
+    BUILDER.broken(
         "sum-and-count",
         "mistake=averages&query=crowded&sources=5&latency=constant&skip=all&do=2s.ask.M",
     ),
-    WORDS.broken("one-moment", "mistake=moments&latency=constant"),
+    BUILDER.broken("one-moment", "mistake=moments&latency=constant"),
 ];
 
 /// The parameter sweeps: latency by number of sources, bytes transferred by table size with and

@@ -10,11 +10,12 @@ use crate::sim::{Fault, Intervention, NodeId, Time};
 /// The price change in percent that happens while the replica is cut off.
 const FALL: i32 = -8;
 
-/// Returns the default script. Its times are in tenths of the update interval.
+/// Returns the default script. Its times are in tenths of `tick`, the interval between price
+/// updates.
 ///
-/// The manager sends a query. Then the last feed's primary is cut off from its replicas, and its
-/// prices fall. She queries again and sells based on the result. Finally the connection heals, and
-/// she queries once more.
+/// The manager sends a query. Then the primary of the last market feed is cut off from its
+/// replicas, and its prices fall. The manager queries again and sells based on the result. Finally
+/// the connection heals, and she queries once more.
 pub(super) fn script(it: &Federation) -> Vec<Cue<Federation>> {
     if it.workload != Workload::Story {
         return Vec::new();

@@ -18,9 +18,10 @@
 //! changes the select list. When an operator cannot be merged, the block so far becomes a subquery
 //! in the FROM clause of a new block.
 //!
-//! In SQLite, decimals are REAL, booleans are 0 and 1, and times are integer microseconds. An
-//! output column is named by its unqualified label. If that label is not unique, the name has the
-//! form `table_column`.
+//! In SQLite, decimals are REAL, booleans are 0 and 1, and times are integer microseconds.
+//!
+//! A plan refers to a column by a label, such as `e.ename`. In the SQL result, that column is named
+//! `ename`, or `e_ename` if another column is also called `ename`.
 
 use super::plan::{Join, JoinKind, Plan, Scan, Window};
 use super::relation::{Aggregate, Expr, Name, Named, Schema, unqualified};
@@ -381,6 +382,7 @@ impl Block {
         };
         clause("ORDER BY", &self.order.iter().map(key).collect::<Vec<_>>(), ", ");
         if let Some(window) = self.window {
+            // In SQLite, `LIMIT -1` means no limit.
             let take = i64::try_from(window.take).unwrap_or(-1);
             let mut parts = vec![take.to_string()];
             if window.skip > 0 {

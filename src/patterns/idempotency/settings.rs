@@ -46,9 +46,9 @@ settings! {
         off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
     }
     so {
-        /// The network's loss rate in thousandths. Only the closed forms read it.
+        /// The network's loss rate in thousandths. Only the formulas in `measures.rs` read it.
         loss: u32 = |values: &Values| values.count("loss");
-        /// The network's duplication rate in thousandths. Only the closed forms read it.
+        /// The network's duplication rate in thousandths. Only `measures.rs` reads it.
         duplication: u32 = |values: &Values| values.count("dup");
     }
 }

@@ -1,6 +1,6 @@
-//! An outside observer's record of the replies that users received. It shows whether a reload was
-//! stale or went back in time, and which saved changes a log lacks. The guarantees and metrics read
-//! it, but the nodes cannot.
+//! An outside observer's record of the replies that users received when they saved an address or
+//! reloaded their page. It shows whether a reload was stale or went back in time, and which saved
+//! changes a log lacks. The guarantees and metrics read it, but the nodes cannot.
 
 use super::address::Address;
 use super::note::Note;
@@ -41,8 +41,8 @@ pub(super) struct PageLoad {
     pub(super) missed: Option<Reply>,
     /// Like `missed`, but among the user's own saves.
     pub(super) missed_own: Option<Reply>,
-    /// The address on the user's previous page, if this page lacks that change and so went back in
-    /// time.
+    /// The address on the user's previous page, if this page went back in time: it lacks the save
+    /// that the previous page showed.
     pub(super) went_back_from: Option<Address>,
 }
 
@@ -91,7 +91,7 @@ impl History {
         self.pages.iter().rfind(|page| page.reply.user == user)
     }
 
-    /// Returns the confirmed saves that the log at `end` lacks.
+    /// Returns the confirmed saves that are missing from the log that ends at position `end`.
     pub(super) fn missing_from(&self, end: Position) -> impl Iterator<Item = &Reply> {
         self.saves.iter().filter(move |save| !self.includes(end, save.position))
     }

@@ -45,8 +45,9 @@ pub(super) fn theory(config: &LeaderFollower) -> Vec<Theory> {
 }
 
 /// Returns the predicted mean latency of a save. There are F followers, whose lags are exponential
-/// with mean L. On average, the first follower has the log after L/F. The second has it L/(F − 1)
-/// after the first, and so on.
+/// with mean L. On average, the first follower has the change after L/F. The second has it L/(F −
+/// 1) after the first, and so on. The request and the reply add one network hop each. If the leader
+/// waits for followers, their acknowledgment adds a third.
 fn save_latency(config: &LeaderFollower) -> Theory {
     let (hop, lag, acks) = (HOP.as_ms(), config.lag.as_ms(), config.acks_needed());
     let wait: f64 = (0..acks).map(|done| lag / f64::from(config.followers() - done)).sum();
@@ -55,9 +56,9 @@ fn save_latency(config: &LeaderFollower) -> Theory {
 }
 
 /// Returns the predicted share of stale reloads. A reload is stale if two things happen: it goes to
-/// a follower that the leader did not wait for, and it reaches that follower before the log does.
-/// An exponential lag is memoryless, so it does not matter how long the log was already in flight
-/// when the leader confirmed the save.
+/// a follower that the leader did not wait for, and it reaches that follower before the saved
+/// change does. An exponential lag is memoryless, so it does not matter how long the change was
+/// already in flight when the leader confirmed the save.
 fn stale_share(config: &LeaderFollower) -> Theory {
     let (acks, followers) = (config.acks_needed(), config.followers());
     let unacknowledged = f64::from(followers - acks) / f64::from(followers);

@@ -1,6 +1,6 @@
 //! The content and colors of a node's badge, its card in the inspector, and its lease bar in the
-//! diagram. `harmful_write` decides whether a former holder's late write did harm, for the scene
-//! and the story too. The wording is in `text/cards.rs`.
+//! diagram. The wording is in `text/cards.rs`. This file also has `harmful_write`, which tells the
+//! cards, the scene and the story whether a former lease holder's late write did harm.
 
 use super::client::{Client, Holding, Leaving};
 use super::coordinator::{Coordinator, LeaseRecord};
@@ -18,8 +18,8 @@ use crate::sim::{Clock, LocalTime, NodeId, Status, World};
 
 type Cluster = World<Lease>;
 
-/// Returns a node's badge: the token of a holder, a coordinator's granted token or else its state,
-/// or the highest token of a store that uses fencing.
+/// Returns a node's badge. A lease holder shows its fencing token. A coordinator shows the token
+/// that it has granted, or else its state. With fencing, the store shows its highest token.
 pub(super) fn badge(lease: &Lease, world: &Cluster, id: NodeId) -> (String, Tone) {
     let slot = world.slot(id);
     let none = (String::new(), Tone::Plain);
@@ -51,9 +51,9 @@ pub(super) fn badge(lease: &Lease, world: &Cluster, id: NodeId) -> (String, Tone
     }
 }
 
-/// Returns the monotonic reading of `clock` at the moment of the last note. Callers check a lease
-/// against this reading instead of trusting the node's state, because a paused holder has not yet
-/// noticed that its lease has expired.
+/// Returns the monotonic reading of `clock` now, which here means when any node last reported a
+/// `Note`. Callers check a lease against this reading instead of trusting the node's state, because
+/// a paused holder has not yet noticed that its lease has expired.
 fn monotonic_now(world: &Cluster, clock: &Clock) -> LocalTime {
     clock.monotonic(world.history().now())
 }

@@ -64,12 +64,12 @@ pub fn settings(lease: Span, deadline: Span, retry: Span) -> Result<(), &'static
 }
 
 /// Returns how long a holder can really use a lease, which Gray and Cheriton call the effective
-/// term. Three things are subtracted from the server's term, `lease`: the grant's `propagation`
+/// term. Three things are subtracted from the granted duration, `lease`: the grant's `propagation`
 /// delay, the processing time `work` on each of the two sides, and the clock `uncertainty`.
 ///
-/// In this pattern, a holder counts from before its request, because it cannot know when the server
-/// granted the lease. It therefore also loses the travel time of the request. In return, it needs
-/// only its own clock.
+/// A simulated holder gets less than this. It cannot know when the coordinator granted the lease,
+/// so it counts from when it sent its request, and also loses the request's travel time. In return,
+/// it needs only its own clock.
 pub fn effective_term(lease: Span, propagation: Span, work: Span, uncertainty: Span) -> Span {
     let lost =
         [propagation.0, work.0, work.0, uncertainty.0].into_iter().fold(0, u64::saturating_add);

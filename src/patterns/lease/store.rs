@@ -112,6 +112,7 @@ impl Lease {
             return;
         }
         if self.fencing && highest < token {
+            // The pseudocode has `RememberToken` twice. Highlight the one for `Write`, not `Load`.
             io.line(SECOND_OCCURRENCE);
             io.line(Line::RememberToken);
         }

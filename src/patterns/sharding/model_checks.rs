@@ -13,7 +13,8 @@ macro_rules! small {
 }
 pub(super) use small;
 
-/// Node C joins. Node B has no part in the move, so it reports Done before the search begins.
+/// Bounds for a search that starts as Node C joins. No cart moves to or from Node B, so it reports
+/// Done before the search begins.
 pub(super) const JOINING: Bounds =
     Bounds { opening: &["command.K", "deliver.K-B.NewMap", "deliver.B-K.Done"], ..Bounds::CALM };
 const FAULTY: Bounds = Bounds { drops: 1, duplicates: 1, crashes: 1, restarts: 1, ..JOINING };
@@ -26,6 +27,8 @@ pub(super) const ADD: Commands = &["join.K.C", "add.R.63.tea"];
 const ADD_VIEW: Commands = &["join.K.C", "add.R.63.tea", "view.R.63"];
 pub(super) const LEAVE_VIEW: Commands = &["join.K.C", "leave.K.C", "view.R.63"];
 
+/// The last argument of `holds` is the expected number of states. That of `breaks` is the number of
+/// moves in the shortest counterexample.
 pub(super) const CHECKS: &[Check] = &[
     holds("A view during a move misses nothing", small!(), ADD_VIEW, JOINING, FRESH, 1_398),
     holds(

@@ -35,7 +35,7 @@ pub(super) const GUARANTEES: &[Phrase] = &[
     ),
 ];
 
-/// The names of the guarantees in exports.
+/// Each guarantee's id and its name in exports. This pattern uses the id as the name.
 pub(super) const EXPORTED: &[(&str, &str)] =
     &[(ONE_OWNER, ONE_OWNER), (FRESH, FRESH), (KEPT, KEPT), (MINIMAL, MINIMAL), (SETTLED, SETTLED)];
 

@@ -73,7 +73,8 @@ pub(super) fn summary_card(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card
     }
 }
 
-/// Returns a gauge of the temperature in this replica, or `None` if its log is unreadable.
+/// Returns a gauge of the factory machine's temperature as this server knows it, or `None` if its
+/// log is unreadable.
 fn picture(server: &Server) -> Option<Picture> {
     (server.role != Role::Halted).then(|| words::gauge(&server.machine.view))
 }
@@ -124,8 +125,8 @@ pub(super) fn lasting(raft: &Raft, world: &World<Raft>, id: NodeId) -> Vec<Lasti
         words::membership(raft.membership_status(world, id)).filter(|_| role.is_none());
     let role = role.or(membership.map(|words| Lasting::new(words, Tone::Plain)));
     let stopped = server.machine.view.status == Status::ShutDown;
-    // Draw a bar for a shutdown only in runs without replication, where nodes can differ. With
-    // replication, all nodes shut the machine down.
+    // Draw a bar for the factory machine's shutdown only in runs without replication, where nodes
+    // can disagree about it. With replication, every node would get the same bar.
     let stopped = stopped && raft.replication == Replication::None;
     let stopped = stopped.then(|| Lasting::new(words::SHUT_DOWN, Tone::Good));
     let lease = lease_expiry(server).map(|until| Lasting {
@@ -188,7 +189,7 @@ fn status_line(raft: &Raft, world: &World<Raft>, (id, server): (NodeId, &Server)
     }
 }
 
-/// Formats the number of granted votes together with the size of a majority.
+/// Formats the number of votes granted and the number needed to win.
 fn vote_count(voters: Voters, votes: &Votes) -> String {
     let yes = voters.iter().filter(|id| votes.get(id) == Some(&Answer::Yes)).count();
     words::vote_count(yes, voters.majority())
@@ -286,7 +287,8 @@ fn votes_row(raft: &Raft, server: &Server) -> Option<Row> {
     Some(row.cells(voters.iter().map(cell).collect()))
 }
 
-/// Returns the rows for this node's state machine and session table.
+/// Returns the rows for this node's state machine and its session table (the last applied request
+/// of each client).
 fn machine_rows(raft: &Raft, machine: &Machine) -> Vec<Row> {
     let view = &machine.view;
     let tone = match view.status {

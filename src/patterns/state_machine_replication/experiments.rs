@@ -10,8 +10,9 @@ use crate::patterns::kit::tables::Experiments;
 
 const BUILDER: Experiments = Experiments(EXPERIMENTS);
 
-/// The experiments, each of which demonstrates a numbered claim or a broken rule. Those for claims
-/// are in the order of the claims.
+/// The experiments. `BUILDER.claim(n, …)` demonstrates claim `n`, one of the numbered statements
+/// about the pattern. These entries are sorted by `n`. `BUILDER.broken` shows what goes wrong when
+/// a rule of the algorithm is broken.
 ///
 /// The times in these links rely on the following facts:
 ///

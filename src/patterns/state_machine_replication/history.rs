@@ -3,8 +3,8 @@
 //! a double vote, a request applied twice, or a lease read by a replaced leader.
 //!
 //! An observer that sees all nodes records the history. The history also holds the replies to
-//! clients and the deliveries of events. Its timestamps are in simulation time, and do not come
-//! from a node's clock.
+//! clients, and what the event stream has delivered to its subscribers. Its timestamps are in
+//! simulation time, and do not come from a node's clock.
 
 use super::calls::Calls;
 use super::deliveries::Deliveries;
@@ -24,6 +24,9 @@ use crate::sim::{Fault, NodeId, OpId, Time};
 pub use super::compat::renamed::history::*;
 
 /// The recorded facts against which guarantees are checked.
+///
+/// The model checker merges states that are equal, including their histories. Equality and hashing
+/// ignore the fields that are wrapped in `DisplayOnly`, so those fields add no states.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     /// The leader of each term.
@@ -40,7 +43,8 @@ pub struct History {
     /// entry is first committed, it is filed under the committing node's current term. That term
     /// can be later than the entry's own term.
     pub frontier: SortedMap<u32, Position>,
-    /// The latest committed configuration, or `None` before the first membership change.
+    /// The latest committed configuration (set of voters), or `None` before the first membership
+    /// change.
     pub voters: Option<Voters>,
     /// The union of all configurations that any node has switched to.
     all_voters: Voters,
@@ -74,8 +78,8 @@ pub struct History {
     /// field.
     deposed_after_removal: Option<(NodeId, u32)>,
     /// The leader that has just changed the configuration. It is used to detect a new voter with an
-    /// empty log. Equality can ignore this field, because such a state can only be reached through
-    /// the step that added that voter.
+    /// empty log. Equality can ignore this field, because a state with such a voter can only be
+    /// reached through the step that added the voter.
     changed_voters: DisplayOnly<Option<NodeId>>,
     /// Whether an intervention has scheduled a crash in the middle of a step. That crash may happen
     /// much later than the intervention.
@@ -116,7 +120,8 @@ pub enum Violation {
     Twice,
     /// A subscriber consumed an event twice or out of order.
     Taken,
-    /// A transition was published uncommitted or out of order.
+    /// A change of the factory machine's status was published to the event stream uncommitted or
+    /// out of order.
     Published,
     /// A read was served from a lease after another node had been elected.
     Alone,
@@ -260,7 +265,7 @@ impl History {
     }
 
     /// Returns the slowest and fastest rate that these nodes' clocks ever had, in parts per
-    /// million. The range always includes the true rate.
+    /// million. The range always includes 1,000,000, the rate of a correct clock.
     pub(super) fn rates(&self, nodes: impl Iterator<Item = NodeId>) -> (u32, u32) {
         let rates = nodes.filter_map(|id| self.rates.get(&id));
         rates.fold((TRUE_RATE_PPM, TRUE_RATE_PPM), |(least, most), (slowest, fastest)| {
@@ -273,8 +278,8 @@ impl History {
         self.lease_reads.0.contains(&(op, by))
     }
 
-    /// Returns why `voter` refused `candidate` for `term`, if the reason was an earlier vote or a
-    /// stale log.
+    /// Returns why `voter` refused `candidate` for `term`, if it had already voted or the
+    /// candidate's log was behind its own.
     pub(super) fn refusal(&self, candidate: NodeId, term: u32, voter: NodeId) -> Option<Refusal> {
         let (refused_term, why) = self.refusals.0.get(&(candidate, voter))?;
         (*refused_term == term).then_some(*why)

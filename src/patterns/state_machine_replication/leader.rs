@@ -1,6 +1,6 @@
 //! The leader's side of log replication: the no-op after an election, heartbeats, and whether each
-//! follower gets a probe, a batch of entries or a snapshot. The leader's crash in the "election"
-//! workload is timed here. The commit rule is in `rules/commitment.rs`.
+//! follower gets a probe, a batch of entries or a snapshot. In the "election" workload, the first
+//! leader also schedules its own crash here. The commit rule is in `rules/commitment.rs`.
 //!
 //! A probe is a single AppendEntries that tests where the follower's log matches the leader's. See
 //! Ongaro 2014, 3.5 and 3.6.
@@ -206,8 +206,9 @@ impl Raft {
         let Role::Leader(lead) = role else { return };
         let Some(peer) = lead.peers.get_mut(&from) else { return };
         peer.heard = Answer::Yes;
-        // In a newer round, the follower reports a log that ends before its matchIndex. So it has
-        // lost entries that it acknowledged, and has rejoined with an empty log.
+        // Detect a follower that has rejoined with an empty log: its log now ends before entries
+        // that it has acknowledged. The reply must be from a later heartbeat round than all of its
+        // previous replies, or it could just be a delayed one.
         if round > peer.round && Some(hint.index) < peer.matched {
             peer.matched = None;
         }

@@ -1,6 +1,6 @@
-//! Membership changes, which add or remove one voter at a time: which nodes start on standby, when
-//! the leader queues, refuses or appends a change, how much time and how many rounds a new node
-//! gets to catch up, and whether a removed node may still campaign.
+//! Membership changes, which add or remove one voter at a time. Decides which nodes start on
+//! standby, and when the leader queues, refuses or appends a change. Limits the time and the rounds
+//! in which a new node must catch up. Says whether a removed node may still campaign.
 //!
 //! The set of voting nodes is called the configuration. The leader changes it by appending a new
 //! configuration to the log (Ongaro 2014, 4.1 to 4.3).
@@ -169,7 +169,8 @@ impl Raft {
     }
 
     /// Whether a learner has caught up: it has the whole log, or has finished a catch-up round
-    /// within one election timeout.
+    /// within one election timeout. A round copies the entries that the leader had when the round
+    /// began.
     ///
     /// This function also drives the catch-up. The first call starts it. After a round that took
     /// too long, it starts the next round, or aborts after `MAX_CATCH_UP_ROUNDS`. With the

@@ -148,8 +148,8 @@ pub struct LeaderState {
     pub reads: Vec<PendingRead>,
     /// Each client's last request in the log, whether this leader appended or inherited it.
     pub taken: SortedMap<NodeId, Request>,
-    /// The 1-based number of the next transition that the event stream expects, or `None` until the
-    /// stream has responded to this leader.
+    /// The 1-based number of the next transition (change of the factory machine's status) that the
+    /// event stream expects, or `None` until the stream has responded to this leader.
     pub published: Option<u32>,
     /// Pending membership changes.
     pub changes: HashIfSet<Changes>,
@@ -177,9 +177,9 @@ pub struct Server {
     pub unsaved: Option<u32>,
     /// The last log index that is durable.
     pub saved: u32,
-    /// Messages that wait for the write in progress.
+    /// Outgoing messages that are held back until the write in progress completes.
     pub waiting: Vec<(NodeId, Message)>,
-    /// Messages that wait for the next write.
+    /// Outgoing messages that are held back until the next write completes.
     pub later: Vec<(NodeId, Message)>,
     /// The current role.
     pub role: Role,
@@ -254,12 +254,13 @@ pub struct Operators {
     pub subscriber: Subscriber,
 }
 
-/// The event stream. All of its state is durable.
+/// The event stream, a node that forwards the factory machine's status changes and reports of lost
+/// logs to subscribers. All of its state is durable.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stream {
     /// Every event, oldest first. Event numbers start at 1.
     pub items: Vec<Item>,
-    /// Number of events that are transitions.
+    /// Number of events that are changes of the factory machine's status.
     pub transitions: u32,
     /// The number of each node's last report of an unreadable log.
     pub reports: SortedMap<NodeId, u32>,

@@ -29,8 +29,9 @@ pub(crate) fn difference<'t>(with: &'t str, without: &str) -> &'t str {
     distinctive(&with[..with.len() - matching_bytes(with.chars().rev(), without.chars().rev())])
 }
 
-/// Asserts that `passage` occurs in `with`, but not in `without`. Use it for a literal that must be
-/// absent: a check of `without` alone would keep passing after the passage is reworded.
+/// Asserts that `passage` occurs in `with`, but not in `without`. Use it to test that a text lacks
+/// a hard-coded phrase. Checking only `without` would pass for the wrong reason once the phrase is
+/// reworded.
 #[track_caller]
 pub(crate) fn assert_only_in(passage: &str, with: &str, without: &str) {
     assert!(with.contains(passage), "“{passage}” may have been reworded. It is not in: {with}");

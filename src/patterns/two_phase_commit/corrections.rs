@@ -11,7 +11,7 @@ use super::message::Message;
 use super::story::Now;
 use super::{Mistake, Variant};
 
-/// Whether this step differs from the released version.
+/// Whether a bug fix makes this step behave differently than in the earlier release.
 pub(super) fn is_corrected(now: &Now) -> bool {
     sends_early_in_three_phases(now) || promises_after_higher_ballot(now)
 }

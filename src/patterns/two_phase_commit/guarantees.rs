@@ -52,6 +52,9 @@ pub const RESOLVED: &str = "resolved";
 
 type CheckResult = Result<(), String>;
 
+/// Returns the guarantees of the chosen protocol. The function in `given` returns an error if the
+/// protocol does not promise the guarantee. The one in `within` does so if the run cannot be
+/// judged.
 pub(super) fn all(lesson: &TwoPhaseCommit) -> Vec<Property<TwoPhaseCommit>> {
     if lesson.variant == Variant::Saga {
         // A saga has no votes or prepared state, so the other guarantees do not apply.
@@ -281,9 +284,9 @@ fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckRe
     Ok(())
 }
 
-/// Whether a transaction is committed. The metrics use the same definition. A COMMIT record on the
-/// coordinator's disk suffices, even if a crash kept the coordinator from announcing it. With
-/// several coordinators, it suffices that a majority has accepted COMMIT on disk.
+/// Whether a transaction counts as committed, for both the guarantees and the metrics. A COMMIT
+/// record on the coordinator's disk suffices, even if a crash kept the coordinator from announcing
+/// it. With several coordinators, it suffices that a majority has accepted COMMIT on disk.
 pub(super) fn is_committed(world: &World<TwoPhaseCommit>, tx: Tx, tx_history: &TxHistory) -> bool {
     let coordinator = world.node(COORDINATOR).coordinator();
     let logged =

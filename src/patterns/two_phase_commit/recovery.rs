@@ -36,9 +36,9 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Returns the transactions that recovery must finish. A logged decision is resent, and a
-    /// missing one normally means abort. Presumed abort needs no recovery for aborted or undecided
-    /// transactions.
+    /// Returns the transactions that recovery must finish, each with the phase in which it resumes.
+    /// The presumed-abort variant resumes only committed ones, because it treats any transaction
+    /// that it does not know as aborted.
     pub(super) fn open_transactions(&self, log: &Log) -> Vec<(Tx, Transaction)> {
         let records: Vec<&Record> = log.durable().collect();
         let mut open = Vec::new();
@@ -49,8 +49,8 @@ impl TwoPhaseCommit {
             if self.variant == Variant::PresumedAbort && decision != Some(Decision::Commit) {
                 continue;
             }
-            // The coordinator may have proposed COMMIT, so it must not abort on its own. A backup
-            // determines the outcome.
+            // A replicated coordinator may have proposed COMMIT to its backups before the crash, so
+            // it must not abort on its own. A backup determines the outcome.
             if self.is_replicated() && decision.is_none() {
                 continue;
             }

@@ -20,8 +20,8 @@ pub(super) fn largest_symmetry(
     lesson: &TwoPhaseCommit,
     commands: &[(NodeId, Command)],
 ) -> Option<Symmetry<TwoPhaseCommit>> {
-    // Three-phase commit elects the participant with the lowest id, and the variants without votes
-    // take their steps in the order of the ids.
+    // Participants are not interchangeable if their ids matter. Three-phase commit elects the one
+    // with the lowest id. `Saga` and `None` visit the participants in the order of their ids.
     let is_ordered = matches!(lesson.variant, Variant::ThreePhase | Variant::Saga | Variant::None);
     if is_ordered || lesson.is_replicated() {
         return None;

@@ -109,8 +109,9 @@ fn carried_by(
     all
 }
 
-/// Returns the bank's total money. If the nodes' own total differs from the initial one, this adds
-/// the amounts that are recorded only in messages in flight.
+/// Returns the bank's total money. It starts from `total_money`, which looks only at the nodes'
+/// states. If that differs from the total at the start of the run, this adds the amounts that are
+/// recorded only in messages in flight.
 pub(super) fn total(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,

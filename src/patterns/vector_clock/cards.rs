@@ -66,8 +66,8 @@ fn list<T: ToString>(all: impl IntoIterator<Item = T>) -> String {
     if all.is_empty() { words::NOBODY.to_string() } else { all.join(", ") }
 }
 
-/// Constructor for a row of state that the server keeps on disk. The row is marked as volatile if a
-/// crash loses the disk.
+/// Constructor for a row of state that the server keeps on disk. With `disk=lost`, a crash destroys
+/// the disk, so the row is marked as volatile.
 type DiskRow = fn(&str, String) -> Row;
 
 /// Returns the row that shows the data behind the like count, which depends on the merge rule.
@@ -144,8 +144,9 @@ pub(super) fn card(lesson: &VectorClocks, world: &World<VectorClocks>, node: Nod
         _ if count_tone == Tone::Good => Tone::Plain,
         _ => count_tone,
     };
-    // A server has two vectors. The event clock goes into the card's `cells`, and the diagram shows
-    // it on request. The version vector comes from `badge`, and the main view shows it.
+    // A server has two vectors. The event clock counts all events. It goes into the card's `cells`,
+    // and the diagram shows it on request. The version vector counts only likes and unlikes. It
+    // comes from `badge`, and the main view shows it.
     let (line, cells, picture) = if lost {
         (words::DISK_LOST.to_string(), Vec::new(), None)
     } else {

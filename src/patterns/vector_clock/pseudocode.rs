@@ -9,6 +9,9 @@ use crate::sim::Lines;
 
 /// The event handlers of the listing. The text starts in the middle of the state section, because
 /// `listing` prepends the state variables that depend on the merge rule.
+///
+/// A tag such as `# add-one` gives a line its id. `# +add-one` continues that line, and
+/// `# -own-entry` marks the replacement that runs when the rule `own-entry` is off.
 const HANDLERS: &str = "
   revision = 0
   upToDate[each neighbor] = true

@@ -1,5 +1,6 @@
-//! The runs behind the experiments, the values, plots and seeds of the sweeps, and the defaults of
-//! **Compare settings** and **Many runs**. The wording is in `text/experiments.rs`.
+//! Defines the experiments (prepared runs) as links, and the defaults of **Compare settings** and
+//! **Many runs**. Also defines the sweeps, which plot metrics over the values of one setting, with
+//! many seeds for each value. The wording is in `text/experiments.rs`.
 
 use super::text;
 use crate::lesson::phrase::phrase_by_id;

@@ -1,8 +1,6 @@
-//! Stock counts, in which a person counts the items on the shelves, as the guarantees see them. A
-//! count that missed earlier writes can explain a wrong stock. `writes.rs` handles the command that
-//! enters a count.
-//!
-//! The guarantees assume that a count gives the true stock at that moment.
+//! Lets the guarantees tell whether a stock count explains a wrong stock. In a stock count, a
+//! person counts the items on the shelves. The guarantees take the result as the true stock at that
+//! moment. `writes.rs` handles the command that enters a count.
 //!
 //! A warehouse stores a stock count as a movement (a change in stock), like a delivery or a
 //! shipment. The movement's size is the counted stock minus the stock that results from all

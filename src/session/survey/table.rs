@@ -5,8 +5,8 @@ use crate::lesson::{Plot, Sweep, format_rounded};
 use std::fmt::{self, Write};
 
 impl Survey {
-    /// Formats the survey of `sweep` with one table per plot. A table has a column for each
-    /// `SurveyLine`, and a row for each value of the varied parameter.
+    /// Formats these results of `sweep` with one table per plot. A table has a column for each
+    /// curve of the plot (`SurveyLine`), and a row for each value of the varied parameter.
     pub fn table(&self, sweep: &Sweep) -> String {
         let mut out = String::new();
         // Writing to a String cannot fail.

@@ -26,7 +26,8 @@ use memo::Memo;
 /// A reduction of the space `S`. A search uses it as a trait object, so that its code is linked
 /// only for protocols that declare a symmetry.
 pub(in crate::sim) trait Reduction<S: Space> {
-    /// Returns the key of the canonical form of the state `key`.
+    /// Returns the key of the canonical form of the state `key`. A key lists the ids under which
+    /// `parts` stores a state's nodes, history, messages and remaining state.
     fn canonical(&mut self, parts: &mut Parts<S>, key: &[u32]) -> &[u32];
     /// Records the canonical form of the state `key`. Returns false if it was recorded before.
     fn insert(&mut self, parts: &mut Parts<S>, key: &[u32]) -> bool;
@@ -89,8 +90,8 @@ impl<S: Space> SymmetryReduction<S> {
         for (slot_index, slot) in slots.iter().enumerate() {
             let profile = self.slots.profile(symmetry, &parts.slots, *slot);
             let node_index = self.indices.get(slot_index).copied().flatten();
-            // Interchangeable nodes share one salt, so that a signature does not depend on which
-            // slot a node occupies.
+            // The last argument of `add_to` is a salt that tells the parts of a state apart. All
+            // interchangeable nodes use 0, so that a signature does not depend on a node's id.
             profile.add_to(signatures, if node_index.is_some() { 0 } else { 4 + slot_index });
             if let Some(node_index) = node_index {
                 signatures[node_index] =

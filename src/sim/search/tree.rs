@@ -100,7 +100,8 @@ impl Tree {
     }
 
     /// Iterates over the states that were first reached from `parent`. Yields each state's id and
-    /// its index among the successors of `parent`. `child` must be one of these states.
+    /// its index among the successors of `parent`. `child` must be one of these states. They have
+    /// consecutive ids, so the others are found by scanning in both directions from `child`.
     pub(super) fn children(&self, parent: u32, child: u32) -> impl Iterator<Item = (u32, u32)> {
         let successor = move |id: u32| {
             self.origin(id).filter(|it| it.parent == parent).map(|it| (id, it.successor))
@@ -153,7 +154,8 @@ impl Tree {
     }
 }
 
-/// Returns the bits of `hash` that select a bucket. The high bits depend on all bits of all parts.
+/// Returns the bits of a state's `hash` that select a bucket. It takes the high bits, because those
+/// depend on every bit of the hash's input.
 #[inline]
 pub(super) fn bucket_hash(hash: u128) -> u64 {
     (hash >> 96) as u64

@@ -92,8 +92,9 @@ impl<P: Protocol> World<P> {
 }
 
 impl<P: Protocol> NodeSlot<P> {
-    /// Subtracts the sends in `effects` from `fuse`, the countdown to a mid-step crash. Returns
-    /// true if the node crashes, in which case `effects` is truncated at the point of the crash.
+    /// Subtracts the sends in `effects` from `fuse`, the number of messages that the node may still
+    /// send before it crashes (`Fault::CrashAfter`). Returns true if the node crashes, in which
+    /// case `effects` is truncated at the point of the crash.
     pub(super) fn count_down_fuse(&mut self, effects: &mut Vec<(NodeId, Effect<P>)>) -> bool {
         let Some(left) = self.fuse else { return false };
         let mut sent = 0;

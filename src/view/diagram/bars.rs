@@ -51,7 +51,8 @@ const FULL_HEIGHT_GAP: f64 = 46.0;
 pub struct VisibleBar<'t> {
     bar: &'t Bar,
     row: usize,
-    /// Its end time, if that is already revealed.
+    /// Its end time. `None` if it never ends, or if the diagram does not show that part of the run
+    /// yet.
     end: Option<Time>,
     left: f64,
     /// The x-coordinate that separates its past from its future.
@@ -69,7 +70,8 @@ pub fn visible_bars<'t>(plot: &Plot<'t>) -> Vec<VisibleBar<'t>> {
 fn visible_bar<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<VisibleBar<'t>> {
     let (scale, discreet) = (&plot.scale, plot.options.discreet);
     plot.lanes.row(bar.node)?;
-    // While a question is open, reveal nothing after the cursor, not even when the bar ends.
+    // While the story asks the reader for a prediction (`discreet`), reveal nothing after the
+    // cursor, not even the bar's end.
     let last_revealed = if discreet { plot.cursor } else { plot.last_revealed };
     let is_fully_revealed = !discreet && plot.is_fully_revealed();
     if !is_fully_revealed && bar.from > last_revealed {

@@ -18,8 +18,9 @@ const BUCKET_WIDTH: f64 = 3.0;
 
 /// Draws `events` as ticks, at most one per unit of width on each lane.
 pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
-    // Use one path per key, so that ten thousand events need only a few elements. The key is
-    // (y-coordinate, is in the future, causal relation class, is a message loss).
+    // Ticks with the same lane and style share one SVG path, so that ten thousand events need only
+    // a few elements. A path's key is (y-coordinate, is in the future, CSS class of the causal
+    // relation, is a message loss).
     type Key = (i64, bool, &'static str, bool);
     let mut paths: SortedMap<Key, Vec<i64>> = SortedMap::new();
     for event in events {
@@ -89,7 +90,8 @@ pub fn density<'l>(plot: &Plot<'_>, messages: impl Iterator<Item = &'l Message>)
     shapes
 }
 
-/// Returns a horizontal offset per class, so that the bars of one column do not hide each other.
+/// Returns a horizontal offset for the bars with this CSS class, so that the bars of one column do
+/// not hide each other.
 fn shift(class: &str) -> f64 {
     match class {
         "look-request" => -0.9,

@@ -19,6 +19,7 @@ use crate::view::shapes::{Point, Shape, Target};
 /// [`Scene::elements`](crate::view::Scene::elements).
 pub const ELEMENTS_MAX: usize = 4_500;
 /// Number of SVG elements at full detail: (per event, per message, per event with a chip or flag).
+/// A chip is a label with a node's new state. A flag is a label with what a node announces.
 const COST_FULL: (usize, usize, usize) = (4, 9, 3);
 /// Like `COST_FULL`, at plain detail.
 const COST_PLAIN: (usize, usize, usize) = (2, 2, 0);
@@ -40,7 +41,7 @@ pub(super) enum Detail {
     Dense,
 }
 
-/// The part of a run that is within the window.
+/// The part of a run that is within the window (the range of the x-axis that is on screen).
 pub(super) struct Visible {
     pub(super) events: Vec<u32>,
     pub(super) messages: Vec<u32>,

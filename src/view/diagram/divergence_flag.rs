@@ -1,5 +1,6 @@
 //! Draws the flag labeled "the run changes here" in the space-time diagram. The flag marks the
-//! first event at which the current run differs from another run.
+//! first event at which the current run differs from the run that it is compared with, such as the
+//! one before the user's last change.
 
 use super::layout::{Plot, RAIL};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};

@@ -4,8 +4,8 @@
 //!
 //! A run can have ten thousand events, but the diagram must stay below [`ELEMENTS_MAX`] SVG
 //! elements. So the level of detail falls as more of a run becomes visible. First, the diagram
-//! omits the descriptions and the chips (labels that show a node's new state). At the lowest level,
-//! it also omits individual arrows and events.
+//! omits the text that describes each event, and the chips (labels that show a node's new state).
+//! At the lowest level, it also omits individual arrows and events.
 //!
 //! Every level still draws the current event and the playhead (the line that marks that event).
 //! Every level also draws crashes, partitions, violated properties and flags (labels for what a
@@ -123,7 +123,8 @@ pub fn with_labels(
     }
 }
 
-/// Returns the x-coordinates of the window's two ends, `options.from` and `options.to`.
+/// Returns the x-coordinates of `options.from` and `options.to`, the two ends of the visible part
+/// of the run.
 #[doc(hidden)]
 pub fn sides(trace: &Trace, options: &SpacetimeOptions) -> (f64, f64) {
     scale_of(trace, options).window()

@@ -60,7 +60,8 @@ pub fn span(plot: &Plot<'_>, message: &Message) -> (f64, f64) {
     (begin, end.max(begin))
 }
 
-/// Returns the ids of the messages that may cross the window, without visiting the others.
+/// Returns the ids of the messages that may cross the window (the visible part of the run). For
+/// speed, it skips whole blocks of messages that lie outside.
 pub fn near_window<'p>(plot: &'p Plot<'_>) -> impl Iterator<Item = u32> + 'p {
     let x = move |event: u32| plot.scale.x_event(plot.trace, event);
     let blocks = plot.trace.message_blocks().iter().filter(move |block| {

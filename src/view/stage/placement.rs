@@ -7,10 +7,11 @@ use crate::sim::sorted::sort_by_key;
 
 /// The gap between a menu and its subject, the node or message that was clicked.
 const GAP: f64 = 8.0;
-/// A menu is tried beside the nodes and messages within this distance of its subject.
+/// The candidate positions for a menu are next to its subject, and next to the nodes and messages
+/// within this distance of the subject.
 const REACH: f64 = 200.0;
-/// Maximum number of nodes and messages beside which a menu is tried. The number of positions to
-/// try grows with its square.
+/// Maximum number of nodes and messages that yield candidate positions. The number of positions
+/// grows with the square of this number.
 const OBSTACLES_MAX: usize = 12;
 
 /// Returns the nodes on the left and on the right of the infinite line from `a` to `b`, as seen
@@ -63,10 +64,11 @@ pub fn menu_position(
     (best.1, best.2)
 }
 
-/// Returns the cost of a menu with the bounds `menu`, in square units of covered scenery.
+/// Returns the penalty for placing a menu at `menu`. Covering an ordinary item, such as a panel,
+/// costs 1 per unit of area. The other weights are relative to that.
 fn cost(scene: &Scene, messages: &[Rect], subject: Rect, menu: Rect) -> f64 {
     let covered = |item: &Item| match (item.bounds.overlap(menu), item.subject) {
-        // The fixed part makes even a thin strip of a node cost more than a whole panel.
+        // With the constant 40,000, even a thin strip of a node costs more than a whole panel.
         (area, Some(Subject::Node(_))) if area > 0.0 => 40_000.0 + 10.0 * area,
         _ if item.is_backdrop => 0.0,
         (area, _) => area,

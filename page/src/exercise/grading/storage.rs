@@ -1,5 +1,5 @@
-//! Keeps the grading form's inputs and the lecturer's points until the browser tab is closed.
-//! Inputs that are larger than `STORED_MAX` do not survive a reload.
+//! Keeps the grading form's inputs, and the points that the lecturer has entered by hand, until the
+//! browser tab is closed. Inputs that are larger than `STORED_MAX` do not survive a reload.
 //!
 //! The inputs and points stay in memory while the user visits other pages. To survive a reload,
 //! they are also written to `sessionStorage` if they fit. They are never written to `localStorage`,
@@ -26,8 +26,8 @@ thread_local! {
 /// A file of hand-ins.
 #[derive(Clone)]
 pub(super) struct Attachment {
-    /// The file's position in the order in which the user chose the files. It keeps them sorted,
-    /// although they finish reading in any order.
+    /// The file's position in the order in which the user chose the files. The list is sorted by
+    /// it, because the browser may finish reading the files in any order.
     pub(super) position: usize,
     pub(super) name: String,
     pub(super) text: Rc<str>,

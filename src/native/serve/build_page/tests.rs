@@ -24,8 +24,8 @@ impl Fixture {
         Fixture { root, installation, builds: AtomicUsize::new(0) }
     }
 
-    /// Gets the page in the same way as a server that is starting up. The fake build copies
-    /// `index.html` into the page.
+    /// Returns the folder of the built page, as a server that is starting up would get it. The fake
+    /// build just copies `index.html` to its output.
     fn start(&self) -> Result<PathBuf, String> {
         self.start_with(|sources, target| {
             self.builds.fetch_add(1, Ordering::Relaxed);

@@ -1,5 +1,6 @@
-//! Renders the outer layout of the static page that is shown while the engine loads: its header,
-//! menus, tabs and playback controls. The live controls are in `page/src`.
+//! Renders the outer layout of the static page that is shown while the lab's WebAssembly code
+//! loads: its header, menus, tabs and playback controls. The live controls that replace them are in
+//! `page/src`.
 
 use super::{icon, live_selector, stage, story};
 use crate::lesson::storyboard::Part;

@@ -21,7 +21,7 @@ use crate::sim::Span;
 const SEGMENTS: u32 = 48;
 /// Number of recent gaps that are drawn as dots.
 const DOTS: usize = 24;
-/// From this φ on, the tail is too thin to see, so a magnifying lens is drawn.
+/// From this suspicion level (φ) on, the tail is too thin to see, so a magnifying lens is drawn.
 const LENS_PHI: f64 = 2.0;
 const LENS_RADIUS: f64 = 25.0;
 /// Maximum height of the curve. A taller curve would look like a spike.
@@ -86,7 +86,8 @@ impl Plot {
     }
 }
 
-/// Returns how many of the oldest gaps are bootstrap estimates rather than measurements.
+/// Returns how many of the oldest gaps are bootstrap estimates: the two guesses with which the
+/// monitor starts, before it has measured a gap.
 pub(super) fn bootstrap_count(detector: &FailureDetector, gaps: &Gaps) -> usize {
     let first = Gaps::around(detector.heartbeat);
     gaps.iter().take(2).take_while(|gap| first.iter().any(|guess| guess == *gap)).count()

@@ -90,6 +90,7 @@ impl Handler<'_, '_> {
             State::Suspect => self.start_suspicion(about, by),
             State::Dead | State::Left => self.stop_probing(about),
         }
+        // `about` is new or has come back, so add it to the members that this one probes.
         if status.is_living() && !was.is_some_and(MemberStatus::is_living) {
             let current_period = self.member.periods;
             Rc::make_mut(&mut self.member.attended).insert(about, current_period);

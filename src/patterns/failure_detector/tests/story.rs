@@ -156,8 +156,8 @@ fn heartbeats_wait_while_the_monitor_collects_garbage() {
     assert!(says(&twice, &text::heartbeat_ignored(first, 1)));
 }
 
-/// The most surprising case: a service that was merely slow is trusted again, but its traffic stays
-/// on the standby.
+/// A service that was merely slow is trusted again when its late heartbeat arrives. Its traffic
+/// still stays on the standby, because its replacement has already been ordered.
 #[test]
 fn a_live_suspect_is_still_replaced() {
     let trace = run_experiment("two-thresholds");
@@ -167,7 +167,7 @@ fn a_live_suspect_is_still_replaced() {
     assert_eq!((count(&slow, "failover"), metric(&slow, "needless")), (1, Some(1.0)));
 }
 
-/// A learner who predicted a different answer can open a run in which that answer is correct.
+/// A learner whose prediction was wrong can open a run in which that prediction is correct.
 #[test]
 fn every_alternative_answer_has_a_run() {
     crate::patterns::testing::check_alternative_answers::<FailureDetector>();

@@ -34,7 +34,9 @@ pub(super) fn is_faster(now: &Now) -> Option<usize> {
     Some(if waited.0 * 20 >= sum.0 * 19 { NO } else { YES })
 }
 
-/// Returns whose rows count for the run's first hedged sub-query, once its query has a result.
+/// Returns the correct answer to the question of which replica's rows count when a sub-query is
+/// hedged (also sent to a second replica). It looks at the run's first hedged sub-query, and
+/// returns `None` until that query has a result.
 pub(super) fn whose_rows(now: &Now) -> Option<usize> {
     const OF_THE_FASTER: usize = 0;
     const OF_BOTH: usize = 1;
@@ -48,8 +50,8 @@ pub(super) fn whose_rows(now: &Now) -> Option<usize> {
     })
 }
 
-/// Returns whether the next result will be read from the sources, without a cache or a central
-/// copy, and will report any missing source.
+/// Returns whether the next result will be read from the sources, and not from a cache or the
+/// engine's copy of the tables, and whether it will also report any missing source.
 pub(super) fn reads_from_sources(now: &Now) -> bool {
     let it = now.protocol;
     it.centralised == Switch::Off && it.cache.is_none() && it.is_enabled(Line::SayMissing)

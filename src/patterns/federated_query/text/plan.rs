@@ -274,9 +274,11 @@ pub fn cached(source: &str) -> String {
 pub enum SubQueryStatus<'s> {
     /// The query has not been sent yet.
     NotSent,
-    /// The query has not been sent yet, and the engine will read its central copy.
+    /// The query has not been sent yet, and the engine will read its own copy of the source's
+    /// tables.
     WillReadCopy,
-    /// The sub-query waits for its bind join keys.
+    /// The sub-query is part of a bind join, and waits for the join's other side to supply the keys
+    /// to look up.
     WaitingForKeys,
     /// The sub-query is ready, but execution is sequential and another one is running.
     WaitingForTurn,

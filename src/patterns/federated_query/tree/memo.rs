@@ -1,5 +1,5 @@
-//! Memoizes the tree in the **Plan** panel and the output of its operators, for up to 16 sub-query
-//! replies.
+//! Memoizes the tree in the **Plan** panel and the output of its operators. For the operators that
+//! run at a source, it keeps the output for up to 16 sub-query replies.
 //!
 //! The page redraws the tree at every event, although most of the tree is unchanged. Each cached
 //! value depends only on its key, so the cache never changes a result.

@@ -15,9 +15,9 @@ fn every_mean_with_a_closed_form_is_within_its_interval() {
         {
             let Some(theory) = row.expected(plot.metric) else { continue };
             let measured = row.summary(plot).expect("measured");
-            // The test compares dozens of means, so it allows twice the 95% confidence interval. If
-            // an outcome never occurred in n runs, that interval has no width. The test then uses
-            // the bound 3 / n, from the statistical rule of three.
+            // Among dozens of means, a few would miss their 95% confidence interval by chance, so
+            // allow twice that interval. If an outcome never occurred in n runs, the interval has
+            // no width. Then use the bound 3 / n, from the statistical rule of three.
             let tolerance = measured.margin().max(3.0 / f64::from(sweep.seeds));
             assert!(
                 measured.contains(theory.mean, tolerance),

@@ -133,9 +133,9 @@ fn claim_4_two_prices_without_leases() {
     assert_eq!(pictures(&leased, leased.last()), known);
 }
 
-/// Right after the update, the story asks which price Node B will show. The cards must not give the
-/// answer away at that point. The text of the event that answers the question must say that Node B
-/// asked the store.
+/// Right after Node A updates the price, the story asks which price Node B will show. The cards
+/// must not give the answer away at that point. The text of the event that answers the question
+/// must say that Node B asked the store.
 #[test]
 fn a_node_without_the_lease_has_to_ask_for_the_price() {
     let observed = observe("");

@@ -78,8 +78,8 @@ fn traders_and_nodes_report_timeouts() {
 
 #[test]
 fn a_paused_holder_finds_out_before_it_acts() {
-    // The command and the deadline timer are both queued during the pause. The node checks its
-    // clock before it acts.
+    // The update is queued during the pause, ahead of the timer that ends the lease. Node A must
+    // therefore check its clock before it writes, and not rely on the timer.
     let observed = observe("latency=constant&skip=all&do=1s.pause.A~2.5s.update.A.95~9s.resume.A");
     assert_eq!(first!(observed, "A", Note::NotHolder { price: 95, .. }), 9_000_000);
     assert_eq!(metric(&observed, "accepted"), Some(0.0));

@@ -11,7 +11,8 @@ pub(crate) const SETUP: &str = "setup";
 pub(crate) const NO_REPAIR: &str = "no-repair";
 /// Show the paths of read repair in place of the messages.
 pub(crate) const REPAIR: &str = "repair";
-/// Show the last two reads as they would have gone with write-back.
+/// Show the last two reads as they would have gone with write-back, in which a read stores its
+/// result at W clinics before it answers.
 pub(crate) const WRITE_BACK: &str = "write-back";
 /// Compare three choices of W and R, in place of the messages.
 pub(crate) const CHOICES: &str = "choices";

@@ -110,7 +110,7 @@ fn claim_4_stale_reads_happen_as_often_as_theory_says() {
     }
 }
 
-/// If the settings do not guarantee an overlap, the story says so even when the read is fresh.
+/// If R + W ≤ N, the story says that a fresh read was not guaranteed, even when the read is fresh.
 #[test]
 fn claim_4_a_fresh_read_without_overlap_is_called_not_guaranteed() {
     let quorum = |n, r, w| {
@@ -320,8 +320,8 @@ fn a_run_ends_with_anti_entropy_in_flight() {
     assert!(trace.in_flight(trace.last()).count() > 0, "some are still on their way");
 }
 
-/// An operation takes one round trip (two message delays), or two round trips with write-back.
-/// Waiting for the slow clinic takes longer, but does not add to the count of message delays.
+/// An operation takes one round trip (two message delays), or two round trips with write-back. The
+/// cost counts consecutive messages, not time, so waiting for a slow clinic does not raise it.
 #[test]
 fn message_delays_are_counted_from_the_request() {
     for (query, operations, delays) in [

@@ -193,7 +193,7 @@ pub(super) fn points(view: &View<'_>, hashing: &Hashing, geometry: RingGeometry)
         points.retain(|point| deciding.contains(point));
     }
     // The inset's caption names the point that owns the example cart. Put that point first, so that
-    // it always gets its letter.
+    // it is labeled with its node's letter even if other points crowd it.
     let named = next(example_cart(view));
     sort_by_key(&mut points, |point| *point != named);
     let radius = if view.layout.room == Room::Wide { 11.0 } else { 9.0 };

@@ -104,16 +104,16 @@ fn the_closed_forms_have_the_known_values() {
 #[test]
 fn the_hot_share_on_a_ring_meets_its_closed_form() {
     let query = "vnodes=1&carts=20&traffic=10&hot=20%";
-    // Five of the 20 requests are for the hot cart. Any other cart is on the hot cart's node with
-    // probability 1/2.
+    // Five of the 20 requests are for the hot cart. Each of the other 15 goes to the hot cart's
+    // node with probability 1/2. So that node gets (5 + 7.5) / 20 = 62.5% of the requests.
     assert_eq!(predicted::<Sharding>(query, "hot_node_percent"), Some(62.5));
     let mean = mean::<Sharding>(query, "hot_node_percent", 200);
     assert!((mean - 62.5).abs() < 4.0, "{mean}");
 }
 
-/// The exercise `even-move` teaches that more ring points give fairer shares. So adding points must
-/// never turn a solution into a failure. This checks the exercise itself and the variants that are
-/// assigned to students.
+/// The exercise `even-move` teaches that more virtual nodes (points on the ring) spread the carts
+/// more evenly. So raising `vnodes` must never turn a solution into a failure. This checks the
+/// exercise itself and the variants that are assigned to students.
 #[test]
 fn more_points_never_fail_the_exercise_that_fewer_points_solve() {
     for (nodes, most, enough) in [(3, 330, 8), (4, 310, 4)] {

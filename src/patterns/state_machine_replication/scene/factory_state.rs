@@ -2,8 +2,8 @@
 //! machine overheats, its color and the speed of its gears, how often each sensor has sent its
 //! request, and whether the operator's last read was stale.
 //!
-//! The engine models only each node's copy of the machine's state, so this module derives the
-//! physical machine from the run's notes.
+//! The simulation has no physical machine, only each node's copy of its state. This module derives
+//! the physical machine from the `Note`s that the nodes have reported so far.
 //!
 //! A request, such as a sensor's alert, takes effect on the machine as soon as any node applies the
 //! request. The machine overheats from the moment a sensor sends an alert until any alert takes
@@ -59,7 +59,7 @@ impl Condition {
 /// The latest update that the operator received.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) enum OperatorUpdate {
-    /// An event from the stream.
+    /// An event from the event stream, the node that forwards the machine's changes to subscribers.
     Event(Item),
     /// A stale reply to a read: the machine never had the reported state while the read was
     /// pending.

@@ -1,6 +1,6 @@
-//! Draws the connections between the participants, with a cross if one is cut and a check mark if a
-//! follower has stored an entry. A partition is a jagged line, whose sides are labeled as majority
-//! and minority.
+//! Draws the connections between the nodes of the Raft scene. A cut connection gets a cross. A
+//! follower's connection to its leader gets a check mark once it has stored an entry. A partition
+//! is a jagged line, whose sides are labeled as majority and minority.
 
 use super::footer_lines::ReplicaCount;
 use super::{BACKGROUND, SceneContext, cue, observers};
@@ -23,8 +23,8 @@ impl PartitionLine {
     pub fn of(ctx: &SceneContext<'_>) -> Option<PartitionLine> {
         let (raft, world, nodes) = (ctx.raft, ctx.shot.world, &ctx.layout.nodes);
         let is_past = ctx.shot.has_cue(cue::RECAP);
-        // After the partition has healed, no connection is cut. So identify the nodes of the
-        // minority side as those that have truncated their logs.
+        // In a recap the partition has healed, so no cut connection tells the sides apart.
+        // Recognize the minority by its truncated logs: the majority's leader overwrote them.
         let was_overwritten = |id: NodeId| {
             ctx.shot.notes().iter().any(|it| it.1 == id && matches!(it.2, Note::Cut { .. }))
         };

@@ -1,6 +1,7 @@
-//! The story parts about crashes, failovers, restarts, lost logs, duplicate requests and broken
-//! rules, with the right answers to two questions: how a restarted node catches up, and which
-//! entries survive the leader's crash. The wording is in `text/story/`.
+//! Decides when the story shows its parts about crashes, failovers, restarts, lost logs, duplicate
+//! requests and broken rules. Also finds the right answers to two of the story's questions: how a
+//! restarted node catches up, and which entries survive the leader's crash. The wording is in
+//! `text/story/`.
 //!
 //! A part's function returns its text if the current step matches, and `None` otherwise.
 
@@ -156,6 +157,7 @@ fn has_all_committed(now: &Now<'_>, who: NodeId) -> bool {
     (1..).zip(now.world.history().committed()).all(has)
 }
 
+/// Returns the index of the right answer to `SURVIVAL_QUESTION`, if this step elects a leader.
 fn surviving_entries(now: &Now<'_>) -> Option<usize> {
     const ALL: usize = 0;
     const SOME: usize = 1;
@@ -260,6 +262,7 @@ fn has_one_leader(now: &Now<'_>) -> bool {
     now.world.history().leading.len() == 1
 }
 
+/// Returns the index of the right answer to `CATCH_UP_QUESTION`, if this step decides it.
 fn catch_up_method(now: &Now<'_>) -> Option<usize> {
     const FROM_ITS_LOG: usize = 0;
     const FROM_A_SNAPSHOT: usize = 1;

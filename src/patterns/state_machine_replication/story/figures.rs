@@ -1,8 +1,9 @@
 //! The story parts for Figures 7 and 8 of the Raft paper. The runs that reproduce the figures are
 //! in `paper.rs`, and the wording is in `text/story/figures.rs`.
 //!
-//! A panel of a figure is narrated when the nodes' logs match it. This works in any run with
-//! suitable settings; see `panels`.
+//! A panel is one lettered part of a figure, such as Figure 8 (a). It is narrated when the nodes'
+//! logs match it. This also works in the user's own runs, with the idle workload and five nodes
+//! (Figure 8) or seven (Figure 7).
 
 use super::Now;
 use crate::lesson::Beat;
@@ -38,7 +39,7 @@ const LOGS: [(NodeId, &[u32]); 6] = [
 /// Returns the story parts for the figure panels that a run with these settings can reach.
 pub(super) fn panels(raft: &Raft) -> Vec<Beat<Raft>> {
     // The panels' statements about votes and logs assume that every rule is on. Only `own-term` may
-    // be off.
+    // be off, because Figure 8 shows why that rule is needed.
     let panels_hold = disabled_rule_names(raft).all(|line| line == "own-term");
     match (raft.workload, raft.nodes) {
         (Workload::Idle, 5) if panels_hold => vec![
@@ -167,7 +168,8 @@ fn figure_7(now: &Now<'_>) -> bool {
     now.notes().any(leads) && LOGS.iter().all(|(id, terms)| disks_have_terms(now, &[*id], terms))
 }
 
-/// If this step makes the log `LOGS[at]` match the log of Node G, describes how.
+/// If this step makes the follower `LOGS[at]` match the log of the new leader, Node G, describes
+/// how its log was repaired.
 fn repaired(now: &Now<'_>, at: usize) -> Option<String> {
     let (id, terms) = LOGS[at];
     let log = &server(now, id)?.log;

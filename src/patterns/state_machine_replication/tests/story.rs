@@ -22,9 +22,9 @@ fn part(query: &str, id: &str) -> Option<String> {
     parts.find(|part| part.name == id && part.at.is_some()).map(|part| part.text)
 }
 
-/// The temperature starts at 20. Two sensors send overlapping readings, and at least one of them is
-/// 20 again. That reading seems to change nothing, but the checker must not treat it as read-only.
-/// It may take effect after a reading of 50 and set the temperature back to 20.
+/// The temperature starts at 20. Two sensors send concurrent readings, and at least one of them is
+/// 20 again. That reading seems to change nothing, but the linearizability check must still treat
+/// it as a write. It may take effect after a reading of 50 and set the temperature back to 20.
 #[test]
 fn a_reading_that_repeats_the_current_value_is_linearizable() {
     for (first, second) in [(50, 20), (20, 50), (20, 20)] {
@@ -123,8 +123,9 @@ fn only_candidates_and_leaders_step_down() {
     assert!(seen > 20, "{seen}");
 }
 
-/// When split votes are frequent, many runs end before a second leader is elected. The measured
-/// share of split votes must include those runs too.
+/// The election workload crashes the first leader. When split votes are frequent, many runs end
+/// before a second leader is elected. The measured share of split votes must include those runs
+/// too.
 #[test]
 fn split_votes_are_counted_in_runs_without_a_second_leader() {
     const RUNS: u64 = 1_500;

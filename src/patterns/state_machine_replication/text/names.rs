@@ -51,7 +51,8 @@ pub fn entry_wordings(log_entry: &Entry) -> Vec<String> {
     wordings
 }
 
-/// Returns the name of a state of the machine. `chapters.rs` repeats two of them to color them.
+/// Returns the name of a state of the factory machine. If you change a name, also check the colored
+/// words in `chapters.rs`, which include two of these names.
 pub const fn status(status: Status) -> &'static str {
     match status {
         Status::Running => "running",

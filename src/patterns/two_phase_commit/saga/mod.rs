@@ -20,8 +20,8 @@
 //! Debits come before credits, so money is credited only after it has been paid. A credit stays
 //! *pending* until the coordinator confirms it (RELEASE) or takes it back (COMPENSATE). Other
 //! transactions see a pending credit, but cannot spend it. This is called a semantic lock (Frank
-//! and Zahle 1998). Because the money cannot be spent, taking it back never fails. If one node is
-//! down, the coordinator can therefore undo the steps of the other nodes without waiting.
+//! and Zahle 1998). Because the money cannot be spent, taking it back never fails. So if N2 is
+//! down, the coordinator can refund N1 without waiting for N2 to come back.
 //!
 //! The coordinator's BEGIN record lists all steps. Steps are idempotent, so a restarted coordinator
 //! that finds no outcome in its log simply runs them again from the beginning.

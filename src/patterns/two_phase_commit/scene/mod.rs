@@ -24,9 +24,10 @@ use crate::sim::NodeId;
 use layout::Layout;
 pub(super) use poster::poster;
 
-/// Cue: the idle coordinator states the goal of the protocol.
+/// Cue (a story part's instruction to the scene): the idle coordinator states the goal of the
+/// protocol.
 pub(super) const GOAL: &str = "goal";
-/// Cue: show that both nodes depend on the one coordinator.
+/// Cue: highlight that the banks all depend on a single coordinator.
 pub(super) const DEPENDS: &str = "depends";
 /// Cue: replace the inset that adds up the money with one that shows two ways to avoid blocking.
 pub(super) const REMEDIES: &str = "remedies";

@@ -2,7 +2,8 @@
 //! tracks on which messages travel, and the inset (the explanatory panel) if it fits. For some
 //! arrangements, the servers' coordinates are in `server_layout.rs`.
 //!
-//! The layout depends only on the settings and the room: wide, presenting or narrow.
+//! The layout depends only on the settings and the room, which is the size of the drawing area:
+//! wide, presenting or narrow.
 
 use super::server_layout::{
     Mirror, ServerLayout, narrow_columns, pair, presented_pair, presented_rows, presented_square,

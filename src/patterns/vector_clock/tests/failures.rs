@@ -91,9 +91,10 @@ fn a_violation_names_the_users_in_each_set() {
     assert!(message.contains("(user B)") && message.contains("(user C)"), "{message}");
 }
 
-/// A slot is retired when its owner loses its disk and stops using it. No server's count for a
-/// retired slot may exceed the number of clicks that the owner counted there. Correct servers never
-/// produce such a count, so the test forges a message that has one.
+/// A slot is a server's entry in the vector. It is retired when that server loses its disk and
+/// switches to a new one. No server's count for a retired slot may exceed the number of likes and
+/// unlikes that the owner counted there. Correct servers never produce such a count, so the test
+/// forges a message that has one.
 #[test]
 fn an_inflated_count_for_a_retired_slot_is_a_violation() {
     let params = [("disk".to_string(), "lost".to_string())];
@@ -131,7 +132,8 @@ fn an_inflated_count_for_a_retired_slot_is_a_violation() {
     assert_eq!(check_owner(2), Err(why));
 }
 
-/// The story reports the lost like at the crash, and does not wait for the restart.
+/// If the only copy of a like is on a disk that is lost, the story says so at the crash. It does
+/// not wait for the restart.
 #[test]
 fn a_like_on_a_lost_disk_is_lost_at_the_crash() {
     let at = |interventions: &str| {
@@ -148,8 +150,8 @@ fn a_like_on_a_lost_disk_is_lost_at_the_crash() {
     assert_eq!(lost, Some(RecordKind::Lost), "it reaches nobody");
 }
 
-/// Switching to a new slot needs no fsync, and the text explains how a real server would name that
-/// slot.
+/// After losing its disk, a server switches to a new slot (vector entry) without any fsync. The
+/// texts must explain how a real server can do that: it picks a random name for the slot.
 #[test]
 fn the_text_explains_how_a_new_slot_is_named() {
     let trace = run("disk=lost&skip=all&do=10ms.like.S1.B~30ms.crash.S1~40ms.restart.S1");

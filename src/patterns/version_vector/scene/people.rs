@@ -23,8 +23,8 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     items
 }
 
-/// Returns whether the run's latest write was a shipment at warehouse `id`, and a record already
-/// shows that more items were sold than exist.
+/// Returns whether the run's latest write was a shipment at warehouse `id`, and more items were
+/// sold than exist. Some warehouse must already show the negative stock.
 fn has_oversold(ctx: &SceneContext<'_>, id: NodeId) -> bool {
     let latest = ctx.shot.notes().iter().rfind(|(.., note)| matches!(note, Note::Booked(_)));
     let is_known =

@@ -11,7 +11,7 @@ pub(super) struct Ring {
     pub(super) room: Room,
     /// The radius of the disc that represents a member.
     pub(super) radius: f64,
-    /// The space for the inset.
+    /// The space for the inset (the scene's detail panel).
     pub(super) inset: Rect,
     pub(super) center: Point,
     positions: Vec<Point>,

@@ -1,5 +1,6 @@
-//! Tests the claims about SWIM (9 to 12), joining and leaving, and the effect of switching off a
-//! rule. The tests run each claim's experiments, and check statistical claims over many seeds.
+//! Tests SWIM's message load, detection time, indirect probes and refutations, which are the
+//! pattern's claims 9 to 12. Also tests joining, leaving, and the effect of switching off a rule.
+//! The tests run each claim's experiments, and check statistical claims over many seeds.
 
 use crate::lesson::Lesson;
 use crate::patterns::failure_detector::FailureDetector;
@@ -147,8 +148,8 @@ fn all_members_learn_of_a_crash() {
     assert!(known(200) <= known(8) + 5.0);
 }
 
-/// Claim 11: with k = 3, indirect probes bypass the bad link. With k = 0, a live member is declared
-/// dead.
+/// Claim 11: if the connection between two members is cut, indirect probes through k = 3 others
+/// bypass it. With k = 0, a live member is declared dead.
 #[test]
 fn indirect_probes_survive_a_bad_link() {
     let trace = run_claim("others-reach-it");
@@ -219,7 +220,8 @@ fn both_sides_of_a_partition_find_each_other() {
     assert!(count(&trace, "looks-again") > 0);
 }
 
-/// A restarted member joins as a new instance through any live seed, or else starts a new group.
+/// A restarted member joins as a new instance through any live seed member (a contact for joining).
+/// If none is alive, it starts a new group.
 #[test]
 fn a_restarted_member_rejoins() {
     let link = |script: &str| format!("detector=swim&members=4&skip=all&do={script}");

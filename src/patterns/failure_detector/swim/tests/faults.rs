@@ -55,8 +55,9 @@ fn random_faults(seed: u64, loss: &[&str]) -> (String, u64) {
     (query, members)
 }
 
-/// No guarantee is violated in 1,200 random runs. Enough of the runs contain a crash and last long
-/// enough to put completeness (`LEARN`) to the test.
+/// No guarantee is violated in 1,200 random runs. To be sure that this means something, over 300 of
+/// the runs must contain a crash and last long enough to judge `LEARN`, the guarantee that all
+/// members learn of a crash.
 #[test]
 fn guarantees_hold_under_random_faults() {
     let (mut checked, mut deaths) = (0, 0);

@@ -1,9 +1,9 @@
-//! Uses a source's key range to prove that none of the source's rows can satisfy a filter. The
-//! planner then skips (prunes) that source. The code in `plan/placement.rs` decides whether the
-//! ranges can be trusted.
+//! Partition pruning: proves from a key range that none of a source's rows can satisfy a filter, so
+//! that the planner can skip that source. `plan/placement.rs` decides whether the ranges can be
+//! trusted.
 //!
-//! A table is split into fragments (partitions), and each fragment may declare a range for its
-//! values.
+//! A table is split into fragments (partitions), which the sources store. Each fragment may declare
+//! the range of its values in a column.
 //!
 //! For example, take a fragment whose `client_id` ranges from 1 to 50. With the filter
 //! `client_id = 7`, the fragment is queried, because one of its rows may match. With the filter

@@ -64,6 +64,8 @@ pub(in super::super) fn prune_columns(plan: &Plan, needed: &[Name]) -> Result<Pl
             Plan::Sort(Rc::new(prune_columns(input, &all)?), keys.clone())
         }
         Plan::Limit(input, window) => Plan::Limit(Rc::new(prune_columns(input, needed)?), *window),
+        // Keep all input columns. DISTINCT compares whole rows, and the branches of a UNION must
+        // have matching columns.
         Plan::Distinct(_) | Plan::Union(_) => {
             let mut inputs = Vec::new();
             for input in plan.inputs() {

@@ -134,8 +134,8 @@ pub fn takes_over(who: NodeId, term: u32, committed: usize, inherited: Inherited
     format!("{} has the votes of a majority and leads term {term}. {has}", node(who))
 }
 
-/// Narrates a new leader's commit. `unresponsive` is the node that the client tried first, if it
-/// never replied.
+/// Narrates a new leader's commit. `unresponsive` is the node that the client tried first, if that
+/// node never replied.
 pub fn new_leader_commits(
     who: NodeId,
     term: u32,
@@ -212,6 +212,8 @@ pub enum CaughtUp {
     BySnapshot,
 }
 
+/// Narrates that `who` has caught up to entry `index`. `status` is the factory machine's status at
+/// that node, and `is_everywhere` says whether all running nodes have that status.
 pub fn caught_up(
     who: NodeId,
     index: u32,

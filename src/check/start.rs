@@ -1,5 +1,5 @@
-//! Starts a model check and advances its search. The check's bounds determine whether the search
-//! uses the timed or the untimed checker.
+//! Starts a model check and advances its search. The check's bounds select one of two checkers. The
+//! untimed checker tries every order of events, and the timed checker also models clocks.
 
 use super::plan::{Plan, plan};
 use super::{Bounds, Check, CheckResult, Checked, Checking, STATES_MAX, Timers};

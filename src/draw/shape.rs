@@ -80,7 +80,8 @@ impl Shape {
         Shape { geometry, fill, stroke, stroke_width: 1.5, dash: Dash::Solid }
     }
 
-    /// Creates a panel-colored rectangle with an ink outline.
+    /// Creates a rectangle in the panel's background color, outlined in ink (the default text
+    /// color).
     pub fn rect(rect: Rect, radius: f64) -> Shape {
         Shape::new(Geometry::Rect(rect, radius), Some(Color::Panel), Some(Color::Ink))
     }

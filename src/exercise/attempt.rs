@@ -35,7 +35,8 @@ impl Attempt {
         self.missing.is_none()
     }
 
-    /// Checks the extra conditions (`need` lines) of `exercise`, if its goals are reached.
+    /// Checks the extra conditions of `exercise`, if its goals are reached. These are the lines
+    /// that start with `need` in the exercise's definition.
     fn check_conditions(self, exercise: &Exercise, trace: &Trace) -> Attempt {
         if !self.is_solved() {
             return self;

@@ -1,6 +1,6 @@
-//! Reads and judges a class list: a CSV export or pasted lines with the links that students submit
-//! (hand-ins), in up to 10,000 rows. `ExerciseGrader` grades such a list for one exercise, but the
-//! page and the command line use `gradebook` instead.
+//! Reads and judges a class list of up to 10,000 rows, given as a CSV export or as pasted lines.
+//! Each row is a hand-in: a student's solution, submitted as a link. `ExerciseGrader` grades such a
+//! list for one exercise. The page and the command line use `gradebook` instead.
 //!
 //! For example, this is a line of input:
 //!
@@ -90,7 +90,8 @@ impl ExerciseGrader {
     }
 }
 
-/// Returns the normalized ID of the student whose variant the link in `text` solves.
+/// Returns the normalized student ID in the link `text`. A link has one if it opens a student's
+/// personal variant of an exercise.
 pub(crate) fn claimed_id(text: &str) -> Option<String> {
     normalize_id(student_of(&Link::parse(text).exercise?)?).ok()
 }

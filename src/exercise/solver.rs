@@ -1,6 +1,7 @@
-//! Searches for a solution to an exercise, within a limited number of runs. It tries the declared
-//! solution, then each allowed intervention, and finally pairs of them, using a sample of moments,
-//! message delays and values of settings.
+//! Searches for a solution to an exercise, within a limited number of runs. It first tries the
+//! solution that the exercise's author gave, then each allowed intervention alone, and finally
+//! pairs of interventions. Only a sample of moments, message delays and values of settings is
+//! tried.
 //!
 //! The search is sound but incomplete: finding no solution does not prove that there is none. It
 //! rarely matters where exactly an intervention falls between two consecutive events, so the search
@@ -17,8 +18,8 @@ use crate::sim::random::below;
 use crate::sim::time::{Span, Time};
 use rand_pcg::Pcg32;
 
-/// Total number of tries after which the search for a pair stops. It does not limit the single
-/// candidates.
+/// The search for a pair of candidates stops after this many tries in total. The first phase, which
+/// tries each candidate alone, may exceed this number.
 const RUNS_MAX: u32 = 4_000;
 /// Once a solution is known, the search for a shorter one stops after this many runs in total.
 const SHORTER_MAX: u32 = 200;
@@ -31,8 +32,8 @@ const DELAYS_US: [u64; 3] = [30_000, 300_000, 2_000_000];
 /// An intervention is also tried this long after the last event, in microseconds.
 const AFTER_US: u64 = 20_000;
 
-/// One thing to try: the declared solution, one intervention (possibly with its repair), or one
-/// changed setting.
+/// One thing to try: the author's solution, one intervention, or one changed setting. A fault may
+/// come with the intervention that repairs it, such as a crash with a later restart.
 #[derive(Clone, Debug, Default)]
 struct Candidate {
     acts: Vec<String>,
@@ -150,7 +151,8 @@ impl Solver {
         if !attempt.is_solved() {
             return None;
         }
-        // Forbidden repairs and extra conditions show only in a full trace, which is expensive.
+        // The cheap run above records no trace, so it cannot detect forbidden repairs or check the
+        // exercise's extra conditions. Confirm the solution with a full trace.
         let attempt = self.exercise.judge(&link, &lesson.run(&link), &vocabulary);
         attempt.is_solved().then_some((attempt.spent.count, link))
     }

@@ -2,7 +2,8 @@
 //! of the rows in "Which pattern when?" and the home page's tagline come from here.
 //!
 //! Each pattern registers its text files in its `Profile`. It gives itself a rank on the learning
-//! path (the suggested order of study), and gives each of its rows a rank. Lower ranks come first.
+//! path (the suggested order of study). It also ranks each row that it adds to "Which pattern
+//! when?". Lower ranks come first.
 //!
 //! The WebAssembly build is split into chunks that load on demand. Each assembled text is a
 //! separate constant, so that a chunk contains only the texts that it uses.

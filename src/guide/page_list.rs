@@ -1,6 +1,6 @@
-//! The list of the guide's pages, including the comparisons, "Mark hand-ins", "Build a worksheet"
-//! and "Open your own log". Each has a name in links, a title, and a description for search
-//! engines, which some pages also show as their introduction.
+//! The list of the guide's pages, such as "Mark hand-ins", "Build a worksheet", "Open your own log"
+//! and the comparisons of two patterns. Each page has a name in links, a title, and a description
+//! for search engines. Some pages also show the description as their introduction.
 
 use super::COMPARISONS;
 use super::read::sections;

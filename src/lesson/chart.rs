@@ -1,5 +1,5 @@
-//! The types in which a pattern declares time-series charts and histograms. A threshold that the
-//! user drags snaps to the nearest valid value of its setting.
+//! The types in which a pattern declares time-series charts and histograms. A chart can show a
+//! setting as a threshold line. When the user drags that line, it snaps to the nearest valid value.
 //!
 //! A chart has three kinds of elements:
 //!
@@ -79,7 +79,8 @@ pub struct Distribution {
     pub samples: Vec<f64>,
     /// The fitted probability density, as (x, density) points from left to right.
     pub fit: Vec<(f64, f64)>,
-    /// The x value from which the area under the density is shaded, such as the current silence.
+    /// The x value from which the area under the density is shaded, such as the time since the last
+    /// heartbeat.
     pub tail: Option<f64>,
     /// A caption for the tail: "P(gap > 1.4 s) = 0.0000316, so φ = 4.5".
     pub words: String,

@@ -2,8 +2,9 @@
 //! feedback. They report the most important broken guarantee (by default as "a guarantee was
 //! broken"), or a metric as a count, a time or a dollar amount.
 //!
-//! The learner thus reads what went wrong instead of a guarantee's title, and a sentence instead of
-//! a metric's label and value.
+//! For example, the learner reads that a ping got no answer, instead of seeing the guarantee's
+//! title "Every ping is answered" marked as broken. Likewise, a sentence replaces a metric's label
+//! and value.
 //!
 //! A statement starts in lowercase and has no period, like the text that explains why a guarantee
 //! was violated. A statement must be true for every run in which it is shown, whatever the
@@ -117,9 +118,9 @@ impl Quantity {
         }
     }
 
-    /// Formats a value without the noun of a count. Times keep up to three decimals. If they were
-    /// rounded to three significant digits, a time that just misses a goal would read the same as
-    /// the goal.
+    /// Formats a value as "57.5 ms" or "$1,000", or as a bare number if it is a count. Times keep
+    /// up to three decimals. With coarser rounding, a time that just misses a goal would read the
+    /// same as the goal.
     pub(crate) fn amount(&self, value: f64) -> String {
         let digits = |value: f64| format_grouped(value, ',');
         match self.unit {

@@ -1,9 +1,9 @@
 //! The types in which a pattern declares a sweep, which runs many seeds for each value of one
 //! setting and plots the metrics. The numbers of values, series, charts and runs are limited.
 //!
-//! A plot has the parameter's values on the x-axis and a metric on the y-axis. It shows one or more
-//! series. The sweep has a base link with the shared settings, and each series adds its own
-//! settings to that link.
+//! A plot has the varied setting (the parameter) on the x-axis and a metric on the y-axis. It shows
+//! one or more series. The sweep has a base link with the shared settings, and each series adds its
+//! own settings to that link.
 //!
 //! Each point of a series is the mean of the metric over many seeds, with its 95% confidence
 //! interval. If the pattern has a theoretical value for a point's settings, the plot shows that

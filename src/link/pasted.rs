@@ -117,8 +117,11 @@ fn without_quote_markers(text: &str) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// Removes quoted-printable soft line breaks (`=` and a newline) from otherwise unencoded text. If
-/// the `=` ends a name, as in `&seed=`, it belongs to the link and only the newline is removed.
+/// Removes quoted-printable soft line breaks (`=` and a newline) from otherwise unencoded text.
+///
+/// An `=` right after a setting's name, as in `&seed=`, belongs to the link and is kept. It is
+/// still removed if the next line has that setting's real `=`, as when `&se=` is followed by
+/// `ed=2`.
 fn without_soft_breaks(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
@@ -303,6 +306,7 @@ fn without_punctuation(text: &str) -> &str {
 /// Restores the delimiters `?`, `=` and `&` of a link if they were percent-encoded, entered as
 /// full-width characters, or lost.
 fn restore_delimiters(text: &str) -> String {
+    // Drop the text fragment that a browser's "Copy link to highlight" appends.
     let mut text = text.split(":~:text=").next().unwrap_or_default().to_string();
     if text.split_once('?').is_some_and(|(_, query)| query.starts_with(VERBATIM_MARKER)) {
         return text;
@@ -359,8 +363,8 @@ fn join_spaced_parts(link: &str) -> String {
 }
 
 /// A character at the start of the query that tells `restore_delimiters` to leave the link
-/// unchanged. The link formatter writes this marker if the pattern's name is percent-encoded,
-/// because the escapes in the name could be mistaken for damaged delimiters.
+/// unchanged. The lab writes this marker if it had to percent-encode the pattern's name. Without
+/// it, a `%3F` in that name would be "repaired" to the `?` that starts the query.
 pub(super) const VERBATIM_MARKER: char = '=';
 
 /// `?`, percent-encoded once or twice, or full-width.

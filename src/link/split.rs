@@ -166,7 +166,7 @@ fn separators(text: &str, has_literal_tilde: bool) -> Vec<(usize, usize)> {
     all
 }
 
-/// Splits `value` into the script lines to skip.
+/// Splits the value of `skip=`, such as `4~5`. It lists the story's interventions to leave out.
 pub(super) fn split_skips(value: &str) -> Vec<String> {
     let value: String = decode(value).chars().map(to_halfwidth).collect();
     let all = value.split(['~', ',', ';', ' ', '+']).map(|one| lower(&normalize_text(one)));

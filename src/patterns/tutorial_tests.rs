@@ -77,8 +77,8 @@ fn the_chapter_stops_where_screen_a_shows_and_ignores_an_update() {
     }
 }
 
-/// The tests in `tests/docs` cannot open these links, because they know only the patterns of the
-/// built-in catalog.
+/// `tests/docs` checks the links in the other docs, but it knows only the built-in patterns. The
+/// tutorial's links are therefore checked here.
 #[test]
 fn the_links_in_the_tutorial_open_without_complaints() {
     let catalog = Catalog::new(vec![CatalogEntry::new::<Pattern>()]);

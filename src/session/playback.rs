@@ -1,6 +1,6 @@
 //! The playback controls: play, pause, seek, the speeds, and moving to the story's next part or
-//! closing page. Play skips an unanswered question, and starts over at the end of a run. `pace.rs`
-//! computes how long playback stays on each event.
+//! closing page. Pressing Play skips an unanswered question. Pressing it at the end of a run starts
+//! over. `pace.rs` computes how long playback stays on each event.
 
 use super::{END, Guess, Session};
 
@@ -67,8 +67,8 @@ impl Session {
         self
     }
 
-    /// Returns the event of the next story part (`by` is 1) or the previous one (−1). If the story
-    /// is hidden, the notes take the place of its parts.
+    /// Returns the event of the next story part (`by` is 1) or the previous one (−1). If the link
+    /// hides the story, returns the event of the teacher's next or previous note instead.
     pub(super) fn adjacent_part(&self, by: i32) -> u32 {
         let events: Vec<u32> = if self.hides_story() {
             self.notes.iter().map(|note| note.at).collect()

@@ -30,14 +30,15 @@ impl GradedAnswer<'_> {
 /// The content of the story panel at one event.
 #[derive(Clone, Debug, Default)]
 pub struct Page<'s> {
-    /// The number of the current stop, counted from 1, or 0 before the first.
+    /// The number of the current stop, counted from 1, or 0 before the first. A stop is a point at
+    /// which the story pauses to show its text.
     pub number: usize,
     /// The total number of stops.
     pub of: usize,
     /// The parts to show.
     pub parts: Vec<&'s NarratedPart>,
-    /// The answers whose verdict is new: they were decided during the cursor's last move, or since
-    /// the current stop.
+    /// The newly graded answers. The run revealed the correct answer during the reader's last move,
+    /// or at or after the current stop.
     pub judged: Vec<GradedAnswer<'s>>,
     /// The question that the reader has yet to answer, or that the run has yet to decide.
     pub question: Option<Question<'s>>,

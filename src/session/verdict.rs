@@ -13,7 +13,7 @@ pub use crate::compat::renamed::session_verdict::*;
 /// The status icon beside a guarantee.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Sign {
-    /// The guarantee holds, or its target state has been reached.
+    /// The guarantee holds. If it asks that some state is reached, the run has reached that state.
     Holds,
     /// The guarantee is broken.
     Broken,

@@ -59,7 +59,7 @@ pub enum End {
 pub struct Step<P: Protocol> {
     /// The step's index. Step 0 boots the cluster.
     pub index: u32,
-    /// The true time of the step.
+    /// The simulator's time at the step. The nodes' own clocks may differ from it.
     pub time: Time,
     /// The event; `None` if the step only applies a message fault.
     pub event: Option<Event<P>>,
@@ -67,8 +67,8 @@ pub struct Step<P: Protocol> {
     pub fate: Option<(MessageName, MessageFault)>,
     /// The index of the message that arrived, was lost or was the target of the message fault.
     pub flight: Option<u32>,
-    /// The step that caused this one, by sending the message, arming the timer or making the
-    /// request.
+    /// The step that caused this one. It sent the message, armed the timer, requested the fsync or
+    /// triggered the intervention.
     pub cause: Option<u32>,
     /// For an intervention, the identifying `number` that was passed to [`Simulation::post`].
     pub act: Option<u32>,
@@ -146,7 +146,7 @@ pub struct Simulation<'p, P: Protocol> {
     backlogs: Vec<Vec<Item<P>>>,
     node_rngs: Vec<Random>,
     draws: Vec<u64>,
-    /// Whether every new message is held, unless a message fault is already waiting for it.
+    /// Set by `hold_new_messages`.
     holds_new_messages: bool,
 }
 
@@ -192,8 +192,8 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         self.draws.fill(0);
     }
 
-    /// Sets whether every message sent from now on is held, unless a message fault is already
-    /// waiting for it.
+    /// Sets whether every message sent from now on is held in the network instead of delivered. A
+    /// message is exempt if a fault, such as a drop, was registered for it before it was sent.
     pub(crate) fn hold_new_messages(&mut self, holds: bool) {
         self.holds_new_messages = holds;
     }

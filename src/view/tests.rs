@@ -247,8 +247,9 @@ fn the_stage_shows_stopped_nodes_and_messages_in_flight() {
                             Status::Paused => (" paused", "paused at "),
                         };
                         assert!(group.class.contains(class), "{link} at {cursor}: {group:?}");
-                        // A card shows the status as text, and a tag shows it in a tooltip. A small
-                        // disc in a large cluster shows only a symbol.
+                        // A node is drawn in one of several sizes. A full card shows the status as
+                        // text. The smaller tag shows it in a tooltip. A small disc in a large
+                        // cluster shows only a symbol.
                         let label = group.label.as_deref().unwrap_or_default();
                         let shown = texts(group).iter().any(|text| text.starts_with(word));
                         let shown = shown || (!is_card(group) && label.contains(word));
@@ -295,7 +296,8 @@ fn an_arrow_in_flight_is_solid_up_to_the_playhead_and_faint_after() {
     }
 }
 
-/// The diagram shows nothing beyond the revealed part of the run.
+/// `until` hides the rest of a run from the learner. Later events must not be drawn, and a message
+/// that is still in flight must not give away whether it arrives.
 #[test]
 fn nothing_after_the_last_revealed_event_is_drawn() {
     for (link, trace) in runs() {
@@ -410,7 +412,7 @@ fn a_message_label_reveals_its_outcome() {
     }
 }
 
-/// Whether a message on the stage reveals that it will be lost.
+/// Whether the ring view gives away that a message will be lost after event `cursor`.
 fn reveals_loss(scene: &Scene, trace: &Trace, cursor: u32) -> bool {
     groups(&scene.shapes).into_iter().any(|group| {
         let Some(Target::Letter(id)) = group.target else { return false };

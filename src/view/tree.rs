@@ -74,9 +74,9 @@ fn guide(all: &[Operator], at: usize, max_weight: u64) -> Scene {
     Scene { width: here + INDENT / 2.0, height: ROW, label: it.progress.word().into(), shapes }
 }
 
-/// Returns an edge's width class, from 0 (no data) to `WIDTHS - 1`. `max_weight` is the largest
-/// weight in the tree. The scale is logarithmic: each class stands for ten times the weight of the
-/// previous one.
+/// Returns an edge's width class, from 0 (no data) to `WIDTHS - 1`. `weight` is the amount of data
+/// that the edge has carried, and `max_weight` is the largest weight in the tree. The scale is
+/// logarithmic: each class stands for ten times the weight of the previous one.
 fn width(weight: u64, max_weight: u64) -> u32 {
     if weight == 0 {
         return 0;

@@ -1,6 +1,7 @@
-//! Converts a worksheet to and from a flat list of named fields, which both its file and its link
-//! encode. Trims texts and removes control characters. Reports an unknown or misplaced field, a
-//! repeated text, a second right option and a wrong format version.
+//! Converts a worksheet to and from a flat list of named fields. Both the worksheet's file and its
+//! link store that list. Values are trimmed, and control characters are removed. Errors include an
+//! unknown, misplaced or repeated field, a question with two right answers, and a wrong format
+//! version.
 //!
 //! | Field | Meaning |
 //! |---|---|

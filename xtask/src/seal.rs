@@ -7,8 +7,8 @@
 //!
 //! 1. Join the scripts into one file and the style sheets into another, and minify both (see
 //!    `bundle` and `minify`).
-//! 2. Run the native command to generate the home page in `index.html`, the static documents and
-//!    the openings of the chapters.
+//! 2. Run `patternscope --pages` to generate the home page in `index.html`, the static pages,
+//!    and the first screen of each chapter as HTML.
 //! 3. Add `offline.js`, which registers the service worker and offers newer versions to the user.
 //! 4. Hash the built files to get the version of this build.
 //! 5. Add the Content Security Policy to `index.html`. It allows only the same origin, and no
@@ -48,8 +48,8 @@ pub const SPLIT: &str = "PATTERNSCOPE_APART";
 /// Environment variable with the public address of the site, for the sitemap and link previews.
 pub const SITE_URL: &str = "PATTERNSCOPE_SITE_URL";
 
-/// Environment variable with the path of a native command that is already compiled from these
-/// sources. Without it, `seal` compiles one.
+/// Environment variable with the path of a `patternscope` executable that is already compiled from
+/// these sources. Without it, `seal` compiles one.
 pub const COMMAND: &str = "PATTERNSCOPE_COMMAND";
 
 /// Seals the build that trunk has just finished, if it is a release build.
@@ -89,7 +89,7 @@ fn is_served(folder: &Path) -> Result<bool> {
     Ok(inline_scripts(&html).any(|script| script.is_auto_reload()))
 }
 
-/// Runs the native command to generate the static documents.
+/// Runs `patternscope --pages` to generate the static pages.
 fn write_documents(folder: &Path) -> Result {
     if is_served(folder)? {
         return Ok(());

@@ -77,7 +77,8 @@ struct State {
     gesture: Option<(&'static str, f64)>,
     /// Whether a pointer is down. A drag counts as one gesture, however slow it is.
     is_pressed: bool,
-    /// Timestamp in ms of the last pointer or key release that was not throttled.
+    /// Time in ms of the last pointer or key release that was allowed to write the address at once
+    /// (see `set_pressed`).
     released_at: f64,
 }
 
@@ -174,8 +175,8 @@ impl Address {
         let now = js_sys::Date::now();
         state.is_pressed = is_pressed;
         if is_pressed {
-            // A pressed pointer continues the current gesture. Forget a gesture that ended long
-            // ago, so that this drag is not merged with an old change of the same parameter.
+            // While a pointer is down, `push` merges changes of one parameter however far apart
+            // they are. Forget an old gesture now, or this drag would join its undo step.
             state.gesture = state.gesture.filter(|(_, at)| now - at < SAME_GESTURE_MS);
         }
         if is_pressed || now - state.released_at < f64::from(THROTTLE_MS) {

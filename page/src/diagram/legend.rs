@@ -8,7 +8,8 @@ use yew::prelude::*;
 /// The legend of this run's symbols, if it has any.
 pub fn legend(panel: &Panel) -> Html {
     let mut all = panel.session.trace.legend();
-    // A pattern that draws its own scene shows the logs in full, so it needs no compact form.
+    // `LOG_STRIP_SYMBOL` explains the abbreviated drawing of a node's log. Leave it out if the
+    // pattern draws its own scene, which shows the nodes' logs in full.
     all.retain(|(sign, _)| {
         *sign != Trace::LOG_STRIP_SYMBOL || panel.session.storyboard().is_none()
     });

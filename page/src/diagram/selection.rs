@@ -16,12 +16,12 @@ use yew::prelude::*;
 /// Maximum number of listed steps of a causal chain.
 const STEPS_MAX: usize = 5;
 
-/// The explanations of the selected event and of the cut, shown in the diagram's toolbar.
 pub fn selection(panel: &Panel) -> Html {
     html! { <>{ selected_event(panel) }{ cut(panel) }</> }
 }
 
-/// Says whether the cut is consistent.
+/// Says whether the snapshot line (the cut) is consistent: no message is received before the line
+/// but sent after it.
 fn cut(panel: &Panel) -> Html {
     let session = &panel.session;
     let Some(cut) = &session.cut else {

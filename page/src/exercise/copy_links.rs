@@ -64,7 +64,8 @@ pub struct HandInProps {
 pub fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
     let link = panel.session.hand_in();
     let copy_state = use_copy(&link);
-    // `spent` does not count the interventions that the budget allows without a limit.
+    // Check the link's interventions too, because `spent` omits those that the exercise allows
+    // without a limit.
     let is_begun = !link.acts.is_empty()
         || panel.session.attempt().is_some_and(|attempt| attempt.spent.count > 0);
     let (label, confirmation) = if is_begun {
@@ -91,8 +92,8 @@ pub struct AssignProps {
     pub id: String,
 }
 
-/// Copies the assignment link, which gives each student a variant of the exercise. Warns if the
-/// exercise cannot be graded fairly.
+/// Copies the assignment link, which gives each student a variant of the exercise. Warns if
+/// students could still copy each other's solutions.
 #[component]
 pub fn Assign(AssignProps { pattern, exercises, id }: &AssignProps) -> Html {
     let copy_state = use_copy(&Link { exercise: Some(assignment_id(id)), ..Link::of(pattern) });

@@ -19,7 +19,8 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Blob;
 use yew::Callback;
 
-/// Maximum number of frame pairs that `sample` takes from each of its two groups.
+/// Maximum number of pairs of consecutive frames that `sample` takes of each kind: those in which
+/// the event or caption changes, and those with only motion.
 const SAMPLES: usize = 5;
 
 /// A progress report of an export.

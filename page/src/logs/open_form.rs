@@ -1,6 +1,7 @@
 //! The form for opening a log from chosen files, dropped files or pasted text. Includes the log
 //! behind "Show an example", and the "How to read it" section with its help text and regular
-//! expression fields. The preview gets only the start of a pasted text.
+//! expression fields. A preview shows what the expressions match in the first 64 KiB of a pasted
+//! text.
 
 use super::msg::{Msg, RegexField};
 use super::regex_preview::Preview;

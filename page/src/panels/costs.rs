@@ -5,7 +5,6 @@ use crate::panel::Panel;
 use patternscope::lesson::format_number;
 use yew::prelude::*;
 
-/// Costs and metrics.
 pub fn costs(panel: &Panel) -> Html {
     let trace = &panel.session.trace;
     let row = |(name, value): (&'static str, Option<f64>)| {

@@ -92,7 +92,7 @@ pub fn save(session: &Session, format: Format, notify: Callback<String>) {
     notify.emit(status_message(&name, saved.is_ok()));
 }
 
-/// Returns a warning about this run's Mermaid export, if there is one.
+/// Returns a warning if this run's Mermaid export is too large.
 pub fn mermaid_warning(session: &Session) -> Option<String> {
     mermaid::size_warning(&mermaid(&session.link, &session.trace))
 }

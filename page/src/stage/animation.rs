@@ -81,8 +81,8 @@ impl Component for Animation {
     fn update(&mut self, ctx: &Context<Self>, now_ms: f64) -> bool {
         self.request = None;
         let Some(transition) = &mut self.transition else { return false };
-        // Backdate the start by one frame. Otherwise fast playback could replace each transition
-        // before it moved.
+        // Backdate the start by one frame (16 ms), so that the first frame already shows movement.
+        // In fast playback, the next transition may begin before a second frame is drawn.
         let start_ms = *transition.start_ms.get_or_insert(now_ms - 16.0);
         let (time, target) = ((now_ms - start_ms) / transition.duration_ms, &ctx.props().scene);
         if time >= 1.0 {

@@ -99,8 +99,9 @@ impl Pool {
         match task.worker {
             Some(at) => self.send(at, task.request.pattern(), &(number, Some(&task.request))),
             None => {
-                // Defer with a timeout. If the chunk is already loaded, `when_loaded` calls back at
-                // once, which would borrow the pool while it is still borrowed.
+                // The job's code is in a WebAssembly chunk that loads on demand. If it is already
+                // loaded, `when_loaded` calls back at once, while the pool is still borrowed. The
+                // timeout avoids that second borrow.
                 let checks = format!("{}-checks", task.request.pattern());
                 let load = move || {
                     when_loaded(&checks, move |loaded| start_on_main_thread(number, loaded))
@@ -110,6 +111,7 @@ impl Pool {
         }
     }
 
+    /// Sends (job number, request) to a worker. A request of `None` cancels the job.
     fn send(&self, worker: usize, pattern: &str, message: &(u32, Option<&Request>)) {
         let text = serde_json::to_string(message).unwrap_or_default();
         let _ = self.workers[worker].call2(&JsValue::NULL, &pattern.into(), &text.into());

@@ -1,6 +1,6 @@
 //! Detects copied solutions to an exercise: those that share unusually many details, or differ only
-//! by a tiny change of time. The thresholds for a flag, and for a solution that is too obvious to
-//! flag, are here.
+//! by a tiny change of time. Has the thresholds at which a solution is flagged as a copy, or is
+//! exempt because it is so common.
 //!
 //! Equal solutions alone prove little. Most exercises have one obvious solution, and the page
 //! offers every student the same moments at which to intervene. Two kinds of evidence count:
@@ -153,10 +153,9 @@ impl<'c> Class<'c> {
 
     /// Whether the groups share at least three quarters of their features.
     ///
-    /// The two groups can differ in their number of features. If the group with fewer features
-    /// solves the exercise, its feature count is the denominator. Padding a copy with extra
-    /// interventions therefore does not hide it. Otherwise, the larger feature count is the
-    /// denominator.
+    /// If the group with fewer features solves the exercise, three quarters of its features are
+    /// enough. That way, padding a copy with extra interventions does not hide it. Otherwise, it
+    /// takes three quarters of the other group's features.
     fn is_alike(&self, one: &Group, other: &Group) -> bool {
         let shared = one.features.iter().filter(|it| other.features.binary_search(it).is_ok());
         let is_smaller = one.features.len() < other.features.len();
@@ -183,10 +182,10 @@ impl<'c> Class<'c> {
         let is_same_variant = self.hand_ins[at].1.variant == self.hand_ins[first].1.variant;
         let bits = self.choices[at].iter().filter_map(|(feature, own)| {
             let theirs = self.choices[first][other.features.binary_search(feature).ok()?].1;
-            // The same choice may have a different origin in each hand-in. If both are for the same
-            // variant, assume the less suspicious origin. If the variants differ, assume the more
-            // suspicious one: a timestamp that only one student's page offered is hard to explain
-            // in the other student's hand-in.
+            // The same choice may have a different origin in each hand-in. If both students had the
+            // same variant of the exercise, assume the less suspicious origin. Otherwise, assume
+            // the more suspicious one: a timestamp that only one student's page offered is hard to
+            // explain in the other student's hand-in.
             let origin = if is_same_variant {
                 own.origin.min(theirs.origin)
             } else {

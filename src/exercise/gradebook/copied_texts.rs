@@ -8,13 +8,14 @@ use crate::sim::sorted::SortedMap;
 const WORDS_MIN: usize = 12;
 
 impl Grader {
-    /// Finds answers to `task` that differ only in case, spacing and punctuation. The result has
-    /// the same form as that of `similar_solutions`.
+    /// Finds answers to `task` that differ only in case, spacing and punctuation. For each, returns
+    /// the index of the flagged entry, the index of the entry that it repeats, and the start of the
+    /// flag's sentence.
     pub(super) fn equal_texts(&self, task: usize) -> Vec<(usize, usize, &'static str)> {
         let (mut firsts, mut found) = (SortedMap::new(), Vec::new());
         for (at, Entry { student, attempts, .. }) in self.entries.iter().enumerate() {
-            // Skip refused hand-ins. They are flagged already, and comparing them could make their
-            // original look like the copy.
+            // Skip refused hand-ins, which are flagged already. If a refused copy came first in the
+            // list, comparing it would flag the student who wrote the original.
             let counted = attempts.iter().filter(|it| it.grade.status != Status::Wrong);
             for attempt in counted.filter(|it| it.task == task) {
                 let text = attempt.grade.answer.to_lowercase();

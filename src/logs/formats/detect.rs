@@ -8,7 +8,7 @@ use crate::logs::notes::Notes;
 use crate::logs::time_slices::yield_now;
 
 /// Detects the format of `text` and parses it. Line endings must already be `\n`. `typed` holds the
-/// expressions that the user entered. The error is a message for the user.
+/// regular expressions that the user entered. The error is a message for the user.
 pub(in crate::logs) async fn parse(
     text: &str,
     typed: &Expressions,

@@ -2,8 +2,9 @@
 //! service. Arrows show calls, returns, and messages from a producer to a linked consumer.
 //! Duplicate spans and missing parents get a note.
 //!
-//! If a span's parent is in another service, a call arrives at the span's start. A return leaves
-//! from its end, unless the caller does not wait for the answer or cannot have received it.
+//! If a span's parent is in another service, a call arrow leads from the parent to the span's
+//! start. A return arrow leads back from the span's end, unless the caller does not wait for the
+//! answer or cannot have received it.
 
 use crate::lesson::pluralize;
 use crate::logs::columns::Meaning;
@@ -86,6 +87,7 @@ pub(crate) async fn draft(mut spans: Vec<Span>) -> Draft {
     let mut bounds = Vec::with_capacity(spans.len());
     let mut callees = vec![0; spans.len()];
     let caller = |at: usize| parents[at].filter(|it| spans[*it].service != spans[at].service);
+    // Depths are doubled, so that an inferred call can rank between a parent and its child.
     let depth = |at: usize| {
         let ancestors = std::iter::successors(Some(at), |at| parents[*at]);
         2 * ancestors.take(DEPTH_MAX).count() as i32

@@ -1,5 +1,5 @@
-//! Tests logs that could easily be misread. A mistake would give a wrong arrow or a wrong order, or
-//! would silently lose data.
+//! Tests the log importer on ambiguous and malformed logs. Misreading one would draw a wrong
+//! message arrow, put events in the wrong order, or silently lose data.
 
 use super::helpers::{files, open};
 use super::{arrows, events, noted_lines, notes};

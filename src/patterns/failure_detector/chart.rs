@@ -47,10 +47,11 @@ pub(super) fn charts(detector: &FailureDetector) -> Vec<Chart> {
     vec![Chart { name: PHI, title, unit, top: Some(top), lines, levels }]
 }
 
-/// Returns the factor that converts a suspicion level to a chart value. φ is drawn as it is. For
-/// the timeout models, the level is the elapsed fraction of the timeout. The chart shows that level
-/// in seconds for a fixed timeout. It uses percent for an adaptive timeout, which differs between
-/// services.
+/// Returns the factor that converts a suspicion level to a chart value. φ is drawn as it is.
+///
+/// In the timeout models, the level is the fraction of the timeout that has elapsed. With a fixed
+/// timeout of 2 s, the level 0.5 is drawn as 1 s. With an adaptive timeout it is drawn as 50%,
+/// because each service has its own timeout.
 fn scale(detector: &FailureDetector) -> f64 {
     match detector.model {
         Model::Normal | Model::Logistic | Model::Exponential => 1.0,
@@ -112,7 +113,9 @@ pub(super) fn jumps(line: usize, event: &Event<FailureDetector>) -> bool {
     }
 }
 
-/// Returns a service's recorded gaps, the fitted density, and the tail beyond the current silence.
+/// Returns the plot of the gaps between the heartbeats of the service on chart line `line`. It has
+/// the recorded gaps and the probability density fitted to them. It also marks the tail: the gaps
+/// that are longer than the time since the last heartbeat.
 pub(super) fn distribution(
     detector: &FailureDetector,
     line: usize,

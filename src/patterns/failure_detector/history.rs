@@ -54,7 +54,7 @@ pub enum Truth {
 pub struct ServiceHistory {
     /// The state of its process.
     pub process: Process,
-    /// The site to which its traffic is routed.
+    /// The destination of its traffic: the service itself, or the standby.
     pub site: Site,
     /// Start of the current downtime, if the service's traffic is not being served.
     pub down: Option<Time>,
@@ -83,14 +83,16 @@ pub struct Evidence {
     pub service: NodeId,
     /// Time for which the service had been silent.
     pub silence: Span,
-    /// The sampling window at that moment.
+    /// The recent gaps between heartbeats (the sampling window) that the monitor had at that
+    /// moment.
     pub gaps: Gaps,
 }
 
 /// A violation of one of the monitor's guarantees.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Violation {
-    /// A gap that contained an outage was added to the sampling window.
+    /// The monitor added a gap between heartbeats to its statistics, although it contained an
+    /// outage.
     Learnt { service: NodeId, gap: Span },
     /// A duplicate or outdated heartbeat was accepted.
     Stale { service: NodeId, number: u32 },

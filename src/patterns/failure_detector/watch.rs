@@ -47,8 +47,8 @@ pub struct Watch {
     /// arrives, this field holds the time at which that heartbeat is due. It is `None` if no
     /// heartbeat has arrived and none is expected.
     pub last: Option<LocalTime>,
-    /// The instance number and the sequence number of the newest heartbeat, or `(0, 0)` before the
-    /// first heartbeat.
+    /// The newest heartbeat's (instance number, sequence number), or `(0, 0)` before the first one.
+    /// The instance number grows when the service restarts.
     pub newest: (u32, u32),
     /// The sampling window: the most recent gaps between heartbeats.
     pub gaps: Gaps,
@@ -135,10 +135,14 @@ impl FailureDetector {
         }
     }
 
-    /// Processes a heartbeat with the instance and sequence numbers in `newest`: clears the
-    /// suspicion, and records the gap unless it contains an outage or was corrected for a pause or
-    /// clock jump of the monitor. Returns `None` for a duplicate or outdated heartbeat. `run_line`
-    /// marks a pseudocode line as executed and returns whether it is switched on.
+    /// Processes a heartbeat, after which the service is trusted again. `newest` holds the
+    /// heartbeat's instance and sequence numbers. Returns `None` for a duplicate or outdated
+    /// heartbeat.
+    ///
+    /// The gap since the last heartbeat is recorded, unless it contains an outage of the service,
+    /// or a pause or clock jump of the monitor.
+    ///
+    /// `run_line` marks a pseudocode line as executed and returns whether it is switched on.
     pub(super) fn process_heartbeat(
         &self,
         watch: &mut Watch,

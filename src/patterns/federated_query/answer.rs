@@ -39,9 +39,9 @@ pub struct Read {
 pub enum Consistency {
     /// All prices were current at one common moment.
     Consistent,
-    /// There is no moment at which all prices are known to have been current. Holds the skew, which
-    /// is the latest `since` minus the earliest `as_of`. For that long, one price may already have
-    /// been outdated while another was not current yet.
+    /// There is no moment at which all prices are known to have been current. Holds the skew. For
+    /// example, one price is known to be current only until 100 ms (`Read::as_of`), and another
+    /// became current at 130 ms (`Read::since`). The skew is then 30 ms.
     Skewed(Span),
 }
 

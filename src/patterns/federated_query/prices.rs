@@ -1,6 +1,6 @@
-//! Stock prices over time: how far they move in each random update or sudden jump. Sub-queries are
-//! evaluated here, on a source's tables as of a given update. This file also sums up a result's
-//! total value.
+//! Simulates stock prices, which move in small random updates and sudden jumps. A source's tables
+//! change with the prices, so this file also evaluates sub-queries as of a given update, and sums
+//! up a result's total value.
 //!
 //! Tables are not part of a node's state. A source stores only its price updates. On every read,
 //! the source's tables are derived from those updates and the run's random seed.

@@ -1,6 +1,7 @@
-//! A node of a data source, either its primary or a replica. It serves sub-queries, rejects them if
-//! its data is too old, replicates price updates, and executes each sell order once. The bandwidth,
-//! the service time with its slow tail, and the limit on price updates are set here.
+//! One node of a data source, either the primary or a replica. It serves sub-queries, rejects them
+//! if its data is too old, replicates price updates, and executes each sell order once. This file
+//! also sets the bandwidth, the service time (including the slow tail of a few requests), and the
+//! limit on price updates.
 //!
 //! The primary produces updates, called ticks, and sends them to the replicas. Each node serves one
 //! sub-query at a time, and reads its data at the moment when it starts on that sub-query.
@@ -43,7 +44,7 @@ pub struct Source {
 pub struct Job {
     /// The sender.
     pub from: NodeId,
-    /// The attempt's id.
+    /// The id of this request. The engine may send one sub-query to several nodes.
     pub id: SubId,
     /// The sub-query.
     pub query: Rc<Request>,

@@ -1,6 +1,7 @@
-//! Builds the **Plan** panel: the tree of operators, each with its progress, node, output size,
-//! time and data age, plus the planner's remarks and the estimates for alternative plans. Marks
-//! stale data, and hides pass-through operators and the remarks on the choice of a replica.
+//! Builds the **Plan** panel, which shows a query as a tree of operators. Each has its progress,
+//! node, output size, time and data age, and stale data is marked. Pass-through operators are
+//! hidden. The panel also lists estimates for alternative plans, and the planner's remarks except
+//! those about choosing a replica.
 
 mod detail;
 mod memo;
@@ -142,8 +143,8 @@ impl<'w> View<'w> {
                 Operator {
                     label,
                     depth,
-                    // Operators without a location label run in the engine, so only the root states
-                    // it.
+                    // Label only the root as running in the engine. An operator without a label is
+                    // understood to run there too.
                     place: if depth == 0 { words::AT_ENGINE.to_string() } else { String::new() },
                     node: Some(ENGINE),
                     progress: self.progress(op),

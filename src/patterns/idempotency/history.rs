@@ -1,4 +1,5 @@
-//! The record of charges and expired keys from which the guarantees are judged.
+//! Records which purchases were charged and which idempotency keys have expired, so that the
+//! guarantees can be checked.
 
 use super::message::{Key, Note};
 use crate::sim::{OpId, SortedSet};

@@ -45,7 +45,8 @@ lines! {
 
 const SAVE_AND_RELOAD: Commands = &["save.Ana.elm", "reload.Ana.C"];
 const SAVE_AND_FAIL_OVER: Commands = &["save.Ana.elm", "failover.M"];
-/// The setting that switches off all three session rules.
+/// The setting `reads=any`. It switches off the rules that make up a user's session:
+/// `remember-write`, `remember-read` and `wait-for-position`.
 const NO_SESSIONS: Option<(&str, &str)> = Some(("reads", "any"));
 
 /// The rules that can be switched off. Each comes with an example run, which keeps a guarantee

@@ -113,7 +113,7 @@ pub(super) const PRESETS: &[Preset] = &[
     ),
 ];
 
-// The last chapter offers these three runs as well.
+// These three experiment queries have names because the story's last chapter also links to them.
 
 pub(super) const SAFE_FAILOVER: &str = "replication=semi&latency=constant&skip=all&\
     do=0.drop.A-B.1~100ms.save.Ana.elm~350ms.crash.A~400ms.failover.M~700ms.reload.Ana.B";

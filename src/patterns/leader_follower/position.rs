@@ -3,9 +3,9 @@
 
 use std::fmt;
 
-/// A position in the log: the first `length` entries of the log of the leader of `epoch`. Positions
-/// compare by epoch first, so a newer leader's log replaces an older log even if the newer one is
-/// shorter.
+/// A position in the log. Each leader has a number, its epoch. A position stands for the first
+/// `length` entries in that leader's log. Positions compare by epoch first, so a newer leader's log
+/// replaces an older log even if the newer one is shorter.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Position {
     /// The epoch of the leader that the log came from.
@@ -15,7 +15,7 @@ pub struct Position {
 }
 
 impl Position {
-    /// The position of the initial log, which holds only the first address.
+    /// The position of the initial log, whose only entry is the original delivery address.
     pub(super) const START: Position = Position { epoch: 1, length: 1 };
 }
 

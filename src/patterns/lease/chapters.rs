@@ -1,6 +1,6 @@
 //! The story's three chapters, with their text, questions and runs: two nodes show different
-//! prices, a lease prevents that, and a pause outlasts the lease. The storyboard adds the settings
-//! above the scene, the colored words and the suggested experiments.
+//! prices, a lease prevents that, and a pause outlasts the lease. Also picks the settings above the
+//! scene, the colors of words in the story, and the suggested experiments.
 
 use super::scene::cue;
 use crate::draw::Color;

@@ -10,7 +10,7 @@ use crate::patterns::kit::tables::{CRASH, Rules, shortest};
 use crate::sim::Lines;
 
 lines! {
-    /// The named lines of the listing, in the order that exports and links use.
+    /// The named lines of the pseudocode, in the order that exports and links use.
     pub enum Line {
         OnWrite = "on-write",
         AskFirst = "ask-first",
@@ -44,8 +44,8 @@ impl Quorum {
         !switched_off(self).meets(line.into())
     }
 
-    /// Whether the algorithm's enabled rules still let a read quorum see the latest confirmed
-    /// write.
+    /// Whether every rule that the R + W > N guarantee relies on is enabled. If one is off, a read
+    /// can miss a confirmed write even though the quorums overlap.
     pub(super) fn overlap_rules_enabled(&self) -> bool {
         use Line::{
             BreakTies, CountOnce, KeepNewest, NewestCopy, NumberOnce, SaveFirst, WaitForR, WaitForW,

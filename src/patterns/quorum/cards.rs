@@ -1,6 +1,6 @@
 //! A clinic's card and badge in the inspector and the ring view, with a warning color for a stale
-//! copy. Also outlines the clinics that have the write and those that answered the read. The
-//! wording is in `text/cards.rs`.
+//! copy. Also picks two groups of clinics to outline: those that have the last write, and those
+//! that answered the last read. The wording is in `text/cards.rs`.
 
 use super::coordinator::{Op, Phase};
 use super::guarantees::required_versions;
@@ -17,8 +17,10 @@ fn is_stale(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> bool {
     required_versions(quorum, world).any(|version| !copy.covers(version, quorum.conflict))
 }
 
-/// Returns a clinic's badge: its version, in the warning tone if it lacks a confirmed write. A
-/// fallback node's badge shows how many hints it keeps.
+/// Returns a clinic's badge: its version, in the warning tone if it lacks a confirmed write.
+///
+/// A fallback node has no copy of the record. Its badge counts its hints, which are writes that it
+/// keeps for clinics that did not answer.
 pub(super) fn badge(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> (String, Tone) {
     let clinic = world.node(node);
     if !quorum.is_replica(node) {

@@ -139,7 +139,8 @@ fn converged(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
 
 fn answered(_: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     let waiting = world.history().entries().find(|(op, entry)| {
-        // Ignore operations whose coordinator crashed: it has forgotten them and cannot answer.
+        // Ignore an operation if its coordinator cannot answer: it is down or paused, or has
+        // forgotten the operation in a crash.
         let slot = world.slot(op.at);
         let knows = slot.status == Status::Up && slot.node.ops.contains_key(&op.number);
         entry.ended.is_none() && knows

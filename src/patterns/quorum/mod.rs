@@ -1,6 +1,6 @@
 //! Quorum reads and writes, illustrated by a patient record that is replicated at five clinics.
-//! Also sets how long a run continues at its end, so that stale copies can catch up through
-//! anti-entropy and hint delivery.
+//! This file implements `Lesson` for the pattern. It sets how long a run continues after the last
+//! intervention, so that stale copies can catch up through anti-entropy and hint delivery.
 //!
 //! The record has N replicas, one at each clinic. The clinic that receives a doctor's request
 //! coordinates it and sends it to all N replicas. A write then waits for only W replies (a write

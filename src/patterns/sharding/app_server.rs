@@ -2,9 +2,9 @@
 //! timeout. It also generates the requests of the "Traffic" setting, and decides how long that
 //! traffic lasts and which requests go to the hot (most requested) cart.
 //!
-//! The server looks up a cart's owner in its own copy of the map, which may be stale. A node that
-//! no longer owns the cart replies `Moved` with a newer map, and the server routes the request
-//! again.
+//! A map assigns each cart to the node that owns it. The server has its own copy of the map, which
+//! may be stale. A node that no longer owns a cart replies `Moved` with a newer map, and the server
+//! routes the request again.
 
 use super::algorithm::Line;
 use super::message::{Command, Message, Note, Origin, Request, Timer};
@@ -24,7 +24,7 @@ pub struct AppServer {
     pub(super) last_request_id: u32,
     /// Number of requests generated so far for the `traffic` setting.
     pub(super) traffic_generated: u32,
-    /// The unanswered requests, in memory.
+    /// The unanswered requests, by id. A crash loses them.
     pub(super) open: SortedMap<u32, Request>,
 }
 

@@ -1,5 +1,5 @@
-//! Each node's state, worded for display: its card in the inspector, which lists a limited number
-//! of carts, and its badge and status bars in the diagram, such as "waits for a handoff".
+//! Each node's state, worded for display. A node has a card in the inspector, which lists at most
+//! 12 carts. In the diagram, it has a badge and status bars, such as "waits for a handoff".
 
 use super::Sharding;
 use super::message::{Carts, Items, contents, describe_carts, keys};
@@ -50,7 +50,8 @@ fn shard_rows(shard: &Shard) -> Vec<Row> {
         Row::volatile("queued requests", shard.queue.len()),
     ];
     let row = |(key, items): (&Key, &Items)| Row::durable(&format!("cart {key}"), contents(items));
-    // A node with many carts lists only those with added items. The rest hold just a book.
+    // Every cart starts with one item, a book. A node with many carts lists only those that hold
+    // more.
     let is_listed =
         |(_, items): &(&Key, &Items)| shard.carts.len() <= CARTS_LISTED || items.len() > 1;
     rows.extend(shard.carts.iter().filter(is_listed).take(CARTS_LISTED).map(row));

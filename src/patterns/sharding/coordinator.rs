@@ -14,9 +14,9 @@ use std::collections::VecDeque;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Coordinator {
     pub(super) map: Map,
-    /// The nodes that have not reported Done for this version.
+    /// The nodes that have not yet reported `Done` for the current `map`.
     pub(super) pending: NodeSet,
-    /// The changes that wait for their turn, in memory.
+    /// The changes that wait for the current one to finish. A crash loses them.
     pub(super) changes: VecDeque<Change>,
 }
 

@@ -1,6 +1,6 @@
 //! The nodes of a run, with their names and short codes such as "S1": the servers, the sensors, the
-//! event stream, the database and the operators. When replication is off, each server listens to
-//! one sensor, which is chosen here.
+//! event stream, the database and the operators. Also decides which sensor each server listens to
+//! when replication is off.
 
 use super::Raft;
 use super::text::letter;

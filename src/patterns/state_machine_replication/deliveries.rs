@@ -12,7 +12,7 @@ use crate::sim::sorted::SortedMap;
 pub struct Deliveries {
     /// Every event, oldest first.
     items: Vec<Item>,
-    /// Log index of the last published transition.
+    /// Log index of the entry that caused the last published change of the machine's status.
     last_index: u32,
     /// Number of the last event that each subscriber consumed.
     consumed: SortedMap<NodeId, u32>,

@@ -1,6 +1,7 @@
 //! State machine replication with Raft, illustrated by replicas that control a factory machine.
-//! This file connects the pattern to the lab. It says which participants are linked, which are
-//! shown from the start, and that heartbeats are routine traffic, drawn behind other messages.
+//! This file connects the pattern to the lab. It says which participants have a network link, and
+//! which are shown from the start. It also marks heartbeats as routine traffic, which is drawn
+//! behind other messages.
 //!
 //! The replicas must agree on the machine's state: either all of them consider it shut down or none
 //! does.
@@ -178,7 +179,8 @@ impl Lesson for Raft {
     }
 
     fn checker_covers(&self, _guarantee: &str) -> bool {
-        // Nodes measure the time since they heard from a leader, but clocks stand still in a check.
+        // Clocks stand still in a model check, but nodes act on the time since they last heard from
+        // a leader. So a check does not cover every possible run, whatever the guarantee.
         false
     }
 

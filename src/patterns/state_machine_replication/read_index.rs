@@ -31,8 +31,9 @@ impl Raft {
         }
     }
 
-    /// Replies to each pending read that is ready. A majority must have acknowledged the read's
-    /// heartbeat round, and the leader must have applied the log up to the read index.
+    /// Replies to each pending read that is ready. A majority must have acknowledged a heartbeat
+    /// that was sent after the read arrived. The leader must also have applied the log up to the
+    /// read index.
     pub(super) fn answer_reads(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let (index, voters) = (s.read_index(), self.voters(s));
         let Server { role: Role::Leader(lead), machine, applied, .. } = s else { return };

@@ -50,7 +50,8 @@ fn send_request(raft: &Raft, sensor: u16, ask: Action) -> Intervention<Raft> {
     Intervention::Command(raft.sensor(sensor), Command::Ask(ask))
 }
 
-/// Returns the cues for the first sensor, the last node and the operators.
+/// Returns the cues that start the story: Sensor 1 sends a reading, node `last` crashes, Sensor 1
+/// sends an alert, `last` restarts, and the operators read the machine's state.
 fn main_cues(raft: &Raft, last: NodeId) -> Vec<Cue<Raft>> {
     vec![
         Cue::once(
@@ -81,7 +82,8 @@ fn main_cues(raft: &Raft, last: NodeId) -> Vec<Cue<Raft>> {
     ]
 }
 
-/// Returns the cues that crash the leader once the cluster is idle, and then send another reading.
+/// Returns the cues that crash the leader some time after it has answered the operators' read, and
+/// then send another reading. The leader is not known in advance, so every server gets a crash cue.
 fn failover_cues(raft: &Raft) -> Vec<Cue<Raft>> {
     let crash = |id: NodeId| {
         let has_answered = move |now: &Now<'_>| first_read_responder(now) == Some(id);
@@ -166,7 +168,8 @@ fn is_fault(now: &Now<'_>, fault: &Fault) -> bool {
     matches!(&now.step.event, Some(Event::Fault(is)) if is == fault)
 }
 
-/// Returns a cue that permanently crashes node `id` when it announces its failure.
+/// Returns a cue that crashes node `id` for good when it reports `Note::Fails`. In the election
+/// workload, the leader uses that note to signal that it is time for its scripted crash.
 fn crash_on_failure(id: NodeId) -> Cue<Raft> {
     let fails =
         move |now: &Now<'_>| now.notes().any(|(who, note)| who == id && *note == Note::Fails);

@@ -1,6 +1,6 @@
-//! The pattern's settings, with their options, ranges and defaults. The defaults for the heartbeat
-//! interval, the longest election timeout and a client's retry interval follow the shortest
-//! election timeout. The labels and help texts are in `text/settings.rs`.
+//! The pattern's settings, with their options, ranges and defaults. Three defaults are computed
+//! from the minimum election timeout: the heartbeat interval, the maximum election timeout and a
+//! client's retry interval. The labels and help texts are in `text/settings.rs`.
 
 use super::algorithm::{self, Line};
 use super::text::{MISTAKE, READS, REPLICATION, SETTINGS, WORKLOAD};
@@ -58,8 +58,8 @@ settings! {
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
         /// The mean one-way delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(8))), |it: &Values| it.span("delay");
-        /// A deliberately disabled rule. This setting dates from the first release, and names the
-        /// mistake instead of the rule. `off` can disable the same rules.
+        /// A deliberately disabled rule. This setting dates from the first release, and `off` can
+        /// do the same. For example, `mistake=forget-vote` equals `off=vote-on-disk`.
         mistake: Mistake = Param::mistake::<Mistake>().when(replicated),
             |it: &Values| if replicated(it) { it.choice("mistake") } else { Mistake::None };
         /// Lines of the algorithm that are switched off.

@@ -78,9 +78,9 @@ pub struct HashIfSet<T>(pub T);
 impl<T: Default + PartialEq + Hash> Hash for HashIfSet<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         if self.0 == T::default() {
-            // Write zero bytes, which only the hasher of the parallel search notices. Otherwise two
-            // states could get the same hash if they hold the same value in different `HashIfSet`
-            // fields.
+            // Write an empty slice. Most hashers ignore that, but the one of the parallel search
+            // does not. Without it, the fields (unset, x) and (x, unset) would hash alike there,
+            // and the search would take two states for one.
             state.write(&[]);
         } else {
             self.0.hash(state);
@@ -150,7 +150,7 @@ mod tests {
     }
 
     /// If two configurations differ by one node, their majorities always overlap. If they differ by
-    /// two nodes, their majorities may be disjoint (Figure 4.3 of the thesis).
+    /// two nodes, their majorities may be disjoint (Ongaro 2014, Figure 4.3).
     #[test]
     fn majorities_of_sets_one_node_apart_always_meet() {
         for count in 1..9 {

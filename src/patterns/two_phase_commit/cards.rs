@@ -1,6 +1,6 @@
 //! A node's state as the learner sees it: its rows in the inspector, its badge and bars in the
-//! diagram ("in doubt"), and the card with its last few log records that is shown when the scene
-//! does not fit the screen. The wording is in `text/cards.rs`.
+//! diagram ("in doubt"), and a card with its last few log records. The cards replace the scene if
+//! it does not fit the screen. The wording is in `text/cards.rs`.
 //!
 //! A node is in doubt if it has voted yes and does not know the decision yet.
 
@@ -16,8 +16,8 @@ use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{NodeId, Status, World};
 
-/// Number of log records shown on the stage. The inspector shows all of them.
-const STAGE_RECORDS: usize = 3;
+/// Number of log records shown on a node's card. The inspector shows all of them.
+const CARD_RECORDS: usize = 3;
 
 /// Returns a node's badge: a participant's balance, or the state of a coordinator's latest
 /// transaction.
@@ -214,7 +214,7 @@ fn bank_card(bank: &Bank, id: NodeId, pending: &SortedMap<Tx, i64>) -> Card {
     }
     let line = words::line(id, bank.balance, bank.lock);
     let picture = Some(account(bank));
-    Card { line, tone, rows, cells: stage_cells(&bank.log), picture, ..Card::default() }
+    Card { line, tone, rows, cells: card_cells(&bank.log), picture, ..Card::default() }
 }
 
 /// Returns the card of the coordinator. `open` is its number of unfinished transactions.
@@ -233,7 +233,7 @@ fn coordinator_card(lesson: &TwoPhaseCommit, coordinator: &Coordinator, open: us
     }
     let tone = if coordinator.deals.is_empty() { Tone::Plain } else { Tone::Active };
     let line = words::unfinished(open);
-    Card { line, tone, rows, cells: stage_cells(&coordinator.log), ..Card::default() }
+    Card { line, tone, rows, cells: card_cells(&coordinator.log), ..Card::default() }
 }
 
 /// Returns the card of a backup coordinator.
@@ -245,7 +245,7 @@ fn backup_card(backup: &Backup) -> Card {
     }));
     let tone = if rows.len() > 1 { Tone::Active } else { Tone::Plain };
     let line = words::KEEPS.to_string();
-    Card { line, tone, rows, cells: stage_cells(&backup.log), ..Card::default() }
+    Card { line, tone, rows, cells: card_cells(&backup.log), ..Card::default() }
 }
 
 fn phase_text(tx: Tx, transaction: &Transaction, log: &Log) -> String {
@@ -300,10 +300,11 @@ fn log_row(log: &Log) -> Row {
     Row::durable(words::LOG, text).cells(cells(log, usize::MAX))
 }
 
-/// Returns the last records, abbreviated for the stage: PREP 1, PREC 1, COMM 1.
-fn stage_cells(log: &Log) -> Vec<Cell> {
-    let mut all = cells(log, STAGE_RECORDS);
-    let lines = log.lines().skip(log.lines().len().saturating_sub(STAGE_RECORDS));
+/// Returns the last records, abbreviated for a node's card. For example, "PREP 1" is the PREPARED
+/// record of transaction 1.
+fn card_cells(log: &Log) -> Vec<Cell> {
+    let mut all = cells(log, CARD_RECORDS);
+    let lines = log.lines().skip(log.lines().len().saturating_sub(CARD_RECORDS));
     for (cell, (_, line, _)) in all.iter_mut().zip(lines) {
         let word: String = line.record.kind().chars().take(4).collect();
         cell.value = format!("{word} {}", line.record.tx().0);

@@ -1,6 +1,7 @@
-//! The metrics of a run, such as the time in doubt, and the formulas that predict the messages,
-//! forced writes and time to commit of a transfer without failures. The labels are in
-//! `text/metrics.rs`, and the sweeps that plot the metrics are in `experiments.rs`.
+//! Computes the metrics of a run, such as the time that participants spend in doubt. Also has the
+//! formulas that predict the cost of a transfer without failures: messages, forced writes and time
+//! to commit. The labels are in `text/metrics.rs`. The sweeps that plot the metrics are in
+//! `experiments.rs`.
 //!
 //! In basic two-phase commit, the time to commit has two parts:
 //!
@@ -156,7 +157,8 @@ pub(super) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
         // PRECOMMIT adds one round, and a forced write at every node.
         Variant::ThreePhase => (6.0 * n, 2.0 + 3.0 * n, Some(2.0 * trip * delay + 4.0 * force)),
     };
-    // Each backup adds an ACCEPT, its reply and a forced write.
+    // With a replicated coordinator, each backup coordinator adds an ACCEPT message, its reply and
+    // a forced write.
     let backups = f64::from(lesson.coordinators) - 1.0;
     let (messages, forced) = (messages + 2.0 * backups, forced + backups);
     let commit = commit.filter(|_| !lesson.is_replicated());

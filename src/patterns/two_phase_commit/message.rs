@@ -132,7 +132,8 @@ pub enum Why {
     /// A unilateral abort: the participant voted no, or it had not voted yet when a peer asked it
     /// for the decision.
     OwnWill,
-    /// Three-phase: the node took over from the coordinator and ran the termination protocol.
+    /// Three-phase: the node took over from the coordinator, and decided from the participants'
+    /// states (the termination protocol).
     Terminated,
     /// With the never-guess rule disabled: the participant timed out while in doubt.
     Impatience,

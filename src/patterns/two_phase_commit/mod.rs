@@ -1,6 +1,7 @@
-//! Two-phase commit, illustrated by transfers between accounts on different nodes. Also sets how
-//! long a run continues after the last intervention, marks where a transaction starts and ends, and
-//! gives every forced write (fsync) the same duration.
+//! Two-phase commit, illustrated by transfers between accounts on different nodes. This file
+//! implements `Lesson` for the pattern. It sets how long a run continues after the last
+//! intervention, marks where a transaction starts and ends, and gives every forced write (fsync)
+//! the same duration.
 //!
 //! The participants hold the accounts, and a coordinator runs each transfer. To *force* a record
 //! means to append it to the node's log and wait until it is on disk (fsync). A successful transfer

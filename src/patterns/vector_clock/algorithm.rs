@@ -10,7 +10,7 @@ use crate::patterns::kit::tables::{CRASH, Rules, shortest};
 use crate::sim::Lines;
 
 lines! {
-    /// The named lines of the listing, in the order that exports and links use.
+    /// The named lines of the pseudocode, in the order that exports and links use.
     pub enum Line {
         MergeClock = "merge-clock",
         CountEvents = "count-events",

@@ -131,7 +131,8 @@ pub enum Note {
     /// parent comment is still missing.
     Shown { comment: Comment, early: Early },
     /// The server holds back a comment until the comments that it depends on arrive. `lacks` has
-    /// the id of the earliest missing comment from each slot (one incarnation of a server).
+    /// the id of the earliest missing comment from each slot. A slot is a server's entry in a
+    /// vector. A server that loses its disk gets a new one.
     HeldBack { comment: Comment, lacks: Vec<Dot<Slot>> },
     /// The server restarted with the version vector `clock`, and now counts likes in the entry
     /// `slot`. `disk` says whether its disk survived the crash.
@@ -178,8 +179,8 @@ pub struct CountedClick {
     pub clock: PostClock,
     /// The like count after the click.
     pub count: i128,
-    /// The dots (ids of likes) that the click added to or removed from the set of users. Empty
-    /// unless `merge=set-of-users`.
+    /// With `merge=set-of-users`, the post stores who liked it, with an id (dot) for each like.
+    /// These are the dots that the click added or removed. Empty with other settings.
     pub change: Change,
     /// The server's vector clock.
     pub events: VectorClock,

@@ -143,7 +143,8 @@ impl Lesson for VersionVectors {
     }
 
     fn checker_covers(&self, _guarantee: &str) -> bool {
-        // Exclude pruning and last-writer-wins, because both compare timestamps.
+        // Pruning and last-writer-wins compare timestamps, and the untimed checker does not model
+        // time.
         let prunes = self.prune.is_some() || !self.is_enabled(Line::KeepEntries);
         self.scheme != Scheme::LastWriterWins && !prunes
     }

@@ -232,8 +232,8 @@ impl Record {
     }
 
     /// Returns the size of the version metadata in bytes: 12 for a timestamp and its writer, 12 per
-    /// vector entry, and 8 per time in `ages`. A version's dot adds nothing, because it is also the
-    /// id of the version's movement and is counted there.
+    /// vector entry, and 8 per time in `ages`. A version's dot is left out. It is also the id of
+    /// the stock change that created the version, so `Version::bytes` already counts it.
     pub fn vector_bytes(&self) -> u64 {
         let entries = |vector: &OrderedClock| 12 * vector.0.len() as u64;
         let tags = match &self.kind {

@@ -23,7 +23,8 @@ settings! {
         /// The mean interval between periodic sync rounds, or `None` if they are off.
         sync: Option<Span>, range(|_| (50_000, 5_000_000)),
             default(|_| Value::Span(Span::seconds(1)));
-        /// Whether a write carries the causal context that its writer had read.
+        /// Whether a write carries its causal context: the vector of the record that its writer
+        /// read.
         context: CausalContext;
     }
     and {
@@ -46,8 +47,8 @@ settings! {
         delay: Span = Param::delay(|_| Value::Span(Span::ms(5))), |it: &Values| it.span("delay");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
-        /// The rule that the `mistake` setting deliberately leaves out. That setting dates from the
-        /// first release, and `off` is the general way to disable a rule.
+        /// A deliberately disabled rule. This setting dates from the first release. `off` is the
+        /// general way to disable a rule.
         mistake: Mistake = Param::mistake::<Mistake>()
             .offering(|values, word| Mistake::of(word).is_some_and(|it| it.matters(values))),
             |it: &Values| it.choice("mistake");
@@ -100,7 +101,7 @@ choice! {
 }
 
 choice! {
-    /// Whether a write carries the causal context that its writer had read.
+    /// Whether a write carries its causal context: the vector of the record that its writer read.
     pub enum CausalContext with CONTEXT {
         Keep = "keep";
         Omit = "omit";

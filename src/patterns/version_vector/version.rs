@@ -1,6 +1,6 @@
-//! A version of the stock record and a version vector, with their sizes in bytes. Includes the
-//! formatting of vectors, signed amounts and the names of warehouses, clerks and versions ("A.2"),
-//! and the parser for version names.
+//! Defines `Version`, one version of the stock record, and `Vector`, a version vector, with their
+//! sizes in bytes. Also formats vectors, signed amounts, and the names of warehouses, clerks and
+//! versions ("A.2"), and parses version names.
 //!
 //! A version records who wrote it and how many items are in stock. It also lists the *movements*
 //! (deliveries and shipments) that led to that number.

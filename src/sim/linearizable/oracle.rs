@@ -5,7 +5,9 @@ use super::{History, Model, Operation, Verdict, check_linearizable};
 use crate::sim::random::{Random, Tag, below};
 use rand_pcg::Pcg32;
 
-/// Whether some order explains every answer. Operations that never returned may be left out.
+/// Whether the operations can be run on `model` one at a time so that each returns its observed
+/// answer. An operation must come after those that returned before it was invoked. Operations that
+/// never returned may be left out.
 pub(crate) fn has_order<M: Model>(model: &M, history: &History<M>) -> bool {
     let all: Vec<&Operation<M::Call, M::Answer>> = history.iter().collect();
     can_complete(model, &model.start(), &all)
@@ -57,6 +59,8 @@ where
                     !has_order(model, &relax_except(&history, set, None)),
                     "too small: {context}"
                 );
+                // The reported set must be minimal: relaxing any one of its operations must make
+                // the history linearizable.
                 let is_needed = |one| has_order(model, &relax_except(&history, set, Some(one)));
                 assert!(set.iter().all(is_needed), "too large: {context}");
             }

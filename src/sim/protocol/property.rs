@@ -27,8 +27,8 @@ pub enum Scope {
 
 /// A correctness property (a guarantee, in the lab).
 pub struct Property<P: Protocol> {
-    /// The property's id, such as `fresh`. A pattern without phrases uses a sentence instead: "No
-    /// read returns an older version".
+    /// The property's id, such as `fresh`, by which its title is looked up in `Lesson::phrases`. A
+    /// pattern without such a table puts the title here: "No read returns an older version".
     pub name: &'static str,
     /// An explanation in one or two sentences.
     pub about: &'static str,

@@ -1,5 +1,6 @@
-//! The text for a counterexample under "All orderings". Each step (move), such as the arrival or
-//! loss of a message, has a description and a short code, such as `timer.A`.
+//! Describes a counterexample of the model checker, as shown under "All orderings". A
+//! counterexample is a list of moves, such as the arrival or loss of a message. Each move has a
+//! description and a short code, such as `timer.A`.
 
 use super::{Move, Violation};
 use crate::sim::fault::Fault;
@@ -17,8 +18,9 @@ impl<P: Protocol> Move<P> {
         }
     }
 
-    /// Returns a short code for use in [openings](crate::sim::Checker::opening), made of node codes
-    /// and the message name: `deliver.A-B.VOTE`, `drop.A-C.APPEND`, `timer.A`.
+    /// Returns a short code for the move, such as `deliver.A-B.VOTE`, `drop.A-C.APPEND` or
+    /// `timer.A`. An [opening](crate::sim::Checker::opening) uses these codes to list the moves
+    /// that are played before the search starts.
     pub fn code(&self, protocol: &P) -> String {
         let cast = protocol.cast();
         let code = |id: &NodeId| cast[id.index()].code.clone();

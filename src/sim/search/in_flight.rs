@@ -3,7 +3,8 @@
 
 #[cfg(target_arch = "wasm32")]
 use super::hash;
-// A parallel search identifies states by hash alone, so different messages need different hashes.
+// Native builds use a 64-bit hash. Their parallel search identifies states by hash alone, so a
+// collision between two messages could make it skip a state.
 #[cfg(not(target_arch = "wasm32"))]
 use super::wide_hash::wide_hash as hash;
 use crate::sim::sorted::SortedMap;

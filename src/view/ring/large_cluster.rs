@@ -104,7 +104,7 @@ pub fn focused_card(
     }))
 }
 
-/// Draws the name labels beside the highlighted nodes of a large cluster.
+/// Draws a name label beside each of the `named_nodes`. Draws nothing unless the cluster is large.
 pub fn name_labels(stage: &Stage<'_>, placer: &mut Placer) -> Vec<Shape> {
     let mut shapes = Vec::new();
     if !stage.is_large_cluster() {

@@ -1,6 +1,6 @@
-//! Displays a pattern's scene, its own picture of a run at one event. This file highlights the
-//! items that the story names, or else the event's node, and picks the moment for the pattern's
-//! poster on the home page.
+//! Displays a scene: the picture that a pattern draws of its run at one event. This file highlights
+//! the items that the story mentions, or else the node at which the event happens. It also picks
+//! the moment shown on the pattern's poster on the home page.
 //!
 //! Each pattern draws its scenes. This module adds what all patterns share: highlighting, message
 //! placement, animation and SVG output.

@@ -79,8 +79,8 @@ fn text_boxes(
     shapes.iter().filter_map(space).collect()
 }
 
-/// The label of a strand (one of several concurrent versions on a lane) avoids the flags and chips
-/// of the lane below, however close that lane is.
+/// In the diagram, a node's lane forks into labeled strands while the node holds concurrent
+/// versions. The texts on the lane below must not cover these labels, however close that lane is.
 #[test]
 fn strand_labels_are_not_covered() {
     let catalog = crate::patterns::catalog();

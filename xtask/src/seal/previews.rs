@@ -12,8 +12,8 @@ pub(super) fn is_preview(name: &str) -> bool {
     name.starts_with("preview") && name.ends_with(".png")
 }
 
-/// Copies the images that the documents' Open Graph tags refer to. A pattern without an image gets
-/// that of the home page.
+/// Copies the preview images from the repository at `root` into the build in `folder`, under the
+/// names that the static pages' Open Graph tags use.
 pub(super) fn copy_previews(root: &Path, folder: &Path) -> Result {
     let patterns = root.join("src/patterns");
     let entries = fs::read_dir(&patterns).map_err(|error| unreadable(&patterns, &error))?;
@@ -43,7 +43,7 @@ mod tests {
             std::env::temp_dir().join(format!("patternscope-previews-{}", std::process::id()));
         fs::create_dir_all(&folder).expect("a temporary folder");
         super::copy_previews(&root, &folder).expect("copied previews");
-        // The folders of the golden files have the patterns' link names.
+        // Get the patterns' names, as spelled in links, from the folders in `tests/golden`.
         let golden = fs::read_dir(root.join("tests/golden")).expect("golden files").flatten();
         let names = golden.filter(|it| it.path().join("digests.txt").is_file());
         let files = names.map(|it| format!("preview-{}.png", it.file_name().display()));

@@ -1,5 +1,6 @@
 //! Controls that the sections of the exercise editor share: drop-down lists, error messages, remove
-//! buttons and "Suggest from my run". A button that disappears passes the keyboard focus on.
+//! buttons and "Suggest from my run". If a click makes a button disappear, the button moves the
+//! keyboard focus to another element.
 
 use crate::browser::window;
 use crate::widgets::icon::icon;

@@ -1,6 +1,6 @@
 //! The editor "Prepare this run for others", in which an author adds notes to a run or turns it
-//! into an exercise. Has the two tabs, the "Task" field, "Start a new draft", "Restore the earlier
-//! draft" and "Edit a copy".
+//! into an exercise. This file has the tabs "Notes" and "Exercise", the "Task" field, and the
+//! buttons "Start a new draft", "Restore the earlier draft" and "Edit a copy".
 //!
 //! The editor takes the place of the story column, so the author can play and change the run while
 //! editing.
@@ -46,7 +46,7 @@ pub fn is_custom_exercise(session: &Session) -> bool {
     session.exercise.as_ref().is_some_and(|exercise| exercise.is_custom())
 }
 
-/// The panel. Closing it keeps the draft.
+/// The editor component. Closing it keeps the draft.
 #[component]
 pub fn Editor(Props { panel, close }: &Props) -> Html {
     let session = &panel.session;

@@ -10,7 +10,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 impl Pane {
-    /// Searches for `query`. Returns the first match from the cursor on, wrapping around.
+    /// Searches for `query`. Returns the first match at or after the current event, wrapping
+    /// around.
     pub fn set_query(&mut self, query: String) -> Option<u32> {
         self.matches = matching_events(&self.execution, &query).into();
         self.query = query;

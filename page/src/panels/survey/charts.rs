@@ -39,8 +39,8 @@ impl PartialEq for Props {
     }
 }
 
-/// The statistics of one survey row for one plot, and the address of a run whose result is close to
-/// the mean. `None` if no run of the row has reported the plot's metric.
+/// The statistics of one point of a plot, and the URL of a run whose result is close to the mean. A
+/// point's runs are kept in a `SurveyRow`. `None` if none of them has reported the plot's metric.
 type RowStats = Option<(Summary, String)>;
 
 /// Summarizes every row of every series, indexed by series and then by row. This sorts all samples,

@@ -61,8 +61,9 @@ pub(super) fn draw(
     Some(scene)
 }
 
-/// Returns the service that reported `note`, or the one whose heartbeat, alert, suspicion or
-/// rerouting it reports. Returns `None` for a routine heartbeat and for all other notes.
+/// Returns the service that a note from `node` is about. That is the service that the note names,
+/// or else `node` itself if it is a service. A heartbeat from a trusted service is routine and
+/// gives `None`.
 fn affected_service(node: NodeId, note: &Note) -> Option<NodeId> {
     match note {
         Note::Heard { was: Level::Trusted, .. } => None,
@@ -80,7 +81,7 @@ impl<'s> Fleet<'s> {
     /// a pause, or a note that `affected_service` attributes to a service. The choices are tried in
     /// this order:
     ///
-    /// 1. Service 2, if a cue selects it.
+    /// 1. Service 2, if the current story part asks for it with `cue::SERVICE_2`.
     /// 2. A service that the story's text names. The one with the latest notable event is
     ///    preferred.
     /// 3. The service with the latest notable event.

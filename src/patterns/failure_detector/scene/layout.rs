@@ -9,9 +9,10 @@ use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::failure_detector::message::{FIRST, GATEWAY, MONITOR, ORCHESTRATOR, STANDBY};
 use crate::sim::NodeId;
 
-/// The height of a brief inset, which has only a title and a concluding sentence, but no plot.
+/// The height of a brief inset. With many services, the inset (the detail panel below the monitor)
+/// shrinks to a title and a concluding sentence, without its plot.
 pub(super) const BRIEF_HEIGHT: f64 = 56.0;
-/// The height that the explanation panel needs for its title and three lines of text.
+/// The height that the explanation panel, below the gateway, needs for its title and three lines.
 const EXPLANATION_HEIGHT: f64 = 85.0;
 /// The width of the orchestrator, which has room for its name and its state.
 const ORCHESTRATOR_WIDTH: f64 = 184.0;
@@ -139,6 +140,7 @@ impl Layout {
     /// Returns the area for the explanation panel, in the free corner below the gateway. Returns
     /// `None` if that corner is too small or the layout is narrow.
     pub(super) fn explanation(&self) -> Option<Rect> {
+        // `monitor.y` equals the outer margin, so it also serves as the panel's left edge.
         let (x, y) = (self.monitor.y, self.gateway.bottom() + 6.0);
         let frame = Rect::new(x, y, self.orchestrator.x - 6.0 - x, self.inset.bottom() - y);
         (!self.is_narrow() && frame.height >= EXPLANATION_HEIGHT).then_some(frame)

@@ -1,6 +1,6 @@
 //! SWIM, a failure detector without a central monitor: the members of a group probe (ping) each
-//! other, and piggyback membership updates on the probes. This file sets how long a run continues
-//! after the last intervention.
+//! other, and piggyback membership updates on the probes. So that they have time to detect a crash,
+//! this file sets how long a run continues after the last intervention.
 //!
 //! Each update about a member carries a version number, called that member's *incarnation*. For
 //! example, this is what happens when member M8, in incarnation 0, stops answering:
@@ -76,11 +76,13 @@ use crate::lesson::Moment;
 use crate::patterns::kit::faults::fault;
 use crate::sim::{Fault, Span};
 
-/// Returns whether released versions may have handled this step differently. A member concludes
-/// that it was paused when a timer fires late. In released versions, a member also concluded this,
-/// wrongly, in two other cases:
+/// Returns whether this step may have hit a bug in earlier releases of the lab, so that an old link
+/// can now give a different run.
 ///
-/// - Its clock jumped.
+/// A member concludes that it was paused when a timer fires late. Earlier releases also concluded
+/// this, wrongly, in two other cases:
+///
+/// - The member's clock jumped.
 /// - Another member's confirmation shortened a suspicion timeout so much that the deadline had
 ///   already passed.
 pub(super) fn is_corrected(now: &Moment<'_, FailureDetector>) -> bool {

@@ -1,6 +1,7 @@
 //! How a SWIM member probes the others: it pings one target per period, in turn or at random, and
 //! asks other members to try if no ack arrives. Now and then it also pings a dead member, so that a
-//! healed partition reconnects. The ping timeout and the late-timer tolerance are in `settings.rs`.
+//! healed partition reconnects. `settings.rs` has the ping timeout, and how late a timer must fire
+//! for a member to conclude that it was paused.
 //!
 //! At the start of a period, a member evaluates its previous probe and pings the next target. If
 //! the target has not answered after a third of the period, the member sends a ping-req to k other
@@ -120,10 +121,12 @@ impl Handler<'_, '_> {
         }
     }
 
-    /// Lets the two sides of a healed partition reconnect. Pings either a member that is listed as
-    /// dead, or a seed node that is missing from the membership list. This happens once every m
-    /// periods, where m is the length of that list. A missing ack has no effect. The memberlist and
-    /// Serf libraries have similar mechanisms, but the SWIM paper has none.
+    /// Pings a member that is listed as dead, so that the two sides of a healed partition
+    /// reconnect. It may instead ping a seed (a node through which members join) that is not in the
+    /// membership list. A missing ack has no effect.
+    ///
+    /// With m members in the list, this happens once every m periods. The memberlist and Serf
+    /// libraries have similar mechanisms, but the SWIM paper has none.
     fn ping_dead_member(&mut self) {
         let others = (self.member.roster.len() as u32).max(1);
         if !self.member.periods.is_multiple_of(others) {
@@ -201,6 +204,8 @@ impl Handler<'_, '_> {
         self.member.errands.insert(own_number, IndirectProbe { asker, number, period });
     }
 
+    /// Handles an ack. `by` is the member that was pinged, and `of` is its incarnation. `from` is
+    /// the sender, which differs from `by` if the ack was relayed.
     pub(super) fn on_ack(
         &mut self,
         (from, by): (NodeId, NodeId),

@@ -117,8 +117,8 @@ mod tests {
         assert!(rounds.len() >= 49, "{} of 50 orders differ", rounds.len());
     }
 
-    /// The SWIM paper's bound on the time between two probes of a member holds even if members join
-    /// and leave at any time.
+    /// With n members, two probes of the same member are at most 2(n − 1) − 1 periods apart, even
+    /// if members join and leave at any time.
     #[test]
     fn every_member_is_probed_within_two_rounds() {
         for n in [3_u16, 4, 8, 30] {

@@ -23,6 +23,7 @@ impl Handler<'_, '_> {
         {
             return;
         }
+        // A suspicion of an earlier incarnation has already been refuted.
         if update.state == State::Suspect && update.incarnation.number < own.number {
             return;
         }

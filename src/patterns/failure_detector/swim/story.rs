@@ -1,8 +1,8 @@
-//! The SWIM story: a member crashes, is declared dead and rejoins, and then another is merely slow.
-//! This file has the condition on which each part appears, and finds the correct answer to each
-//! question. The wording is in `text/story.rs`.
+//! The SWIM story: a member crashes, is declared dead and rejoins. Then a second member is merely
+//! slow. This file decides at which step each part of the story appears, and finds the correct
+//! answer to each question. The wording is in `text/story.rs`.
 //!
-//! The conditions depend only on observed events, so the parts can narrate any run.
+//! A part is triggered by what happens in a step, not by the script, so it can narrate any run.
 
 use super::member::Phase;
 use super::member_status::{MemberStatus, State};
@@ -325,8 +325,8 @@ fn pause_reaction_answer(now: &Now) -> Option<usize> {
     })
 }
 
-/// Returns a specific description for steps that the generic one does not fit: a completed fsync,
-/// and a command that has an effect.
+/// Returns the caption for a completed fsync, or for a command that has an effect. Returns `None`
+/// for other steps, which get the lab's default caption.
 pub fn describe_step(now: &Now) -> Option<String> {
     if now.step.applied.outcome != Outcome::Done {
         return None;

@@ -1,5 +1,5 @@
-//! The text on the nodes' cards, badges and bars, and on the chart of the suspicion level φ.
-//! Includes the level below which a badge shows only "φ < 1".
+//! The text on the nodes' cards, badges and bars, and on the chart of the suspicion level φ. Also
+//! decides when a badge shows only "φ < 1" instead of the exact level.
 
 // The chart of φ over time.
 
@@ -21,7 +21,7 @@ pub mod chart {
         format!("Gaps between heartbeats of {}", name(service))
     }
 
-    /// Describes the tail probability. `silence` is in seconds and is shown to the millisecond.
+    /// Describes the probability that a gap between heartbeats is longer than `silence` seconds.
     pub fn tail(silence: f64, level: f64) -> String {
         format!("P(gap > {silence:.3} s) = {}, so φ = {}", probability(level), format_level(level))
     }

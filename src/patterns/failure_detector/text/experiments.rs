@@ -1,5 +1,6 @@
-//! The titles and hints of the monitor's experiments. The text of the sweeps and the headings that
-//! group the experiments are here too, for both the monitor and SWIM.
+//! The titles and hints of the experiments in which a central monitor detects failures. Also has
+//! the text of the parameter sweeps and the headings in the list of experiments. Those cover SWIM
+//! too.
 
 use crate::lesson::{Phrase, phrase};
 

@@ -22,8 +22,8 @@ pub(super) enum Trial {
 }
 
 impl Placer<'_> {
-    /// Returns a plan that produces the rows of `placed` in the engine. If `placed` is remote, its
-    /// branches become parts.
+    /// Returns a plan that produces the rows of `placed` in the query engine. If `placed` runs at
+    /// the sources, each source's branch becomes a part, and the returned plan reads their results.
     pub(super) fn make_local(&mut self, placed: Placement) -> Result<Plan, Error> {
         match placed {
             Placement::Local(plan) => Ok(plan),

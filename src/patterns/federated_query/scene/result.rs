@@ -39,9 +39,9 @@ pub(super) struct Row {
 }
 
 impl<'s> ShownResult<'s> {
-    /// Returns the manager's last result, or `None` if she is waiting for another query. A burst is
-    /// an exception: all its queries are sent at once, so each result is shown until the next one
-    /// arrives.
+    /// Returns the manager's last result, or `None` while she waits for the result of another
+    /// query. The burst workload is an exception. It sends all queries at once, so each result is
+    /// shown until the next one arrives.
     pub(super) fn of(ctx: &SceneContext<'s>) -> Option<ShownResult<'s>> {
         let (lesson, manager) = (ctx.lesson, ctx.manager()?);
         let is_current = manager.open.is_empty() || lesson.workload == Workload::Burst;

@@ -86,10 +86,12 @@ fn claim_2_data_stays_where_it_is() {
     }
 }
 
-/// The mean service time is m = 10 ms. In parallel, the query waits for the longest of four
-/// exponential service times. That takes m · (1 + 1/2 + 1/3 + 1/4) = 25/12 · m on average, plus 40
-/// ms of network delays. Sequentially, it waits for their sum. That takes 4 · m on average, plus
-/// 100 ms of network delays.
+/// The query has four sub-queries. Their service times are exponential, with a mean of m = 10 ms.
+///
+/// - In parallel, the query waits for the slowest. That takes m · (1 + 1/2 + 1/3 + 1/4) = 25/12 · m
+///   on average, plus 40 ms of network delays.
+/// - Sequentially, it waits for their sum. That takes 4 · m on average, plus 100 ms of network
+///   delays.
 #[test]
 fn claim_3_parallel_takes_the_longest_sequential_the_sum() {
     let query = "join=hash&latency=constant&service=exponential&rows=40&workload=probe&asks=100";
@@ -184,7 +186,7 @@ fn claim_10_the_plan_changes_with_statistics_the_rows_do_not() {
         it.split.parts.iter().any(|part| !part.depends_on.is_empty())
     };
     assert_eq!((sends_keys("few-rows"), sends_keys("many-rows")), (false, true));
-    // Both plans return the same rows.
+    // A bind join, which sends keys to a source, returns the same rows as a hash join.
     let link = |join: &str, rows: u32| {
         format!("query=limits&rows={rows}&join={join}&latency=constant&skip=all&do=2s.ask.M")
     };

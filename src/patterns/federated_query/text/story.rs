@@ -1,6 +1,6 @@
-//! The titles, captions and prediction questions of the story that narrates any run, and the
-//! manager's query in words, which the **Plan** panel also shows. The title on her screen is in
-//! `../scene/screen.rs`, and the three chapters have their own text in `../chapters.rs`.
+//! The story's titles, captions and prediction questions for runs that belong to no chapter. Also
+//! puts the portfolio manager's query into words, for the story and the **Plan** panel. The query's
+//! title on her screen is in `../scene/screen.rs`, and the chapters' text is in `../chapters.rs`.
 
 use super::{are, bytes, money, short_duration};
 use crate::lesson::{Phrase, phrase};
@@ -128,7 +128,8 @@ pub fn query(question: &str, locations: &[TableLocation], coverage: CopyCoverage
 pub enum CatalogState {
     /// The catalog is up to date.
     Fresh,
-    /// The catalog is stale, so it is not used for pruning.
+    /// The catalog is stale, so it is not used for pruning (skipping sources that have no matching
+    /// rows).
     Stale,
     /// The catalog is stale, but is used for pruning anyway.
     Trusted,
@@ -216,8 +217,9 @@ pub fn cache(sources: &[String], age: Span, is_data_age: bool) -> String {
     format!("The engine reuses the rows that {sources} sent before, so {is} not queried. {old}")
 }
 
-/// Describes a rejection. `bound` is the freshness bound, or `None` if the node has not caught up
-/// to the requested snapshot.
+/// Describes how node `who` rejects a sub-query because its data is too old. `bound` is the maximum
+/// age that the query allows. It is `None` if the query instead asks for a moment that the node has
+/// not caught up to.
 pub fn rejects(who: &str, age: Span, bound: Option<Span>) -> String {
     let who = capitalize(who);
     match bound {

@@ -1,6 +1,6 @@
-//! Draws the shapes that several parts of the scene share: dollar bills and parcels (red if
-//! surplus), the outline of a missing parcel, and the labeled box for a database row or for the
-//! phone's status with its countdown.
+//! Draws the shapes that several parts of the scene share. Dollar bills and parcels are red if
+//! there are more than there should be, and a missing parcel is only an outline. A labeled box
+//! (`Entry`) shows a database row, or the phone's status with its countdown.
 
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
@@ -68,7 +68,7 @@ impl Entry {
         Entry::new(Icon::Blank, wordings, Color::Soft)
     }
 
-    /// Marks the content as only in memory, or missing.
+    /// Gives the box a dashed outline. That means that its content is missing or not on disk.
     pub fn dashed(self) -> Entry {
         Entry { dash: Dash::Dashed, ..self }
     }

@@ -1,10 +1,10 @@
 //! Draws the messages and the tracks along which they move, with headings ("Retry, same key") and
 //! labels ("crash, no reply", "never told"). Identical messages are merged, as in "3 × Charge".
 //!
-//! Of the payment attempts by Ana, the main customer, the first and the latest are shown, or only
-//! the latest if space is short. Each has a lane: one track for the request and one for its reply.
-//! These messages stay there after they have arrived or been lost, so that the picture shows the
-//! whole exchange.
+//! Ana, the main customer, may try a payment several times. The scene shows her first and her
+//! latest attempt, or only the latest if space is short. Each attempt has a lane: one track for the
+//! request and one for its reply. These messages stay there after they have arrived or been lost,
+//! so that the picture shows the whole exchange.
 
 use super::exchanges::Exchange;
 use super::layout::TrackPair;

@@ -17,7 +17,7 @@ use crate::sim::{NodeId, Status};
 
 /// A fact about the run, and a chip (a small label) that names its consequence.
 struct Finding {
-    /// Pieces of text, each optionally followed by a position's coin.
+    /// Pieces of text. Each may be followed by a log position, which is drawn as a numbered coin.
     fact: Vec<(String, Option<u32>)>,
     chip: Chip,
 }

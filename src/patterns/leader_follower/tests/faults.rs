@@ -11,7 +11,7 @@ use crate::sim::End;
 use crate::sim::random::below;
 use rand_pcg::Pcg32;
 
-/// Returns the query of random run `number`. Every save in it has an address of its own.
+/// Returns the query of random run `number`. Every save in it writes a different delivery address.
 fn random_run(number: u64) -> String {
     let rng = &mut seeded_rng(0x1ead, number);
     let nodes = &["A", "B", "C", "D", "E"][..2 + below(rng, 4) as usize];
@@ -66,8 +66,8 @@ fn two_thousand_random_runs_break_no_promised_guarantee() {
     assert!(saves > 3_000.0 && losses > 50.0, "{saves} saves, {losses} lost");
 }
 
-/// The guarantees infer a log's contents from its position. This test checks that inference against
-/// the actual logs.
+/// The guarantee checks use `includes` to infer, from the position at which a log ends, whether the
+/// log contains a save. This test compares that inference with the actual logs.
 #[test]
 fn the_history_knows_which_saves_a_log_contains() {
     let mut compared = [0; 2];

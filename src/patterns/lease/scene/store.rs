@@ -9,7 +9,7 @@ use crate::patterns::lease::algorithm::Line;
 use crate::patterns::lease::message::Note;
 use crate::patterns::lease::text::{comparison, role};
 
-/// The store's decision about a write that arrives with the current event.
+/// The store's decision about a write, if the current event is that write's arrival.
 #[derive(Copy, Clone)]
 enum Decision {
     Accepted { token: u32 },

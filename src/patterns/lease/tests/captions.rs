@@ -37,7 +37,8 @@ fn no_text_promises_what_a_rule_that_is_off_would_do() {
     ] {
         assert_only_in(promise, &usual, &all_text(&format!("off={off}")));
     }
-    // The store notes the highest token even with the rule off, so that note must promise nothing.
+    // Even with `reject-lower` off, the store records the highest token that it has seen. The text
+    // about that must not claim that lower tokens are rejected.
     assert!(!all_text("off=reject-lower").contains("rejects tokens"));
 }
 

@@ -19,7 +19,8 @@ pub(super) struct Speech {
     color: Color,
 }
 
-/// Returns the name of the doctor who writes or reads. `chapters.rs` also spells out both names.
+/// Returns the name of the doctor who writes or reads. If you change a name, also change it in the
+/// text of `chapters.rs`.
 pub(super) fn name(side: OpKind) -> &'static str {
     match side {
         OpKind::Write => "Doctor 1",

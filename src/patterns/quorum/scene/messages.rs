@@ -48,9 +48,9 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
     }
 }
 
-/// Returns the label of a message for which `is_obsolete` is true. Only messages of the latest
-/// write and read get a label. If a late reply would have changed the read's answer, its label
-/// names the version that it carries.
+/// Returns the label of a message that is still in flight after its request has finished (see
+/// `is_obsolete`). Only messages of the latest write and read get a label. If a late reply would
+/// have changed the read's answer, its label names the version that it carries.
 fn obsolete_label(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> CapsuleContent {
     let latest = |side: OpKind, op: &OpId| ctx.requests.latest(side).filter(|it| it.op == *op);
     match sent.message {

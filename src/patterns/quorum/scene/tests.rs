@@ -8,6 +8,7 @@ use crate::patterns::quorum::chapters::STORYBOARD;
 use crate::patterns::testing::{metric, run};
 use crate::view::stage;
 
+/// Returns the scene that is shown with the story part `id`.
 fn part(id: &str, room: Room) -> Scene {
     let mut parts =
         STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));

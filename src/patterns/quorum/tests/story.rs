@@ -53,7 +53,8 @@ struct Oracle {
     valid_texts: Vec<(&'static str, String)>,
 }
 
-/// Counts the distinct nodes in `all`. If the rule `CountOnce` is off, repeated nodes count again.
+/// Counts the replies from the nodes in `all` as the coordinator does: once per node, or including
+/// duplicates if the rule `CountOnce` is off.
 fn count(quorum: &Quorum, all: Option<&Vec<NodeId>>) -> u16 {
     let all = all.map(Vec::as_slice).unwrap_or_default();
     if quorum.is_enabled(Line::CountOnce) {
@@ -403,8 +404,9 @@ fn no_text_is_too_long() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// The pattern lists a run for each alternative answer to a prediction question. In that run, the
-/// alternative answer must be the correct one.
+/// The answer to a prediction question depends on the run. For answers that are wrong in the
+/// default story, the pattern lists runs in which they should be right. This test checks those
+/// runs.
 #[test]
 fn every_other_answer_is_correct_in_some_run() {
     crate::patterns::testing::check_alternative_answers::<Quorum>();
@@ -427,7 +429,8 @@ fn the_contact_setting_selects_the_recipients() {
     }
 }
 
-/// A crash in the middle of a step discards the unsent output, so no note or story part appears.
+/// `crash.A.0` crashes A in the middle of its next step, before it sends anything. That step starts
+/// the write, so neither a note nor a story part may mention the write.
 #[test]
 fn a_write_prevented_by_a_crash_is_not_narrated() {
     let query = "skip=all&do=1ms.crash.A.0~5ms.write.A.latex";

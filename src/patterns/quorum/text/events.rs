@@ -1,5 +1,6 @@
-//! The wording of a run's events: message names, captions, and flags on the diagram, such as
-//! "W = 3". The labels of the commands and the allergies that "Write" suggests are here too.
+//! The wording of a run's events: message names, captions, and short labels (flags) on the diagram,
+//! such as "W = 3". Also has the labels of the commands, and the allergies that are suggested as
+//! values for the "Write" command.
 
 use super::names::{contents, copy_label, read_result, version_label};
 use super::story::timeout_clause;

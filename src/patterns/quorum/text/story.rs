@@ -1,5 +1,5 @@
-//! The wording of the story that narrates a run outside the chapters: titles, hints, questions and
-//! captions, including why a read was fresh or stale.
+//! The wording of the story for runs that belong to no chapter, such as experiments. It has titles,
+//! hints, questions and captions, including why a read was fresh or stale.
 
 use super::experiments::EXPERIMENTS;
 use super::names::{contents, origin, read_result, version_label};
@@ -158,6 +158,8 @@ pub(super) fn timeout_clause(received: u16, prefix: &str, needs: u16, noun: &str
     }
 }
 
+/// Narrates a write that timed out. If it was `sent`, the counts are acknowledgments. Otherwise
+/// they are answers to the preceding query for the highest version.
 pub(crate) fn write_fails(received: u16, needs: u16, sent: bool) -> String {
     if sent {
         format!(
@@ -253,8 +255,8 @@ fn no_overlap(quorum: &Quorum) -> String {
     )
 }
 
-/// Explains a stale read. It blames a disabled rule only if `miss` points to one, because a rule
-/// can be off without being the cause.
+/// Explains a stale read. A rule can be switched off without being the cause, so the text blames a
+/// disabled rule only if nothing else explains the miss.
 fn explain_stale_read(quorum: &Quorum, miss: MissReason, a_clock_was_wrong: bool) -> String {
     let without =
         |clinics: usize| format!("{} answered without it.", pluralize(clinics as u64, "clinic"));

@@ -5,7 +5,7 @@ use super::majority;
 
 /// Returns the highest index that a majority has acknowledged, or `None` if no majority has
 /// acknowledged anything. `indexes` has one matchIndex per voter, where `None` is lower than any
-/// index. As in etcd, the result without voters is the maximum index.
+/// index. With no voters at all, the result is `u32::MAX`, following etcd.
 pub fn acknowledged(indexes: &[Option<u32>]) -> Option<u32> {
     if indexes.is_empty() {
         return Some(u32::MAX);

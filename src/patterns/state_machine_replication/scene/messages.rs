@@ -29,7 +29,8 @@ pub(super) fn add_messages(
     let flights = flights.filter(|(flight, sent)| is_relevant(ctx, *flight, sent)).take(DRAWN_MAX);
     let mut all: Vec<_> =
         flights.map(|it| (capsule_content(ctx, counts, &it.1), it.0, it.1)).collect();
-    // A chapter has one focus, so routine traffic is hidden while a labeled message is shown.
+    // Hide unlabeled (routine) messages where they would distract from a chapter's text: while a
+    // labeled message is shown, and in the parts about stepping down and overwritten logs.
     let is_labeled = |content: &CapsuleContent, flight: &Flight| {
         !content.label.is_empty() && flight.progress != Progress::Arrived
     };
@@ -93,9 +94,9 @@ fn shortened(ctx: &SceneContext<'_>, track: &Track, share: f64) -> Track {
     points.fold(Track::from(track.at(0.0)), Track::line_to)
 }
 
-/// Returns whether a message stays in view after it has arrived. With the cue `OVERWRITTEN`, only
-/// the AppendEntries messages that overwrite a log stay. Without that cue, only replies to the
-/// operator stay, and only in runs without replication.
+/// Returns whether a message stays in view after it has arrived. In the story part about
+/// overwritten logs (`cue::OVERWRITTEN`), the AppendEntries messages that overwrite a log stay.
+/// Elsewhere, only replies to the operator stay, and only in runs without replication.
 fn lingers(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Raft>) -> bool {
     if ctx.shot.has_cue(cue::OVERWRITTEN) {
         let is_append = matches!(sent.message, Message::Append { .. });
@@ -157,8 +158,8 @@ fn capsule_content(
             append_content(ctx, counts, sent, prev.index, entries)
         }
         Message::Accepted { matched, .. } => accepted_content(ctx, counts, sent, *matched),
-        // Round 0 marks the rejection of a message from an earlier term. A log mismatch echoes the
-        // message's round instead.
+        // AppendEntries is rejected for one of two reasons. If its term is outdated, the reply has
+        // `round` 0. If the logs do not match, the reply repeats the request's `round`.
         Message::Rejected { term, round: 0, .. } if is_newer(ctx, *term, sent.to) => {
             CapsuleContent::new(format!("Rejected: term {term}"), "No").colored(Color::Bad)
         }
@@ -226,9 +227,9 @@ fn append_content(
     CapsuleContent { cells, ..CapsuleContent::new(names::kind(sent.message), tile).colored(color) }
 }
 
-/// Returns the capsule for a successful AppendEntries response. The log table shows how many copies
-/// of one particular entry the leader has counted. The capsule gets a label only if it reports a
-/// new copy of that entry.
+/// Returns the capsule for a successful AppendEntries response. `counts` names the entries whose
+/// copies are being counted in the scene's table of logs. The capsule gets a label only if it
+/// reports a new copy of such an entry.
 fn accepted_content(
     ctx: &SceneContext<'_>,
     counts: &[ReplicaCount],

@@ -1,6 +1,6 @@
 //! Draws the observers of the cluster, unless a chapter hides them: the event stream, the database
-//! and the operator. The operator has a card ("stale read"), and a speech bubble after two
-//! different answers.
+//! and the operator. A card beside the operator shows what they last learned, and warns of a "stale
+//! read". A speech bubble appears if one request got two different answers.
 //!
 //! The stream carries the changes of the factory machine's status. The database and the operator
 //! subscribe to it.
@@ -162,7 +162,8 @@ fn operator(ctx: &SceneContext<'_>) -> Item {
     item
 }
 
-/// Returns the operator's question after two different answers, if there is room below the table.
+/// Returns the operator's speech bubble after one request got two different answers. Returns `None`
+/// if there is no room for it below the table of the nodes' logs.
 fn speech(ctx: &SceneContext<'_>) -> Option<Item> {
     let OperatorUpdate::Contradiction(first, second) = ctx.factory.update? else { return None };
     let (table, head) = (ctx.layout.grid.frame, ctx.layout.observers[2].offset(0.0, -50.0));

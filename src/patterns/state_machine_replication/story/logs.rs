@@ -1,8 +1,9 @@
-//! The story parts about appending, committing and applying entries, log repair and snapshots,
-//! including the question "When will the leader act on this entry?" and its right answer. The
-//! wording is in `text/story/`.
+//! Decides when the story narrates a change to the Raft log: appending, committing and applying
+//! entries, log repair and snapshots. Also finds the right answer to the question "When will the
+//! leader act on this entry?". The wording is in `text/story/`.
 //!
-//! A part's function returns its text if the current step matches, and `None` otherwise.
+//! Each part of the story has a function that looks at the current step of the run. If the step is
+//! the kind of event that the part describes (it "matches"), the function returns the narration.
 
 use super::elections::voters_of;
 use super::{Now, cluster, name};
@@ -108,6 +109,7 @@ fn known_replicas(now: &Now<'_>, leader: NodeId, index: u32) -> Option<usize> {
     Some(now.protocol.voters(server).iter().filter(has).count())
 }
 
+/// Returns the index of the right answer to `APPLY_TIME_QUESTION`, if this step applies an entry.
 fn apply_timing(now: &Now<'_>) -> Option<usize> {
     const AT_ONCE: usize = 0;
     const WITH_A_MAJORITY: usize = 1;

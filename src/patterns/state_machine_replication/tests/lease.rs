@@ -99,8 +99,8 @@ fn a_lease_expires_at_the_computed_time() {
     }
 }
 
-/// `TestReadOnlyOptionLease` in etcd's raft: a read follows every ten proposals. It is served at
-/// the index of the last proposal, and the leader sends no message to its followers.
+/// Ported from `TestReadOnlyOptionLease` in etcd's raft. After every ten writes, a client reads.
+/// The read is served at the index of the last write, without any message to the followers.
 #[test]
 fn a_read_is_answered_at_the_last_committed_entry() {
     let mut node = leader("");
@@ -117,8 +117,8 @@ fn a_read_is_answered_at_the_last_committed_entry() {
     }
 }
 
-/// `TestReadOnlyForNewLeader` in etcd's raft: a leader that has committed nothing in its term does
-/// not know what is committed, even if a majority follows it.
+/// Ported from `TestReadOnlyForNewLeader` in etcd's raft. A leader that has committed nothing in
+/// its term does not know what is committed, even if a majority follows it.
 #[test]
 fn a_new_leader_reads_nothing_before_it_has_committed_an_entry() {
     let mut node = TestNode::leader(BASE_QUERY, 2, &[1]);

@@ -4,9 +4,9 @@
 //! Each part of the story is triggered by a certain kind of event. The lab shows the part only at
 //! the first such event, but these tests check the part at every such event.
 //!
-//! The runs in these tests include crashes, partitions, lost logs and repairs. Each scenario is
-//! played with one rule after another switched off, and repeated without fsync, without PreVote and
-//! CheckQuorum, and with frequent snapshots. It is also played without replication.
+//! The scenarios include crashes, partitions, lost logs and repairs. Each is played under many
+//! settings, for example with one rule switched off, without fsync or without replication.
+//! `settings` lists them.
 
 use super::stepper::Script;
 use crate::lesson::Lesson;
@@ -35,7 +35,7 @@ const SCENARIOS: &[&str] = &[
     "300ms.cut.A-X~320ms.alert.S1~420ms.split.A,S1.X,OP~600ms.read.OP~1.1s.heal~1.5s.read.OP",
 ];
 
-/// Terms that the story may use only if the nodes run Raft.
+/// Words that the story may use only if the nodes run Raft.
 const RAFT_TERMS: [&str; 3] = ["the leader.", "majority", "term "];
 
 pub(super) type Premise = fn(&Now<'_>) -> bool;
@@ -233,7 +233,8 @@ fn check_sentences(query: &str, failures: &mut Vec<String>) -> u32 {
 
 /// Returns the settings under which every scenario is played.
 fn settings() -> Vec<String> {
-    // Each rule is also combined with PreVote and CheckQuorum off.
+    // Each rule is switched off in four setups: the default, without PreVote and CheckQuorum,
+    // without fsync, and with frequent snapshots.
     let rules = [
         "none",
         "vote-on-disk",
@@ -286,7 +287,7 @@ fn every_sentence_is_true_when_it_is_shown() {
     assert!(checked > 10_000, "{checked}");
 }
 
-/// A term that the story no longer uses would make its entry in `PREMISES` check nothing.
+/// If the story stopped using a word in `RAFT_TERMS`, its entry in `PREMISES` would check nothing.
 #[test]
 fn the_story_uses_every_raft_term() {
     let parts = super::run("").beats.into_iter().filter(|part| part.at.is_some());

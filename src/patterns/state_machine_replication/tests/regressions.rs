@@ -58,9 +58,9 @@ fn the_digest_of_the_stale_read_is_from_an_earlier_version() {
     assert!(matches!(compare(shared, &other), DigestMatch::Differs(..)));
 }
 
-/// A follower acknowledges a heartbeat, so its leader's lease relies on it. A delayed vote response
-/// then moves the follower into a candidate's term. The follower must still refuse to vote until an
-/// election timeout (150 ms) has passed since the heartbeat.
+/// By acknowledging a heartbeat, a follower promises not to vote for one election timeout (150 ms).
+/// The leader's lease relies on that promise. It must hold even if a delayed vote response has
+/// moved the follower into a candidate's term.
 #[test]
 fn a_follower_protects_a_lease_in_the_term_of_the_candidate() {
     let mut follower = TestNode::new("nodes=3&force=off&prevote=off&reads=lease", 1, &[]);
@@ -112,6 +112,8 @@ fn a_run_does_not_wait_for_work_that_is_blocked() {
     }
 }
 
+/// `shared` is the digest (hash) of this run from a release that ended it too early. The run now
+/// has more events, but it begins in the same way, so the digest must still match.
 #[test]
 fn a_run_that_ended_early_only_grows() {
     let trace = play("nodes=2&do=400ms.crash.A~450ms.remove.B.A~1.4s.alert.S1").trace;

@@ -157,8 +157,9 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Handles Paxos phase 1a from a node that takes over. The reply, with the proposal accepted
-    /// here, is sent once the promise to ignore lower ballots is durable.
+    /// Handles BALLOT (Paxos phase 1a) from a backup that takes over. This node promises to ignore
+    /// lower ballots. Once that promise is on disk, it replies with the last proposal that it
+    /// accepted.
     pub(crate) fn promise(&self, log: &mut Log, tx: Tx, ballot: u16, io: &mut Context<'_, Self>) {
         let promised = Record::Promised { tx, ballot };
         if ballot > log.promised(tx) {

@@ -1,6 +1,7 @@
-//! The coordinator of a saga. It runs a transfer's steps one at a time, debits first, and then
-//! releases the pending credits for spending. If a step is rejected or times out, it undoes
-//! (compensates) the steps in reverse order. It also resends requests and resumes after a restart.
+//! The coordinator of a saga. It runs a transfer's steps one at a time, debits first. Credited
+//! money stays pending (not spendable) until all steps are done and the coordinator releases it. If
+//! a step is rejected or times out, the coordinator undoes (compensates) the steps in reverse
+//! order. It also resends requests and resumes after a restart.
 
 use crate::lesson::algorithm::SECOND_OCCURRENCE;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
@@ -136,7 +137,7 @@ impl TwoPhaseCommit {
         if io.line(Line::TurnBack) {
             return self.write_outcome(coordinator, tx, Decision::Abort, why, io);
         }
-        // With the rule disabled, completed steps are never compensated.
+        // With `turn-back` disabled, completed steps are never compensated.
         io.note(Note::Verdict { tx, decision: Decision::Abort, why });
         self.close_saga(coordinator, tx, Decision::Abort, io);
     }
@@ -223,7 +224,7 @@ impl TwoPhaseCommit {
         if !self.skips_rule(Line::RepeatUndo, io) {
             return self.resend_saga(coordinator, tx, io);
         }
-        // With the rule disabled, each message is sent once and the coordinator forgets the
+        // With `repeat-undo` disabled, each message is sent once and the coordinator forgets the
         // transfer.
         for (who, message) in self.unacknowledged(coordinator, tx) {
             io.send(who, message);

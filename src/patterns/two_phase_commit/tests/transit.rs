@@ -14,8 +14,9 @@ use crate::run::trace::{PropertyStatus, RecordKind};
 
 const SAGA: &str = "protocol=saga&latency=constant";
 
-/// Runs in which one message is the only record of $1,000. Each pair is the run's query and the
-/// name of that message in a link.
+/// Runs in which $1,000 has left one account, and reaches an account again only if one particular
+/// message arrives. Each pair is the run's query and that message's name. For example, `C-N1.2` is
+/// the second message from C to N1.
 const ONLY_RECORD: [(&str, &str); 4] = [
     ("protocol=saga&off=repeat-undo&do=5ms.crash.N2", "C-N1.2"),
     ("protocol=saga&off=log-then-step&do=40ms.crash.C", "C-N2.1"),

@@ -58,7 +58,7 @@ pub fn steps(done: usize, total: usize) -> String {
     format!("{done} of {total} steps done")
 }
 
-/// Lists the credits that a compensation may still take back.
+/// Lists a saga's pending credits: money that has arrived, but is taken back if the saga aborts.
 pub fn pending(all: &SortedMap<Tx, i64>) -> String {
     let one = |(tx, amount): (&Tx, &i64)| format!("{} from {tx}", money(*amount));
     all.iter().map(one).collect::<Vec<String>>().join(", ")

@@ -1,5 +1,6 @@
-//! Draws a server's latest comments in causal order, beside the phone and in the inset (the scene's
-//! explanatory panel). The inset marks each as "shown", "waiting" or "too early".
+//! Draws a server's latest comments in causal order, in two places: beside the phone of that
+//! server's user, and in the inset (the scene's explanatory panel). The inset marks each comment as
+//! "shown", "waiting" or "too early".
 //!
 //! A comment is waiting while the server holds it back until an earlier comment arrives. A reply is
 //! too early if it is shown without its parent.

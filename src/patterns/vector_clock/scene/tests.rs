@@ -9,6 +9,7 @@ use crate::patterns::vector_clock::message::Note;
 use crate::sim::{NodeId, VectorClock};
 use crate::view::stage;
 
+/// Returns the scene that is shown with the story part `id`.
 fn part(id: &str, room: Room) -> Scene {
     let mut parts =
         STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));

@@ -11,7 +11,8 @@ fn concurrent_versions_are_not_called_older_or_newer_by_their_sums() {
     let all_text = |interventions: &str| {
         texts(&run(&format!("off=by-entry&gossip=off&skip=all&do={interventions}"))).join("\n")
     };
-    // In each `ordered` run, the same version really is newer or older than the receiver's.
+    // `sender` sends the version named in `claim` in two runs. After `likes`, that version is
+    // concurrent with the receiver's, so `claim` is false. After `ordered`, `claim` is true.
     for (sender, claim, ordered) in [
         ("S1", "[2, 0] is newer", "10ms.like.S1.B~11ms.like.S1.C"),
         ("S2", "[0, 1] is older", "1ms.like.S2.D~2ms.sync.S2~15ms.like.S1.B"),

@@ -1,5 +1,6 @@
-//! The content of a message in flight: a label such as "Sync 130" or "2 siblings", and the entries
-//! of its vector. An ACK has no label.
+//! Chooses what the scene shows on a message in flight: a label, and the entries of its vector. The
+//! label is, for example, "Sync 130" for a stock of 130, or "2 siblings" for two concurrent
+//! versions. An ACK has no label.
 
 use super::labels::amount;
 use super::{SceneContext, color};

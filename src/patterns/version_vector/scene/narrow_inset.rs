@@ -104,6 +104,7 @@ fn history(ctx: &SceneContext<'_>, id: NodeId, finding: &Finding) -> Vec<Item> {
     let card_frame = |column: u32, side: f64| {
         Rect::around(frame.at(35.0 + 94.0 * f64::from(column), 56.0 + 14.5 * side), 50.0, 24.0)
     };
+    // The history runs from left to right here, so each row of the graph is drawn as a column.
     let card = |placed: &PlacedCard| card_frame(placed.row, placed.side);
     let (mut edges, mut cards) = (Vec::new(), Vec::new());
     for placed in &graph.placed {

@@ -53,8 +53,8 @@ fn update() {
     assert_eq!(a4, set(&[('a', 3, &["v5", "v2"])]));
 }
 
-/// The example from the upstream README: two blind writes, then one whose writer had read the
-/// first.
+/// The example from the reference implementation's README. Peter writes v1 and Mary writes v2, both
+/// without reading first. Peter, who has seen only v1, then writes v3. That replaces v1 but not v2.
 #[test]
 fn a_write_replaces_what_its_writer_had_read() {
     let peter = DvvSet::new("v1").update('a');

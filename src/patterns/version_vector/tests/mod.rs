@@ -41,7 +41,7 @@ fn mean(query: &str, name: &str, seeds: u64) -> f64 {
     crate::patterns::testing::mean::<VersionVectors>(query, name, seeds)
 }
 
-/// Returns an `ExpectedStock` of `stock` items, for a run that has no physical stock count.
+/// Returns an `ExpectedStock` of `stock` items, for a run in which nobody counts the shelves.
 fn expected_stock(stock: i64) -> ExpectedStock {
     ExpectedStock { stock, count: None, missed: Vec::new() }
 }

@@ -60,8 +60,8 @@ fn the_default_story_is_the_scenario() {
     );
 }
 
-/// A write that replaces a version still includes that version's movement (+20) in its stock, and
-/// the narration says so.
+/// Warehouse A receives 20 items and then writes again. The new version replaces the old one, but
+/// its stock still includes the 20 items, and the narration says so.
 #[test]
 fn a_write_on_top_of_another_keeps_its_movement() {
     for scheme in ["version-vector", "dotted", "last-writer-wins"] {
@@ -278,7 +278,7 @@ fn a_rejected_command_is_not_reported_as_done() {
 }
 
 /// With `number-once` off, a warehouse resets its write counter in a crash. Its next write then
-/// reuses a dot. The other warehouse mistakes the new write for the old one with that dot.
+/// reuses the id (dot) `A.1`. The other warehouse mistakes the new write for the old `A.1`.
 #[test]
 fn a_reused_write_number_hides_a_write() {
     let query = "warehouses=2&skip=all&do=10ms.receive.A.20~20ms.sync.A~40ms.crash.A~\

@@ -52,7 +52,8 @@ pub fn flag(note: &Note) -> Option<String> {
 
 // Names and descriptions of messages, timers and notes.
 
-/// Formats as `2` in the first instance, and as `2 of instance 3` in a later one.
+/// Formats incarnation number 2 as `2`, or as `2 of instance 3` if the member has started over, for
+/// example after a restart.
 impl fmt::Display for Incarnation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.life {

@@ -317,8 +317,9 @@ pub fn lease(who: NodeId, until: LocalTime) -> String {
     )
 }
 
-/// Narrates a lease read by a former leader. `ppm` is the rate of its clock, and `status` is the
-/// machine's status on the new leader.
+/// Narrates that the former leader `who` answers a read under its lease, although `leader` has
+/// taken over. `ppm` is the rate of the former leader's clock, where 1,000,000 is the true rate.
+/// `status` is the machine's status on the new leader.
 pub fn late_lease(
     (who, ppm): (NodeId, u32),
     (leader, term): (NodeId, u32),
@@ -336,8 +337,8 @@ pub fn late_lease(
     )
 }
 
-/// Narrates two conflicting replies to one request. `first` and `then` describe how each reply
-/// differs from the other.
+/// Narrates that the client `who` got two conflicting replies to one request. `first` and `then`
+/// are the parts of the replies that differ. The second reply came from node `by`.
 pub fn two_answers(who: &str, first: &str, by: NodeId, then: &str) -> String {
     format!(
         "{who} asked once and got two answers. The first was “{first}”, and {} says “{then}”. \

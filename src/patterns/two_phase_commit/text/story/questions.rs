@@ -3,8 +3,8 @@
 
 use crate::patterns::kit::story::Question;
 
-// Questions. The order of the options matters: the pattern's `story` module identifies the correct
-// one by its index.
+// The order of the options matters: the pattern's `story` module identifies the correct one by its
+// index.
 
 pub const FIRST_RECORD_QUESTION: Question = (
     "A node is asked to take part. What will it write to its log first?",

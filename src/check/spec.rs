@@ -25,9 +25,8 @@ pub struct Check {
 /// The initial state of a check, and the total number of faults that it may inject.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Bounds {
-    /// The moves that lead from the start of a run to the state where the search begins, each given
-    /// by its [code](crate::sim::Move::code). Faults among them do not count against the limits
-    /// below. Empty to search from the start of a run. Not supported in timed checks.
+    /// Moves to make before the search begins, given by their [code](crate::sim::Move::code).
+    /// Faults among them do not count against the limits below. Not supported in timed checks.
     pub opening: &'static [&'static str],
     /// Maximum number of crashes.
     pub crashes: u8,

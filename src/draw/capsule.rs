@@ -1,6 +1,6 @@
-//! Draws a message in a scene as a capsule (a rounded label with an arrowhead) or as a dot, and
-//! finds a free spot for it along its path. Requests, replies, held and lost messages each look
-//! different. `scene.rs` limits how many messages are drawn and labeled.
+//! Draws a message in a scene as a capsule or a dot, and finds a free spot for it along its path. A
+//! capsule is a rounded label with an arrowhead. Requests, replies, held and lost messages each
+//! look different. `scene.rs` limits how many messages are drawn and labeled.
 
 use super::color::Color;
 use super::geometry::{Anchor, Point, Rect};

@@ -1,8 +1,8 @@
 //! The interface of a pattern: the [`Lesson`] trait, and the types with which a pattern declares
 //! its settings, story, pseudocode, cards and metrics.
 //!
-//! The types for settings are defined in [`crate::link::params`], those for commands in
-//! [`crate::link::intervention`], and those for cards in [`inspect`].
+//! Settings are defined in [`crate::link::params`], commands in [`crate::link::intervention`], and
+//! cards in [`inspect`].
 
 mod about;
 pub mod algorithm;

@@ -41,10 +41,9 @@ impl Draft {
     /// Splits a merged draft into one draft per file if the files seem to be different runs of the
     /// same hosts. Otherwise returns the draft whole.
     ///
-    /// Files count as different runs in either of two cases. One is that two files contain the same
-    /// event: the same host, with the same count for itself in its vector clock. The other is that
-    /// two files share a host, and there are no times or clocks by which to order that host's
-    /// events.
+    /// Two files count as different runs if either is true:
+    /// - Both contain the same event of a host, judging by the host's own vector clock entry.
+    /// - They share a host, and there are no times or clocks to order its events.
     pub(super) fn split_conflicting(mut self, notes: &mut Notes) -> Vec<Draft> {
         let files = notes.files.clone();
         if files.starts.len() < 2 {

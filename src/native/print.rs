@@ -1,6 +1,6 @@
-//! Prints a link's run in the format that the flags select: text, one-line JSON, `--svg` (at a
-//! fixed width), `--scene` (wide by default) and so on. `--seeds`, `--sweep` and `--variants`,
-//! which print many runs, are here too, with their error messages.
+//! Prints a link's run in the format that the flags select, such as text, one-line JSON, `--svg` or
+//! `--scene`. `--svg` has a fixed width, and `--scene` is wide by default. Also prints the results
+//! and error messages of `--seeds`, `--sweep` and `--variants`.
 //!
 //! `src/session/scene.rs` chooses what `--scene` shows, and `src/lesson/algorithm.rs` formats the
 //! output of `--algorithm`.

@@ -132,8 +132,8 @@ impl Trace {
         self.cache.message_blocks.get_or_init(all)
     }
 
-    /// Returns two lists: every node's card as the main view shows it at the start of the run, and
-    /// the same at the end. Layouts use them to reserve space.
+    /// Returns every node's card at the start and at the end of the run. Layouts use them to
+    /// reserve space.
     pub fn first_and_last_cards(&self) -> &[Vec<Card>; 2] {
         let cards = |at: u32| self.stage.glances(at);
         self.cache.first_and_last_cards.get_or_init(|| [cards(0), cards(self.last())])

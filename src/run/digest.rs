@@ -1,6 +1,6 @@
-//! A run's digest: the short checksum in a shared link (`run=`) that verifies that the link still
-//! reproduces its run. A comparison says whether the run is the same, differs, or was shared from
-//! an earlier version. It tolerates digests that mail or chat software has damaged.
+//! A run's digest: the short checksum after `run=` in a shared link. It shows whether the link
+//! reproduces the same run, gives a different one, or comes from an earlier version. The comparison
+//! tolerates damage from mail or chat software.
 //!
 //! A digest such as `f24-kD93xQ…` starts with the version prefix `f` and the number of events (24).
 //! A four-character hash of the whole run (`kD93`) follows, and then one character for each

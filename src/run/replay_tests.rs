@@ -17,8 +17,7 @@ use crate::sim::simulation::{Priority, Simulation};
 /// Number of events to compare in most random runs. The number is limited because each comparison
 /// hashes the whole state. That costs a thousand times as much for 200 nodes as for five.
 const EVENTS: u32 = 1_500;
-/// One in every `WHOLE_RUN_EVERY` random runs is compared to its end, and not only for `EVENTS`
-/// events.
+/// Interval between the random runs that are compared to their end.
 const WHOLE_RUN_EVERY: u64 = 12;
 
 /// Compares the live and the replayed state after each event of `link`, up to the limit `events`.

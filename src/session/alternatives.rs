@@ -1,5 +1,5 @@
-//! Measures the actual cost of each alternative query plan in the **Plan** panel, by repeating the
-//! current run with the same seed and with the settings that select that plan.
+//! Measures the actual cost of each alternative query plan in the **Plan** panel. It repeats the
+//! current run once per plan, with the same seed.
 
 use crate::lesson::{Alternative, AnyLesson, format_number};
 use crate::link::Link;

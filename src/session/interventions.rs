@@ -53,9 +53,8 @@ impl Session {
         (self.link.acts.len(), format!("{}.{intervention}", self.act_time().exact()))
     }
 
-    /// Prepares an intervention that sets the clock of `node` at the current moment. Returns its
-    /// index in `link.acts` and its text. If the link already sets that clock at that moment, the
-    /// index is that of the existing intervention, which is then replaced.
+    /// Prepares an intervention that sets the clock of `node` now. Returns its index in `link.acts`
+    /// and its text. It replaces any intervention that sets the same clock at the same moment.
     pub(super) fn clock_intervention(
         &self,
         node: NodeId,

@@ -6,8 +6,8 @@
 //! between frames.
 //!
 //! Each call of `Scheduler::run_slice` runs one job for a time slice and returns a report. A job's
-//! last report is its result, except for `Request::Measure`, whose reports each cover only that
-//! slice's seeds.
+//! last report is normally its result. `Request::Measure` instead reports a partial tally for each
+//! slice.
 
 use super::alternatives;
 use super::survey::Tally;

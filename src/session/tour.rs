@@ -84,8 +84,7 @@ impl Session {
     /// Returns the first and the last event of the story part that is playing. The range runs from
     /// the last stop before the cursor to the next stop.
     ///
-    /// The range is extended backward, if needed, to include the sending of its last message. That
-    /// is the last message that is delivered, lost or hit by a fault within the range.
+    /// The range starts earlier if that is needed to show where its last message was sent.
     pub fn part_range(&self) -> Option<(u32, u32)> {
         let stops = self.trace.beats.iter().filter_map(|part| part.at);
         stops.clone().next().filter(|_| self.follows())?;
@@ -125,8 +124,7 @@ mod tests {
         let catalog = catalog();
         for lesson in catalog.iter() {
             let name = lesson.about().name;
-            // Open the story without chapters. Adding `seed=1` does that: the run stays the default
-            // one, but the link no longer matches a chapter's link.
+            // `seed=1` keeps the default run, but opens the story without chapters.
             let mut session = open(&format!("{name}?seed=1"));
             let stops = session.stops().len();
             // Each part of a stop is on the page, either by itself or as the explanation of an

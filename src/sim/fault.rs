@@ -35,7 +35,7 @@ pub enum Fault {
     Disk(NodeId, Option<Span>),
 }
 
-/// Identifies a message: the `ordinal`-th (from 1) that `from` sent to `to` in this run.
+/// Identifies a message within a run, such as the third message from A to B.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageName {
     /// The sender.

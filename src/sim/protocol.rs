@@ -47,9 +47,8 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     /// Returns the nodes of the cluster, in id order.
     fn cast(&self) -> Vec<Role>;
 
-    /// Returns the state in which node `me` boots. `before` is `None` at the first boot. After a
-    /// crash, `before` is the node's state at that crash, and the result must keep only the durable
-    /// part of that state.
+    /// Returns the state in which node `me` boots. `before` is its state when it crashed, or `None`
+    /// at the first boot. Keep only the durable part of `before`.
     fn boot(&self, me: NodeId, before: Option<&Self::Node>) -> Self::Node;
 
     /// Handles one input at one node. This is the protocol's transition function.
@@ -101,8 +100,8 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
         None
     }
 
-    /// Returns the reason why `property` is no longer guaranteed in a run that reached `world`: a
-    /// fault went beyond what the settings assume. Returns `None` if no such fault occurred.
+    /// Explains why `property` is no longer guaranteed, if a fault in this run went beyond what the
+    /// settings assume.
     fn excuse(&self, _world: &World<Self>, _property: &'static str) -> Option<String> {
         None
     }

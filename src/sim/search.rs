@@ -64,9 +64,8 @@ pub trait Space: Sized {
     /// Returns every state that the move `mv` can lead to, one for each sequence of random values
     /// (rolls) that the node can draw.
     fn successors(&self, state: &State<Self>, mv: &Move<Self::Protocol>) -> Vec<State<Self>>;
-    /// Adds all successors of a state to `next`. The state is given by its `key`: the ids under
-    /// which `parts` stores its nodes, history, messages and remaining state. Returns whether that
-    /// state is quiescent, meaning that `is_idle` is true for all of its moves.
+    /// Adds all successors of a state to `next`, and returns whether all its moves are idle. `key`
+    /// lists the ids of the state's components in `parts`.
     fn follow(&self, parts: &mut Parts<Self>, key: &[u32], next: &mut Successors) -> bool {
         let state = parts.state(key);
         let moves = self.moves(&state);
@@ -291,9 +290,8 @@ impl<S: Space> Search<S> {
         self.check_properties(When::Always, scope, id);
     }
 
-    /// Returns the `scope` to pass to `violated` for the state `key`: `Scope::History` if the
-    /// state's history has not been checked yet, and `Scope::World` if it has. Marks the history as
-    /// checked.
+    /// Marks the history of the state `key` as checked. Returns `Scope::History` if it is new, and
+    /// otherwise `Scope::World`. See `violated`.
     fn scope(&mut self, key: &[u32]) -> Scope {
         // A key ends with the ids of the history, the messages and the remaining state.
         let history = key[key.len() - 3];
@@ -312,10 +310,9 @@ impl<S: Space> Search<S> {
     /// Checks the properties of kind `when` in state `id`. Returns the first that is violated, with
     /// a description. With `When::Always`, also records which `Sometimes` properties hold.
     ///
-    /// A property that reads only the history needs checking only once per distinct history. If
-    /// this state's history is new, the caller passes `Scope::History` as `scope`, and all
-    /// properties are checked. With `Scope::World`, the history-only properties are skipped, unless
-    /// `when` is `Finally`.
+    /// Properties that read only the history need checking once per distinct history. Pass
+    /// `Scope::History` to include them, or `Scope::World` to skip them. `When::Finally` ignores
+    /// `scope`.
     fn violated(&mut self, when: When, scope: Scope, id: u32) -> Option<(&'static str, String)> {
         let width = self.parts.width();
         let key = &self.keys[id as usize * width..][..width];

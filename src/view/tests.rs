@@ -247,9 +247,8 @@ fn the_stage_shows_stopped_nodes_and_messages_in_flight() {
                             Status::Paused => (" paused", "paused at "),
                         };
                         assert!(group.class.contains(class), "{link} at {cursor}: {group:?}");
-                        // A node is drawn in one of several sizes. A full card shows the status as
-                        // text. The smaller tag shows it in a tooltip. A small disc in a large
-                        // cluster shows only a symbol.
+                        // A full card shows the status as text, a tag as a tooltip, and a small
+                        // disc only as a symbol.
                         let label = group.label.as_deref().unwrap_or_default();
                         let shown = texts(group).iter().any(|text| text.starts_with(word));
                         let shown = shown || (!is_card(group) && label.contains(word));

@@ -27,10 +27,9 @@ use crate::tools::{Tool, Toolbox};
 /// The file name suffix of the engine, which is the page's main wasm module.
 pub const ENGINE: &str = "_bg.wasm";
 
-/// Arguments for wasm-opt. The second argument turns off the inlining of large functions into their
-/// only caller. That inlining would take half of wasm-opt's running time and save nothing after
-/// compression. The third argument puts similar functions next to each other, where they compress
-/// better.
+/// Arguments for wasm-opt. Inlining into a function's only caller is off, because it doubles the
+/// running time and saves nothing after compression. Sorting by name puts similar functions
+/// together, where they compress better.
 pub const WASM_OPT: [&str; 4] =
     ["-O", "--one-caller-inline-max-function-size=0", "--reorder-functions-by-name", "--output"];
 
@@ -80,8 +79,8 @@ fn renumber_imports(folder: &Path) -> Result {
     fs::write(&paths[0], script).and_then(|()| fs::write(&paths[1], module)).map_err(failed)
 }
 
-/// Returns the engine's file name without its suffix. The name differs between builds, and all
-/// modules use it as a prefix, so that a host or browser with cached files never mixes two builds.
+/// Returns the engine's file name without its suffix. The name is unique to a build. Every module's
+/// name starts with it, so caches never mix two builds.
 fn engine_name(folder: &Path) -> Result<String> {
     let name = names(folder).find_map(|name| name.strip_suffix(ENGINE).map(str::to_owned));
     name.ok_or_else(|| format!("The page in {} has no engine.", folder.display()))

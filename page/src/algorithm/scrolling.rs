@@ -1,5 +1,5 @@
-//! Scrolls the pseudocode listing to the running line, or to the code of a role (such as the
-//! coordinator) when the user clicks that role's button.
+//! Scrolls the pseudocode listing to the running line. Also renders the buttons that scroll to the
+//! code of a role, such as the coordinator.
 
 use super::{Code, Msg};
 use patternscope::lesson::algorithm::{Line, Row};

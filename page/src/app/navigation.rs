@@ -34,9 +34,8 @@ pub fn when_ready(on_ready: fn(Catalog)) {
     if is_loaded(&link.pattern) {
         let link = catalog.normalize(link);
         let Some(run) = catalog.get(&link.pattern).map(|lesson| lesson.derive(&link)) else {
-            // The address names no pattern, so its page is in `lazy::CHUNK`, the views that are
-            // downloaded on demand. Load that chunk before mounting, so that the static page is not
-            // replaced by "Loading…".
+            // Pages without a pattern are in `lazy::CHUNK`. Load it before mounting, so that
+            // "Loading…" does not replace the static page.
             return when_loaded(lazy::CHUNK, move |_| finish(catalog));
         };
         return derive(run, move |trace| {

@@ -1,9 +1,9 @@
 //! The "Another one like this" button, which opens a new variant of a solved exercise, or gives up
 //! after `VARIANTS_MAX` tries.
 //!
-//! Not every variant can be solved, so the button tries the next ones in turn (such as
-//! `stale-read.1`, then `stale-read.2`) until the automatic solver solves one of them. The button
-//! then opens that variant, and remembers how many interventions the solver needed.
+//! Not every variant can be solved. The button runs the solver on `stale-read.1`, `stale-read.2`
+//! and so on, and opens the first variant that it solves. The number of interventions in that
+//! solution becomes the variant's par.
 
 use super::solution_search::Solver;
 use crate::browser::{href, window};
@@ -38,14 +38,14 @@ pub fn AnotherVariant(Props { pattern, id }: &Props) -> Html {
     // The number of the variant being tried.
     let candidate = use_state(|| None::<u32>);
     let has_given_up = use_state(|| false);
-    let (name, current) = id.split_once('.').unwrap_or((id, ""));
-    let current: u32 = current.parse().unwrap_or(0);
+    let (name, solved_number) = id.split_once('.').unwrap_or((id, ""));
+    let solved_number: u32 = solved_number.parse().unwrap_or(0);
     let variant = |number: u32| format!("{name}.{number}");
     let toggle = {
         let (candidate, has_given_up) = (candidate.clone(), has_given_up.setter());
         move |_: MouseEvent| {
             has_given_up.set(false);
-            candidate.set(if candidate.is_some() { None } else { Some(current + 1) })
+            candidate.set(if candidate.is_some() { None } else { Some(solved_number + 1) })
         }
     };
     let search = (*candidate).map(|number| {
@@ -59,7 +59,7 @@ pub fn AnotherVariant(Props { pattern, id }: &Props) -> Html {
                 let _ = window().location().set_hash(&address);
             }
             SolveResult::Already | SolveResult::Nothing => {
-                let next = Some(number + 1).filter(|next| *next <= current + VARIANTS_MAX);
+                let next = Some(number + 1).filter(|next| *next <= solved_number + VARIANTS_MAX);
                 has_given_up.set(next.is_none());
                 candidate.set(next);
             }

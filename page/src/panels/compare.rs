@@ -1,6 +1,6 @@
-//! The "Compare settings" tool in the Measure panel: the current run, repeated with the same seed
-//! for each value of one parameter. A summary names the first few broken guarantees, and a table
-//! ("Enlarge" opens it in a dialog) folds away the rows that are equal in all runs.
+//! The "Compare settings" tool in the Measure panel. It repeats the current run with the same seed
+//! for each value of one parameter. A summary names the first few broken guarantees. The table
+//! folds away rows that are equal in all runs. "Enlarge" opens it in a dialog.
 //!
 //! Results that the user has not seen yet stay hidden while the story asks a question.
 //! `src/session/variants/values.rs` chooses the values to compare.

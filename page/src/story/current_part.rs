@@ -1,5 +1,5 @@
-//! The current part of the story: its text, "More detail", links to other runs and question, and an
-//! experiment's "Result" line.
+//! Shows the current part of the story: its text, its question, "More detail" and links to other
+//! runs. Also shows an experiment's "Result" line.
 
 use super::paragraph::Paragraph;
 use super::{announcement, notes, question};

@@ -1,6 +1,6 @@
-//! Parses what the lecturer asks to grade: a worksheet or a list of exercises, but not a mix of the
-//! two or a student's hand-in. A list has up to 63 exercises (see `hand_in/links.rs`), each worth
-//! the default points from `src/worksheet/item.rs`.
+//! Parses what the lecturer asks to grade: either a worksheet or a list of up to 63 exercises. A
+//! mix of the two is rejected, and so is a student's hand-in. Each listed exercise is worth the
+//! default points from `src/worksheet/item.rs`. The limit is in `hand_in/links.rs`.
 
 use crate::exercise::hand_in::links::{LINKS_MAX, find_all};
 use crate::lesson::Catalog;

@@ -75,9 +75,8 @@ impl Header {
             || self.labels_ids(below)
     }
 
-    /// Whether this row has a text label above a column of IDs. The next `SAMPLE` rows decide, not
-    /// counting those without a link. A column holds IDs if, in each of these rows, it is left of
-    /// the link and has a number, a date or an email address.
+    /// Whether this row has a text label above a column of IDs. An ID is a number, a date or an
+    /// email address to the left of a link. Rows without a link are ignored.
     fn labels_ids(&self, mut below: Reader<'_>) -> bool {
         let records = std::iter::from_fn(|| below.record(&[self.delimiter])).take(SAMPLE);
         let rows: Vec<(usize, Vec<Field>)> =

@@ -1,6 +1,6 @@
-//! Proves that an exercise cannot be solved with n or fewer changed settings, by grading every
-//! combination of the allowed changes, in up to 5,000 runs. The exercise must allow nothing but
-//! changes of settings.
+//! Proves that an exercise needs more than a given number of changed settings. The proof grades
+//! every combination of changes, in up to 5,000 runs. It works only for exercises that allow
+//! nothing but changes of settings.
 
 use crate::check::{CheckResult, Checked, Checking, Counterexample};
 use crate::exercise::{Allowed, Exercise, Vocabulary};

@@ -50,8 +50,8 @@ pub(in crate::logs) fn rank(name: &str) -> Option<(Meaning, (usize, usize))> {
 }
 
 /// Whether a path describes a request, a user or an error instead of the logged event. For example,
-/// `req.headers.host` is not the host that wrote the log. Always false for a path that ends in
-/// "id", such as `req.trace_id`.
+/// `req.headers.host` is not the host that wrote the log. IDs such as `req.trace_id` are never
+/// foreign.
 fn is_foreign(path: &str) -> bool {
     let is_id = leaf(path).ends_with("id");
     let mut parents = path.rsplit('.').skip(1);

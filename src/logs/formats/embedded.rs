@@ -16,9 +16,10 @@ const TEXT_MAX: usize = 16 * 1024;
 
 /// Fills in templates, and adds the fields inside an event's text as columns named `log.…`.
 ///
-/// The fields are added in only three cases. One of them, such as `msg`, holds the event's actual
-/// description, which then replaces the text. Or one of them is a message or request ID. Or the
-/// whole text is a JSON object in an unnamed column.
+/// The fields are added only if one of these is true:
+/// - A field such as `msg` holds the event's description. That description replaces the text.
+/// - A field is a message or request ID.
+/// - The whole text is a JSON object in an unnamed column.
 pub(super) async fn expand(table: &mut Table, notes: &mut Notes) {
     let event = meanings(&table.names).iter().position(|it| *it == Meaning::Event);
     // If no column is named for the event and the table has no header, use the last column, because

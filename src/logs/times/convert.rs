@@ -64,11 +64,9 @@ pub(in crate::logs) async fn read(texts: &[(u32, &str)], notes: &mut Notes) -> V
     all
 }
 
-/// Reports timestamps that may not be comparable with the others: those that lack a time zone
-/// although others have one, and those that differ in a part that could not be parsed.
-///
-/// Each timestamp's unparsed part is compared with the unparsed part of one reference timestamp.
-/// The reference is the first timestamp that was parsed completely, or the very first if none was.
+/// Reports timestamps that may not be comparable:
+/// - One lacks a time zone, although others have one.
+/// - Two differ in a part that could not be parsed.
 fn report_differences(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: &mut Notes) {
     let plain = stamps.iter().find(|(_, stamp)| stamp.rest.is_empty());
     let Some((first_at, first)) = plain.or(stamps.first()) else { return };
@@ -96,9 +94,9 @@ fn report_differences(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: 
 /// Adds `period` to each timestamp after the wrap, and returns the number of timestamps that it
 /// changed.
 ///
-/// A wrap is assumed in two cases. In the first, the timestamps ascend except for one jump back by
-/// more than half a period, and the last is below the first. In the second, there are timestamps
-/// near both ends of the period but none in its middle half.
+/// A wrap is assumed if either is true:
+/// - The timestamps jump back once, by more than half a period, and end below the first one.
+/// - There are timestamps near both ends of the period, but none in its middle half.
 fn roll_over(all: &mut [Option<i64>], period: i64) -> usize {
     let known: Vec<i64> = all.iter().flatten().copied().collect();
     let any = |from: i64, to: i64| known.iter().any(|ns| (from..to).contains(ns));

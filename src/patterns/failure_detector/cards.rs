@@ -86,8 +86,7 @@ pub(super) fn badge(detector: &FailureDetector, world: &Cluster, id: NodeId) -> 
     }
 }
 
-/// Returns a node's ongoing states: alerts and suspicions at the monitor, outages at a service, and
-/// failovers at the gateway.
+/// Returns the states that the diagram draws as bars, such as suspicions, outages and failovers.
 pub(super) fn lasting(detector: &FailureDetector, world: &Cluster, id: NodeId) -> Vec<Lasting> {
     if world.slot(id).status == Status::Down {
         return Vec::new();

@@ -81,9 +81,8 @@ pub struct Monitor {
     pub inbox: Option<Vec<(NodeId, Message)>>,
 }
 
-/// A timer that fires more than this long (20 µs) after its deadline proves that the monitor was
-/// paused. The margin covers rounding. Timers fire on whole microseconds of simulated time. In one
-/// such microsecond, even a clock that runs ten times too fast advances by only 10 µs.
+/// If a timer is later than this, the monitor was paused. The tolerance covers rounding to 1 µs of
+/// simulated time, which is 10 µs on the fastest clock.
 pub(super) const TIMER_TOLERANCE: Span = Span(20);
 
 impl Monitor {

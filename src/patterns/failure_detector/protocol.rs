@@ -1,7 +1,6 @@
-//! The `Protocol` of the two failure detectors, the φ accrual monitor and SWIM. It passes each
-//! input to the handler for its node. It also defines the names of the monitor, gateway,
-//! orchestrator and standby, what nodes remember after a crash, and which timers keep a run from
-//! ending.
+//! Connects the φ accrual monitor and SWIM to the simulator. Passes each input to its node's
+//! handler. Names the monitor, gateway, orchestrator and standby. Decides what survives a crash,
+//! and which timers keep a run from ending.
 
 use super::algorithm::{Line, switched_off};
 use super::dispatcher::{self, Gateway, Orchestrator};

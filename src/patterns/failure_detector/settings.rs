@@ -66,8 +66,7 @@ settings! {
         /// The approximate time of the crash in the `probe` workload.
         after: Span, group(Group::More), range(|_| (0, 3_600_000_000)),
             default(|_| Value::Span(Span::seconds(60))), when(is_probe_workload);
-        /// A deliberately broken rule. This setting dates from the first release. The `off` setting
-        /// can switch off the same rules.
+        /// The legacy way to break a rule, kept for old links. The `off` setting replaces it.
         mistake: Mistake, group(Group::Mistake),
             offering(is_applicable_mistake);
     }

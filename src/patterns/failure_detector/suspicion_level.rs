@@ -1,6 +1,5 @@
-//! Converts a silence (the time since the last heartbeat) to the monitor's suspicion level, and
-//! converts a level back to a silence. Also applies the settings "Minimum σ" and "Acceptable
-//! pause".
+//! Converts between a silence and the monitor's suspicion level. A silence is the time since the
+//! last heartbeat. Also applies the settings "Minimum σ" and "Acceptable pause".
 //!
 //! The level depends on the model, which is the kind of failure detector. The accrual models
 //! measure suspicion on a continuous scale. Their level is φ, which is computed from the recent

@@ -1,5 +1,5 @@
-//! Each node's state, prepared for display: its badge (a short summary), its card in the inspector,
-//! and its bars in the diagram, which mark intervals such as a running query. Decides when a
+//! Each node's state, prepared for display as a badge, a card in the inspector, and bars in the
+//! diagram. A bar marks an interval, such as a running query. This file also decides when a
 //! replica's card says "stale". The labels are in `text/cards.rs`.
 
 use super::cast::Node;
@@ -61,8 +61,7 @@ fn is_stale(it: &Federation, world: &Cluster, id: NodeId) -> bool {
     updates_behind(it, world, id) > 1
 }
 
-/// Returns a node's ongoing states: up to 4 open queries for the manager, up to 8 running queries
-/// for the engine, and the current sub-query and any slowdown for a source.
+/// Returns the states that the diagram draws as bars on a node's lane.
 pub(super) fn lasting(world: &Cluster, id: NodeId) -> Vec<Lasting> {
     match world.node(id) {
         Node::Manager(manager) => {

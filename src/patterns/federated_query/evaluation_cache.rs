@@ -39,9 +39,9 @@ thread_local! {
     static CONCATENATIONS: RefCell<Vec<Concatenation>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Evaluates a plan over these tables. Returns an empty relation if the time budget runs out before
-/// the evaluation ends. That relation is only a placeholder: whatever the caller computes from it
-/// is discarded (see `in_slices`), and a later call resumes the evaluation.
+/// Evaluates a plan over these tables. If the time budget runs out, returns an empty placeholder,
+/// and a later call resumes the work. Anything computed from the placeholder is discarded. See
+/// `in_slices`.
 pub(super) fn evaluate(plan: &Plan, tables: &Snapshot) -> Result<Relation, Error> {
     with_evaluated(plan, tables, |entry| match &entry.result {
         Some(result) => result.clone(),
@@ -100,9 +100,8 @@ fn with_evaluated<T>(
     Ok(output)
 }
 
-/// Concatenates relations. Repeated calls with the same inputs return the same allocation of rows.
-/// This matters because the plan cache compares tables by identity: a plan over a fresh allocation
-/// would never be found in the cache.
+/// Concatenates relations. The same inputs give the same allocation of rows, because the plan cache
+/// compares tables by identity.
 pub(super) fn concatenated(schema: Schema, parts: &[Relation]) -> Relation {
     let is_match = |(entry, _): &Concatenation| {
         entry.len() == parts.len() && entry.iter().zip(parts).all(|(a, b)| a.shares_rows_with(b))

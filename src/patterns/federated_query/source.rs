@@ -132,8 +132,8 @@ impl Federation {
     /// Arms a primary's first update timer. The delay depends on the source's index, so that the
     /// primaries do not all update at the same time.
     fn arm_first_tick(&self, io: &mut Context<'_, Self>) {
-        let turn = u64::from(self.source_of(io.me())) + 1;
-        io.arm(Timer::Tick, Span(self.tick.0 * turn / (u64::from(self.sources) + 1)));
+        let source_number = u64::from(self.source_of(io.me())) + 1;
+        io.arm(Timer::Tick, Span(self.tick.0 * source_number / (u64::from(self.sources) + 1)));
     }
 
     /// Runs a primary's update, on its timer or on a user command. A feed changes its prices, with
@@ -191,9 +191,8 @@ impl Federation {
     }
 
     /// Returns the latest moment at which this node's data is known to have been current. For a
-    /// primary, that is now. For a replica, it is the timestamp of the last update received. It
-    /// does not matter when the data last changed, because data that has long been unchanged can
-    /// still be current.
+    /// primary, that is now, however long ago the data last changed. For a replica, it is the
+    /// timestamp of the last update received.
     fn current_as_of(&self, node: &Source, io: &Context<'_, Self>) -> LocalTime {
         match self.replica_of(io.me()) {
             0 => io.now(),
@@ -201,9 +200,8 @@ impl Federation {
         }
     }
 
-    /// Returns the version that a job may read, or an error if the node's data is too old for the
-    /// job and the `reject-old` rule is on. The error holds the latest moment at which the data is
-    /// known to have been current.
+    /// Returns the version that a job may read. Under the `reject-old` rule, fails if the data is
+    /// too old for the job. The error holds the time from `current_as_of`.
     fn readable_version(
         &self,
         node: &Source,

@@ -1,5 +1,5 @@
-//! Each node's state as text: its badge, its rows in the inspector (which list at most six
-//! entries), and the diagram's bars ("waits to retry") and flags ("key expired").
+//! Each node's state as text: its badge, its inspector rows, and the diagram's bars and flags, such
+//! as "waits to retry" and "key expired". A row lists at most six entries.
 
 use super::Idempotency;
 use super::algorithm::Line;

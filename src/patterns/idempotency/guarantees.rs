@@ -103,9 +103,8 @@ fn unshipped(world: &World<Idempotency>) -> impl Iterator<Item = ChargeId> {
 /// Checks that every charge got a parcel. An order also counts as shipped while the service is
 /// still resending it from the outbox.
 ///
-/// This assumes that a resent order eventually arrives (fairness). The model checker needs the
-/// assumption, because it stops once only periodic timers are left. A simulated run does not,
-/// because it goes on until the order has arrived (see `Protocol::rests`).
+/// The model checker needs this fairness assumption, because it stops once only periodic timers are
+/// left. A simulated run continues until the order arrives. See `Protocol::rests`.
 fn check_shipped(_: &Idempotency, world: &World<Idempotency>) -> Finding {
     let is_relaying = can_relay(world) && world.slot(SERVICE).timers.contains(&Timer::Relay);
     let will_ship = |charge: &ChargeId| is_relaying && service(world).outbox.contains(charge);

@@ -1,6 +1,6 @@
-//! A node's state as text: its badge, its rows in the inspector (with at most eight log entries),
-//! its bars in the diagram, such as "leads", and the failover manager's progress. The flags beside
-//! events are in `note.rs`.
+//! A node's state as text: its badge, its inspector rows and its diagram bars, such as "leads".
+//! Also describes the failover manager's progress. The inspector lists at most eight log entries.
+//! The flags beside events are in `note.rs`.
 
 use super::LeaderFollower;
 use super::address::Address;

@@ -1,6 +1,6 @@
-//! Connects the quorum pattern to the simulator (`Protocol`). Creates the clinics and fallback
-//! nodes (stand-ins), and decides what survives a crash, which delay distribution each message
-//! uses, and which background messages and timers do not keep a run from ending.
+//! Connects the quorum pattern to the simulator. Creates the clinics and their stand-ins, the
+//! fallback nodes. Decides what survives a crash and which delay distribution each message uses.
+//! Marks the background messages and timers, which do not keep a run from ending.
 //!
 //! A clinic (node) acts both as a replica and as a coordinator, so each input is dispatched to the
 //! handler for one of these roles.

@@ -1,5 +1,5 @@
-//! The commands that a user can give: view a cart, add an item, add a node and remove a node. Their
-//! labels and parsing are here, with the cart, items and node that they suggest.
+//! The user's commands: view a cart, add an item, add a node and remove a node. Defines their
+//! labels, suggested arguments and parsing.
 
 use super::Sharding;
 use super::message::{Change, Command};

@@ -47,9 +47,9 @@ impl Raft {
         self.voters(s).iter().filter(move |id| *id != me)
     }
 
-    /// Whether a node may campaign. A voter always may. Any other node may while it does not know
-    /// that its latest configuration is committed, because a node that is being removed could be
-    /// the only one that can win (Figure 4.6 of Ongaro's thesis).
+    /// Whether a node may campaign. Besides voters, this includes nodes whose latest configuration
+    /// is still uncommitted. A node that is being removed could be the only one that can win
+    /// (Figure 4.6 of Ongaro's thesis).
     pub(super) fn may_campaign(&self, s: &Server, me: NodeId) -> bool {
         let is_uncommitted = s.log.voters().is_some_and(|(index, _)| index > s.commit);
         is_uncommitted || self.voters(s).has(me)
@@ -112,10 +112,9 @@ impl Raft {
 
     /// Returns the reason why a leader cannot append a membership change yet, if any.
     ///
-    /// The leader must first commit an entry of its own term, which takes a majority of the old
-    /// configuration. The reason is that an earlier leader may have appended a change that this
-    /// leader has not seen. After the commit, such a change can no longer take effect (Ongaro 2015,
-    /// on the raft-dev mailing list).
+    /// An earlier leader may have appended a change that this leader has not seen. So this leader
+    /// must first commit an entry of its own term. Once a majority of the old configuration has
+    /// that entry, the unseen change cannot take effect (Ongaro 2015, raft-dev mailing list).
     fn change_blocker(&self, s: &Server) -> Option<ChangeStatus> {
         let is_uncommitted = s.log.voters().is_some_and(|(index, _)| index > s.commit);
         let lacks_own_commit = s.log.term(s.commit) != Some(s.term);
@@ -226,8 +225,7 @@ impl Raft {
         io.note(Note::Reconfigures { change: Change::Add(node), course: ChangeStatus::NoProgress });
     }
 
-    /// Reacts to a log modification that changed the configuration: if the voters now differ from
-    /// `before`, emits a note and resets the election timer.
+    /// Emits a note and resets the election timer if the log's voters now differ from `before`.
     pub(super) fn switch_to_config(
         &self,
         s: &mut Server,

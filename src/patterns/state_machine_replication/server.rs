@@ -89,10 +89,9 @@ impl Raft {
     /// Returns the message's term, which a receiver with a lower term must adopt. Returns `None`
     /// for a message without a term, and in two special cases:
     ///
-    /// - A PreVote request or grant. It carries a term that the sender of the request only
-    ///   proposes.
-    /// - A vote request, if CheckQuorum is on and this node believes that a leader may still be
-    ///   alive (see `leader_contact`). The node ignores the request, including its term.
+    /// - A PreVote request or grant, because its term is only a proposal.
+    /// - A vote request that CheckQuorum ignores because a leader may still be alive. See
+    ///   `leader_contact`.
     fn term_to_adopt(&self, s: &Server, message: &Message, io: &Context<'_, Self>) -> Option<u32> {
         match message {
             Message::Vote { round: Round::Pre, .. }

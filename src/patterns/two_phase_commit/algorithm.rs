@@ -78,8 +78,7 @@ lines! {
     }
 }
 
-/// Returns the lines that are disabled, whether by the `off` parameter or by the `mistake`
-/// parameter.
+/// Returns the lines that the `off` and `mistake` settings disable.
 pub(super) fn switched_off(lesson: &TwoPhaseCommit) -> Lines {
     let mistake = match lesson.mistake {
         Mistake::None => Lines::NONE,
@@ -98,9 +97,8 @@ impl TwoPhaseCommit {
         !switched_off(self).meets(line.into())
     }
 
-    /// Highlights `line` in the pseudocode, unless the line is disabled. Does not affect control
-    /// flow. The typical use is a rule that makes a node wait, as for an fsync: the rule's line is
-    /// highlighted when the wait ends.
+    /// Highlights `line` in the pseudocode if it is enabled. Typically called when a wait that the
+    /// line requires has ended, such as an fsync.
     pub(super) fn highlight(&self, line: Line, io: &mut Context<'_, Self>) {
         if self.is_enabled(line) {
             io.line(line);

@@ -51,8 +51,7 @@ pub struct TxHistory {
     pub decisions: SortedMap<NodeId, Decision>,
     /// The time and outcome of the coordinator's decision.
     pub verdict: Option<(Time, Decision)>,
-    /// The latest time at which a participant applied the decision. In a saga or with
-    /// `protocol=none`, it is the time of the latest debit, credit or release of a pending credit.
+    /// The last time that a participant applied the decision, moved money or released a credit.
     pub applied: Option<Time>,
     /// The time at which the coordinator had every participant's acknowledgment.
     pub ended: Option<Time>,
@@ -237,8 +236,8 @@ impl TxHistory {
         }
     }
 
-    /// Whether any node has decided to commit. With `protocol=none` there is no decision, and a
-    /// transaction counts as committed once all its changes are applied.
+    /// Whether any node has decided to commit. With `protocol=none`, a transaction counts as
+    /// committed if it ended without a refused debit.
     pub fn is_committed(&self) -> bool {
         let commits = self.decisions.values().any(|decision| *decision == Decision::Commit);
         commits || (self.ended.is_some() && self.verdict.is_none())
@@ -250,8 +249,8 @@ impl TxHistory {
         decided && !self.is_committed()
     }
 
-    /// Records a restart. The coordinator has lost its open transactions, and a participant its
-    /// lock queue.
+    /// Records that `who` has restarted, which ends its wait for a lock. A coordinator that had
+    /// already decided does not count as failed.
     fn record_restart(&mut self, now: Time, who: NodeId) {
         if who != COORDINATOR || self.verdict.is_none() {
             self.failed.insert(who);

@@ -1,6 +1,5 @@
-//! The write-ahead log and its records, such as PREPARED: which ones a forced write (fsync) makes
-//! durable, and which ones a crash loses. `mod.rs` takes the duration of a forced write from the
-//! `force` setting.
+//! The write-ahead log and its records, such as PREPARED. A crash loses a record unless a forced
+//! write (fsync) has made it durable. The duration of that write is set in `mod.rs`.
 //!
 //! The log has a durable part on disk and a tail that is only in memory. A forced write makes the
 //! written record and all earlier records durable.
@@ -241,8 +240,7 @@ impl Log {
         self.removed.extend::<Vec<(u32, Line)>>(removed);
     }
 
-    /// Discards the records that `forget` removed. Call this only when `made_durable_by` is no
-    /// longer needed to describe the forced writes that just completed.
+    /// Discards the records that `forget` removed. `made_durable_by` then no longer finds them.
     pub fn drop_removed(&mut self) {
         self.removed.clear();
     }

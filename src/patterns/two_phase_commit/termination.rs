@@ -92,9 +92,8 @@ impl TwoPhaseCommit {
                 io.send(backup, Message::Ask { tx });
             }
         }
-        // Asking a peer that has not voted yet makes it abort the transfer. That peer may only be
-        // waiting for its lock, so let the vote timeout pass before asking the peers for the first
-        // time.
+        // Let the vote timeout pass before first asking the peers. A peer that has not voted aborts
+        // when asked, even if it is only waiting for its lock.
         let wait = match (self.variant, asks_peers) {
             (Variant::Cooperative, false) => self.vote_timeout.max(self.retry),
             // Likewise, wait before asking the backups. A backup takes over when it is asked, even

@@ -1,6 +1,5 @@
 //! The short sentences that report guarantees and metrics, such as "money was lost or created".
-//! They appear in the summary of a run (its verdict) and in the goals of exercises. The most
-//! noticeable violations come first.
+//! They appear in a run's verdict and in the goals of exercises.
 
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

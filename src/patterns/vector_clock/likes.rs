@@ -6,8 +6,8 @@
 //! has counted one like, and the correct count is 2. S2 merges the state of S1 and sends the result
 //! back. S1 then merges that result. The four rules give these counts:
 //!
-//! - `per-slot-max` stores one count per slot (a server's share of the count), and keeps the larger
-//!   one in a merge. Both servers end with two slots of 1, and count 2.
+//! - `per-slot-max` stores one count per server, and a merge keeps the larger of each. Both servers
+//!   end with `[1, 1]`, and count 2.
 //! - `set-of-users` stores the users who like the post. Both servers end with B and C, and count 2.
 //! - `last-writer-wins` keeps only the later write. Both servers count 1.
 //! - `add` adds the two counts, which is correct only on the first merge. S2 counts 1 + 1 = 2, but

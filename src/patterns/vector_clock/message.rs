@@ -1,6 +1,6 @@
-//! The servers' messages (with their sizes in bytes), timers, user commands and notes, and the
-//! names by which chapters and exercises refer to notes. The text that learners see is in
-//! `text/events.rs`.
+//! The servers' messages, timers, user commands and notes, and each message's size in bytes. A note
+//! reports what a server did. Chapters and exercises refer to notes by the names defined here. The
+//! text that learners see is in `text/events.rs`.
 //!
 //! This file's documentation uses three terms. A server's *copy* is its replica of a post in the
 //! social feed. The copy's *version* is its version vector, which counts likes and unlikes. The
@@ -130,9 +130,8 @@ pub enum Note {
     /// The server now shows a comment that was written at another server. `early` says whether its
     /// parent comment is still missing.
     Shown { comment: Comment, early: Early },
-    /// The server holds back a comment until the comments that it depends on arrive. `lacks` has
-    /// the id of the earliest missing comment from each slot. A slot is a server's entry in a
-    /// vector. A server that loses its disk gets a new one.
+    /// The server holds back a comment until its dependencies arrive. `lacks` has the id of the
+    /// earliest missing comment for each vector entry.
     HeldBack { comment: Comment, lacks: Vec<Dot<Slot>> },
     /// The server restarted with the version vector `clock`, and now counts likes in the entry
     /// `slot`. `disk` says whether its disk survived the crash.
@@ -179,8 +178,7 @@ pub struct CountedClick {
     pub clock: PostClock,
     /// The like count after the click.
     pub count: i128,
-    /// With `merge=set-of-users`, the post stores who liked it, with an id (dot) for each like.
-    /// These are the dots that the click added or removed. Empty with other settings.
+    /// The ids of the likes that the click added or removed. Empty unless `merge=set-of-users`.
     pub change: Change,
     /// The server's vector clock.
     pub events: VectorClock,

@@ -4,10 +4,9 @@
 //! A server increments only its own slot. If it loses its disk, it no longer knows that slot's
 //! count, so it continues in a new slot: S1, then S1#2.
 //!
-//! The simulation does not model how a server finds an unused name for its new slot. Instead, it
-//! numbers a server's slots by how many disks the server has lost. That number survives every
-//! simulated crash. A real server cannot know the number after losing its disk. It would generate a
-//! fresh random name, or ask the other servers for the names that it used before.
+//! Slots are numbered by how many disks the server has lost, which is a simplification. A real
+//! server cannot know that number after losing its disk. It would pick a random name, or ask the
+//! other servers which names it has used.
 
 use crate::sim::vector::{row, short_row};
 use crate::sim::{NodeId, OrderedClock, VectorClock};

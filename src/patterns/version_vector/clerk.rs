@@ -1,11 +1,9 @@
-//! A clerk: a client that reads the stock at one warehouse, and writes a delivery or a shipment
-//! through any warehouse, with or without the version vector that it read. It caches its last read,
-//! and ignores late replies.
+//! A clerk is a client that reads the stock and records deliveries and shipments. It may read at
+//! one warehouse and write through another. It caches its last read and ignores late replies.
 //!
-//! A write replaces only the versions that its clerk had read. To identify those versions, the
-//! write carries the version vector that the clerk had read. That vector is called the causal
-//! context. If the clerk has read nothing or omits the context, the write is *blind*. A blind write
-//! applies the delivery or shipment to the opening stock.
+//! A write carries its causal context: the version vector that the clerk had read. It replaces only
+//! the versions that this vector covers. A write without a context is *blind*. It applies the
+//! delivery or shipment to the opening stock.
 
 use super::VersionVectors;
 use super::algorithm::Line;

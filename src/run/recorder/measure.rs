@@ -38,8 +38,7 @@ pub fn measure_each<L: Lesson>(
     on_result: &mut dyn FnMut(u32, Measured) -> bool,
 ) {
     let (mut values, _) = L::params().resolve(&link.params);
-    // One runner serves all seeds, unless the pattern's setup depends on the seed. Then each seed
-    // gets a new one.
+    // If the pattern's setup depends on the seed, each seed needs its own runner.
     let extra_seeds = if L::looks_at_seed() { 0 } else { usize::MAX };
     while let Some(first) = seeds.next() {
         values.set(SEED, Value::Number(first.into()));

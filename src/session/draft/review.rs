@@ -1,7 +1,6 @@
-//! Builds the link with which an author shares an exercise or a run with notes, or reports why it
-//! cannot be shared. For example, the goal is missing, the budget (what students may do) is empty,
-//! or the link is too long. Also grades the author's own solution for **Check** in the author's
-//! panel.
+//! Builds the link that shares an author's exercise or annotated run. Reports what prevents
+//! sharing, such as a missing goal, an empty budget or a link that is too long. Also grades the
+//! author's own solution for the **Check** button.
 
 use super::Draft;
 use crate::exercise::{Exercise, Vocabulary};

@@ -1,6 +1,5 @@
-//! Tests that a broken guarantee is reported in plain language wherever it appears. A broken
-//! guarantee can appear in the banner above the scene and in the list of guarantees. It can also
-//! appear in exercises, comparisons and surveys.
+//! Tests that a broken guarantee is reported in plain language: in the banner above the scene, the
+//! list of guarantees, exercises, comparisons and surveys.
 
 use super::*;
 use crate::lesson::text::{capitalize, split_vectors};
@@ -12,9 +11,8 @@ use crate::session::verdict::Violation;
 const STALE: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
     &do=1ms.split.A.B,C~5ms.write.A.penicillin~40ms.read.B";
 
-/// Returns the violation that the banner shows at the end of the run of the link `text`. `off`
-/// holds the ids of the pseudocode lines that are switched off. To find the line to blame, the run
-/// is repeated once per line, with that line switched on.
+/// Runs the link `text` to its end and returns the violation in the banner. `off` lists the
+/// pseudocode lines that are switched off. Each is switched on in turn to find the one to blame.
 fn banner(text: &str, off: &[&str]) -> Option<Violation> {
     let session = after(text, &[Action::End]);
     let lesson = catalog().get(session.trace.pattern).expect("a known pattern");

@@ -22,17 +22,18 @@ pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Scene 
     let (baseline, bin_width) = (height - MARGIN_BOTTOM, (to - from) / BINS as f64);
     let heights = densities(distribution, bin_width);
     let fitted = distribution.fit.iter().map(|(_, density)| *density);
-    let top = heights.iter().copied().chain(fitted).fold(0.0, f64::max).max(1e-12);
+    let max_density = heights.iter().copied().chain(fitted).fold(0.0, f64::max).max(1e-12);
     let x = |value: f64| {
         MARGIN_SIDE + (width - 2.0 * MARGIN_SIDE) * ((value - from) / (to - from)).clamp(0.0, 1.0)
     };
-    let y = |density: f64| baseline - (baseline - MARGIN_TOP) * (density / top).clamp(0.0, 1.0);
+    let y =
+        |density: f64| baseline - (baseline - MARGIN_TOP) * (density / max_density).clamp(0.0, 1.0);
     let mut path = PathData::with_capacity(5 * BINS);
     for (at, high) in (0..).zip(&heights).filter(|(_, high)| **high > 0.0) {
         let (left, right) =
             (x(from + bin_width * f64::from(at)), x(from + bin_width * f64::from(at + 1)));
-        let (side, up) = (right - left - 0.6, baseline - y(*high));
-        path = path.move_to(left + 0.3, baseline).down(-up).right(side).down(up).closed();
+        let (bar_width, up) = (right - left - 0.6, baseline - y(*high));
+        path = path.move_to(left + 0.3, baseline).down(-up).right(bar_width).down(up).closed();
     }
     let to_point = |(value, density): &(f64, f64)| Point::new(x(*value), y(*density));
     let inside = |(value, _): &&(f64, f64)| (from..=to).contains(value);
@@ -51,8 +52,7 @@ pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Scene 
         let at = x(tail);
         let (head, low) = (Point::new(at, 0.0), Point::new(at, baseline));
         shapes.push(Shape::line(head, low, "tail-line"));
-        // Round the label to about 1/500 of the axis range, which is as precisely as a position can
-        // be read off the axis.
+        // Round the label to about 1/500 of the axis range. The axis cannot be read more precisely.
         let resolution = crate::view::diagram::x_axis::nice_ceil((to - from) * 1e6 / 500.0) / 1e6;
         let text = format!(
             "{}{}",

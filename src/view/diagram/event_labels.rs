@@ -31,8 +31,7 @@ pub fn tags(plot: &Plot<'_>, at: u32, placer: &mut Placer, out: &mut Vec<Shape>)
     if plot.chip_rows == 0 || !plot.scale.contains(x) {
         return;
     }
-    // The chip gets the first choice of position, but is drawn last so that it covers any flag pole
-    // behind it.
+    // The chip picks its position first. It is drawn last, to cover any flag pole behind it.
     let chip = record.chip.as_ref().zip(record.node).and_then(|((text, tone), node)| {
         chip(plot, at, Point::new(x, plot.lane_y(node)), (text, *tone), placer)
     });

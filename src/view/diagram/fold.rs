@@ -123,11 +123,10 @@ pub fn most_relevant_nodes(
     nodes
 }
 
-/// Returns the node `focus`, which always keeps its lane, and the nodes that have an event or
-/// exchange a message in the events `from..=to`.
+/// Returns `focus` and the nodes that act or exchange a message in the events `from..=to`.
 ///
-/// Returns `None`, which means no folding, unless at least two nodes are active and at least two
-/// are idle.
+/// Returns `None` if folding is pointless: fewer than two nodes are active, or fewer than two are
+/// idle.
 pub fn active_nodes(
     trace: &Trace,
     (from, to): (u32, u32),

@@ -1,6 +1,5 @@
-//! Tests how selections and direct manipulation are drawn: compared events, drag handles, the ghost
-//! (the previous run, drawn behind the current one), and cuts (lines that divide the events into
-//! past and future).
+//! Tests the drawing of compared events, drag handles, ghosts and cuts. A ghost is the previous
+//! run, drawn behind the current one. A cut divides the events into past and future.
 
 use super::invariants::{check, class_of, groups, texts};
 use super::runs;

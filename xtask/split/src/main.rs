@@ -59,9 +59,8 @@ fn split(program: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
     let patterns: Vec<&str> = needs.keys().filter_map(|name| name.strip_suffix(CHECKS)).collect();
     // The linker places read-only data first, followed by mutable data.
     let constants_end = data_ranges(&program)?.get(1).map_or(0, |mutable| mutable.start);
-    // The splitter emits one piece (a wasm file) for every set of split points that share code.
-    // There are dozens, most of them smaller than the overhead of an HTTP request, so they are
-    // merged into a few modules.
+    // The splitter emits one wasm file for every set of split points that share code. Most of these
+    // pieces are too small to be worth an HTTP request, so merge them into a few modules.
     let mut modules: BTreeMap<String, Vec<Vec<u8>>> = BTreeMap::new();
     for file in files {
         let piece = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();

@@ -1,6 +1,6 @@
-//! One pane of the log viewer: a recorded run (an execution) as a diagram and an event list, with a
-//! search field and a host filter. The diagram's height, the host and event counts, the notice "No
-//! arrows are drawn" and the base name of saved files are set here.
+//! One pane of the log viewer. It shows one execution as a diagram and an event list, with a search
+//! field and a host filter. This file also sets the diagram's height, the host and event counts,
+//! the notice "No arrows are drawn" and the base name of saved files.
 //!
 //! The viewer has two panes while it compares executions.
 

@@ -1,6 +1,5 @@
-//! Assembles the scene of the φ accrual detector: the services (the fleet), their clients and their
-//! monitor. Chooses which service the inset (detail panel) shows. Also chooses which message paths
-//! (tracks) are drawn.
+//! Assembles the scene of the φ accrual detector: the fleet of services, their clients and their
+//! monitor. Chooses the message tracks to draw, and the service to show in the inset panel.
 
 use super::layout::Layout;
 use super::row::Row;
@@ -77,15 +76,12 @@ fn affected_service(node: NodeId, note: &Note) -> Option<NodeId> {
 }
 
 impl<'s> Fleet<'s> {
-    /// Returns the service that the inset (detail panel) shows. Below, a notable event is a crash,
-    /// a pause, or a note that `affected_service` attributes to a service. The choices are tried in
-    /// this order:
+    /// Returns the service that the inset panel shows. In order of preference:
     ///
-    /// 1. Service 2, if the current story part asks for it with `cue::SERVICE_2`.
-    /// 2. A service that the story's text names. The one with the latest notable event is
-    ///    preferred.
-    /// 3. The service with the latest notable event.
-    /// 4. The service that sent the first heartbeat to arrive in the run.
+    /// 1. Service 2, if the story asks for it with `cue::SERVICE_2`.
+    /// 2. A service that the story's text names. Rule 3 breaks ties.
+    /// 3. The service with the latest crash, pause or non-routine note.
+    /// 4. The service that the monitor heard first.
     /// 5. Service 1.
     fn subject(&self) -> &Row<'s> {
         let notes = self.shot.notes();

@@ -54,14 +54,12 @@ const ALL_ROWS: Selectivity = 1_000_000;
 pub(super) struct Estimator<'k> {
     /// Returns the estimate for a scan.
     pub(super) scan: &'k dyn Fn(&Scan) -> RelationStats,
-    /// Number of join keys that a bind join sends to a source, which returns only the matching
-    /// rows.
+    /// Number of keys in a bind join. Such a join asks a source only for the rows with these keys.
     pub(super) keys: u64,
 }
 
 impl RelationStats {
-    /// Merges the statistics of a table's fragments (the parts of the table that different sources
-    /// hold). The columns get their labels from `schema`.
+    /// Merges the statistics of a table's fragments. `schema` supplies the column labels.
     pub(super) fn of(schema: &Schema, fragments: &[&Fragment]) -> RelationStats {
         let mut rows = 0;
         let mut columns: Vec<(Name, ColumnStatistics)> = Vec::new();

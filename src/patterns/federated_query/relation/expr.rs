@@ -23,8 +23,7 @@ pub enum Expr {
     Place(u32),
     /// A constant.
     Literal(Value),
-    /// A placeholder in an IN list, and valid only there. A bind join replaces it with the join
-    /// keys of one input, so that the source of the other input returns only matching rows.
+    /// A placeholder that is valid only in an IN list. A bind join fills in the keys to look up.
     Parameter(u32),
     /// A comparison; NULL if either operand is NULL.
     Compare(Comparison, Rc<Expr>, Rc<Expr>),

@@ -31,8 +31,7 @@ impl Speech {
     }
 }
 
-/// Returns what the manager says. If her laptop is crashed or paused, she remarks on that.
-/// Otherwise she remarks on the most recent `Note` that her node emitted.
+/// Returns the manager's remark on her latest `Note`, or on her crashed or paused laptop.
 pub(super) fn speech<'s>(
     ctx: &SceneContext<'s>,
     shown: Option<&ShownResult<'s>>,

@@ -1,6 +1,6 @@
-//! The story parts about the start of a query: what it asks, its plan, the queue of waiting
-//! queries, and the engine's central copy of the sources' tables. A part's function returns its
-//! text if the current step triggers the part.
+//! Narrates the start of a query: what it asks, its plan, and its wait in the queue. Also narrates
+//! the engine's central copy of the tables. Each story part is a function that returns text if the
+//! current step triggers it.
 
 use super::{Now, note};
 use crate::lesson::Switch;

@@ -1,6 +1,6 @@
-//! Draws the customers: Ana with her speech bubble ("Did it go through?"), her phone and its status
-//! ("Timed out") and her payment card, and the crowd of other customers. The pattern's picture on
-//! the home page is here too.
+//! Draws the customer Ana, her speech bubble ("Did it go through?"), her payment card and her
+//! phone. The phone shows a status such as "Timed out". Also draws the crowd of other customers,
+//! and the pattern's picture on the home page.
 
 use super::icons::{Entry, Icon};
 use super::{ANA_COLOR, View};

@@ -68,7 +68,7 @@ impl Entry {
         Entry::new(Icon::Blank, wordings, Color::Soft)
     }
 
-    /// Gives the box a dashed outline. That means that its content is missing or not on disk.
+    /// Dashes the outline, to show that the content is missing or not on disk.
     pub fn dashed(self) -> Entry {
         Entry { dash: Dash::Dashed, ..self }
     }

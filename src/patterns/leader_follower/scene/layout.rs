@@ -113,10 +113,9 @@ impl Layout {
         track.resting_before_end(distance)
     }
 
-    /// Returns the path of a read or a reply, for use while another read is drawn waiting at a
-    /// replica. The moving message is drawn near its replica, away from where the users' paths
-    /// cross, so that the two do not compete for one spot. The narrow layout has no room for that,
-    /// so it uses the normal path.
+    /// Returns the path of a read or reply that must avoid another, waiting read. The message is
+    /// drawn near its replica, away from where the users' paths cross. The narrow layout has no
+    /// room for that.
     pub(super) fn passing_track(&self, from: NodeId, to: NodeId) -> Track {
         let track = self.track(from, to);
         if self.is_narrow() {

@@ -66,8 +66,8 @@ fn two_thousand_random_runs_break_no_promised_guarantee() {
     assert!(saves > 3_000.0 && losses > 50.0, "{saves} saves, {losses} lost");
 }
 
-/// The guarantee checks use `includes` to infer, from the position at which a log ends, whether the
-/// log contains a save. This test compares that inference with the actual logs.
+/// `History::includes` infers a log's contents from its end position. The guarantee checks rely on
+/// that, so compare it with the actual logs.
 #[test]
 fn the_history_knows_which_saves_a_log_contains() {
     let mut compared = [0; 2];

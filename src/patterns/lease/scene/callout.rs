@@ -1,5 +1,5 @@
-//! Draws and words the callout, a panel that states the main point of a story part, such as "Lease:
-//! a lock with a time limit". On small screens, it is a single line.
+//! Draws the callout and holds its texts. This panel states the main point of a story part, such as
+//! "Lease: a lock with a time limit". On small screens, it is a single line.
 
 use super::labels::seconds;
 use super::{SceneContext, cue};

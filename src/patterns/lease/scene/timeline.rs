@@ -42,9 +42,8 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let to = Time(latest.clamp(now.0 + length / 25, now.0 + 2 * length));
     let from = Time(to.0.saturating_sub(length * 5 / 2));
     terms.retain(|term| term.to > from);
-    // A bar's key includes `start_event`, and must stay the same from scene to scene. But the
-    // `start_event` of a long term keeps changing, because `terms::recent` looks back only a
-    // limited time. So use 0 for every term that began before the visible range.
+    // Keep the keys of old bars stable from scene to scene. A key includes `start_event`, which
+    // keeps changing for a long term because `terms::recent` looks back only a limited time.
     terms.iter_mut().filter(|term| term.from < from).for_each(|term| term.start_event = 0);
     let terms = &terms[terms.len().saturating_sub(TERMS_MAX)..];
 

@@ -1,5 +1,5 @@
-//! The text that narrates any run other than a chapter's: each story part's title and caption, the
-//! questions with their options, and the hints on how to trigger a part that did not occur.
+//! The story's text for runs outside the three chapters, such as experiments. Each story part has a
+//! title and a caption. Some also have a question, or a hint on how to trigger them.
 
 use super::names::{node, price};
 use crate::lesson::{Phrase, phrase};

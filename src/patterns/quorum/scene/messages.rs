@@ -48,9 +48,8 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
     }
 }
 
-/// Returns the label of a message that is still in flight after its request has finished (see
-/// `is_obsolete`). Only messages of the latest write and read get a label. If a late reply would
-/// have changed the read's answer, its label names the version that it carries.
+/// Returns the label of a message that has outlived its request. Only messages of the latest write
+/// and read get one. A late reply shows its version if that would have changed the read's answer.
 fn obsolete_label(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> CapsuleContent {
     let latest = |side: OpKind, op: &OpId| ctx.requests.latest(side).filter(|it| it.op == *op);
     match sent.message {

@@ -96,8 +96,7 @@ pub(crate) fn message_title(message: &Message) -> String {
 }
 
 /// Describes how a clinic handles a message that it sent to itself. `local` is the clinic's copy
-/// afterward. `is_newer` says whether `local` supersedes the message's version, and matters only if
-/// `local` does not hold that version.
+/// afterward. `is_newer` says whether that copy supersedes the message's version.
 pub(crate) fn own_message(
     quorum: &Quorum,
     node: NodeId,

@@ -207,9 +207,10 @@ fn carts(view: &View<'_>, id: NodeId, shard: &Shard) -> Vec<Cart> {
         if view.shot.has_cue(MISPLACED) && is_misplaced(view, id, shard, key) {
             return Cart { key, color: Color::Bad, style: Style::Filled };
         }
-        let is_new = view.store.hashing.transfer(view.map, key).is_some_and(|it| it.1 == id);
+        let has_moved_here =
+            view.store.hashing.transfer(view.map, key).is_some_and(|it| it.1 == id);
         let is_subject = view.highlighted_cart() == Some(key);
-        let is_filled = is_subject || (is_new && !view.shows_crowd());
+        let is_filled = is_subject || (has_moved_here && !view.shows_crowd());
         let color = if is_subject && view.shows_crowd() { Color::Bad } else { color(id) };
         Cart { key, color, style: if is_filled { Style::Filled } else { Style::Plain } }
     });

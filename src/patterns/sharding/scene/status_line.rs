@@ -6,9 +6,8 @@ use crate::lesson::pluralize;
 use crate::patterns::sharding::Sharding;
 use crate::patterns::sharding::settings::Placement;
 
-/// Returns the status line, which says how many carts move when a node joins, and its color. Hash
-/// mod N gets the color of failure. The ring gets a neutral color instead of the color of success,
-/// because it may still move more carts than the learner is aiming for.
+/// Returns the status line and its color. The ring's color is neutral because even the ring may
+/// move more carts than the learner is aiming for.
 pub(super) fn verdict(store: &Sharding) -> (String, Color) {
     let moving = store.hashing.moved_count(store.grown_map());
     let all = pluralize(store.settings.carts, "cart");

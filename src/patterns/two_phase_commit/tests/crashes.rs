@@ -35,10 +35,9 @@ fn check(trace: &Trace, node: NodeId, link: &str) -> usize {
     let row = card.rows.iter().find(|row| row.name == words::LOG).expect("just read");
     let expected = if labels.is_empty() { words::EMPTY.to_string() } else { labels.join(", ") };
     assert_eq!(row.value, expected, "{link}: in words as in cells");
-    // A durable record must survive, unless the disk also finished writing the transaction's END
-    // record. In that case, the coordinator may have removed the transaction's records. A volatile
-    // record can survive only if an fsync was in progress for it or for a later record
-    // (`Tone::Active`).
+    // A durable record must survive, unless its transaction's END record reached the disk too. A
+    // volatile record may survive only if an fsync in progress covered it. `Tone::Active` marks
+    // such an fsync.
     let mut finished = 0;
     for (at, (number, what, keep, _)) in before.iter().enumerate() {
         let kept = survivors.iter().any(|(label, ..)| label == number);

@@ -296,8 +296,8 @@ fn claim_9_vectors_grow_with_the_number_of_servers() {
     };
     let all: Vec<f64> = (2..=6).map(bytes).collect();
     assert!(all.windows(2).all(|pair| pair[1] > pair[0] + 4.0), "{all:?}");
-    // A message with a server's state carries two vectors, and an ACK carries one. Each vector has
-    // at most one 12-byte entry per server. Check the resulting bound for 2 and for 6 servers.
+    // A message has at most 2 vectors, with 12 bytes per server. `all[0]` is the size for 2
+    // servers, and `all[4]` for 6.
     assert!(all[0] < 2.0 * 2.0 * 12.0 && all[4] < 2.0 * 6.0 * 12.0, "{all:?}");
     assert!(all[4] > 2.0 * all[0], "{all:?}");
     assert!(metric(&run(link("six-servers")), "clock_bytes") > Some(all[0]));

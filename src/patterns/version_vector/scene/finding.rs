@@ -80,11 +80,11 @@ impl Relation {
 pub(super) fn latest(ctx: &SceneContext<'_>) -> (NodeId, Finding) {
     let Some((id, note)) = ctx.latest() else { return (NodeId(0), Finding::StockVsTruth) };
     let named = ctx.shot.named().find(|it| *it == id).or_else(|| ctx.shot.named().next());
-    let (is_other, id) = (named.is_some_and(|it| it != id), named.unwrap_or(id));
+    let (story_names_another, id) = (named.is_some_and(|it| it != id), named.unwrap_or(id));
     let stock = ctx.stock(id);
     let finding = match note {
         _ if stock.siblings().is_some() => Some(Finding::Conflict(conflict(ctx, id))),
-        _ if is_other || stock.accuracy == Accuracy::Wrong => None,
+        _ if story_names_another || stock.accuracy == Accuracy::Wrong => None,
         Note::Booked(write) if write.gone.len() > 1 => {
             Some(Finding::SiblingsReplaced(write.gone.len()))
         }

@@ -18,7 +18,7 @@ const MIN_ENTRY_WIDTH: f64 = 18.0;
 pub(super) enum Arrangement {
     /// Warehouses A and B in the top corners, and C centered below them.
     Triangle,
-    /// An upper and a lower row, with the messages between them. The clerks end the lower row.
+    /// Two rows, with the messages between them. The clerks come last in the lower row.
     Rows,
 }
 
@@ -104,8 +104,8 @@ impl Layout {
             return self.track(to, from).reversed();
         }
         let (a, b) = (self.frame(from), self.frame(to));
-        let is_pair = self.arrangement == Arrangement::Triangle || self.is_large();
-        if is_pair && to.0 == 1 {
+        let uses_top_corners = self.arrangement == Arrangement::Triangle || self.is_large();
+        if uses_top_corners && to.0 == 1 {
             let y = a.y + a.height * 0.52;
             return Track::from(Point::new(a.right(), y)).line_to(Point::new(b.x, y));
         }

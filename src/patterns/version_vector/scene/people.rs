@@ -1,5 +1,5 @@
-//! Draws the people and trucks: workers and customers with speech bubbles such as "But I paid for
-//! it!", clerks with what they have read, and the trucks that deliver and collect items.
+//! Draws the workers, customers, clerks and trucks. Workers and customers have speech bubbles, such
+//! as "But I paid for it!". A clerk is shown with the stock that it has read.
 
 use super::crate_piles::Pile;
 use super::labels::{amount, arrowhead, caption, cells};

@@ -36,8 +36,7 @@ pub(super) struct VersionCard {
     /// Whether a record still holds it. In the graph of a conflict, only the siblings count as
     /// held.
     pub is_held: bool,
-    /// Whether a warehouse replaced this version with another one, although the other's author had
-    /// not read this version.
+    /// Whether this version was replaced by a writer who had not read it.
     pub is_overwritten: bool,
 }
 
@@ -74,9 +73,8 @@ pub(super) fn recent(ctx: &SceneContext<'_>, siblings: &[Dot]) -> Vec<VersionCar
     cards
 }
 
-/// If the last card is a write that replaced several siblings, inserts a card with their merged
-/// stock before it. That stock is read from a warehouse that still holds the siblings, so nothing
-/// is inserted if there is no such warehouse.
+/// If the last write replaced several siblings, inserts a card with their merged stock before it.
+/// Does nothing unless a warehouse still holds the siblings and can supply that stock.
 fn insert_merged(ctx: &SceneContext<'_>, cards: &mut Vec<VersionCard>) {
     let Some(write) = cards.last_mut() else { return };
     let holder = ctx.stocks.iter().find(|it| {

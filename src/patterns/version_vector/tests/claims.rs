@@ -229,9 +229,8 @@ fn claim_9_vectors_grow_with_the_warehouses_and_pruning_causes_false_conflicts()
     );
     assert!(promised(&trace, TRUE_CONFLICTS).is_err());
     assert!(!events(&trace, "drops-entries").is_empty());
-    // Both schemes have a false conflict with pruning, and none without. The dotted scheme needs a
-    // special run: the pruned entry must be that of the warehouse whose version was overwritten. So
-    // A is cut off and keeps A.1, while B and C overwrite A.1 and A's entry is pruned.
+    // Both schemes have a false conflict only with pruning. A is cut off and keeps A.1. B and C
+    // overwrite A.1, and pruning drops A's entry. Only that entry showed that A.1 is outdated.
     let link = "sync=off&skip=all&do=10ms.receive.A.20~20ms.sync.A~40ms.split.A.B,C~\
                 50ms.receive.B.10~60ms.sync.B~80ms.ship.C.30~100ms.heal~110ms.sync.C";
     for scheme in ["version-vector", "dotted"] {

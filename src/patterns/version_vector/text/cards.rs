@@ -45,9 +45,8 @@ pub fn stock(shown: &ShownStock, version_count: usize) -> String {
     }
 }
 
-/// Returns the summary line that a card shows in the main view, which has room for about 18
-/// characters. `missing` lists the movements (changes to the stock) that the warehouse knows of,
-/// but that `shown` does not count. `version_count` is the number of versions in the record.
+/// Returns a card's summary line, which has room for about 18 characters. `missing` lists the known
+/// changes to the stock that `shown` leaves out.
 pub fn line(shown: &ShownStock, missing: &[Dot], version_count: usize) -> String {
     match (missing, shown) {
         ([only], _) => format!("{shown}, without {}", dotted(*only)),

@@ -1,6 +1,6 @@
-//! The text for the events of a run: sentences about commands and notes, the names of messages, and
-//! the diagram's flags (short labels such as "conflict" or "pruned") with their symbols for the
-//! legend. A flag includes the vector only if that is short.
+//! The text for a run's commands, notes and messages. Also has the diagram's flags and their
+//! symbols for the legend. A flag is a short label such as "conflict" or "pruned". Long vectors are
+//! left out of flags.
 
 use super::cards::stocks;
 use super::formatting::{

@@ -1,5 +1,6 @@
-//! The narration of runs that are not a chapter: each story part's title and text, hints on how to
-//! trigger a part, and the questions with their options. The chapters' text is in `../chapters.rs`.
+//! The story's text for runs outside the three chapters, such as experiments. Each story part has a
+//! title and a narration. Some also have a question, or a hint on how to trigger them. The
+//! chapters' text is in `../chapters.rs`.
 //!
 //! A *movement* is a delivery or a shipment. A *dot*, such as A.1, names a write and the version
 //! that it creates. *Siblings* are conflicting versions that a record holds side by side.
@@ -304,8 +305,8 @@ pub enum LossCause {
     /// In a sync, the lost write's vector did not have a larger sum than the surviving version's.
     /// Vectors are compared by their sums only if the rule `by-entry` is off.
     SmallerSum,
-    /// A surviving version's vector has a higher count in the entry of the warehouse that made the
-    /// lost write. That version therefore appears to include the lost write.
+    /// A surviving vector seems to include the lost write, because it counts a later write at the
+    /// same warehouse.
     SameEntry,
     /// None of the above: a surviving vector only appears to include the lost write.
     SeemsIncluded,

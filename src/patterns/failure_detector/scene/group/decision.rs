@@ -1,5 +1,5 @@
-//! Draws the chip (a small status label) that announces the latest decision of a member of the SWIM
-//! group, such as suspecting another member.
+//! Draws the small label that announces a SWIM member's latest decision, such as suspecting another
+//! member.
 
 use super::{Group, add_chip, swim_note};
 use crate::draw::{Color, Room, Scene, Sign, things};

@@ -1,5 +1,5 @@
-//! Gathers the story's text for runs that do not belong to a chapter. The story is divided into
-//! parts. Each part has a title and a narration. Some parts also ask the learner a question.
+//! The story's text for runs outside the three chapters, such as experiments. Each story part has a
+//! title, a narration and sometimes a question.
 
 mod failures;
 mod parts;

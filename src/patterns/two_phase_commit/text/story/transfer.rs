@@ -204,8 +204,7 @@ pub enum Finality {
     TooEarly,
     /// Three-phase: a node that is cut off may decide otherwise.
     PerhapsSplit,
-    /// A node may still decide otherwise, because some other rule that makes the decision final is
-    /// disabled.
+    /// The commit is on disk, but a disabled rule may let a node decide otherwise.
     RuleOff,
 }
 

@@ -25,8 +25,8 @@ pub enum Method {
     Orders,
 }
 
-/// Returns the method by which a proof for `exercise` searches, or `None` if no search covers all
-/// hand-ins: for example, if the goal is a metric and the budget allows a fault at any time.
+/// Returns the proof method for `exercise`, or `None` if no search covers all hand-ins. For
+/// example, no search covers a goal on a metric if faults are allowed at any time.
 pub fn method(lesson: &dyn AnyLesson, exercise: &Exercise) -> Option<Method> {
     if settings::applies(lesson, exercise) {
         Some(Method::Settings)

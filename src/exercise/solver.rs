@@ -18,8 +18,8 @@ use crate::sim::random::below;
 use crate::sim::time::{Span, Time};
 use rand_pcg::Pcg32;
 
-/// The search for a pair of candidates stops after this many tries in total. The first phase, which
-/// tries each candidate alone, may exceed this number.
+/// Total number of tries after which the search gives up. Every single candidate is still tried, so
+/// this limits only the pairs.
 const RUNS_MAX: u32 = 4_000;
 /// Once a solution is known, the search for a shorter one stops after this many runs in total.
 const SHORTER_MAX: u32 = 200;

@@ -1,6 +1,6 @@
-//! The catalog of patterns. It finds a link's pattern by name, title or alias, ignoring case,
-//! punctuation and (except in an alias) a plural "s". An unknown name gets an error with "did you
-//! mean …?".
+//! The catalog of patterns. It finds a link's pattern by name, title or alias, ignoring case and
+//! punctuation. Names and titles may be singular or plural. An unknown name gets an error with "did
+//! you mean …?".
 
 use super::{About, AnyLesson, Entry, Lesson, Preset};
 use crate::exercise::{self, Exercise};

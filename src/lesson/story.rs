@@ -26,9 +26,8 @@ pub enum Cue<P: Protocol> {
     /// An intervention that happens a fixed delay after the first step at which the condition
     /// holds.
     Once(Condition<P>, Span, Intervention<P>),
-    /// A fault for the first message that matches the predicate. The string describes the fault in
-    /// the list of interventions, which is made before any message is sent. An example is "the
-    /// write to Clinic D is slow".
+    /// A fault for the first message that matches the predicate. The string describes it before
+    /// that message exists, as in "the write to Clinic D is slow".
     Sent(MessagePredicate<P>, MessageFault, String),
 }
 
@@ -129,8 +128,8 @@ impl<'m, P: Protocol> Moment<'m, P> {
 /// A part of the story. It waits for a trigger and then narrates what happened. If the trigger
 /// never occurs, the story says so.
 pub struct Beat<P: Protocol> {
-    /// The part's id, under which `Lesson::phrases` has its title. A pattern that declares no
-    /// phrases puts the displayed title here, which must then be true under all settings.
+    /// The id under which `Lesson::phrases` has the part's title. If the pattern has no phrases,
+    /// this is the title itself. The title must be true under all settings.
     pub title: &'static str,
     /// The trigger: returns the narration if the part occurs at this moment.
     pub when: fn(&Moment<'_, P>) -> Option<String>,

@@ -1,5 +1,5 @@
-//! Repairs a link that has passed through HTML: `&amp;` becomes `&` again, and `¢er=1`, where
-//! `&cent` was mistaken for an entity, becomes `&center=1`.
+//! Repairs a link that has passed through HTML. Decodes entities such as `&amp;`. Also restores
+//! parameters that were mistaken for an entity: `¢er=1` becomes `&center=1` again.
 
 /// The HTML entities for characters that occur in links, as (name, decoded text) pairs.
 const ENTITIES: &[(&str, &str)] = &[

@@ -49,8 +49,8 @@ pub fn length(text: &str) -> usize {
     text.len() - 2 * text.as_bytes().windows(3).filter(|three| is_escape(three)).count()
 }
 
-/// The name of a placeholder parameter that holds the start of a link longer than `LENGTH_MAX`. No
-/// pattern declares this parameter, so the user sees a complaint about the link.
+/// The name of a placeholder parameter that marks a link as too long. Its value is the start of the
+/// link. No pattern declares this parameter, so the user sees a complaint.
 pub(crate) const TOO_LONG: &str = "…";
 
 /// The fragment of a URL: the whole input of a run, plus the state of the view.

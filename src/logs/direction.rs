@@ -55,8 +55,8 @@ pub(super) fn role_of_word(word: &str) -> Role {
 /// receiving, and is also `Neither`.
 pub(super) fn role_of_text(text: &str) -> Role {
     let (mut rest, mut is_negated, mut is_lost) = (words(text), false, false);
-    let mut previous = "";
-    let mut before = "";
+    let mut last = "";
+    let mut second_last = "";
     while let Some(word) = rest.next() {
         let next = rest.clone().next().unwrap_or_default();
         match role_of_word(word) {
@@ -64,7 +64,7 @@ pub(super) fn role_of_text(text: &str) -> Role {
             // "Sent by" and "sent from" do not make the event a send: "The vote sent by A arrives"
             // is logged by the receiver.
             Role::Send if is_in(next, "by from") => {}
-            _ if is_planned(before, previous) => return Role::Neither,
+            _ if is_planned(second_last, last) => return Role::Neither,
             _ if is_negated || is_in(next, "failed fails failure timeout timed no nothing") => {
                 return Role::Neither;
             }
@@ -74,19 +74,19 @@ pub(super) fn role_of_text(text: &str) -> Role {
         // A negation applies only until the end of its clause, so "error, sends abort" is a send.
         let after = &text[word.as_ptr().addr() - text.as_ptr().addr() + word.len()..];
         is_negated = (is_negated || is_in(word, NEGATIONS)) && !after.starts_with([',', ';', '.']);
-        is_lost |= is_in(word, LOSSES) || (previous == "times" && word == "out");
-        (before, previous) = (previous, word);
+        is_lost |= is_in(word, LOSSES) || (last == "times" && word == "out");
+        (second_last, last) = (last, word);
     }
     if is_lost { Role::Neither } else { Role::Unknown }
 }
 
-/// Whether the two words before a verb say that the action is only planned, as "about to" and "will
-/// be" do. `previous` is the word directly before the verb, and `before` precedes it.
-pub(super) fn is_planned(before: &str, previous: &str) -> bool {
+/// Whether the two words before a verb say that the action is only planned, such as "about to" or
+/// "will be".
+pub(super) fn is_planned(second_last: &str, last: &str) -> bool {
     let is_modal = |word: &str| is_in(word, "will would shall should must");
-    is_modal(previous)
-        || (is_modal(before) && is_in(previous, "be now then soon"))
-        || (is_in(previous, "to") && is_in(before, PLANS))
+    is_modal(last)
+        || (is_modal(second_last) && is_in(last, "be now then soon"))
+        || (is_in(last, "to") && is_in(second_last, PLANS))
 }
 
 /// Returns the role that a field's value states. The value counts only if the field's name suggests

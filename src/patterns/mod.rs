@@ -36,9 +36,8 @@ pub fn catalog() -> Catalog {
 
 /// Returns the catalog with the exercises of all patterns, for the screens that list them all.
 ///
-/// `catalog` is not enough for those screens. In a release build of the page, it includes a
-/// pattern's exercises only once the pattern is loaded. That way, visitors who never open such a
-/// list do not download the other patterns' exercises.
+/// In a release build of the page, `catalog` has a pattern's exercises only once that pattern is
+/// loaded. This keeps the first download small.
 pub fn catalog_with_exercises() -> Catalog {
     all::<true>()
 }

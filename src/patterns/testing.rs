@@ -53,9 +53,8 @@ pub(crate) fn measure_and_check<L: Lesson>(link: &Link) -> Measured {
     run
 }
 
-/// Whether `property` was promised in this run, and held. Some faults void a guarantee, and such a
-/// run says nothing about it. Tests of random runs therefore count the runs for which this returns
-/// true, to be sure that enough of them tested the guarantee.
+/// Whether `property` was promised in this run, and held. Some faults void a guarantee, so random
+/// tests use this to count the runs that really tested it.
 pub(crate) fn is_upheld(run: &Measured, property: &str) -> bool {
     let held = |it: &Verdict| it.promised.is_ok() && it.standing == PropertyStatus::Held;
     run.verdicts.iter().any(|verdict| verdict.name == property && held(verdict))

@@ -35,8 +35,7 @@ impl Countdown {
     }
 }
 
-/// For each node, every change of its displayed timer: the event, and the timer after that event or
-/// `None` if there is none.
+/// The changes of each node's displayed timer, as pairs of an event and the new timer.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct CountdownHistory(Vec<Vec<(u32, Option<Countdown>)>>);
 

@@ -22,8 +22,8 @@ impl Session {
     /// Records the exercise in `progress` if the learner has solved it in this session. Opening a
     /// link to a solution does not count.
     ///
-    /// Nor does editing such a solution, unless the learner had already done as well alone:
-    /// `progress` must hold a solution that uses no more interventions than the link's.
+    /// An edited copy of such a solution counts only if the learner had already solved the exercise
+    /// alone, with no more interventions than the link used.
     pub fn record_solution(&self, progress: &mut Progress) {
         let Some((name, used)) = self.progress_key().zip(self.solution_cost()) else { return };
         let is_own = match self.authorship {

@@ -34,9 +34,8 @@ pub(super) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Prese
     lesson.presets().iter().filter(may_match).find(is_match)
 }
 
-/// Returns the event of the link's first command or fault, or `None` if the link has neither.
-/// Message faults do not count. If a guarantee is violated earlier than that, returns the event of
-/// the earliest violation instead.
+/// Returns the event of the link's first command or fault, or of the first violation if that is
+/// earlier. Returns `None` if the link has no command or fault. Message faults do not count.
 fn first_own_event(trace: &Trace) -> Option<u32> {
     let own = trace.acts.iter().filter(|planned| matches!(planned.source, Source::Link(_)));
     let is_visible = |event: &u32| trace.record(*event).kind != RecordKind::Fate;
@@ -48,8 +47,8 @@ fn first_violation(trace: &Trace) -> Option<u32> {
     (0..=trace.last()).find(|at| !trace.record(*at).breaks.is_empty())
 }
 
-/// Removes the story parts of an experiment's `trace` that come before `first_own_event`, or that
-/// repeat a part of the default run `story` with the same text and correct answer.
+/// Removes the story parts that add nothing to an experiment: those before `first_own_event`, and
+/// those that repeat the default run `story`. A repeat has the same text and correct answer.
 pub(super) fn drop_repeats(trace: &mut Trace, story: &Trace) {
     let first = first_own_event(trace).unwrap_or(0);
     trace.beats.retain(|part| part.at.is_none_or(|at| at >= first));

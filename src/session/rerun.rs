@@ -89,19 +89,16 @@ impl Session {
             let part = fresh.trace.beats.iter().find(|part| part.name == name);
             part.and_then(|part| part.at).is_some_and(|at| at < until)
         };
-        // Whether the reader has already seen this question's outcome, in the part of the old run
-        // that has now changed. The reader's answer is then marked as skipped, instead of being
-        // graded again in the new run.
-        let judged = |name: &str| {
+        // Do not grade an answer again if the reader has seen its outcome, and that part of the run
+        // has now changed. Mark the answer as skipped instead.
+        let has_stale_outcome = |name: &str| {
             let part = self.trace.beats.iter().find(|part| part.name == name);
             let answer = part.and_then(|part| part.predict.as_ref()?.answer);
             answer.is_some_and(|(_, event)| event >= until && event <= self.furthest_seen)
         };
-        let kept = self
-            .guesses
-            .iter()
-            .filter(|(name, _)| is_asked_before_change(name))
-            .map(|(name, guess)| (name, if judged(name) { &Guess::Skipped } else { guess }));
+        let kept = self.guesses.iter().filter(|(name, _)| is_asked_before_change(name)).map(
+            |(name, guess)| (name, if has_stale_outcome(name) { &Guess::Skipped } else { guess }),
+        );
         let mut guesses: SortedMap<&'static str, Guess> =
             kept.map(|(name, guess)| (*name, *guess)).collect();
         // Remember the answers of each run by its digest, so that undoing a change restores the

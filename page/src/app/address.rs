@@ -77,8 +77,7 @@ struct State {
     gesture: Option<(&'static str, f64)>,
     /// Whether a pointer is down. A drag counts as one gesture, however slow it is.
     is_pressed: bool,
-    /// Time in ms of the last pointer or key release that was allowed to write the address at once
-    /// (see `set_pressed`).
+    /// Time in ms of the last pointer or key release that `set_pressed` did not throttle.
     released_at: f64,
 }
 

@@ -31,10 +31,9 @@ impl App {
         // comparing long links below.
         let rerun = !Rc::ptr_eq(&next.trace, &session.trace);
         if let Action::Open(opened) = &action {
-            // Update the address only if the opened link keeps the run, but changes the notes or
-            // the current event. Such links come from the editor of notes and exercises, and from
-            // the list of the story's parts. A link from the address bar stays as the user typed
-            // it.
+            // A link from the address bar stays as the user typed it. The notes editor and the list
+            // of story parts also open links, which change only the notes or the current event.
+            // Write those to the address.
             let has_moved = || opened.at != Link::parse(&hash()).at;
             if !rerun && (next.link.notes != session.link.notes || has_moved()) {
                 self.address.replace_soon(&next.address());

@@ -64,7 +64,7 @@ pub struct App {
     /// Created once, so that components with unchanged properties are not re-rendered.
     send: Callback<Action>,
     go_history: Callback<i32>,
-    /// The run that an action on the open session leads to, while it is being computed.
+    /// The run that is being computed in response to an action.
     pending: Option<background_run::PendingRun>,
     /// The link to open next, while its pattern is loading or its run is being computed.
     loading: Option<navigation::Loading>,

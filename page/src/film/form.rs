@@ -28,7 +28,7 @@ impl Film {
         let with_range = |(from, to)| Settings { from, to, ..settings.clone() };
         let with_size = |size| Settings { size, ..settings.clone() };
         let with_format = |format| Settings { format, ..settings.clone() };
-        let event =
+        let event_field =
             |text: &'static str, test: &'static str, value: u32, set: fn(&mut Settings, u32)| {
                 let next = settings.clone();
                 let onchange = link.callback(move |event: Event| {
@@ -51,8 +51,8 @@ impl Film {
         html! {
             <div class="film" role="group" aria-label="A GIF or a video">
                 <div class="row">
-                    { event("From event", "film-from", settings.from, |it, at| it.from = at) }
-                    { event("to event", "film-to", settings.to, |it, at| it.to = at) }
+                    { event_field("From event", "film-from", settings.from, |it, at| it.from = at) }
+                    { event_field("to event", "film-to", settings.to, |it, at| it.to = at) }
                 </div>
                 <div class="row">
                     if follows {

@@ -10,8 +10,8 @@ use web_sys::File;
 pub enum Msg {
     /// Files were chosen or dropped.
     Files(Vec<File>),
-    /// The browser has loaded a file. Files that were chosen together form a selection. The fields
-    /// are `Selection::number`, the file's index in the selection, and its contents or an error.
+    /// The browser has loaded one of the chosen files. Holds the id of the batch of files, the
+    /// file's index in that batch, and its contents or an error.
     Read(u32, usize, Result<Source, String>),
     /// Parse the log for one more time slice.
     Slice,
@@ -25,7 +25,8 @@ pub enum Msg {
     Edit(RegexField, String),
     /// Parse the most recently opened files or pasted text again, with the current expressions.
     Reparse,
-    /// Assign this role to the column with this index in the current log, or to no column.
+    /// The user chose which column has a given meaning, such as the host. Holds the column's index,
+    /// or `None` if no column has that meaning.
     Column(Meaning, Option<usize>),
     /// The result of the regular expression search.
     Found(Result<Found, String>),

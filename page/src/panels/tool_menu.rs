@@ -13,7 +13,7 @@ pub(super) fn tool_menu(Props { panel, open, show, .. }: &Props, base: DefaultVi
     let tree = panel.session.trace.tree.map(Tool::Tree);
     let all = [Tool::Algorithm, Tool::Settings, Tool::Guarantees].into_iter().chain(tree);
     let all = all.chain([Tool::Inspect, Tool::Measure]);
-    let word = |which: Tool| {
+    let button = |which: Tool| {
         let (title, word) = which.label_and_id();
         let title = if which == Tool::Algorithm { base.label() } else { title };
         let is_open = *open == Some(which);
@@ -28,7 +28,7 @@ pub(super) fn tool_menu(Props { panel, open, show, .. }: &Props, base: DefaultVi
             </button>
         }
     };
-    html! { <nav class="menu" aria-label="Tools">{ for all.map(word) }</nav> }
+    html! { <nav class="menu" aria-label="Tools">{ for all.map(button) }</nav> }
 }
 
 /// An icon that shows whether any guarantee is broken so far.

@@ -28,9 +28,8 @@ pub fn Clock(props: &Props) -> Html {
     let clock = trace.dials.after(node, session.cursor);
     let now = trace.record(session.cursor).time;
     let setting: Setting = (clock.offset_us(), clock.rate_ppm());
-    // `preview_state` holds the setting that is previewed while the user turns the dial. Discard it
-    // when the run, the cursor or the node changes. Setting the clock, here or elsewhere, changes
-    // the run.
+    // The setting that is previewed while the user turns the dial. It is discarded when the cursor,
+    // the node or the run changes, which includes setting the clock.
     let preview_state = use_state(|| None::<Setting>);
     {
         let preview_state = preview_state.setter();

@@ -1,6 +1,6 @@
-//! The notices above the story: a link's invalid parts ("Not used as typed"), whether a shared run
-//! was reproduced, where a changed run differs from the previous one, and why a run ended early,
-//! such as at a limit.
+//! The notices above the story. They list a link's invalid parts ("Not used as typed"), and say
+//! whether a shared run was reproduced. They also show where a changed run differs from the
+//! previous one, and why a run ended early, such as at a limit.
 
 use crate::browser::href;
 use crate::panel::{Panel, event_button};

@@ -24,8 +24,8 @@ pub enum Slot<'s> {
     Draft,
     /// A backup of the draft for undo, made before the draft is replaced or an item is removed.
     PreviousDraft,
-    /// The fingerprint (a hash of the title and the questions) that the draft had when it was last
-    /// handed out.
+    /// The draft's fingerprint when it was last handed out. A fingerprint is a hash of the title
+    /// and the questions.
     HandedOut,
     /// The link of the opened worksheet with this fingerprint.
     Sheet(&'s str),

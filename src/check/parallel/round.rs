@@ -15,7 +15,8 @@ use std::ops::Range;
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
 use std::sync::{Mutex, MutexGuard};
 
-/// Lower bound on a round's size limit, so that rounds do not become tiny near the state limit.
+/// Minimum number of states in a round, if that many are waiting. Without it, rounds would become
+/// tiny near the state limit.
 const ROUND_MIN: u32 = 256;
 /// Number of states that a worker takes from its queue at a time.
 const CHUNK: u32 = 8;
@@ -53,8 +54,8 @@ impl Round {
 
     /// Selects the unexpanded states for the next round, and returns their number.
     ///
-    /// To avoid work beyond the state limit, it selects only about as many states as must be
-    /// expanded to reach that limit. It estimates that number from the last round's growth.
+    /// Near the state limit, the round shrinks so that the search does not overshoot by much. Its
+    /// size is estimated from the last round's growth.
     pub(super) fn advance(&mut self) -> usize {
         let known = self.tree.states();
         let (remaining, found) =

@@ -10,9 +10,10 @@ use crate::exercise::assignment::normalize_id;
 const SAMPLE: usize = 200;
 
 impl List {
-    /// Returns the index of the column of student IDs. A link to a student's personal variant of an
-    /// exercise contains their ID, which `claim` extracts. The column that matches these IDs in the
-    /// most rows wins. Ties are broken by the heading (`id_rank`).
+    /// Returns the index of the column of student IDs. This is the column that most often matches
+    /// the ID in the row's link. The heading breaks ties.
+    ///
+    /// `claim` extracts the ID from a link to a student's personal variant of an exercise.
     pub(crate) fn id_column(&self, claim: ClaimFn<'_>) -> Option<usize> {
         let sample = || self.hand_ins.iter().filter(|it| !it.cells.is_empty()).take(SAMPLE);
         let claims: Vec<Option<String>> = sample().map(|it| it.claim(claim)).collect();

@@ -1,7 +1,7 @@
 //! Judges a submitted link by replaying it against the lecturer's exercise, or the student's
-//! variant of it. Picks the link that counts if a row has several, finds identical solutions
-//! (`same_as`), and words rejections such as "no link found", "another exercise" and "made for the
-//! practice exercise".
+//! variant of it. If a row has several links, picks the one that counts. Also finds identical
+//! solutions (`same_as`). The rejection messages are here, such as "no link found", "another
+//! exercise" and "made for the practice exercise".
 
 use super::identity::is_same_id;
 use super::solution::{Solution, event_times};
@@ -17,8 +17,8 @@ use crate::run::trace::{Actor, Trace};
 use crate::sim::sorted::{SortedMap, sort_by_key};
 use std::rc::Rc;
 
-/// How many variants of each kind (practice and per-student) `Judge::cast` samples to find the
-/// nodes that a hand-in may name.
+/// Number of practice variants that `Judge::cast` samples for node names. It samples as many
+/// per-student variants.
 const CAST_SAMPLES: u32 = 12;
 
 /// The result for one link.

@@ -94,9 +94,9 @@ pub(super) fn rejoin(fields: &[Field], columns: Option<usize>, cast: &[Actor]) -
 /// Extends the link at `text[start..]` with the leading fields of `next` that continue it. Returns
 /// the number of appended fields.
 ///
-/// The first `spare` fields are appended even if they only possibly continue the link. `spare` is
-/// the number of fields that the record still has in excess of the header. It is unlimited if there
-/// is no header, or if the record has fewer fields than the header.
+/// A field that only possibly continues the link is appended if it is among the first `spare`
+/// fields. Callers pass the number of surplus fields in the record, or `usize::MAX` if that is
+/// unknown.
 fn extend(text: &mut String, start: usize, next: &[Field], spare: usize, cast: &[Actor]) -> usize {
     let pieces = pieces(next);
     let certain_count =

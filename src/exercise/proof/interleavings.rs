@@ -1,13 +1,13 @@
-//! Proves with up to 20,000 model checks that an exercise cannot be solved with n or fewer
-//! interventions. The exercise must ask the student to break a guarantee, and must allow only
-//! commands and message faults.
+//! Proves that an exercise cannot be solved within a given number of interventions, using up to
+//! 20,000 model checks. This works only if the goal is to break a guarantee, and the student may
+//! use only commands and message faults.
 //!
 //! The proof runs one model check for each possible sequence of commands. A sequence interleaves
 //! the exercise's own commands with commands that the student could add, with any arguments.
 //!
-//! In each check, a message may be lost, duplicated or delayed without limit, and a timer may fire
-//! at any moment. So if the guarantee holds in every check, no student can break it with n or fewer
-//! interventions.
+//! Each check covers all message faults: a message may be lost, duplicated or delayed without
+//! limit, and a timer may fire at any moment. The proof succeeds if the guarantee holds in every
+//! check.
 //!
 //! There is no proof for an exercise that allows other faults, such as crashes, because the checker
 //! would miss some possible runs. For example, a student can crash a node in the middle of a step.
@@ -50,7 +50,7 @@ struct Sequence {
 }
 
 impl<'e> Interleavings<'e> {
-    /// Returns `None` unless the checks cover every hand-in for `exercise`.
+    /// Returns `None` if a student could produce a run that the model checks would miss.
     pub(super) fn new(lesson: &dyn AnyLesson, exercise: &'e Exercise) -> Option<Self> {
         let values = lesson.params().resolve(&exercise.start.params).0;
         let Trace { verdicts, acts, complaints, cast, .. } = lesson.run_within(&exercise.start, 1);
@@ -59,9 +59,8 @@ impl<'e> Interleavings<'e> {
         if has_script || !complaints.is_empty() || !exercise.wrong.is_empty() {
             return None;
         }
-        // To model duplicates, a check keeps delivered messages in the network, so the network
-        // never becomes quiescent. A check can therefore prove only invariants, not guarantees
-        // about the end of a run.
+        // A check can prove only invariants, not guarantees about the end of a run. Its network
+        // never empties, because delivered messages stay there to model duplicates.
         let verdict = exercise.goals.iter().find_map(|goal| {
             let Goal::Break(name) = goal else { return None };
             let verdict = verdicts.iter().find(|it| it.id == Some(name) || it.name == name)?;

@@ -23,7 +23,7 @@ const KEYWORDS: &[&str] = &[
     "wait",
 ];
 
-/// A piece of a line, by how it is displayed.
+/// A piece of a line, classified for highlighting.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Token<'l> {
     /// A keyword, such as `if` or `send`.

@@ -94,8 +94,8 @@ fn a_log_may_begin_late_have_gaps_and_end_early() {
     );
     check(&["a 1", "b 1 a 9"], &[], &["3: it knows of event 9 of a, whose log ends with event 1"]);
     check(&["a 1", "b 1 x 9"], &[], &["3: its clock counts events of x, but this log has none"]);
-    // b has seen event 3 of a, which is not in the log. b's event must still come after event 1 of
-    // a.
+    // Host `b` has seen event 3 of `a`, which is not in the log. Its event must still come after
+    // event 1 of `a`.
     let execution = only_execution(&["a 1", "a 4", "b 1 a 3"].map(line).concat());
     assert_eq!(
         execution.trace.chain(1, 3).or(execution.trace.chain(1, 2)).map(|it| it.len()),

@@ -97,9 +97,8 @@ fn monitor(world: &Cluster) -> Option<&Monitor> {
     world.node(MONITOR).monitor()
 }
 
-/// Returns a copy of `detector` that computes φ correctly, for use as a reference. The copy has no
-/// mistake, and its `true-tail` rule is on, so it does not compute the tail probability as 1 − cdf.
-/// That difference rounds to 0 after a long silence, which makes φ infinite.
+/// Returns a copy of `detector` that computes φ accurately, for use as a reference. With the
+/// `true-tail` rule off, a rounding error would make φ infinite after a long silence.
 fn with_true_tail(detector: &FailureDetector) -> FailureDetector {
     let off = detector.off.without(Line::TrueTail.into());
     FailureDetector { mistake: Mistake::None, off, ..detector.clone() }
@@ -174,10 +173,9 @@ fn no_violation(world: &Cluster, is_relevant: fn(&Violation) -> bool) -> CheckRe
     violation.map_or(Ok(()), |violation| Err(broken::violation(violation)))
 }
 
-/// Checks where the gateway routes each service's traffic. If the monitor is not handling a failure
-/// of the service (an incident), the traffic must go to the service itself. If the gateway has
-/// confirmed the monitor's last routing order, the route must match that order. In any other case,
-/// every route is accepted.
+/// Checks that the gateway routes each service's traffic as the monitor last ordered. Normally,
+/// traffic goes to the service itself. While the monitor handles a failure, the route is checked
+/// only once the gateway has confirmed the order.
 fn follows_latest_order(_: &FailureDetector, world: &Cluster) -> CheckResult {
     let (Some(monitor), Node::Gateway(gateway)) = (monitor(world), world.node(GATEWAY)) else {
         return Ok(());

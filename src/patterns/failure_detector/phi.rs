@@ -19,8 +19,8 @@
 //! the relative error against a 40-digit reference is below 10⁻¹³. The φ functions are
 //! nondecreasing, and finite for finite arguments.
 //!
-//! Only `one_minus_cdf` is neither that accurate nor always finite, because it computes P as 1 −
-//! cdf. It exists to demonstrate that this loses all precision at φ = 16.
+//! The exception is `one_minus_cdf`. It demonstrates that computing P as `1 − cdf` loses all
+//! precision at φ = 16.
 
 use super::Model;
 use std::f64::consts::{LN_10, SQRT_2};

@@ -118,9 +118,8 @@ fn has_fresh_catalog(it: &Federation) -> CheckResult {
 
 // Checks of a result.
 
-/// Checks that every row comes from a sub-query. Also checks the version that each sub-query read:
-/// the source must really have had it, and it must not have been replaced before the reported
-/// `as_of`.
+/// Checks that every row comes from a sub-query. Each sub-query must have read a real version of
+/// its source, which had not yet been replaced at the reported `as_of` time.
 fn check_provenance(it: &Federation, world: &Cluster, result: &Answer) -> CheckResult {
     let history = world.history();
     for read in &result.reads {
@@ -187,9 +186,8 @@ fn check_complete(it: &Federation, world: &Cluster) -> CheckResult {
     let is_fresh = |result: &Answer, read: &Read| {
         it.freshness.is_none_or(|bound| result.finished_at.since(read.as_of) <= bound)
     };
-    // `result.absent` lists only sub-queries that no replica served. If a stale catalog makes the
-    // planner skip a needed source, there is no sub-query to list. Detect that case by comparing
-    // the rows with those of a single database.
+    // A stale catalog can make the planner skip a needed source, which `result.absent` does not
+    // record. Detect this by comparing the rows with those of a single database.
     let skipped = |result: &Answer| {
         !it.is_enabled(Line::ProveFirst) && it.check_result(result, world.history()).is_err()
     };

@@ -187,9 +187,8 @@ fn join_block(join: &Join, nested: &mut u32) -> Block {
     if !is_joinable(&left) {
         left = left.into_subquery(nested);
     }
-    // A left join must return NULL in all right-hand columns of an unmatched row. An expression
-    // that is inlined into the select list would be evaluated after the join and might not be NULL,
-    // so a right side with computed columns must become a subquery.
+    // In a left join, a right side with computed columns must become a subquery. Otherwise those
+    // columns would be computed after the join, and might not be NULL for an unmatched row.
     let computed = right.columns.iter().any(|(_, text)| text.kind != ExprKind::Plain);
     let pads_computed = join.kind == JoinKind::Left && computed;
     let clash = right.aliases.iter().any(|alias| left.aliases.contains(alias));

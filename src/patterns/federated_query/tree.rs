@@ -1,7 +1,6 @@
-//! Builds the **Plan** panel, which shows a query as a tree of operators. Each has its progress,
-//! node, output size, time and data age, and stale data is marked. Pass-through operators are
-//! hidden. The panel also lists estimates for alternative plans, and the planner's remarks except
-//! those about choosing a replica.
+//! Builds the **Plan** panel, which shows a query as a tree of operators. Each operator shows its
+//! progress, node, output size, time and data age. Stale data is marked, and pass-through operators
+//! are hidden. The panel also lists the planner's remarks and estimates for alternative plans.
 
 mod detail;
 mod memo;

@@ -20,9 +20,8 @@ pub struct Key {
     pub created_for: u32,
 }
 
-/// Shows the key as four hex digits that look random. The digits come from a serial number that
-/// encodes the purchase number, the attempt (up to 20) and the node (up to 4). Multiplying it by an
-/// odd constant scrambles it. The digits repeat only after 819 purchases.
+/// Shows the key as four hex digits that look random. They are a serial number, scrambled by an odd
+/// multiplier. The number has room for 20 attempts and 4 nodes, and wraps after 819 purchases.
 impl Display for Key {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let serial = 20 * u64::from(self.purchase.number - 1) + u64::from(self.created_for - 1);

@@ -19,14 +19,11 @@ choice! {
     }
 }
 
-/// Returns the delay distribution of each leg (kind of message). If all legs have the same
-/// distribution, the result has one element. Otherwise it has eight:
+/// Returns the delay distribution for each kind of message. If all kinds share one distribution,
+/// the result has one element.
 ///
-/// - Indexes 0–3 are write, acknowledgment, read and response, in that order.
-/// - Indexes 4–7 are the same four legs for messages to or from the nearby clinic.
-///
-/// Only `latency=wan` has a nearby clinic: the one replica whose messages do not take an extra 75
-/// ms. The other options use only indexes 0–3.
+/// Otherwise it has eight. Indexes 0–3 are write, acknowledgment, read and response. Indexes 4–7
+/// repeat these for `latency=wan`, in which one nearby clinic is spared the extra 75 ms.
 ///
 /// The parameters of the measured distributions are from table 3 of Probabilistically Bounded
 /// Staleness (PBS, Bailis and others 2012), with its rates per millisecond converted to means in

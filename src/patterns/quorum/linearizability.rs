@@ -18,9 +18,11 @@ type RegisterOp = Operation<RegisterCall<u32>, Option<u32>>;
 const INITIAL_VALUE_ID: u32 = 0;
 
 impl History {
-    /// Checks that the history is linearizable. The error describes a set of operations that has no
-    /// valid order, reduced as far as the checker can. If the history is too large to check, this
-    /// returns `Ok`, and [`within_limits`](History::within_limits) reports the limit.
+    /// Checks that the history is linearizable. The error describes a small set of operations that
+    /// has no valid order.
+    ///
+    /// Also returns `Ok` if the history is too large to check.
+    /// [`within_limits`](History::within_limits) reports that case.
     pub fn linearizable(&self) -> Result<(), String> {
         // Skip the check unless an operation just completed, because an invocation cannot break
         // linearizability. Also skip a history that is too long: its prefix was checked earlier.

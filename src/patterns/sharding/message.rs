@@ -35,8 +35,7 @@ pub struct Request {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// A Get or Add request. `version` is the version of the map (from carts to nodes) by which the
-    /// sender routed it.
+    /// A Get or Add request. `version` identifies the shard map that the sender used to route it.
     Ask {
         request: Request,
         version: u32,

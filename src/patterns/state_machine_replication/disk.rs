@@ -19,7 +19,7 @@ use super::state::{Disk, Health, Server, Write};
 use crate::sim::{Context, NodeId};
 use std::rc::Rc;
 
-/// Value of `unsaved` when the term, vote or snapshot changed but no log entry did.
+/// Value of `Server::unsaved` when the term, vote or snapshot changed but no log entry did.
 const NO_ENTRY: u32 = u32::MAX;
 
 impl Server {

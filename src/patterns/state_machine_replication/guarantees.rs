@@ -268,8 +268,8 @@ fn forward(raft: &Raft, world: &World<Raft>) -> Outcome {
 /// Checks that a higher term deposes a leader only for good reason: either a majority granted a
 /// PreVote for that term, or a majority no longer follows the leader.
 ///
-/// After a membership change, the candidate may count its majority in a different configuration.
-/// The check then requires a PreVote from only one node besides the candidate.
+/// After a membership change, the candidate's majority may have a different size. The check then
+/// accepts two PreVotes, including the candidate's own.
 fn not_deposed(raft: &Raft, world: &World<Raft>) -> Outcome {
     let Some((leader, term)) = world.history().deposed() else { return Ok(()) };
     let Some(deposed) = world.node(leader).server() else { return Ok(()) };
@@ -387,9 +387,8 @@ fn durable(raft: &Raft, world: &World<Raft>) -> Outcome {
     let voters = history.voters.unwrap_or(raft.initial_voters());
     let have = servers(raft, world).filter(|(id, server, _)| voters.has(*id) && has(server));
     let (have, nodes) = (have.count(), voters.count());
-    // After a membership change, the leader may have committed the entry under a configuration that
-    // is newer than `voters`. So do not require a majority of `voters`. Require only enough copies
-    // that every such majority includes at least one.
+    // After a membership change, the leader may have committed the entry under a newer
+    // configuration. So require only enough copies that every majority of `voters` includes one.
     let needed = if history.has_changed_voters() {
         nodes + 1 - voters.majority()
     } else {
@@ -402,8 +401,7 @@ fn durable(raft: &Raft, world: &World<Raft>) -> Outcome {
     }
 }
 
-/// Checks that a node that the leader has just made a voter has acknowledged at least part of the
-/// log.
+/// Checks that a newly promoted voter has acknowledged at least part of the log.
 fn copied(raft: &Raft, world: &World<Raft>) -> Outcome {
     let Some(leader) = world.history().changed_voters() else { return Ok(()) };
     let Some(server) = world.node(leader).server() else { return Ok(()) };

@@ -96,9 +96,9 @@ impl Raft {
     /// Handles the event stream's acknowledgment of all transitions before `next`.
     pub(super) fn handle_published(&self, s: &mut Server, next: u32, io: &mut Context<'_, Self>) {
         let Role::Leader(lead) = &mut s.role else { return };
-        let first = lead.published.is_none();
+        let is_first_ack = lead.published.is_none();
         lead.published = lead.published.max(Some(next));
-        if first {
+        if is_first_ack {
             self.publish(s, io);
         }
     }

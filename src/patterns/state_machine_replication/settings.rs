@@ -58,8 +58,8 @@ settings! {
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
         /// The mean one-way delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(8))), |it: &Values| it.span("delay");
-        /// A deliberately disabled rule. This setting dates from the first release, and `off` can
-        /// do the same. For example, `mistake=forget-vote` equals `off=vote-on-disk`.
+        /// The legacy way to switch off a rule. For example, `mistake=forget-vote` equals
+        /// `off=vote-on-disk`.
         mistake: Mistake = Param::mistake::<Mistake>().when(replicated),
             |it: &Values| if replicated(it) { it.choice("mistake") } else { Mistake::None };
         /// Lines of the algorithm that are switched off.

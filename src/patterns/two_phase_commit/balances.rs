@@ -1,6 +1,6 @@
-//! Computes the total money in the bank, at the start and now: the balances plus the changes that a
-//! transfer has yet to apply, such as money that a saga has debited but not credited. `transit.rs`
-//! counts the money that exists only in a message in flight.
+//! Computes the total money in the bank, at the start and now. Besides the balances, the total
+//! includes half-finished transfers, such as money that a saga has debited but not yet credited.
+//! `transit.rs` counts the money that exists only in a message in flight.
 
 use super::nodes::COORDINATOR;
 use super::participant::Bank;
@@ -70,9 +70,8 @@ pub fn total_money(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i6
     sum
 }
 
-/// Saga: returns the money in transit (debited but not yet credited) for each transfer that is open
-/// in the coordinator's log. An amount is negative if the debit has been compensated while the
-/// credit is still in effect. During that time, the balances exceed the initial total.
+/// Returns the money that each open saga has debited but not yet credited. The amount is negative
+/// if the debit has been undone but the credit has not.
 pub(super) fn money_in_transit(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,

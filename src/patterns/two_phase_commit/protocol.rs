@@ -78,9 +78,9 @@ impl Protocol for TwoPhaseCommit {
         history.record(now, who, note);
     }
 
-    /// Whether `message`, which is still in flight, may restore a violated guarantee, so that it is
-    /// too early to report the violation. That is the case if the message is the only record of a
-    /// balance change that `to` has yet to apply.
+    /// Whether a message in flight may still restore a violated guarantee. If so, the violation is
+    /// not reported yet. The message must be the only record of a balance change that its receiver
+    /// has yet to apply.
     ///
     /// Always false unless `protocol=none` or a rule is off. An intact protocol must not depend on
     /// a single message, so its violations are reported immediately.

@@ -49,8 +49,7 @@ settings! {
             } else {
                 1
             };
-        /// A deliberately disabled rule. `off` can disable the same rules, but this setting is
-        /// older, and its values keep the names that they had in the first release.
+        /// The legacy way to switch off a rule, kept for old links. `off` can do the same.
         mistake: Mistake = Param::mistake::<Mistake>(), |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);

@@ -59,8 +59,8 @@ pub(super) fn specs(lesson: &VersionVectors) -> Vec<CommandSpec> {
     all
 }
 
-/// Returns the largest amount that the form for `verb` suggests at `node`. Only a warehouse's
-/// shipment has such a limit, which is the warehouse's stock.
+/// Returns the cap on a command's suggested amount: a warehouse is not offered to ship more than
+/// its stock. Other commands have no cap.
 pub(super) fn largest_number(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,

@@ -1,6 +1,6 @@
-//! Syncing between warehouses: sending the record, resending it on a timer with random jitter until
-//! the peers acknowledge it, and handling a received record. ACKs are sent only if periodic syncs
-//! are on. `record.rs` merges the records, and `warehouse.rs` picks the reply.
+//! Syncs the stock record between warehouses. If periodic syncs are on, a warehouse resends its
+//! record on a timer with random jitter until each peer sends an ACK. `record.rs` merges the
+//! records, and `warehouse.rs` picks the reply.
 
 use super::algorithm::Line;
 use super::message::{CompareBy, Comparison, Message, Note, Revision, Timer};

@@ -1,6 +1,6 @@
-//! Splits the run of an exercise's author into two parts: the run in which students start, and the
-//! solution. The author marks each intervention as **Given** or **Solution**. This file also tracks
-//! which settings students may change, and the starting value of each such setting.
+//! Splits the run that an exercise's author built into the students' starting point and the
+//! solution. The author marks each intervention as **Given** or **Solution**. Also tracks which
+//! settings students may change, and their starting values.
 
 use super::Draft;
 use crate::link::Link;

@@ -55,9 +55,9 @@ fn is_kept(verdict: &Verdict) -> bool {
         && matches!(verdict.standing, PropertyStatus::Held | PropertyStatus::Reached(_))
 }
 
-/// Returns a goal that bounds a metric so that `solution` meets it and `start` does not. Only
-/// metrics that have a sentence in the pattern's `Statements` are considered. The others, such as
-/// message counts, change with every intervention.
+/// Returns a bound on a metric that `solution` meets and `start` does not. Skips metrics that the
+/// pattern's `Statements` do not describe. Those, such as message counts, change with every
+/// intervention.
 fn changed_metric(start: &Trace, solution: &Trace) -> Option<GoalRow> {
     solution.metrics.iter().find_map(|metric| {
         solution.statements().quantity(metric.name)?;

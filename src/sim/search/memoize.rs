@@ -27,10 +27,11 @@ use crate::sim::world::{Applied, Outcome};
 use std::cell::RefCell;
 use std::ops::Range;
 
-/// A state space whose moves can be memoized. Besides the history, a move may change three parts of
-/// a state: one node, the messages in flight (`mail`) and the remaining state (`rest`). The new
-/// `mail` must depend only on the old `mail`, the move, its time and its outcome at that node. The
-/// same holds for `rest`.
+/// A state space whose moves can be memoized. A move may change only one node, the history,
+/// `State::mail` and `State::rest`.
+///
+/// The new `mail` must depend only on the old `mail` and on the move, with its time and outcome.
+/// The same holds for `rest`.
 pub trait Local: Space {
     /// Returns the true time that the protocol sees during this move.
     fn when(&self, state: &State<Self>, mv: &Move<Self::Protocol>) -> Time;

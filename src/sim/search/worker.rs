@@ -108,9 +108,8 @@ impl<S: Space> Worker<S> {
         batch: &mut Batch,
     ) -> Option<(&'static str, String)> {
         let hash = self.hash(key);
-        // A state can be reached from several parents (origins), and the merge needs the earliest.
-        // A worker may expand states out of order. So a state that is already in the batch is
-        // skipped only if its origin there is earlier.
+        // Skip a state that is already in the batch only if it came from an earlier parent. The
+        // merge needs the earliest parent, and a worker may expand states out of order.
         let is_earlier = |at: u32| {
             let other = &batch.candidates[at as usize];
             other.hash == hash && other.origin < origin

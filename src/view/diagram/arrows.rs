@@ -1,7 +1,6 @@
 //! Draws the message arrows of the space-time diagram, with their draggable heads, the drag
-//! preview, and the labels "held" and "×2". For "Check a snapshot", it also marks each message that
-//! makes the chosen cut (a line across all lanes) inconsistent. `routes.rs` computes each arrow's
-//! path.
+//! preview, and the labels "held" and "×2". For "Check a snapshot", it marks the messages that make
+//! the snapshot inconsistent. `routes.rs` computes each arrow's path.
 //!
 //! An arrow is solid up to the playhead (the current playback position), and faint after it.
 
@@ -31,9 +30,8 @@ pub enum ArrowDetail {
     Plain,
 }
 
-/// Whether the arrival or loss of a message lies in the revealed part of the run (a story hides the
-/// events that the reader has not reached). If the message neither arrives nor is lost, returns
-/// whether the whole run is revealed.
+/// Whether the story has revealed the arrival or loss of `message`. If the message is still in
+/// flight at the end of the run, the whole run must be revealed.
 pub fn is_end_revealed(plot: &Plot<'_>, message: &Message) -> bool {
     match message.ending {
         Ending::Arrived(event) | Ending::Lost(event, _) => event <= plot.last_revealed,
@@ -170,9 +168,9 @@ pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
     let width = labels::text_width(&text, labels::SMALL, labels::Face::Mono);
     // Put the time label on the side of the receiver's lane that faces away from the sender, so
     // that the arrow does not cross it.
-    let up = if start.y > end.y { -8.0 } else { 16.0 };
+    let offset_y = if start.y > end.y { -8.0 } else { 16.0 };
     let middle = end.x.min(scale.right - width / 2.0).max(scale.left + width / 2.0);
-    let at = Point::new(middle, end.y + up);
+    let at = Point::new(middle, end.y + offset_y);
     shapes.push(Shape::text(at, Anchor::Middle, text, "dragged-time"));
     Some(Group {
         class: format!("letter dragged {}", labels::look_class(message.look)).into(),
@@ -201,11 +199,10 @@ pub fn note(plot: &Plot<'_>, message: &Message) -> Option<(Point, Shape, f64)> {
     fits.then(|| (at, Shape::text(at, Anchor::Middle, text, class), width))
 }
 
-/// Draws the parts of an arrow. They are clipped to the visible window, and faint to the right of
-/// the x-coordinate `now`.
+/// Draws the parts of an arrow, clipped to the visible window.
 struct Pen<'p> {
     plot: &'p Plot<'p>,
-    now: f64,
+    faint_from_x: f64,
     /// The x-coordinate at which the arrow is clipped on the right.
     until: f64,
     detail: ArrowDetail,
@@ -214,20 +211,20 @@ struct Pen<'p> {
 }
 
 impl<'p> Pen<'p> {
-    fn new(plot: &'p Plot<'p>, now: f64, detail: ArrowDetail) -> Pen<'p> {
+    fn new(plot: &'p Plot<'p>, faint_from_x: f64, detail: ArrowDetail) -> Pen<'p> {
         let until = plot.scale.right;
-        Pen { plot, now, until, detail, shapes: Vec::new(), hit_path: String::new() }
+        Pen { plot, faint_from_x, until, detail, shapes: Vec::new(), hit_path: String::new() }
     }
 
     /// Whether the whole arrow is in the past.
     fn has_ended(&self) -> bool {
-        self.now == f64::INFINITY
+        self.faint_from_x == f64::INFINITY
     }
 
     fn line(&mut self, points: &[Point], class: &'static str) {
         let (left, right) = (self.plot.scale.left, self.until);
-        let before = clip(points, left, right.min(self.now));
-        let after = clip(points, left.max(self.now), right);
+        let before = clip(points, left, right.min(self.faint_from_x));
+        let after = clip(points, left.max(self.faint_from_x), right);
         let later = match class {
             "arrow wait" => "arrow wait future",
             _ => "arrow future",

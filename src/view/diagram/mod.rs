@@ -3,13 +3,11 @@
 //! diagram for screen readers.
 //!
 //! A run can have ten thousand events, but the diagram must stay below [`ELEMENTS_MAX`] SVG
-//! elements. So the level of detail falls as more of a run becomes visible. First, the diagram
-//! omits the text that describes each event, and the chips (labels that show a node's new state).
-//! At the lowest level, it also omits individual arrows and events.
+//! elements. So the level of detail falls as more of a run becomes visible. Event descriptions and
+//! state labels are dropped first, then individual arrows and events.
 //!
-//! Every level still draws the current event and the playhead (the line that marks that event).
-//! Every level also draws crashes, partitions, violated properties and flags (labels for what a
-//! node announces).
+//! Every level shows the current event, crashes, partitions, broken guarantees, and the flags for
+//! what nodes announce.
 
 mod arrow_labels;
 mod arrows;
@@ -82,8 +80,8 @@ pub fn with_labels(
         Detail::Plain => draw_plain(&plot, &visible, &mut placer, &mut events),
         Detail::Dense => draw_dense(&plot, &visible, &mut placer, &mut events),
     }
-    // Bars lie underneath the events, so the bars' shapes are added first. But the bars are
-    // computed after the flags, so that the flags get the first choice of label positions.
+    // Bars are drawn underneath the events. They are laid out second, so that the events' labels
+    // get the first choice of position.
     let bars = bars::visible_bars(&plot);
     shapes.extend(bars::bars(&plot, &bars, &mut placer));
     shapes.extend(overlaps::bands(&plot));

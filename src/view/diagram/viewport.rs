@@ -16,8 +16,8 @@ const EVENTS_MIN: usize = 8;
 /// Minimum useful width of the window, in microseconds.
 const TIME_MIN_US: u64 = 40;
 
-/// Scales the window's width by `factor`, where less than 1 zooms in. The axis fraction `around`
-/// keeps its screen position, as far as the ends of the axis allow.
+/// Scales the window's width by `factor`. A factor below 1 zooms in. The point at `around` stays in
+/// place on screen, unless the window hits an end of the axis.
 ///
 /// This function allows windows that are too narrow to be useful. To prevent that, pass
 /// `factor.max(least_width(…) / (to − from))` as the factor.

@@ -286,15 +286,17 @@ fn label(
     let (from, to) = (marker.motion.from, marker.motion.to);
     let loops = marker.message.name.from == marker.message.name.to;
     let is_steep = (to.y - from.y).abs() > (to.x - from.x).abs() * 0.8;
-    // `over` and `under` are like `above` and `below`, but the label extends back toward the
-    // sender. On a flat path, they do not cover the path.
+    // These two positions extend back toward the sender, and stay clear of a flat path.
     let (back, behind) = if to.x > from.x { (2.0, Anchor::End) } else { (-2.0, Anchor::Start) };
-    let (over, under) = ((Point::new(back, up), behind), (Point::new(back, down), behind));
+    let (above_back, below_back) =
+        ((Point::new(back, up), behind), (Point::new(back, down), behind));
     let order = match (loops, is_steep) {
-        (true, _) if to.y > stage.ring.center.y => [below, right, left, above, under, over],
-        (true, _) => [above, right, left, below, over, under],
-        (false, true) => [right, left, above, below, over, under],
-        (false, false) => [above, below, over, under, right, left],
+        (true, _) if to.y > stage.ring.center.y => {
+            [below, right, left, above, below_back, above_back]
+        }
+        (true, _) => [above, right, left, below, above_back, below_back],
+        (false, true) => [right, left, above, below, above_back, below_back],
+        (false, false) => [above, below, above_back, below_back, right, left],
     };
     let bounds_at = |here: Point, (offset, anchor): &(Point, Anchor)| {
         let middle = match anchor {

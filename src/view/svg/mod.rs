@@ -15,9 +15,8 @@
 //! </svg>
 //! ```
 //!
-//! Many programs that open SVG files do not support style sheets, `paint-order` or font fallbacks.
-//! So all styling uses attributes, and a text's halo (its outline in the background color) is a
-//! second text element behind it.
+//! All styling uses attributes, because many SVG viewers do not support style sheets, `paint-order`
+//! or font fallbacks. For the same reason, a text's outline is a second text element behind it.
 
 mod cascade;
 mod palette;

@@ -1,6 +1,6 @@
-//! The final edits to the built `index.html`. Inserts the Content Security Policy, the list of wasm
-//! chunks and, for the progress bar, the size of the main wasm file (the engine). Also defers the
-//! preloads of the engine and its script until `static/boot.js` asks for them.
+//! The final edits to the built `index.html`. Inserts the Content Security Policy and the list of
+//! wasm chunks. Gives the progress bar the size of the engine, which is the main wasm file. Defers
+//! the engine's preloads until `static/boot.js` asks for them.
 
 use serde_json::{Value, json};
 

@@ -48,9 +48,8 @@ pub struct Builder {
     expanded: Option<usize>,
     /// A status message about the last change to the items, such as "Added item 3."
     status: String,
-    /// Whether to report everything that is missing. It starts as `false`, so that a new worksheet
-    /// shows no errors. It is set when the lecturer tries to hand out the worksheet, or opens one
-    /// that has items.
+    /// Whether to show errors for missing fields. A new worksheet hides them until the lecturer
+    /// tries to hand it out.
     is_checked: bool,
     /// The selector of the element to focus after the next render.
     focus: Option<String>,
@@ -189,9 +188,8 @@ impl Builder {
             return;
         }
         self.status = format!("Added item {}.", at + 1);
-        // A chapter or built-in exercise is already complete. So the focus stays on the button that
-        // added it, ready for adding the next one. Any other item has no title or only a generic
-        // one, so its form opens with the focus on the title.
+        // Open the form and focus the title, unless the item is a chapter or a built-in exercise.
+        // Those need no editing, so the focus stays on the button, ready to add another.
         let is_complete = matches!(item.kind, Kind::Chapter(_))
             || item.link().is_some_and(|link| link.exercise.is_some());
         self.expanded = (!is_complete).then_some(at);
@@ -221,9 +219,8 @@ impl Builder {
     fn replace(&mut self, sheet: Worksheet, status: String) {
         self.focus = Some("#items".to_string());
         if sheet.to_link() == self.sheet.to_link() && sheet == sheet.without_keys() {
-            // `sheet` is the current draft without its answer keys. This happens when the lecturer
-            // opens the students' link. Keep the draft, because replacing it would change nothing
-            // except to lose the keys.
+            // The lecturer opened the students' link to this same draft. Keep the draft, because
+            // the link lacks the answer keys.
             self.status = "This worksheet is already open.".to_string();
             return;
         }

@@ -199,8 +199,7 @@ impl History {
         Some(down.max(incarnation_raised_at).max(disturbed_at))
     }
 
-    /// Returns the record of the run's first crash, if the crashed member is `who` and `who` is
-    /// down.
+    /// Returns the run's first crash, if it hit this member and the member is down now.
     fn ongoing_crash(&mut self, who: NodeId) -> Option<&mut Crash> {
         let down = self.down.contains_key(&who);
         self.crash.as_mut().filter(|crash| crash.who == who && down)

@@ -61,9 +61,9 @@ pub fn params() -> Params {
     Config::settings()
 }
 
-/// Reads the SWIM settings. If a line of the algorithm is switched off, its setting is overridden
-/// to match: for example, `off=time-to-refute` sets `suspicion` to 0. This is needed because the
-/// suspicion timeout and the length of a run are derived from the settings.
+/// Reads the SWIM settings. Switching off a rule overrides the matching setting. For example,
+/// `off=time-to-refute` sets `suspicion` to 0. This keeps derived values correct, such as the
+/// suspicion timeout and the length of a run.
 pub fn read(values: &Values) -> Config {
     let off = off::<Line>(&RULES, values);
     let unless = |line: Line, value: u32| if off.meets(line.into()) { 0 } else { value };

@@ -110,8 +110,8 @@ impl Handler<'_, '_> {
         self.member.suspicions.insert(about, suspicion);
     }
 
-    /// Records an independent confirmation of a suspicion, which shortens the timeout and is
-    /// gossiped.
+    /// Records that another member confirms a suspicion. Shortens the timeout, and gossips the
+    /// confirmation.
     pub(super) fn confirm_suspicion(&mut self, update: Update) {
         let Update { about, by, .. } = update;
         let (now, tolerance) = (self.io.monotonic_now(), self.config().pause_tolerance());
@@ -120,10 +120,9 @@ impl Handler<'_, '_> {
         if suspicion.confirmations() >= suspicion.wanted || !suspicion.accusers.insert(by) {
             return;
         }
-        // The confirmation can move the deadline far into the past. `on_suspicion_timeout` would
-        // then see a late timer and wrongly conclude that this member was paused. To prevent that,
-        // increase `forgiven` (extra time that is added to the timeout), so that the deadline
-        // becomes the earlier of now and the old deadline.
+        // Do not let the confirmation move the deadline far into the past. The timer would seem
+        // late, and this member would wrongly conclude that it had been paused. Extend the deadline
+        // to the current time, but not beyond the old deadline.
         let timeout = suspicion.timeout();
         if now.since(suspicion.began).0 > timeout.0.saturating_add(tolerance.0) {
             suspicion.forgiven.0 += due.0.saturating_sub(timeout.0);

@@ -1,5 +1,5 @@
-//! Tests that the monitor does not conclude that it was paused when its clock only jumped forward,
-//! even if the jump is very small.
+//! Tests that the monitor does not mistake a forward jump of its clock for a pause, however small
+//! the jump.
 
 use super::{count, run};
 use crate::patterns::testing::assert_no_violations;
@@ -19,8 +19,8 @@ fn a_small_jump_forward_is_not_taken_for_a_pause_later() {
     }
 }
 
-/// An earlier release handled such a jump differently, so its shared links carry another digest
-/// (hash of the run). The mismatch must be reported as coming from an earlier release.
+/// An earlier release handled small clock jumps differently, so the digest in its shared links no
+/// longer matches. The lab must attribute the mismatch to that release.
 #[test]
 fn the_digest_of_such_a_run_is_from_an_earlier_version() {
     let trace = run("workload=empty&do=5200ms.clock.M.200ms,100%~5200ms.crash.S1");

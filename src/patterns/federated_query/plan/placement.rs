@@ -47,8 +47,8 @@ pub(super) enum PushdownMode {
     Everything,
     /// Push down only operations that make a source send less data. Sources do not join.
     ///
-    /// A bind join sends the join keys to a source to fetch only the matching rows. Unless one is
-    /// required, it is not used if it is slower than a hash join and saves no bytes.
+    /// Also avoid an optional bind join that is slower than a hash join and saves no bytes. A bind
+    /// join sends the join keys to a source to fetch only the matching rows.
     ShrinkingOnly,
 }
 
@@ -290,9 +290,12 @@ fn is_column_subset(columns: &[Named]) -> bool {
 }
 
 /// Returns whether no two branches can share a value of their partitioning column. Returns `false`
-/// if a branch has no such column, or if `holds` rejects that column's label.
-pub(super) fn have_disjoint_ranges(branches: &[Branch], holds: impl Fn(&Name) -> bool) -> bool {
-    let range = |branch: &Branch| branch.range.clone().filter(|(label, _)| holds(label));
+/// if a branch has no such column, or if `is_eligible` rejects that column's label.
+pub(super) fn have_disjoint_ranges(
+    branches: &[Branch],
+    is_eligible: impl Fn(&Name) -> bool,
+) -> bool {
+    let range = |branch: &Branch| branch.range.clone().filter(|(label, _)| is_eligible(label));
     let Some(ranges) = branches.iter().map(range).collect::<Option<Vec<_>>>() else { return false };
     (0..ranges.len())
         .all(|at| ranges[..at].iter().all(|other| are_disjoint(&ranges[at].1, &other.1)))

@@ -57,8 +57,8 @@ impl Expr {
     }
 }
 
-/// Evaluates AND (`decisive` is false) or OR (`decisive` is true), short-circuiting on the first
-/// operand that equals `decisive`.
+/// Evaluates AND or OR. `decisive` is the operand value that short-circuits: false for AND, true
+/// for OR.
 fn and_or(parts: &[Expr], decisive: bool, row: &[Value]) -> Result<Value, Error> {
     let mut result = Value::Boolean(!decisive);
     for part in parts {

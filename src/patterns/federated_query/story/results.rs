@@ -60,10 +60,10 @@ pub(super) fn wait_times(now: &Now, result: &Answer) -> Option<(Span, Span)> {
     Some((Span(latencies.sum()), result.finished_at.since(running.started_at)))
 }
 
-/// Returns the caption's remark on whether the sub-queries ran in parallel or sequentially. Only a
-/// complete result of at least three sub-queries gets one, and only without a cache or a central
-/// copy. A burst gets none, because the latency of its queries also includes waiting for each
-/// other.
+/// Returns the caption's remark on whether the sub-queries ran in parallel or sequentially.
+///
+/// The remark needs a complete result from at least three sub-queries, with no cache or central
+/// copy. It is omitted in a burst of queries, whose latencies include waiting for each other.
 fn parallelism(now: &Now, result: &Answer) -> Parallelism {
     let it = now.protocol;
     let is_alone = it.centralised == Switch::Off && it.workload != Workload::Burst;

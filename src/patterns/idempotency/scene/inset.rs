@@ -1,6 +1,6 @@
-//! Draws the scene's detail panel (the inset): a tally of the requests, charges and parcels for the
-//! customer's latest purchase, with wrong totals marked. With several customers, it is a bar chart
-//! of requests over time instead.
+//! Draws the scene's inset panel. It counts the requests, charges and parcels of the customer's
+//! latest purchase, and marks wrong totals. With several customers, it shows a bar chart of
+//! requests over time instead.
 //!
 //! A chapter can replace either with a table from `tables.rs`.
 

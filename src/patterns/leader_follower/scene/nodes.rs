@@ -17,8 +17,8 @@ use crate::sim::{NodeId, Status};
 
 /// The font size of a server's title.
 const TITLE_SIZE: f64 = 15.0;
-/// Each log entry is an address, drawn as a building in a box (its slot). In a slot of at least
-/// this height, the building is above its label instead of beside it.
+/// Minimum height of a log entry's box for drawing its building icon above the label. In a lower
+/// box, they are side by side.
 const TALL_SLOT: f64 = 46.0;
 
 pub(super) fn replica(view: &View<'_>, id: NodeId, replica: &Replica) -> Item {
@@ -143,20 +143,22 @@ fn placeholder(replica: &Replica, slot: Rect) -> Item {
         if is_awaited { (Color::Warn, Color::Warn) } else { (Color::Edge, Color::Soft) };
     let has_hourglass = is_awaited && slot.height >= TALL_SLOT;
     let is_wide = text::width("not yet", MIN_SIZE) + 12.0 <= slot.width;
-    // `lines` holds each line of text with its vertical offset. `drop` moves the text down to make
-    // room for the hourglass, and `scale` is the size of the hourglass.
-    let (lines, drop, scale): (&[(&str, f64)], _, _) = if is_wide {
+    // Each line of text comes with its vertical offset.
+    let (lines, text_offset, hourglass_scale): (&[(&str, f64)], _, _) = if is_wide {
         (&[("not yet", 0.0)], 14.0, 1.2)
     } else {
         (&[("not", -7.5), ("yet", 7.5)], 8.0, 0.8)
     };
-    let center = slot.center().offset(0.0, if has_hourglass { drop } else { 0.0 });
+    let center = slot.center().offset(0.0, if has_hourglass { text_offset } else { 0.0 });
     let label =
         |(content, y): &(&str, f64)| Shape::label(center.offset(0.0, *y), *content, MIN_SIZE);
     Item::new(if is_awaited { "awaited" } else { "missing" }, slot)
         .shape(Shape::rect(slot, 8.0).hollow().stroke(border, 1.5).dash(Dash::Dashed))
         .shapes(lines.iter().map(|line| label(line).fill(ink)))
-        .shapes(has_hourglass.then(|| Sign::Wait.shape(center.offset(0.0, -23.0), ink, scale)))
+        .shapes(
+            has_hourglass
+                .then(|| Sign::Wait.shape(center.offset(0.0, -23.0), ink, hourglass_scale)),
+        )
 }
 
 pub(super) fn manager(view: &View<'_>, id: NodeId, manager: &Manager) -> Item {

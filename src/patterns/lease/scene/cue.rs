@@ -1,9 +1,8 @@
 //! Flags, called cues, with which a story part adjusts the scene. Each one adds an explanation or
 //! hides a distraction.
 
-/// Hides two elements until the story introduces them. The timeline panel appears once the store
-/// has seen a token, and the store's gate (its fencing token check) appears once the store has
-/// accepted a write.
+/// Reveals the scene gradually. The timeline appears once the store has seen a token. The gate that
+/// depicts the fencing check appears once the store has accepted a write.
 pub(crate) const GRADUAL: &str = "gradual";
 /// Explains that the drawn key stands for the lease, and that its number is the fencing token.
 pub(crate) const TOKEN: &str = "token";

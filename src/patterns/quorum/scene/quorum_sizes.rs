@@ -37,7 +37,7 @@ const QUORUM_SIZES: [Line; 3] = [
     ),
 ];
 
-/// Returns the panel for the `CHOICES` cue, or `None` if that is not set.
+/// Returns the panel, if the current story part asks for it.
 pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let lines = ctx.shot.has_cue(CHOICES).then_some(&QUORUM_SIZES)?;
     let (frame, size) = match ctx.layout.room {

@@ -11,8 +11,8 @@ pub enum AppendCheck {
     Mismatch(Position),
     /// The follower's log has the entry that precedes the message's entries.
     Matches {
-        /// Index of the first entry not yet in the log. The log is replaced from there on. `None`
-        /// if all entries are already present, in which case even a longer log is unchanged.
+        /// Index of the first new entry, from which the log is replaced. `None` if all entries are
+        /// already present. The log then stays as it is.
         replace_from: Option<u32>,
         /// Index of the message's last entry. The log matches the leader's up to there.
         matched: u32,
@@ -80,7 +80,7 @@ pub fn conflict_hint(log: &Log, at: Position) -> Position {
 /// Returns the new nextIndex for a follower that has no matching entry at index `rejected` and sent
 /// `hint`. `matched` is the follower's matchIndex.
 ///
-/// The result goes back to `rejected` or further, but never to an entry that is known to match.
+/// The result is capped at `rejected`, and then raised to at least `matched + 1`.
 pub fn next_index(log: &Log, rejected: u32, hint: Position, matched: u32) -> u32 {
     let agree = match hint.term {
         0 => hint.index,

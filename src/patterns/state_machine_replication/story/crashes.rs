@@ -243,13 +243,13 @@ fn restart(now: &Now<'_>) -> Option<String> {
         Note::Back { term, entries } => {
             let server = now.world.node(who).server()?;
             let base = server.log.base().index;
-            let (term, at_once) = match now.protocol.replication {
+            let (term, mode_if_applied) = match now.protocol.replication {
                 Replication::Raft => (Some(*term), ReplayMode::AtOnce),
                 Replication::None => (None, ReplayMode::Again),
             };
             let replays = match *entries {
                 0 => ReplayMode::Nothing,
-                _ if server.applied > base => at_once,
+                _ if server.applied > base => mode_if_applied,
                 _ => ReplayMode::WhenCommitted,
             };
             Some(text::restart(who, term, *entries as usize, base, replays))
@@ -277,9 +277,8 @@ fn catch_up_method(now: &Now<'_>) -> Option<usize> {
     })
 }
 
-/// Returns the index of the last entry that the follower `who` has applied, or `None` unless it has
-/// caught up. A follower has caught up if it missed messages while it was down, and has now applied
-/// as many entries as the leader.
+/// Returns a follower's last applied index, if it has caught up after a crash. It must have missed
+/// messages while it was down, and now have applied as many entries as the leader.
 fn caught_up_index(now: &Now<'_>, who: NodeId) -> Option<u32> {
     let latest = now.world.history().leading.iter().max_by_key(|(_, term)| **term);
     let (leader, _) = latest.filter(|(leader, _)| **leader != who)?;

@@ -94,9 +94,10 @@ fn random_intervention(raft: &Raft, rng: &mut Rng) -> Intervention<Raft> {
     }
 }
 
-/// Plays run `number`. Returns the numbers of steps and committed entries, or the first violation.
-/// If `broken` is given, it names a mistake (a rule to break on purpose) and the only guarantee to
-/// check.
+/// Simulates the random run with seed `number`. Returns how many steps ran and how many entries
+/// were committed, or the first violation.
+///
+/// `broken` names a rule to break on purpose, and the only guarantee to check.
 fn play(number: u64, broken: Option<(&str, &str)>) -> Result<(u32, usize), String> {
     let mut rng = Rng::new(number);
     let (mut raft, mut query) = random_settings(&mut rng);

@@ -115,10 +115,9 @@ impl Layout {
         curve.line_to(end).resting_before_end(30.0)
     }
 
-    /// Returns a curve from `from` to `to` that bulges downward if `side` is 1, and upward if it is
-    /// −1.
-    fn arc(&self, from: Point, to: Point, side: f64) -> Track {
-        let bulge = side * if self.room == Room::Narrow { 50.0 } else { 76.0 };
+    /// Returns a curve between two points. It bulges down if `direction` is 1, and up if it is −1.
+    fn arc(&self, from: Point, to: Point, direction: f64) -> Track {
+        let bulge = direction * if self.room == Room::Narrow { 50.0 } else { 76.0 };
         Track::from(from).curve_to(from.offset(0.0, bulge), to.offset(0.0, bulge), to)
     }
 

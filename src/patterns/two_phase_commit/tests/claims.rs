@@ -47,7 +47,7 @@ fn claim_1_both_commit() {
     let trace = run(link("both-yes"));
     assert_eq!(balances(&trace), ["$1,500", "$3,500"]);
     assert_metrics(&trace, &[("committed", 1.0), ("aborted", 0.0), ("money", 5_000.0)]);
-    // Requested at 5 ms; the commit point is at 45 ms, after one round trip and two forced writes.
+    // Requested at 5 ms, the transfer commits 40 ms later, after one round trip and two fsyncs.
     assert_metrics(&trace, &[("commit_ms", 40.0), ("everywhere_ms", 50.0), ("in_doubt_ms", 60.0)]);
     assert_eq!(trace.end, End::Quiet);
     assert_no_violations(&trace);

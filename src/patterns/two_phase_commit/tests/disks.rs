@@ -24,9 +24,8 @@ fn disk_overrides(interventions: &str) -> Vec<(u64, NodeId, u64)> {
     interventions.split('~').filter_map(one).collect()
 }
 
-/// Returns the time at which a forced write becomes durable, in microseconds. `node` requested the
-/// write at `requested_at`. An override during the write changes its total duration, but cannot
-/// move its end into the past.
+/// Returns the time at which a forced write becomes durable, in microseconds. A `disk` intervention
+/// also changes the duration of a write in progress, but cannot move its end into the past.
 fn durable_at(requested_at: u64, node: NodeId, all_overrides: &[(u64, NodeId, u64)]) -> u64 {
     let overrides = all_overrides.iter().filter(|(_, target, _)| *target == node);
     let before = overrides.clone().rfind(|(time, ..)| *time < requested_at);

@@ -100,8 +100,7 @@ fn parts_that_cannot_occur_are_not_listed() {
     assert!(parts("mistake=no-locks").contains(&"broken-rule"));
 }
 
-/// Claim 12 in `about.rs`: a second transfer waits for a locked account. When it gets the lock, the
-/// story reports how long it waited.
+/// When a waiting transfer gets the account's lock, the story reports how long it waited.
 #[test]
 fn the_release_of_a_lock_is_narrated() {
     let caption = part_text(&run(link("waits-in-doubt")), "lock-free").expect("it is released");

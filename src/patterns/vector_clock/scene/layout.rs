@@ -1,6 +1,5 @@
-//! The scene's layout for each number of servers and each screen size: the servers and phones, the
-//! tracks on which messages travel, and the inset (the explanatory panel) if it fits. For some
-//! arrangements, the servers' coordinates are in `server_layout.rs`.
+//! Positions the scene's servers, phones, message tracks and inset panel, for each number of
+//! servers and each screen size. Some of the servers' coordinates are in `server_layout.rs`.
 //!
 //! The layout depends only on the settings and the room, which is the size of the drawing area:
 //! wide, presenting or narrow.

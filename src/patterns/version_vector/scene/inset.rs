@@ -1,6 +1,6 @@
-//! Draws the inset, the panel "History of the record" beside the warehouses. On top is the version
-//! history, with limited rows and columns and the labels "kept" and "overwritten". Below it is a
-//! conflict, a comparison of two vectors, or the recorded stock beside the true stock.
+//! Draws the inset panel "History of the record". Its upper part shows a limited number of recent
+//! versions, and marks them "kept" or "overwritten". Its lower part shows a conflict, a comparison
+//! of two vectors, or the recorded stock beside the true stock.
 //!
 //! `finding.rs` chooses what the lower part shows. Narrow screens use `narrow_inset.rs` instead.
 
@@ -46,8 +46,12 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     };
     let cards = versions::recent(ctx, finding.siblings());
     let graph = Graph::new(cards, finding.siblings(), rows, LANES_MAX);
-    let is_whole = graph.placed.first().is_some_and(|it| it.card.dot.is_none());
-    let title = if is_whole { "History of the record" } else { "Latest versions of the record" };
+    let starts_at_first_version = graph.placed.first().is_some_and(|it| it.card.dot.is_none());
+    let title = if starts_at_first_version {
+        "History of the record"
+    } else {
+        "Latest versions of the record"
+    };
     let border = if ctx.stock(id).accuracy == Accuracy::Wrong { Color::Bad } else { Color::Edge };
     let panel = Panel { ctx, id, frame, graph, scale };
     let below = match &finding {

@@ -117,8 +117,8 @@ pub fn person(at: Point) -> Vec<Shape> {
     ]
 }
 
-/// Draws a patient chart's note at the given size, with a warning sign if the text still fits
-/// beside it.
+/// Draws the allergy note of a patient's chart. An allergy gets a warning sign if both fit. If even
+/// the text does not fit, only the sign is drawn.
 fn note((note, is_blank): (&str, bool), at: Point, width: f64, height: f64) -> Shape {
     const SIGN: f64 = 24.0;
     let size = if width > 100.0 { NOTE_SIZE } else { SMALL };
@@ -130,7 +130,6 @@ fn note((note, is_blank): (&str, bool), at: Point, width: f64, height: f64) -> S
     } else {
         fit(note, max_width, size, Face::Sans)
     };
-    // If a note that is not blank does not fit, show only the warning sign.
     let is_icon_only = !is_blank && text_length > max_width;
     let has_icon = is_icon_only || !is_blank && text_length + SIGN <= max_width;
     let text = if is_icon_only { String::new() } else { text };
@@ -404,11 +403,14 @@ fn cylinder(at: Point, r: f64) -> Vec<Shape> {
     let (half_width, rim) = (r * 0.92, r * 0.36);
     let (top, low) = (at.y - r + rim, at.y + r - rim);
     let point_at = |x: f64, y: f64| Point::new(at.x + x * half_width, y);
-    // Returns the two Bézier control points for a half ellipse that starts at the left (`from` =
-    // −1) or right (`from` = 1) side at height `y`. `by` is their vertical offset.
-    let over = |from: f64, y: f64, by: f64| (point_at(from, y + by), point_at(-from, y + by));
-    let by = rim * 4.0 / 3.0;
-    let (up, down, foot) = (over(-1.0, top, -by), over(1.0, top, by), over(1.0, low, by));
+    // Returns the two Bézier control points of a half ellipse. `start_x` is −1 to start on the
+    // left, and 1 to start on the right.
+    let controls = |start_x: f64, y: f64, bulge: f64| {
+        (point_at(start_x, y + bulge), point_at(-start_x, y + bulge))
+    };
+    let bulge = rim * 4.0 / 3.0;
+    let (up, down, foot) =
+        (controls(-1.0, top, -bulge), controls(1.0, top, bulge), controls(1.0, low, bulge));
     let lid = PathData::default()
         .move_to(at.x - half_width, top)
         .curve(up.0, up.1, point_at(1.0, top))

@@ -133,9 +133,9 @@ impl<'s> Group<'s> {
         self.members().filter(move |(id, member)| member.phase == Phase::In && !is_down(*id))
     }
 
-    /// Returns the member that the inset is about: the one most recently involved in a crash,
-    /// pause, failed ping, suspicion, refutation, departure or restart. Before the first such
-    /// event, returns the member with the highest id.
+    /// Returns the member that the inset describes. This is the member involved in the latest
+    /// notable event, such as a crash, failed ping or refutation. Until then, it is the member with
+    /// the highest id.
     fn subject(&self) -> NodeId {
         let noted = self.shot.notes().iter().rev().find_map(|(event, node, note)| {
             let id = match swim_note(note)? {

@@ -1,6 +1,6 @@
 //! Predicate pushdown: moves each filter as close to the table scans as possible without changing
-//! the result. Decides when a filter must stay above a left join (the rule
-//! `filter-above-left-join`), and when it can be copied to the other side of a join.
+//! the result. Decides when a filter can be copied to the other side of a join. Also implements the
+//! rule `filter-above-left-join`, which keeps some filters above a left join.
 //! `plan/placement.rs` decides whether a source runs the filter.
 //!
 //! Whether a filter can move below an operator depends on the operator:

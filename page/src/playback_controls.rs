@@ -16,7 +16,7 @@ use patternscope::view::number;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// Every event gets a mark on the scrubber if the index of the last event is at most this.
+/// The scrubber marks every event in runs of up to this many events.
 const MARK_ALL: u32 = 80;
 /// Maximum number of marks on the scrubber. More could not be told apart.
 const MARKS_MAX: usize = 240;

@@ -14,8 +14,8 @@ use crate::sim::timed_checker::TimedChecker;
 ///
 /// # Panics
 ///
-/// If the check is timed, or its settings, commands or property are invalid. Unlike this function,
-/// [`describe_commands`](super::describe_commands) returns the error text for an invalid command.
+/// If the check is timed, or its settings, commands or property are invalid. To get an invalid
+/// command's error without a panic, use [`describe_commands`](super::describe_commands).
 pub fn begin<L: Lesson>(check: &Check) -> Box<dyn Checking> {
     let plan = plan::<L>(check);
     let Bounds { opening, crashes, restarts, drops, duplicates, mail, timers } = check.bounds;

@@ -157,11 +157,12 @@ impl Allowed {
             |code: &str| self.only.is_empty() || self.only.iter().any(|one| one == code);
         let list = |codes: &str| codes.split(',').all(&is_allowed);
         match verb {
-            // The entry names the nodes that may be cut off, so all other nodes must stay together
-            // on one side. With nodes A, B and C, an entry for A allows `split.A` and `split.B,C`,
-            // but not `split.B`. Nodes that the split does not list form one more side. Only the
-            // kinds of node that the entry names matter: if it names only servers, a client may be
-            // on any side.
+            // Only the entry's nodes may be cut off, so the others must stay on one side. With
+            // nodes A, B and C, an entry for A allows `split.A` and `split.B,C`, but not `split.B`.
+            // Nodes that the split omits form one more side.
+            //
+            // Other kinds of node are ignored: if the entry names only servers, a client may be on
+            // any side.
             "split" => {
                 let kind = |code: &str| cast.iter().find(|it| it.code == code).map(|it| it.kind);
                 let is_relevant = |code: &str| self.only.iter().any(|one| kind(one) == kind(code));
@@ -284,8 +285,7 @@ impl Spent {
         });
     }
 
-    /// Adds `refused`, if any: a violation of the budget that could only be detected by running the
-    /// link.
+    /// Adds a violation that was found only by running the link, if there is one.
     pub(super) fn with_violation(mut self, refused: Option<String>) -> Spent {
         self.refused.extend(refused);
         self

@@ -48,11 +48,9 @@ impl TraceBuilder<'_> {
         let start = self.times.and_then(|ns| ns.iter().min().copied()).unwrap_or(0);
         let mut records = vec![blank_record("The log begins.", RecordKind::Start)];
         let mut details = vec![EventDetails::default()];
-        // These variables hold record numbers. `record_of` has the record of each entry. `last` has
-        // the latest record at each host. `last_global` is the latest record that belongs to no
-        // host.
+        // These three variables hold record numbers. `record_of` is indexed by entry.
         let mut record_of: Vec<u32> = vec![0; self.entries.len()];
-        let mut last: Vec<u32> = vec![0; self.hosts.count];
+        let mut last_at_host: Vec<u32> = vec![0; self.hosts.count];
         let mut last_global = 0;
         let same = |a: &u32, b: &u32| {
             numbers.is_some_and(|numbers| numbers[*a as usize] == numbers[*b as usize])
@@ -71,7 +69,8 @@ impl TraceBuilder<'_> {
                 let number = records.len() as u32;
                 let us = self.times.map_or(0, |ns| ns[*at as usize].abs_diff(start) / 1_000);
                 let time = Time(us).max(records[records.len() - 1].time);
-                let latest = if is_global { &mut last_global } else { &mut last[host as usize] };
+                let latest =
+                    if is_global { &mut last_global } else { &mut last_at_host[host as usize] };
                 let before = Some(std::mem::replace(latest, number));
                 records.push(if is_global {
                     Record { time, before, ..blank_record(&entry.text, RecordKind::Fault) }

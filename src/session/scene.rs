@@ -11,9 +11,11 @@ impl Session {
         stage::scene(&self.trace, self.cursor, room, &self.direction())
     }
 
-    /// Returns the scene at this moment as a standalone SVG file, or the ring of cards for a
-    /// pattern without a scene for `room`. `Room::Presenting` first falls back to the wide scene.
-    /// `css` is the text of `static/drawing.css`.
+    /// Returns the scene at this moment as a standalone SVG file. `css` is the text of
+    /// `static/drawing.css`.
+    ///
+    /// A missing presenting scene falls back to the wide one. Without a scene, the file shows the
+    /// ring of cards.
     pub fn scene_svg(&self, room: Room, css: &str) -> String {
         let wide_fallback = || self.scene(Room::Wide).filter(|_| room == Room::Presenting);
         if let Some(scene) = self.scene(room).or_else(wide_fallback) {

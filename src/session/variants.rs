@@ -1,6 +1,6 @@
 //! The **Compare settings** table, which repeats the current run with other values of one setting.
-//! Decides which settings are offered and which is preselected, and orders the rows. Words the
-//! findings ("With every value, …"), and the remarks when a value changes other settings too.
+//! This module picks the offered and preselected settings, and orders the rows. It also writes the
+//! findings ("With every value, …") and the remarks on each value's side effects.
 //!
 //! Each column is one run, with the same seed, script and interventions. This example compares the
 //! values `off`, `hints` and `sloppy`:
@@ -138,8 +138,8 @@ impl Variants {
             let link = if here { link.clone() } else { link.clone().with_param(name, typed) };
             let (values, new) = params.resolve(&link.params);
             let others = params.iter().filter(|other| other.name != name);
-            let moved = others.filter(|other| values.get(other.name) != present.get(other.name));
-            let dependent_changes = moved.map(|other| {
+            let changed = others.filter(|other| values.get(other.name) != present.get(other.name));
+            let dependent_changes = changed.map(|other| {
                 let part = format!("{}=", other.name);
                 let why = new.iter().find(|why| why.part.starts_with(&part));
                 let now = || format!("{} is {}", other.label, other.text(values.get(other.name)));
@@ -193,9 +193,9 @@ impl Variants {
         names.filter(|name| *name != "seed").collect()
     }
 
-    /// Returns the parameter to compare by default. This is the pattern's suggestion `declared`
-    /// (from its `experiments.rs`), if it applies under `values`. Otherwise it is the first
-    /// applicable parameter of `Group::Pattern`, preferring one that is a choice.
+    /// Returns the parameter to compare by default. Among those that apply under `values`, it
+    /// prefers `declared`, the pattern's suggestion. Next comes the first choice parameter of
+    /// `Group::Pattern`, and then any parameter of that group.
     pub fn first(
         params: &Params,
         values: &Values,
@@ -272,8 +272,8 @@ impl Variants {
         let own = self.here().and_then(|at| self.all[at].outcome.as_ref());
         let own: &[_] = own.map_or(&[], |outcome| &outcome.unused);
         let unused = variant.outcome.iter().flat_map(|outcome| &outcome.unused);
-        // An intervention from the link that had no effect is always reported. Any other, such as a
-        // script line, is reported only if the current run does not have the same remark.
+        // Always report the link's own interventions that had no effect. Leave out a scripted one
+        // if it has no effect in the current run either.
         let reported = unused.filter(|one| matches!(one.0, Source::Link(_)) || !own.contains(one));
         variant
             .dependent_changes

@@ -257,12 +257,12 @@ impl<P: Protocol> Space for TimedChecker<P> {
         for (node, token) in state.rest.pending_fsyncs.keys().filter(|(node, _)| up(*node)) {
             moves.push(Move::Event(Event::Forced { node: *node, token: *token }));
         }
-        let mut before: Option<&Packet<P::Message>> = None;
+        let mut previous: Option<&Packet<P::Message>> = None;
         for (packet, _) in state.mail.keys() {
             let (from, to, message) = &**packet;
             // Identical messages are adjacent, sorted by deadline. Only the first needs a move,
             // because a move always takes the copy with the earliest deadline.
-            let is_duplicate = before.replace(packet) == Some(packet);
+            let is_duplicate = previous.replace(packet) == Some(packet);
             if is_duplicate || state.world.slot(*to).status == Status::Paused {
                 continue;
             }

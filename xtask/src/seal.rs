@@ -18,7 +18,7 @@
 //! 7. Add a `.br` and a `.gz` copy of each file (see `xtask/compress`).
 //!
 //! Under `trunk serve --release`, the page gets no service worker, which would serve stale code. It
-//! does get the Content Security Policy, so that violations show up early, with an exception for
+//! does get the Content Security Policy, so that violations show up early. That policy allows
 //! trunk's auto-reload script. Other development builds are left unchanged.
 
 mod bundle;

@@ -48,9 +48,8 @@ pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
     }
     installed?;
     report("Trunk builds the page and then prints the address to open.");
-    // Write the page to target/site. In dist/, this unoptimized, auto-reloading page could be
-    // mistaken for the release page. And target/serve holds cargo's artifacts, which would be lost
-    // because trunk empties its output folder on every build.
+    // Write the page to target/site. In dist/, it could be mistaken for the release page. In
+    // target/serve, trunk would delete cargo's artifacts on every build.
     let mut line = format!("serve --dist target/site --port {}", options.port);
     let version = cargo_install::version_of(&toolbox.shell, "trunk").unwrap_or_default();
     for folder in ignore_patterns(&version) {

@@ -45,8 +45,8 @@ impl EncoderClient {
 
 /// A worker that handles one request at a time. Dropping it terminates the worker.
 pub struct Worker {
-    /// Sends a message when called with a pattern name (empty here) and the message. Terminates the
-    /// worker when called without arguments.
+    /// `send("", message)` sends a message, and `send()` terminates the worker. The first argument
+    /// is a pattern's name, which the encoder does not need.
     send: Function,
     /// Resolves the promise of the pending request.
     waiting: Rc<Cell<Option<Function>>>,

@@ -19,8 +19,8 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Blob;
 use yew::Callback;
 
-/// Maximum number of pairs of consecutive frames that `sample` takes of each kind: those in which
-/// the event or caption changes, and those with only motion.
+/// Maximum number of frame pairs to sample from the changes of event or caption. The same limit
+/// applies to the pairs with only motion.
 const SAMPLES: usize = 5;
 
 /// A progress report of an export.
@@ -166,20 +166,20 @@ async fn sample(
     let (width, height) = settings.size.pixels();
     let begin = Command::Begin(width as u16, height as u16);
     encoder.execute(begin).await?;
-    let mut sum = 0;
+    let mut estimate = 0;
     let mut pairs = pictures.chunks(2);
     for (chosen, all) in chosen.iter().zip([&transitions, &moving]) {
         let mut changed = 0;
         for pair in pairs.by_ref().take(chosen.len()) {
             let before = file_size(&encoder.execute(Command::Add(&pair[0], 0)).await?);
             // The film's first frame is stored in full, so count the size of one full frame.
-            sum = if sum == 0 { before } else { sum };
+            estimate = if estimate == 0 { before } else { estimate };
             changed += file_size(&encoder.execute(Command::Add(&pair[1], 0)).await?) - before;
         }
-        sum += changed * all.len() / chosen.len().max(1);
+        estimate += changed * all.len() / chosen.len().max(1);
     }
     encoder.execute(begin).await?;
-    Ok(Some((encoder, sum)))
+    Ok(Some((encoder, estimate)))
 }
 
 async fn gif(

@@ -15,8 +15,8 @@ use patternscope::view::{Target, labels, number};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Limit on how far a scene is enlarged. Its smallest text may grow to this multiple of `text_px`,
-/// the minimum text size that is passed to `Fitted::new`.
+/// Maximum enlargement of a scene: its smallest text may grow to this multiple of the minimum text
+/// size.
 const ENLARGEMENT_MAX: f64 = 1.7;
 /// The length of a transition after a single step, in ms.
 const STEP_MS: f64 = 800.0;

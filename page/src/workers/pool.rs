@@ -72,10 +72,11 @@ impl Pool {
     /// Returns the index of the least busy worker. If all are busy and the limit allows it, spawns
     /// a new one. Returns `None` if jobs must run on the main thread.
     fn least_busy(&mut self) -> Option<usize> {
-        let busy = |at: usize| self.tasks.iter().filter(|task| task.worker == Some(at)).count();
-        let best = (0..self.workers.len()).min_by_key(|at| busy(*at));
+        let job_count =
+            |at: usize| self.tasks.iter().filter(|task| task.worker == Some(at)).count();
+        let best = (0..self.workers.len()).min_by_key(|at| job_count(*at));
         if self.is_main_thread_only
-            || best.is_some_and(|at| busy(at) == 0)
+            || best.is_some_and(|at| job_count(at) == 0)
             || self.workers.len() >= max_workers()
         {
             return best.filter(|_| !self.is_main_thread_only);
@@ -99,9 +100,8 @@ impl Pool {
         match task.worker {
             Some(at) => self.send(at, task.request.pattern(), &(number, Some(&task.request))),
             None => {
-                // The job's code is in a WebAssembly chunk that loads on demand. If it is already
-                // loaded, `when_loaded` calls back at once, while the pool is still borrowed. The
-                // timeout avoids that second borrow.
+                // Load the job's code from a timeout, to avoid borrowing the pool twice.
+                // `when_loaded` calls back at once if the code is already loaded.
                 let checks = format!("{}-checks", task.request.pattern());
                 let load = move || {
                     when_loaded(&checks, move |loaded| start_on_main_thread(number, loaded))

@@ -129,9 +129,8 @@ impl Bar {
         self.submission = storage::submission(sheet);
         let found =
             ctx.props().session.worksheet_item(sheet, &self.submission.student, self.opened);
-        // A student may open an item in a new tab, so recognize items in any tab. Chapters are the
-        // exception: in a tab that did not come from the worksheet, a chapter is more likely an
-        // ordinary visit to the lab.
+        // Items count in any tab, because a student may open one in a new tab. Chapters count only
+        // in the worksheet's own tab. Elsewhere, they are more likely an ordinary visit to the lab.
         let counts =
             |at: &usize| self.is_own_tab || !matches!(sheet.items[*at].kind, Kind::Chapter(_));
         self.shown = found.filter(counts);

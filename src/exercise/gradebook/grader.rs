@@ -17,8 +17,8 @@ use crate::worksheet::{Kind, Submission};
 
 /// Number of CSV records that are read in one step.
 const RECORDS_PER_STEP: usize = 50;
-/// Number of entries that are sampled to tell whether the list of hand-ins has student IDs. In each
-/// sampled entry, the ID from the list is compared with the ID in the entry's links.
+/// Number of hand-ins to sample when testing whether the list's student IDs match the IDs in the
+/// links.
 const SAMPLE: usize = 200;
 
 /// The source of the student IDs.
@@ -37,7 +37,7 @@ pub enum Ids {
 #[derive(Copy, Clone)]
 enum Phase {
     Reading,
-    /// Finding out whose IDs the worksheet hand-ins were made for.
+    /// Finding the student for whom each worksheet hand-in was made.
     Matching,
     Judging,
     /// Looking for copies among the answers to the task with this index.

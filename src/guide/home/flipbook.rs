@@ -67,9 +67,8 @@ impl Flipbook {
                 cel.until.get_or_insert(now);
             }
         };
-        // If a shape is unchanged since the last frame, keep its cel. Search for that cel only from
-        // `next` on, which is in front of the shapes handled so far. This keeps `cels` sorted from
-        // back to front for every frame.
+        // Reuse the cel of an unchanged shape. The search only moves forward, so that `cels` stays
+        // in back-to-front order for every frame.
         let mut next = 0;
         for (markup, opacity) in shapes {
             let is_same =

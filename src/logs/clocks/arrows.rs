@@ -13,8 +13,8 @@ use crate::logs::entry::excerpt;
 use crate::logs::notes::Notes;
 use crate::logs::time_slices::checkpoint;
 
-/// Maximum number of clock components to compare for one execution (one run recorded in the log).
-/// Once it is exceeded, redundant arrows are no longer removed.
+/// Maximum number of clock components to compare for one run in the log. Beyond it, redundant
+/// arrows are kept.
 pub(super) const WORK_MAX: usize = 200_000_000;
 
 impl EdgeFinder<'_> {
@@ -39,7 +39,7 @@ impl EdgeFinder<'_> {
             }
             // The possible senders, one for each count that has increased. Each is a tuple of the
             // other host, its new count, and the index of its entry with that count.
-            let mut advanced: Vec<(u32, u64, u32)> = Vec::new();
+            let mut senders: Vec<(u32, u64, u32)> = Vec::new();
             let (mut listed_hosts, mut decreased) = (0, None);
             let clock = std::mem::take(&mut self.clocks[at as usize]);
             for (other, count) in &clock {
@@ -53,7 +53,7 @@ impl EdgeFinder<'_> {
                 } else if *count > previous {
                     known_hosts += usize::from(previous == 0);
                     known[*other as usize] = *count;
-                    advanced.extend(self.find_sender(at, *other as usize, *count, notes));
+                    senders.extend(self.find_sender(at, *other as usize, *count, notes));
                 }
             }
             // A host that has disappeared from the clock counts as a decrease to 0.
@@ -76,7 +76,7 @@ impl EdgeFinder<'_> {
                     )
                 });
             }
-            self.connect(at, host, &advanced, (&*known, &mut *slots), notes);
+            self.connect(at, host, &senders, (&*known, &mut *slots), notes);
             before = Some(at);
         }
     }
@@ -113,25 +113,25 @@ impl EdgeFinder<'_> {
         None
     }
 
-    /// Adds an arrow to entry `at` from each possible sender in `advanced`. A sender gets no arrow
-    /// if another sender's clock already includes it (transitive reduction).
+    /// Adds an arrow to entry `at` from each of the possible `senders`. A sender gets no arrow if
+    /// another sender's clock already includes it (transitive reduction).
     ///
     /// Also reports a contradiction if a sender knows of an event that `at` does not.
     fn connect(
         &mut self,
         at: u32,
         host: usize,
-        advanced: &[(u32, u64, u32)],
+        senders: &[(u32, u64, u32)],
         (known, slots): (&[u64], &mut [u32]),
         notes: &mut Notes,
     ) {
-        let mut is_implied = vec![false; advanced.len()];
-        // `slots` maps a host to its 1-based position in `advanced`, or to 0 if it is not there.
-        for (index, (other, ..)) in (1..).zip(advanced) {
+        let mut is_implied = vec![false; senders.len()];
+        // `slots` maps a host to its 1-based position in `senders`, or to 0 if it is not there.
+        for (index, (other, ..)) in (1..).zip(senders) {
             slots[*other as usize] = index;
         }
         let mut contradiction = None;
-        for (other, _, from) in advanced {
+        for (other, _, from) in senders {
             if self.work > WORK_MAX {
                 break;
             }
@@ -144,12 +144,12 @@ impl EdgeFinder<'_> {
                 let index = slots[*third as usize] as usize;
                 if *count > known[*third as usize] {
                     contradiction = contradiction.or(Some((*from, *third, *count)));
-                } else if index > 0 && advanced[index - 1].1 == *count {
+                } else if index > 0 && senders[index - 1].1 == *count {
                     is_implied[index - 1] = true;
                 }
             }
         }
-        advanced.iter().for_each(|(other, ..)| slots[*other as usize] = 0);
+        senders.iter().for_each(|(other, ..)| slots[*other as usize] = 0);
         if let Some((from, third, count)) = contradiction {
             notes.add_contradiction(self.line(at), || {
                 format!(
@@ -161,7 +161,7 @@ impl EdgeFinder<'_> {
                 )
             });
         }
-        let arrows = advanced.iter().zip(&is_implied).filter(|(_, is_implied)| !**is_implied);
+        let arrows = senders.iter().zip(&is_implied).filter(|(_, is_implied)| !**is_implied);
         let arrow = |((_, _, from), _): (&(u32, u64, u32), &bool)| Edge {
             from: *from,
             to: at,

@@ -47,18 +47,16 @@ impl<'n> Origin<'n> {
     }
 }
 
-/// Chooses the host column in two cases where column names are not enough.
+/// Chooses a file's host column where the column names are not enough, unless one is already set.
 ///
-/// In the first case, the column with the most host-like name cannot be trusted. The next trusted
-/// column replaces it, or the file's name if there is none.
+/// If the most host-like column cannot be trusted, the next trusted one is used, or else the file's
+/// name.
 ///
-/// In the second case, the table is one of several files and has no host-like column. The file's
-/// name is used.
+/// If there are several files, one without a host-like column also uses its name.
 ///
-/// Neither case applies if the host column is already set, or if the text does not come from a
-/// file.
+/// A text that does not come from a file gets neither fallback.
 ///
-/// Whenever the host column ends up as `FILE_HOST`, this function fills it with the file's name.
+/// If the host column is `FILE_HOST`, it is filled with the file's name.
 pub(in crate::logs) fn choose(table: &mut Table, origin: Origin<'_>, notes: &mut Notes) {
     if table.host.is_none() && !matches!(origin, Origin::Text) {
         table.host = fallback_column(table, origin, notes);
@@ -102,9 +100,8 @@ fn reason_to_distrust(table: &Table, column: usize, origin: Origin<'_>) -> Optio
     }
     let rows = table.rows.iter().step_by(table.rows.len().div_ceil(SAMPLE).max(1) | 1);
     let is_sparse = 2 * rows.clone().filter(|row| is_blank(row.cell(column))).count() > rows.len();
-    // A mostly empty column is suspect, because a logger may add a host field to a few records for
-    // other purposes. The exception is a single file that is a table with a header, because its
-    // author chose the columns deliberately.
+    // Distrust a mostly empty column: a logger may use a host field for other purposes in a few
+    // records. A single file with a header is exempt, because its author chose the columns.
     (is_sparse && !(is_only_file && table.has_header)).then_some("most events lack it")
 }
 

@@ -1,6 +1,6 @@
 //! Infers what each column of a log means, from its name and a sample of the rows. Also chooses the
-//! columns from which the diagram's arrows are drawn. Request IDs are used only if there are no
-//! vector clocks, message IDs or receivers, which identify a message more exactly.
+//! columns from which the diagram's arrows are drawn. Vector clocks, message IDs and receivers are
+//! preferred to request IDs, which are less exact.
 
 use super::names::{AMBIGUOUS_NAMES, SENDERS, meanings};
 use super::{Columns, Meaning};

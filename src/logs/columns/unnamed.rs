@@ -24,25 +24,25 @@ impl Columns {
             is_in(&leaf(&self.names[*at]), "level lvl severity levelname stream")
                 || sample.values(*at).any(|it| is_in(it, "info debug warn warning error"))
         };
-        let recurs = |at: &usize| {
+        let looks_like_host = |at: &usize| {
             let is_full = sample.values(*at).count() == sample.0.len();
             is_full && !is_level(at) && (2..sample.0.len()).contains(&sample.distinct(*at))
         };
-        let mut free = self.indexes_of(Meaning::Other);
+        let mut unassigned = self.indexes_of(Meaning::Other);
         let varying: Vec<usize> =
-            free.iter().copied().filter(|at| sample.distinct(*at) > 1).collect();
-        // A column with the same value in every row makes a useless event text, so prefer the
-        // varying columns. If the host column is still unknown, do so only if at least two columns
-        // vary, so that one remains for the host.
+            unassigned.iter().copied().filter(|at| sample.distinct(*at) > 1).collect();
+        // Prefer a varying column, because a constant one makes a useless event text. But if only
+        // one column varies and the host is unknown, that column may be the host.
         let has_choice = varying.len() > usize::from(self.index_of(Meaning::Host).is_none());
-        let event = if has_choice { &varying } else { &free }.iter().copied().max_by_key(letters);
+        let event =
+            if has_choice { &varying } else { &unassigned }.iter().copied().max_by_key(letters);
         let event = event.filter(|_| self.index_of(Meaning::Event).is_none());
-        free.retain(|at| Some(*at) != event);
-        let host = free
+        unassigned.retain(|at| Some(*at) != event);
+        let host = unassigned
             .iter()
             .copied()
-            .find(recurs)
-            .or_else(|| free.iter().copied().find(|at| !is_level(at)));
+            .find(looks_like_host)
+            .or_else(|| unassigned.iter().copied().find(|at| !is_level(at)));
         let host = host.filter(|_| self.index_of(Meaning::Host).is_none());
         for (meaning, word, at) in [(Meaning::Host, "host", host), (Meaning::Event, "event", event)]
         {

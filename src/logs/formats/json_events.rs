@@ -16,9 +16,8 @@ use crate::logs::time_slices::{checkpoint, yield_now};
 
 /// Maximum nesting depth at which to look for the array of events inside an object.
 const NESTING_MAX: usize = 4;
-/// Maximum number of damaged objects to tolerate. Beyond this limit, each object must end on the
-/// line where it starts. Looking for the end of an unclosed object scans the rest of the file, so
-/// without the limit many such objects would take quadratic time.
+/// After this many damaged objects, each object must end on the line where it starts. This avoids
+/// quadratic time, because an unclosed object is scanned to the end of the file.
 const DAMAGED_MAX: usize = 8;
 /// Maximum size, in bytes, of an object whose syntax is validated. Validation cannot be split into
 /// time slices, so a larger object would block the page.

@@ -133,9 +133,9 @@ impl<'t> Object<'t> {
 
     /// Whether this object, found at `path`, looks like a vector clock such as `{"A": 2, "B": 1}`.
     ///
-    /// All values must be unsigned integers. That is enough if `path` is a known name for a clock.
-    /// Otherwise, every key must also be plausible as a host name. This rules out keys that contain
-    /// `date`, and known column names such as `time`, except for those of host columns (`server`).
+    /// All values must be unsigned integers. Unless `path` is a known name for a clock, the keys
+    /// must also look like host names. For example, `server` does, but `time` and `start_date` do
+    /// not.
     fn is_clock(&self, path: &str) -> bool {
         let is_known = |name: &str| rank(name).is_some_and(|(it, _)| it != Meaning::Host);
         self.0.iter().all(|(_, value)| value.parse::<u64>().is_ok())

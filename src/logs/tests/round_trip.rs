@@ -38,9 +38,8 @@ fn a_document_comes_back_as_the_same_diagram() {
         let execution = only_execution(&text);
         assert_consistent(&execution);
         let trace = without_pattern_details(trace);
-        // An imported trace is always drawn in full, whereas a simulated run is drawn in full only
-        // if the cursor is at its end. So for earlier cursors, compare with a copy of the run that
-        // counts as imported.
+        // A simulated run draws the events after the cursor as future, but an imported one does
+        // not. So for cursors before the end, compare with a copy that counts as imported.
         let as_imported = ImportedRun::of(&trace).trace();
         for axis in [Axis::Time, Axis::Steps] {
             let options = SpacetimeOptions { axis, to: 0.4, clocks: true, ..Default::default() };

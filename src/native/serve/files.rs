@@ -1,10 +1,10 @@
 //! Answers HTTP requests for `--serve` with the files in a folder. Handles compression (Brotli or
 //! gzip), browser caching (`Cache-Control` and `ETag`), and an in-memory cache of limited size.
 //!
-//! A slow client must never keep a file open. So each file is read completely into memory, and only
-//! one file is read at a time. Every request reads its file again, so the files of a new build are
-//! served at once. The server keeps a cache only so that unchanged content is compressed once, and
-//! so that responses share one copy of it.
+//! Files are read whole into memory, one at a time, so that a slow client never keeps a file open.
+//!
+//! Every request reads its file again, so a new build is served at once. The cache only avoids
+//! compressing or storing the same content twice.
 //!
 //! Brotli compression is too slow to run on demand, so a file is sent with Brotli only if the build
 //! has left a `.br` copy of it.

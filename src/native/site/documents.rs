@@ -47,9 +47,8 @@ pub(super) fn documents(catalog: &Catalog) -> Vec<Document> {
     patterns.chain(pages).collect()
 }
 
-/// Renders the home page's plain links to the static pages, because crawlers do not follow `#/`
-/// links. `guide::home` does not render them, because it also serves development builds, which have
-/// no static pages.
+/// Renders the home page's links to the static pages. Crawlers need them, as they do not follow
+/// `#/` links. `guide::home` leaves them out, because development builds have no static pages.
 pub(super) fn links(documents: &[Document]) -> Markup {
     html! {
         details.sources.documents data-test="documents" {

@@ -352,14 +352,15 @@ impl Lesson for FailureDetector {
 }
 
 impl FailureDetector {
-    /// Returns how long to keep running after the last intervention. This is long enough to detect
-    /// a failure (with a 50% margin), restart the service and receive its heartbeat. The detection
-    /// time is that of a monitor that has not measured any gap yet and uses its initial guesses.
-    /// The `probe` workload crashes a service by a timer, so that timer's delay is added.
+    /// Returns how long to keep running after the last intervention: long enough to detect a
+    /// failure, restart the service and receive its heartbeat.
+    ///
+    /// The detection time is estimated from the monitor's initial gaps, plus 50%. The `probe`
+    /// workload also waits for its timed crash.
     fn settling_time(&self) -> Span {
         let bootstrap = gaps::Gaps::around(self.heartbeat);
-        let needed = self.crossing(&bootstrap, self.threshold()).0;
+        let detection_us = self.crossing(&bootstrap, self.threshold()).0;
         let probe = if self.workload == Workload::Probe { self.after.0 } else { 0 };
-        Span(probe + needed * 3 / 2 + self.start.0 + self.heartbeat.0 * 2 + self.delay.0 * 10)
+        Span(probe + detection_us * 3 / 2 + self.start.0 + self.heartbeat.0 * 2 + self.delay.0 * 10)
     }
 }

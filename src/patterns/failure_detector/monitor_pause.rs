@@ -9,9 +9,9 @@ use super::watch::Corrected;
 use crate::sim::{Context, LocalTime, Span};
 
 impl FailureDetector {
-    /// Detects a pause of the monitor (an overdue timer) or a clock jump. If there was one, the
-    /// time since the monitor's last step does not count toward any service's silence. Returns
-    /// whether this correction was made, which never happens with the `own-pause` rule off.
+    /// Detects a clock jump, or a pause of the monitor, which shows as an overdue timer. The time
+    /// since the monitor's last step then does not count as silence. Returns whether it made this
+    /// correction. It makes none with the `own-pause` rule off.
     ///
     /// After a pause, timers are overdue and messages are waiting. In a real system the timer
     /// thread races with the receiving thread. Here the timers go first, which is the dangerous

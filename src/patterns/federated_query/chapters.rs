@@ -5,9 +5,7 @@
 //! is out of date. In chapter 2, a federated query reads the sources directly. In chapter 3, a
 //! source can be stale or missing.
 //!
-//! No chapter starts at time 0, because the page skips the beginning of every run of this pattern.
-//! The page opens a run either at the first query or at the moment when the first central copy is
-//! made.
+//! No chapter starts at time 0. The page skips ahead to the first query or the first central copy.
 
 use super::scene::cue::{LEGEND, PRICE, ROWS, SUB_QUERIES};
 use crate::draw::Color;

@@ -1,6 +1,5 @@
-//! Simulates stock prices, which move in small random updates and sudden jumps. A source's tables
-//! change with the prices, so this file also evaluates sub-queries as of a given update, and sums
-//! up a result's total value.
+//! Simulates stock prices, which move in small random updates and sudden jumps. Also evaluates a
+//! sub-query as of a given update, and computes a result's total value.
 //!
 //! Tables are not part of a node's state. A source stores only its price updates. On every read,
 //! the source's tables are derived from those updates and the run's random seed.

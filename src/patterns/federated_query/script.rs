@@ -1,5 +1,5 @@
-//! The default script, which is what happens without the learner's help: when the portfolio manager
-//! queries and sells, when a replica is cut off and reconnected, and how far prices fall.
+//! The default script, which runs without the learner's help. It times the portfolio manager's
+//! queries and her sale, a replica's cut connection, and a fall in prices.
 
 use super::cast::MANAGER;
 use super::message::Command;

@@ -61,8 +61,8 @@ pub(super) fn theory(settings: &Idempotency) -> Vec<Theory> {
 }
 
 /// Returns the predictions for one customer who makes up to A attempts. Each message is lost with
-/// probability p. An attempt needs its request and its reply, so it succeeds with probability q =
-/// (1 − p)².
+/// probability p. An attempt needs its request and its reply, so it succeeds with probability
+/// `q = (1 − p)²`.
 fn under_loss(settings: &Idempotency) -> Vec<Theory> {
     let every_attempt = |chance: f64| libm::pow(chance, settings.attempts.into());
     let p = f64::from(settings.loss) / 1_000.0;

@@ -44,10 +44,11 @@ pub(super) fn theory(config: &LeaderFollower) -> Vec<Theory> {
     }
 }
 
-/// Returns the predicted mean latency of a save. There are F followers, whose lags are exponential
-/// with mean L. On average, the first follower has the change after L/F. The second has it L/(F −
-/// 1) after the first, and so on. The request and the reply add one network hop each. If the leader
-/// waits for followers, their acknowledgment adds a third.
+/// Returns the predicted mean latency of a save.
+///
+/// Take F followers whose lags are exponential with mean L. On average, the first has the change
+/// after `L/F`, the second `L/(F − 1)` later, and so on. The request, the reply and any awaited
+/// acknowledgment add one network hop each.
 fn save_latency(config: &LeaderFollower) -> Theory {
     let (hop, lag, acks) = (HOP.as_ms(), config.lag.as_ms(), config.acks_needed());
     let wait: f64 = (0..acks).map(|done| lag / f64::from(config.followers() - done)).sum();

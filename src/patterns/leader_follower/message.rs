@@ -39,8 +39,8 @@ pub enum Message {
     NewLeader { epoch: u32, leader: NodeId },
 }
 
-/// Whether the leader is sending a log for the first time or resending it. They are distinguished
-/// because a run may end while only resends are in flight.
+/// Whether the leader is sending a log for the first time or resending it. Resends alone do not
+/// keep a run going.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Attempt {
     First,

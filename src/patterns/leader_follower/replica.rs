@@ -168,8 +168,8 @@ impl Replica {
     }
 
     fn schedule_resend(&self, config: &LeaderFollower, io: &mut Io<'_>) {
-        // Check the rule without calling `io.line`. That call would highlight the rule's line now,
-        // although the line runs only when the timer fires.
+        // Test `Line::Resend` directly. `io.line` would highlight that pseudocode line now,
+        // although it runs only when the timer fires.
         let resends = !config.off.meets(Line::Resend.into());
         if resends && self.lagging(config, io.me()).next().is_some() {
             io.arm(Timer::Resend, config.resend_interval());

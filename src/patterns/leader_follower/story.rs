@@ -20,8 +20,8 @@ pub(super) fn caption(now: &Now<'_>) -> Option<String> {
     })
 }
 
-/// The id and title of each story part. The third argument would be a hint on how to trigger the
-/// part. It is empty, so a part is listed only in runs where it occurs.
+/// The id and title of each story part. The hints are empty, so a part is listed only in runs where
+/// it occurs.
 pub(super) const PHRASES: &[Phrase] = &[
     phrase("saved", "A change is confirmed", ""),
     phrase("read-waits", "A read waits", ""),

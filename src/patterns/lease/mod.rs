@@ -1,6 +1,6 @@
 //! The lease pattern, in which only one node at a time may set the price of a stock. This file
-//! connects it to the lab: how long a run continues after the last intervention, which nodes are
-//! drawn as connected, and which depend on their own clocks.
+//! implements `Lesson`. It sets how long a run continues after the last intervention, which nodes
+//! are drawn as connected, and which nodes depend on their clocks.
 //!
 //! A lease is a right that expires (Gray and Cheriton 1989). Its holder may write, and may serve
 //! its cached copy of the price, without further coordination. If the holder goes silent, the

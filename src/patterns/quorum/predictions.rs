@@ -1,9 +1,9 @@
 //! The theoretical values that **Many runs** shows: the latencies and the chance of a fresh read.
 //! Decides under which settings they apply, and from how many random samples they are estimated.
 //!
-//! The predictions apply only to `workload=probe` with a single write, and without broken rules,
-//! write-back, anti-entropy or hints. Such a run waits for a fixed delay after the write is
-//! confirmed, and then makes one read. The read is fresh if it sees the write.
+//! The predictions apply only to `workload=probe` with a single write. That workload reads once, a
+//! fixed delay after the write is confirmed. The read is fresh if it sees the write. There is no
+//! prediction with broken rules, write-back, anti-entropy or hints.
 //!
 //! The predictions come from two models, and neither runs the protocol. If a request goes to a
 //! randomly chosen quorum (`contact=quorum`), a closed formula applies. If a request goes to all
@@ -132,14 +132,14 @@ fn simulate_wars(quorum: &Quorum, after: Span, runs: u32, mut each: impl FnMut(u
     for _ in 0..runs {
         sample_trips(0, &mut write);
         sample_trips(2, &mut read);
-        let saved = quorum_time(&write, quorum.w);
+        let confirmed_at = quorum_time(&write, quorum.w);
         let mut is_fresh = false;
         for (at, trip) in read.iter().enumerate() {
-            let has_it = saved + after.0 + trip.arrival >= write[at].arrival;
+            let has_it = confirmed_at + after.0 + trip.arrival >= write[at].arrival;
             is_fresh |= has_it & is_among_first(&read, at, quorum.r);
         }
         fresh += u32::from(is_fresh);
-        each(quorum_time(&read, quorum.r), saved);
+        each(quorum_time(&read, quorum.r), confirmed_at);
     }
     f64::from(fresh) / f64::from(runs)
 }

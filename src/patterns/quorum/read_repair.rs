@@ -11,10 +11,8 @@ use crate::sim::{Context, NodeId};
 impl Quorum {
     /// Read repair: sends the newest copy to every replica that replied with an older one.
     ///
-    /// `late` is set when this call handles a reply that arrived after the quorum, and names its
-    /// sender. Normally only that sender is repaired, because the others have been repaired
-    /// already. If the late reply has something newer than all other replies, the others are
-    /// repaired again.
+    /// `late` is the sender of a reply that arrived after the quorum. The other replicas were
+    /// repaired already, so they are skipped unless the late reply brings something newer.
     pub(super) fn repair(&self, op: &Op, late: Option<NodeId>, io: &mut Context<'_, Self>) {
         let newest = self.newest(op);
         let late_is_newest = late.is_some_and(|late| {

@@ -51,8 +51,7 @@ settings! {
         /// Delay between the last write and the read in the probe workload.
         after: Span, group(Group::More), range(|_| (0, 60_000_000)),
             default(|_| Value::Span(Span(0))), when(is_probe);
-        /// A deliberately disabled rule. Links from the first release use this setting instead of
-        /// `off`.
+        /// The legacy form of `off`, kept for links from the first release. It disables one rule.
         mistake: Mistake, group(Group::Mistake);
     }
     and {
@@ -118,7 +117,7 @@ choice! {
 }
 
 choice! {
-    /// A deliberately disabled rule. The `off` parameter can disable any rule of the algorithm.
+    /// The rules that the legacy `mistake` setting can disable. The newer `off` can disable any.
     pub enum Mistake with MISTAKE {
         None = "none";
         CountDuplicates = "count-duplicates";

@@ -101,9 +101,8 @@ fn settled(store: &Sharding, world: &World<Sharding>) -> Finding {
     Ok(())
 }
 
-/// Whether a change of the shard map (a node joining or leaving) is stuck. It is stuck if it is
-/// unfinished, and a node involved is not running or cannot reach another one. The coordinator
-/// counts as involved.
+/// Whether a node's unfinished join or leave is stuck. That happens if the coordinator or an
+/// involved node is not running, or if one of them cannot reach another.
 pub(super) fn is_blocked(world: &World<Sharding>) -> bool {
     let coordinator = coordinator(world);
     let involved = coordinator.map.involved().with(COORDINATOR);

@@ -1,6 +1,6 @@
-//! The record of which events the event stream has published, and how far each subscriber has
-//! consumed them. It detects events that are out of order. Most events report a change in the
-//! factory machine's status.
+//! Tracks the event stream, which mostly reports changes in the factory machine's status. Records
+//! what was published and how far each subscriber has consumed it. Detects events that are out of
+//! order.
 
 use super::message::Item;
 use super::text::broken;

@@ -105,10 +105,10 @@ fn replacement_cues(raft: &Raft, new: NodeId) -> Vec<Cue<Raft>> {
         let is_read = |now: &Now<'_>| is_answered(now, |ask| *ask == Action::Read);
         return vec![Cue::once(is_read, Span::ms(100), add(NodeId(0)))];
     }
-    let both = |id: NodeId| {
+    let add_and_remove = |id: NodeId| {
         let is_down = move |now: &Now<'_>| now.world.slot(id).status == NodeStatus::Down;
         let is_failover_reading = |ask: &Action| *ask == Action::Reading(Quantity::Temperature, 64);
-        let other = NodeId(u16::from(id.0 == 0));
+        let survivor = NodeId(u16::from(id.0 == 0));
         let is_added = move |now: &Now<'_>| {
             let commits = |note: &Note| matches!(note, Note::Committed { .. });
             let voters = now.world.history().voters;
@@ -118,7 +118,7 @@ fn replacement_cues(raft: &Raft, new: NodeId) -> Vec<Cue<Raft>> {
             Cue::once(
                 move |now| is_down(now) && is_answered(now, is_failover_reading),
                 Span::ms(100),
-                add(other),
+                add(survivor),
             ),
             Cue::once(
                 move |now| is_down(now) && is_added(now),
@@ -127,7 +127,7 @@ fn replacement_cues(raft: &Raft, new: NodeId) -> Vec<Cue<Raft>> {
             ),
         ]
     };
-    raft.initial_voters().iter().flat_map(both).collect()
+    raft.initial_voters().iter().flat_map(add_and_remove).collect()
 }
 
 /// Returns the number of answered requests for `ask`.

@@ -5,8 +5,8 @@
 //! The coordinator logs nothing, so a crash between the debits and the credits loses the money in
 //! transit.
 //!
-//! An audit is a transaction that only reads and sums the balances. Under the saga protocol, audits
-//! also run without a log at the coordinator, because losing an audit in a crash does no harm.
+//! A saga's audits use this coordinator too. An audit only reads and sums the balances, so losing
+//! one in a crash does no harm.
 
 use super::algorithm::Line;
 use super::coordinator::{Coordinator, Phase};
@@ -158,9 +158,8 @@ impl TwoPhaseCommit {
         io.send(COORDINATOR, answer);
     }
 
-    /// Returns the balance that the audit `tx` read, reconstructed from the log because other
-    /// transactions may have changed it since. Returns `None` if `tx` changed the balance instead
-    /// of only reading it.
+    /// Returns the balance that the audit `tx` read, or `None` if `tx` is not an audit. Replays the
+    /// log, because the balance may have changed since.
     fn balance_read(&self, bank: &Bank, tx: Tx) -> Option<i64> {
         let mut balance = self.balance;
         for record in bank.log.records() {

@@ -273,10 +273,9 @@ impl TwoPhaseCommit {
     /// Checks that the account can cover the change. If so, locks the account and logs PREPARED;
     /// otherwise logs REFUSED.
     ///
-    /// In both cases, the record is on disk before the vote is sent. That holds even under presumed
-    /// abort, where Mohan et al. do not force a participant's abort record. The reason is that here
-    /// the network may redeliver an old PREPARE after a crash. A node that had forgotten its no
-    /// vote could then vote yes, if it had received money in the meantime.
+    /// Either record is on disk before the vote is sent. A node that forgot its no vote in a crash
+    /// could otherwise vote yes to a redelivered PREPARE, if money had arrived in the meantime. So
+    /// REFUSED is forced even under presumed abort, unlike in Mohan et al.
     fn validate(
         &self,
         bank: &mut Bank,

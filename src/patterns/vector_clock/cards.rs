@@ -1,6 +1,6 @@
-//! A server's state, prepared for display: its card in **Inspect** (with the like count colored as
-//! right or wrong), the badge with its version vector, and the diagram's bar for a comment that it
-//! holds back. The labels are in `text/cards.rs`.
+//! Prepares a server's state for display: its card in **Inspect**, the badge with its version
+//! vector, and the diagram's bar for a held-back comment. The card colors the like count as right
+//! or wrong. The labels are in `text/cards.rs`.
 
 use super::crdt::GCounter;
 use super::history::expected_likes;
@@ -117,9 +117,9 @@ pub(super) fn card(lesson: &VectorClocks, world: &World<VectorClocks>, node: Nod
         rows.push(disk(words::LIKED_HERE, list(liked_here)));
     }
     for comment in feed.thread.comments() {
-        let answered = comment.answers.map(|dot| feed.thread.get(&dot));
-        let tone = if answered == Some(None) { Tone::Bad } else { Tone::Plain };
-        let text = words::comment(comment, answered);
+        let parent = comment.answers.map(|dot| feed.thread.get(&dot));
+        let tone = if parent == Some(None) { Tone::Bad } else { Tone::Plain };
+        let text = words::comment(comment, parent);
         rows.push(disk(&words::comment_name(comment), text).tone(tone));
     }
     for comment in held.values() {
@@ -144,9 +144,8 @@ pub(super) fn card(lesson: &VectorClocks, world: &World<VectorClocks>, node: Nod
         _ if count_tone == Tone::Good => Tone::Plain,
         _ => count_tone,
     };
-    // A server has two vectors. The event clock counts all events. It goes into the card's `cells`,
-    // and the diagram shows it on request. The version vector counts only likes and unlikes. It
-    // comes from `badge`, and the main view shows it.
+    // The card's cells show the event clock, which counts all events. The badge shows the version
+    // vector, which counts only likes and unlikes.
     let (line, cells, picture) = if lost {
         (words::DISK_LOST.to_string(), Vec::new(), None)
     } else {

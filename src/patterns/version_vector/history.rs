@@ -78,9 +78,8 @@ impl History {
         match what {
             WriteKind::Movement(delta) | WriteKind::Counted(delta) => {
                 if self.requests.insert(*op) {
-                    // If the `number-once` rule is off, a warehouse can reuse a dot that already
-                    // has a movement (a change in stock). Add to that movement instead of replacing
-                    // it.
+                    // Add instead of replacing, because a warehouse can reuse a dot if the
+                    // `number-once` rule is off.
                     let total = self.deltas.entry(*dot).or_insert(0);
                     *total = total.saturating_add(*delta);
                     self.add_to_counts(*op, *dot, *delta);
@@ -111,9 +110,8 @@ impl History {
         });
     }
 
-    /// Adds a clerk's delivery or shipment to every stock count (a count of the items on the
-    /// shelves) that was made while the clerk's request was in flight. The items had already moved,
-    /// so the count includes the change, although no warehouse had recorded it yet.
+    /// Adds a delivery or shipment to every stock count that was made while its request was in
+    /// flight. The items had already moved, so counting the shelves included the change.
     fn add_to_counts(&mut self, op: OpId, dot: Dot, delta: i64) {
         for count in self.stock_counts.iter_mut().filter(|count| count.in_flight.contains(&op)) {
             *count.included.entry(dot).or_insert(0) += delta;

@@ -1,5 +1,5 @@
 //! The metrics of a run, such as the time to converge, the error in the recorded stock and the
-//! bytes that syncs send, and the theoretical size of a record's vectors.
+//! bytes that syncs send. Also predicts the size of a record's vectors.
 
 use super::message::{Message, ShownStock};
 use super::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload, text};

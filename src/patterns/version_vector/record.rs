@@ -47,8 +47,7 @@ pub struct Record {
     pub warehouses: u16,
     /// The versions.
     pub kind: Kind,
-    /// The time of the last write in each vector entry, by the clock of the warehouse that owns the
-    /// entry. It is only used for pruning.
+    /// The local time of each warehouse's last write. Used only for pruning vector entries.
     pub ages: SortedMap<NodeId, LocalTime>,
 }
 
@@ -232,8 +231,8 @@ impl Record {
     }
 
     /// Returns the size of the version metadata in bytes: 12 for a timestamp and its writer, 12 per
-    /// vector entry, and 8 per time in `ages`. A version's dot is left out. It is also the id of
-    /// the stock change that created the version, so `Version::bytes` already counts it.
+    /// vector entry, and 8 per time in `ages`. Dots are left out, because `Version::bytes` counts
+    /// them as the ids of stock changes.
     pub fn vector_bytes(&self) -> u64 {
         let entries = |vector: &OrderedClock| 12 * vector.0.len() as u64;
         let tags = match &self.kind {

@@ -89,7 +89,7 @@ impl Drafts {
         }
         if !run.same_experiment(&draft.run) {
             draft.left.insert(&draft.run.notes);
-            draft.carry_role(&run);
+            draft.update_edited_given(&run);
         }
         draft.run = run;
     }
@@ -154,10 +154,10 @@ impl Draft {
         *self != Draft { run, left, sent, ..Draft::default() }
     }
 
-    /// Keeps an intervention marked as given (part of the exercise's starting run) when the author
-    /// edits it. The draft identifies given interventions by their text. So if the edited run
-    /// `next` changes exactly one intervention, this updates that text in the draft.
-    fn carry_role(&mut self, next: &Link) {
+    /// Keeps an edited intervention in the exercise's starting run. `given` lists those
+    /// interventions by their text, so the text must follow the edit. Applies only if `next`
+    /// changes exactly one.
+    fn update_edited_given(&mut self, next: &Link) {
         let (old, new) = (&self.run.acts, &next.acts);
         let edits: Vec<_> = old.iter().zip(new).filter(|(old, new)| old != new).collect();
         if let [(before, after)] = edits[..]

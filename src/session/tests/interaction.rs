@@ -126,7 +126,7 @@ fn comparing_two_events_reports_their_relation() {
     for relation in [Relation::Same, Relation::Before, Relation::After, Relation::Concurrent] {
         assert!(seen.iter().any(|it| it.0 == relation), "{relation:?}");
     }
-    // Apart from the event numbers, concurrent events share one sentence that no others have.
+    // All concurrent pairs get the same wording, and no other pair gets it.
     let (_, concurrent) = seen.iter().find(|it| it.0 == Relation::Concurrent).expect("a pair");
     for (relation, wording) in &seen {
         assert_eq!(wording == concurrent, *relation == Relation::Concurrent, "{wording}");

@@ -9,17 +9,17 @@ use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
 
 /// Draws the visible lanes.
 pub fn lanes(plot: &Plot<'_>) -> Vec<Shape> {
-    let mut of_node: Vec<Vec<&Stretch>> = vec![Vec::new(); plot.trace.cast.len()];
+    let mut faults_by_node: Vec<Vec<&Stretch>> = vec![Vec::new(); plot.trace.cast.len()];
     for stretch in &plot.trace.stretches {
         let node = match stretch.kind {
             StretchKind::Down(node) | StretchKind::Paused(node) => node,
             StretchKind::Skewed(node) | StretchKind::Slow(node) => node,
             StretchKind::Cut(_) => continue,
         };
-        of_node[node.index()].push(stretch);
+        faults_by_node[node.index()].push(stretch);
     }
     let shown = plot.lanes.all();
-    shown.map(|node| Shape::Group(lane(plot, node, &of_node[node.index()]))).collect()
+    shown.map(|node| Shape::Group(lane(plot, node, &faults_by_node[node.index()]))).collect()
 }
 
 fn lane(plot: &Plot<'_>, node: NodeId, stretches: &[&Stretch]) -> Group {

@@ -167,20 +167,20 @@ impl<'t> Plot<'t> {
     pub fn arrow_end_y(&self, message: &Message) -> f64 {
         let (from, to) = (self.lane_y(message.name.from), self.lane_y(message.name.to));
         // The signed distance in lanes. Node ids would not give it, as folded nodes have no lane.
-        let apart = ((to - from) / self.gap * 1_000.0).round() / 1_000.0;
+        let lanes_apart = ((to - from) / self.gap * 1_000.0).round() / 1_000.0;
         match message.ending {
             Ending::Lost(..) if message.name.from == message.name.to => to - self.loop_height(),
-            Ending::Lost(_, Loss::Down) => to - apart.signum() * self.stop_short_distance(),
+            Ending::Lost(_, Loss::Down) => to - lanes_apart.signum() * self.stop_short_distance(),
             Ending::Lost(..) if message.held.is_some() => self.held_y(message),
             Ending::Lost(..) => {
                 // End the arrow halfway to the receiver. If a third node's lane is there, stop a
                 // little earlier, or that node would seem to have lost the message.
-                let lanes = apart.abs() / 2.0;
+                let lanes = lanes_apart.abs() / 2.0;
                 let aside = if lanes >= 1.0 && lanes.fract() == 0.0 { 0.4 } else { 0.0 };
-                from + apart.signum() * (lanes - aside) * self.gap
+                from + lanes_apart.signum() * (lanes - aside) * self.gap
             }
             Ending::Open(None) if message.held.is_none() => {
-                to - apart.signum() * self.stop_short_distance()
+                to - lanes_apart.signum() * self.stop_short_distance()
             }
             Ending::Arrived(_) | Ending::Open(_) => to,
         }
@@ -254,8 +254,7 @@ impl<'t> Plot<'t> {
 }
 
 /// Returns the CSS class for an event's causal relation to the selected event, with a leading
-/// space. The opposite of `past` is `after`. The class `future` instead means "beyond the
-/// playhead".
+/// space. Later events get `after`, because `future` already means "beyond the playhead".
 pub fn relation_class(relation: Option<Relation>) -> &'static str {
     match relation {
         Some(Relation::Before) => " past",

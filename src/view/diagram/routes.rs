@@ -88,8 +88,8 @@ pub(super) fn arc(plot: &Plot<'_>, start: Point, target: Point, extent: Extent) 
     };
     let point = |k: u8| {
         let fraction = f64::from(k) / f64::from(STEPS);
-        let turn = fraction * until;
-        let up = 4.0 * turn * (1.0 - turn) * plot.loop_height();
+        let arc_progress = fraction * until;
+        let up = 4.0 * arc_progress * (1.0 - arc_progress) * plot.loop_height();
         Point::new(start.x + (target.x - start.x) * fraction, start.y - up)
     };
     (0..=STEPS).map(point).collect()

@@ -121,9 +121,8 @@ pub fn row(trace: &Trace) -> Option<Row> {
     if cards().any(pictures::fills_card) {
         return Some(Row::Picture);
     }
-    // Detect a log by its entries (cells with a group) or by its marks, such as a commit index.
-    // Entries alone are not enough, because only the first and the last state are examined. A log
-    // is empty at the start, and may be compacted into a snapshot at the end.
+    // Recognize a log by its entries or by its marks, such as a commit index. The first and last
+    // states may have no entries: a log starts empty, and may end as a snapshot.
     if cards().any(|card| !card.marks.is_empty() || has_groups(&card.cells)) {
         let written = cells().filter(|cell| cell.group.is_some()).map(log_strip::cell_text);
         let widest = written.map(|text| log_strip::cell_width(&text)).fold(0.0, f64::max);

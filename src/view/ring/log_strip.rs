@@ -235,13 +235,13 @@ impl MarkLayout<'_> {
         let names = mark_names(own());
         let mut shapes = Vec::new();
         for mark in own() {
-            let line = names.iter().position(|name| *name == mark.name).unwrap_or(0);
-            let Some(class) = CLASSES.get(line) else { continue };
+            let kind = names.iter().position(|name| *name == mark.name).unwrap_or(0);
+            let Some(class) = CLASSES.get(kind) else { continue };
             let to = self.extent_of(mark).1;
             if to == 0.0 {
                 continue;
             }
-            let y = self.left.y + HEIGHT + 2.5 + 3.0 * line as f64;
+            let y = self.left.y + HEIGHT + 2.5 + 3.0 * kind as f64;
             let (from, to) = (Point::new(self.left.x, y), Point::new(self.left.x + to, y));
             let changed = if mark.moved(strip.old) { " changed" } else { "" };
             shapes.push(Shape::Group(Group {
@@ -266,15 +266,15 @@ impl MarkLayout<'_> {
         };
         let mut tags: Vec<Tag<'_>> = Vec::new();
         for mark in others().filter(|mark| !is_implied(mark)) {
-            let (extent, line) =
+            let (extent, kind) =
                 (self.extent_of(mark), names.iter().position(|it| *it == mark.name));
-            let line = line.unwrap_or(0).min(1);
-            match tags.iter_mut().find(|tag| tag.extent == extent && tag.line == line) {
+            let kind = kind.unwrap_or(0).min(1);
+            match tags.iter_mut().find(|tag| tag.extent == extent && tag.kind == kind) {
                 Some(tag) => tag.marks.push(mark),
-                None => tags.push(Tag { extent, line, marks: vec![mark] }),
+                None => tags.push(Tag { extent, kind, marks: vec![mark] }),
             }
         }
-        sort_by_key(&mut tags, |tag| ((tag.extent.1 * 8.0) as i64, tag.line));
+        sort_by_key(&mut tags, |tag| ((tag.extent.1 * 8.0) as i64, tag.kind));
         let mut shapes = Vec::new();
         let mut end = self.room;
         for tag in tags.iter().rev() {
@@ -301,7 +301,7 @@ impl MarkLayout<'_> {
 struct Tag<'m> {
     extent: Extent,
     /// The kind of mark: 0 for the first name among the peers' marks, and 1 for any other.
-    line: usize,
+    kind: usize,
     marks: Vec<&'m Mark>,
 }
 
@@ -319,14 +319,14 @@ impl Tag<'_> {
     }
 
     fn prefix(&self) -> &'static str {
-        if self.line == 0 { "" } else { "›" }
+        if self.kind == 0 { "" } else { "›" }
     }
 
     fn shape(&self, at: Point, text: String, strip: &StripContent<'_>) -> Shape {
         let changed = self.marks.iter().any(|mark| mark.moved(strip.old));
         let titles: Vec<String> =
             self.marks.iter().map(|mark| format!("{} {}", mark.title(), mark.value)).collect();
-        let class = if self.line == 0 { "strip-mark other-0" } else { "strip-mark other-1" };
+        let class = if self.kind == 0 { "strip-mark other-0" } else { "strip-mark other-1" };
         let class = format!("{class}{}", if changed { " changed" } else { "" });
         Shape::Group(Group {
             class: class.into(),

@@ -28,7 +28,7 @@ pub fn element<'s>(shape: &'s Shape, paint: &dyn Fn(Color) -> String) -> Element
     let fill = ("fill", shape.fill.map_or_else(|| "none".to_string(), paint));
     let mut element = Element { tag: "path", attributes: vec![fill], text: None };
     let mut set = |name: &'static str, value: String| element.attributes.push((name, value));
-    let mut unit = 1.0;
+    let mut inverse_scale = 1.0;
     match &shape.geometry {
         Geometry::Rect(rect, radius) => {
             element.tag = "rect";
@@ -38,8 +38,8 @@ pub fn element<'s>(shape: &'s Shape, paint: &dyn Fn(Color) -> String) -> Element
             }
         }
         Geometry::Path { d, at, scale, degrees } => {
-            // The transform also scales the stroke's width and dashes. `unit` cancels that out.
-            unit = 1.0 / scale;
+            // The transform also scales the stroke's width and dashes, so cancel that out.
+            inverse_scale = 1.0 / scale;
             let (x, y) = (number(at.x), number(at.y));
             let mut transform = format!("translate({x} {y}) scale({})", hundredths(*scale));
             if *degrees != 0.0 {
@@ -60,14 +60,14 @@ pub fn element<'s>(shape: &'s Shape, paint: &dyn Fn(Color) -> String) -> Element
     }
     if let Some(stroke) = shape.stroke {
         set("stroke", paint(stroke));
-        set("stroke-width", number(shape.stroke_width * unit));
+        set("stroke-width", number(shape.stroke_width * inverse_scale));
         let pattern = match shape.dash {
             Dash::Solid => None,
             Dash::Dashed => Some([4.0, 4.0]),
             Dash::Dotted => Some([1.0, 7.0]),
         };
         if let Some(pattern) = pattern {
-            set("stroke-dasharray", pattern.map(|length| number(length * unit)).join(" "));
+            set("stroke-dasharray", pattern.map(|length| number(length * inverse_scale)).join(" "));
         }
     }
     element

@@ -10,9 +10,8 @@ use web_sys::HtmlInputElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// The points that the lecturer has entered, as raw text. They are keyed by student, item and
-/// answer, so they are kept when the class is graded again, but never apply to an answer that has
-/// changed.
+/// The points that the lecturer has typed, keyed by student, item and answer. They survive
+/// regrading unless the answer has changed.
 #[derive(Clone, Default)]
 pub(super) struct ManualPoints(pub(super) SortedMap<String, String>);
 

@@ -216,9 +216,8 @@ impl Grading {
         let is_open = listing.open == Some(at);
         let onclick = link
             .callback(move |_| Msg::List(Listing { open: (!is_open).then_some(at), ..listing }));
-        // The reasons for a student's points normally appear only when the row is expanded. The row
-        // itself shows them if only one question or exercise is graded, or if no answer is right
-        // and all have the same reason.
+        // Show the reasons without expanding the row if they are brief: there is only one graded
+        // item, or all items missed for the same reason.
         let shows_reasons = book.items.len() == 1
             || student
                 .grades

@@ -49,8 +49,8 @@ pub enum Msg {
     Metric(String),
     /// Vary this parameter, or none if the name is empty.
     Vary(String),
-    /// The user chose what happens in each run. Holds the value of the chosen option. An empty
-    /// value keeps the story's scripted interventions, and any other value leaves them out.
+    /// The selected workload. Empty keeps the story's interventions, and any other value leaves
+    /// them out.
     Workload(String),
 }
 
@@ -86,8 +86,8 @@ impl Component for Surveys {
     }
 
     /// Discards the surveys that no longer apply. A new pattern discards all of them. A new run
-    /// discards only the survey of the current settings. That survey is kept too if it already
-    /// covers the new run, with any seed.
+    /// discards the survey of the current settings, unless that survey covers the run with some
+    /// seed.
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
         let link = ctx.props().session.link.experiment();
         if link == self.link {
@@ -279,9 +279,8 @@ impl Surveys {
         }
     }
 
-    /// Returns a link for measuring without the story. It is the current link without
-    /// interventions, and with the pattern's workload for measurements in place of the story's
-    /// script. Returns `None` if that workload would change no setting.
+    /// Returns the current link with the pattern's measuring workload and no interventions. Returns
+    /// `None` if that workload would change no setting.
     fn link_without_story(&self, session: &Session) -> Option<Link> {
         Survey::bare(&self.link, session.declared.study.measure)
     }

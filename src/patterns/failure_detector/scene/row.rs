@@ -1,5 +1,5 @@
 //! The data that the scene shows for one service: its true state, its color, and the monitor's view
-//! of it, including the alarm color and the number of heartbeats that are shown as hearts.
+//! of it. That view has the alarm color and the last few heartbeats, which are drawn as hearts.
 
 use super::{DetectorShot, Outage};
 use crate::draw::{Color, Sign, things};

@@ -121,9 +121,8 @@ impl Handler<'_, '_> {
         }
     }
 
-    /// Pings a member that is listed as dead, so that the two sides of a healed partition
-    /// reconnect. It may instead ping a seed (a node through which members join) that is not in the
-    /// membership list. A missing ack has no effect.
+    /// Pings a member that is listed as dead, so that a healed partition reconnects. It may instead
+    /// ping an unlisted seed, a node through which members join. A missing ack has no effect.
     ///
     /// With m members in the list, this happens once every m periods. The memberlist and Serf
     /// libraries have similar mechanisms, but the SWIM paper has none.

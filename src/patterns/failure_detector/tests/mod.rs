@@ -130,10 +130,9 @@ fn claim_2_a_timeout_is_wrong_where_phi_adapts() {
     assert!(adapts * 5.0 < fixed, "φ {adapts}, timeout {fixed}");
 }
 
-/// Each pair of experiments compares two detector settings on the same heartbeats. A false alarm
-/// restarts the service, so the heartbeats are identical only until the first false alarm. The
-/// experiments' descriptions say when that alarm occurs. `tenths` is that moment, in tenths of a
-/// second.
+/// Each pair of experiments compares two detector settings on the same heartbeats, until a false
+/// alarm restarts the service. Also checks the time of that alarm, which the descriptions state to
+/// a tenth of a second.
 #[test]
 fn heartbeats_are_the_same_until_the_first_false_alarm() {
     let heard = |id: &str, until: Time| -> Vec<(Time, NodeId)> {

@@ -61,8 +61,8 @@ pub fn format_level(level: f64) -> String {
     if level.is_finite() { format!("{level:.1}") } else { "∞".to_string() }
 }
 
-/// Formats 10^φ, rounded to three significant digits: "1,000" for φ = 3. One in that many gaps
-/// between heartbeats is expected to be so long that the suspicion level reaches `phi`.
+/// Formats 10^φ, rounded to three significant digits. For φ = 3 this is "1,000": one heartbeat gap
+/// in 1,000 should be long enough to reach that level.
 pub fn odds(phi: f64) -> String {
     let precision = libm::pow(10.0, libm::floor(phi) - 2.0).max(1.0);
     let odds = libm::round(libm::pow(10.0, phi) / precision) * precision;
@@ -306,9 +306,8 @@ pub fn suspect_was_alive(service: NodeId) -> String {
     )
 }
 
-/// Describes the end of the recovery, with the downtime of each affected service. The text names
-/// the moment `at`. It therefore stays true if a service crashes later, while the text is still
-/// shown.
+/// Describes the end of the recovery, with the downtime of each affected service. The text includes
+/// the time, so that it stays true after a later crash.
 pub fn restored(at: Time, waited: &[(NodeId, Span)]) -> String {
     let waited: Vec<String> =
         waited.iter().map(|(service, span)| format!("{span} for {}", name(*service))).collect();

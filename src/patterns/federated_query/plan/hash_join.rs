@@ -78,9 +78,9 @@ impl HashJoin {
             self.built += 1;
             let at = right.len() - self.built;
             if key_of(&self.keys.1, &right[at], &mut key)? {
-                let number = self.index.intern(&key);
+                let key_id = self.index.intern(&key);
                 self.first.resize(self.index.len(), 0);
-                self.next[at] = std::mem::replace(&mut self.first[number], at as u32 + 1);
+                self.next[at] = std::mem::replace(&mut self.first[key_id], at as u32 + 1);
             }
         }
         while self.probed < left.len() {
@@ -89,8 +89,8 @@ impl HashJoin {
             }
             let row = &left[self.probed];
             let has_key = key_of(&self.keys.0, row, &mut key)?;
-            let number = if has_key { self.index.find(&key) } else { None };
-            let pairs = self.emit_matches(row, right, number, out)?;
+            let key_id = if has_key { self.index.find(&key) } else { None };
+            let pairs = self.emit_matches(row, right, key_id, out)?;
             *budget = budget.saturating_sub(1 + pairs);
             self.probed += 1;
         }
@@ -98,16 +98,15 @@ impl HashJoin {
     }
 
     /// Emits the join output for a left row, and returns the number of right rows examined.
-    /// `number` is the position of the row's key in `index`, or `None` if no right row has that
-    /// key.
+    /// `key_id` is the position of the row's key in `index`, if any right row has that key.
     fn emit_matches(
         &self,
         row: &Row,
         right: &[Row],
-        number: Option<usize>,
+        key_id: Option<usize>,
         out: &mut Rows,
     ) -> Result<u64, Error> {
-        let mut next = number.map_or(0, |number| self.first[number]);
+        let mut next = key_id.map_or(0, |key_id| self.first[key_id]);
         let (mut examined, mut unmatched) = (0, true);
         while let Some(at) = next.checked_sub(1) {
             let pair = concat_rows(row, &right[at as usize]);

@@ -194,9 +194,8 @@ fn check_columns(planned: &Schema, table: &Schema) -> Result<(), Error> {
         return Err(Error::Branches(planned.len() as u32, table.len() as u32));
     }
     for (column, other) in planned.columns().iter().zip(table.columns()) {
-        // The table's column type must equal the planned type or widen to it. In particular,
-        // `Type::Unknown` is accepted, which is the type of a column in which a sub-query returned
-        // only NULLs.
+        // The table's type must equal the planned type or widen to it. This accepts a column of
+        // only NULLs, whose type is `Type::Unknown`.
         if column.kind.common(other.kind) != Some(column.kind) {
             return Err(Error::Expected(column.kind, other.kind, column.label.clone()));
         }

@@ -1,6 +1,6 @@
 //! Draws the labels that a chapter can show along the top edge of the scene: the heading
-//! "Sub-queries", or a legend for the dot (an update to a replica) and the cross (a cut
-//! connection).
+//! "Sub-queries", or a legend. In the legend, a dot is an update to a replica, and a cross is a cut
+//! connection.
 
 use super::shapes::plain;
 use super::{SceneContext, cue};

@@ -151,9 +151,8 @@ impl<'s> SceneContext<'s> {
 
     /// Returns the inset, the scene's small chart.
     ///
-    /// The narrow layout has one line of text instead, which summarizes the chart. That layout has
-    /// no speech bubble either. So if the manager sells shares, or her laptop is down or paused,
-    /// the line reports that instead.
+    /// The narrow layout has only one line of text, which summarizes the chart. The manager's sale,
+    /// or an outage of her laptop, takes over that line, because there is no speech bubble.
     fn inset(&self, speech: Option<&manager::Speech>) -> Item {
         let frame = self.layout.inset;
         let chart = price_chart::PriceChart::of(self);

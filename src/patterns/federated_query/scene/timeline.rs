@@ -44,7 +44,7 @@ pub(super) struct Timeline<'s> {
 }
 
 impl<'s> Timeline<'s> {
-    /// Returns the oldest running query, or else the one that finished last.
+    /// Returns the timeline of the oldest running query, or else of the one that finished last.
     pub(super) fn of(shot: &Shot<'s, Federation>) -> Option<Timeline<'s>> {
         let is_alive = shot.status(ENGINE) != Status::Down;
         let engine = shot.world.node(ENGINE).engine().filter(|_| is_alive)?;

@@ -56,8 +56,8 @@ fn fencing(view: &View<'_>) -> Option<Finding> {
     view.shot.has_cue(FENCING).then(|| Finding::new("B and C reject epoch 1", chip))
 }
 
-/// Explains why a read was answered although the replica's log is shorter than the read asked for:
-/// the replica's position is in a newer epoch.
+/// Explains why a replica answered a read although its log was too short. A position in a newer
+/// epoch outranks any length in an older one.
 fn newer_epoch(view: &View<'_>) -> Option<Finding> {
     let fact = view.shot.flights().into_iter().find_map(|(_, reply)| {
         let Message::Value { request: number, position: has, .. } = reply.message else {

@@ -32,11 +32,11 @@ impl Trade {
         })?;
         // Walk back from the trade to its request, collecting the prices that were set in between,
         // newest first. Then go on to the price that was current at the request.
-        let (mut prices, mut is_before) = (Vec::new(), false);
+        let (mut prices, mut is_before_request) = (Vec::new(), false);
         let when_asked = earlier.find_map(|(.., note)| {
             match note {
-                Note::Asked { op, .. } if *op == trade => is_before = true,
-                Note::Changed { price, .. } | Note::Accepted { price, .. } if is_before => {
+                Note::Asked { op, .. } if *op == trade => is_before_request = true,
+                Note::Changed { price, .. } | Note::Accepted { price, .. } if is_before_request => {
                     return Some(*price);
                 }
                 Note::Changed { price, .. } | Note::Accepted { price, .. } => prices.push(*price),

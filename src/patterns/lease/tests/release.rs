@@ -115,7 +115,7 @@ fn a_node_that_cannot_finish_lets_the_lease_expire() {
 /// While the node prepares a write, its lease expires, is not renewed, or is lost in a crash.
 #[test]
 fn a_write_prepared_under_a_lost_lease_is_not_sent() {
-    for (script, drops) in [
+    for (script, expects_drop) in [
         ("1s.cut.A-L~3s.update.A.95", true),
         ("1.1s.crash.L~1.2s.restart.L~1.9s.update.A.95", true),
         ("1s.update.A.95~1.1s.crash.A~1.2s.restart.A", false),
@@ -127,7 +127,7 @@ fn a_write_prepared_under_a_lost_lease_is_not_sent() {
         assert_no_write_after_loss(&query);
         assert_holds(&observed, ORDER);
         let dropped = times!(observed, "A", Note::Dropped { price: 95, .. });
-        assert_eq!(!dropped.is_empty(), drops, "{query}");
+        assert_eq!(!dropped.is_empty(), expects_drop, "{query}");
         assert!(!wrote(&observed, 95), "{query}");
     }
 }

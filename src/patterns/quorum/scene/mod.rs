@@ -112,9 +112,8 @@ impl SceneContext<'_> {
         self.write_back.as_ref().filter(|it| it.clinics.contains(&id)).map(|it| &it.copy)
     }
 
-    /// Returns whether the coordinator on `side` is drawn as handling a read or a write. The result
-    /// equals `side`, except in the example of two concurrent writes, where both coordinators
-    /// write.
+    /// Returns the operation to draw at a coordinator. One `side` writes and the other reads,
+    /// except in the example of two concurrent writes.
     fn kind(&self, side: OpKind) -> OpKind {
         if self.later_write.is_some() { OpKind::Write } else { side }
     }

@@ -404,9 +404,7 @@ fn no_text_is_too_long() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// The answer to a prediction question depends on the run. For answers that are wrong in the
-/// default story, the pattern lists runs in which they should be right. This test checks those
-/// runs.
+/// The pattern lists runs in which a question's wrong answers become right. Checks that they do.
 #[test]
 fn every_other_answer_is_correct_in_some_run() {
     crate::patterns::testing::check_alternative_answers::<Quorum>();

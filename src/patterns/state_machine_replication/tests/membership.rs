@@ -183,11 +183,11 @@ fn a_leader_leaves() {
 
 #[test]
 fn a_removed_node_disturbs_only_without_prevote_and_check_quorum() {
-    let later = |id: &str| {
+    let leaders_and_trace = |id: &str| {
         let played = Observed::new(link(id));
         (played.all_times(|note| matches!(note, Note::Leads { .. })).len(), played.trace)
     };
-    let (leaders, trace) = later("disturbs");
+    let (leaders, trace) = leaders_and_trace("disturbs");
     assert!(leaders > 1 && has_part(&trace, "deposed"), "{leaders}");
     // `NOT_DEPOSED` must be reported as violated when the leader (Node C) first steps down, even
     // though two of its followers saw the higher term before it did.
@@ -197,7 +197,7 @@ fn a_removed_node_disturbs_only_without_prevote_and_check_quorum() {
         .find(|it| it.notes.iter().any(|it| it.fact == "steps-down" && it.node == C));
     let broken = first.expect("a leader that steps down").breaks.iter();
     assert!(broken.map(|at| trace.verdicts[*at as usize].name).eq([NOT_DEPOSED]));
-    let (leaders, trace) = later("undisturbed");
+    let (leaders, trace) = leaders_and_trace("undisturbed");
     assert_eq!(leaders, 1);
     assert_no_violations(&trace);
     assert_holds(&trace, NOT_DEPOSED);
@@ -239,7 +239,7 @@ fn two_changes_at_once_have_disjoint_majorities() {
 /// shortest counterexample, which must be the same run as the experiment.
 #[test]
 fn the_shortest_runs_are_experiments() {
-    let mut other = Vec::new();
+    let mut mismatches = Vec::new();
     for (line, id) in [
         ("one-change", "two-removed"),
         ("commit-first", "two-changes"),
@@ -254,10 +254,10 @@ fn the_shortest_runs_are_experiments() {
         let (found, _) = shown.run.expect("a run that goes this way");
         let shown = Link::parse(&format!("{}?{}", Raft::about().name, link(id)));
         if !found.same_experiment(&shown) {
-            other.push(format!("{id}: {found}"));
+            mismatches.push(format!("{id}: {found}"));
         }
     }
-    assert!(other.is_empty(), "{}", other.join("\n"));
+    assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
 }
 
 #[test]

@@ -1,6 +1,6 @@
-//! A participant in a saga, whose step is one debit or credit. A credit stays pending (not
-//! spendable) until the coordinator releases it. A step is undone (compensated) at most once. If
-//! the compensation arrives before its step, the step is canceled.
+//! A participant in a saga, whose step is one debit or credit. A credit is pending, and cannot be
+//! spent, until the coordinator releases it. A compensation undoes a step at most once. If it
+//! arrives before its step, the step is canceled.
 //!
 //! The code that applies or rejects a step is in `no_protocol.rs`.
 

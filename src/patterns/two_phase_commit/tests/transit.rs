@@ -17,7 +17,7 @@ const SAGA: &str = "protocol=saga&latency=constant";
 /// Runs in which $1,000 has left one account, and reaches an account again only if one particular
 /// message arrives. Each pair is the run's query and that message's name. For example, `C-N1.2` is
 /// the second message from C to N1.
-const ONLY_RECORD: [(&str, &str); 4] = [
+const MONEY_IN_ONE_MESSAGE: [(&str, &str); 4] = [
     ("protocol=saga&off=repeat-undo&do=5ms.crash.N2", "C-N1.2"),
     ("protocol=saga&off=log-then-step&do=40ms.crash.C", "C-N2.1"),
     ("protocol=saga&off=turn-back&vote_timeout=50ms&retry=1s&do=0.delay.C-N2.1.80ms", "C-N2.1"),
@@ -30,7 +30,7 @@ fn with(query: &str, intervention: &str) -> Trace {
 
 #[test]
 fn money_is_not_missing_if_its_message_arrives() {
-    for (query, _) in ONLY_RECORD {
+    for (query, _) in MONEY_IN_ONE_MESSAGE {
         let trace = with(query, "");
         assert_holds(&trace, MONEY);
         if query.contains("saga") {
@@ -44,7 +44,7 @@ fn money_is_not_missing_if_its_message_arrives() {
 
 #[test]
 fn money_is_missing_from_the_event_at_which_its_message_is_lost() {
-    for (query, message) in ONLY_RECORD {
+    for (query, message) in MONEY_IN_ONE_MESSAGE {
         let intervention = format!("~0.drop.{message}");
         let trace = with(query, &intervention);
         assert_eq!(assert_violated(&trace, MONEY), broken::wrong_total(4_000, 5_000), "{query}");

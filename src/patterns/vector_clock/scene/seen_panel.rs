@@ -1,6 +1,5 @@
-//! Draws the inset (the scene's explanatory panel) that shows what each server has seen. A server's
-//! version vector is drawn as a row of cells, one per entry. Each entry is a number of likes, and
-//! its cell shows one heart per like.
+//! Draws the scene's panel that shows what each server has seen. A server's version vector is a row
+//! of cells, one per entry. Each cell shows a heart for every like that its entry counts.
 
 use super::cells::{Columns, caption};
 use super::clicks::{Click, heart_row};
@@ -84,10 +83,12 @@ fn cell(
     } else {
         heart_row(&clicks, heart_area, &key)
     };
-    let free = hearts.first().map_or(frame.width, |first| first.bounds.x - frame.x);
-    let center =
-        frame.at(if hearts.is_empty() { 0.5 * free } else { 0.56 * free }, frame.height / 2.0);
-    let number = Shape::label(center, value.to_string(), size).fit(free - 4.0);
+    let number_width = hearts.first().map_or(frame.width, |first| first.bounds.x - frame.x);
+    let center = frame.at(
+        if hearts.is_empty() { 0.5 * number_width } else { 0.56 * number_width },
+        frame.height / 2.0,
+    );
+    let number = Shape::label(center, value.to_string(), size).fit(number_width - 4.0);
     let cell = Item::new(format!("seen-{}-{slot}", id.0), frame).backdrop().shapes([
         Shape::rect(frame, (frame.height / 5.0).min(10.0)).tinted(color).stroke(color, 1.3),
         number.fill(color).counting(),

@@ -66,8 +66,8 @@ fn questions_asked(trace: &Trace) -> Vec<(&'static str, Option<(usize, u32)>)> {
 
 #[test]
 fn a_prediction_is_settled_by_what_it_asks_about() {
-    // The second sync sends something new, so the story does not ask its question about receiving a
-    // known copy again.
+    // The story asks what happens when a server receives a copy that it already has. Here both
+    // syncs carry something new, so nothing is asked.
     let newer = "skip=all&do=10ms.like.S1.B~30ms.sync.S1~60ms.like.S2.C~70ms.sync.S2";
     assert_eq!(questions_asked(&run(newer)), []);
     // Now Server 2 sends the same state again. Server 1 counts a like while that message is in
@@ -227,8 +227,8 @@ fn likes_cost_no_message_delay_and_each_click_is_an_operation() {
     assert_eq!(events(&set, "nothing-to-undo").len(), 1);
 }
 
-/// A user replies to a comment (the reply's parent), and the reply reaches Server 3 before the
-/// comment does. The story's question about this reply must be settled at Server 3.
+/// A reply to a comment reaches Server 3 before the comment does. The story's question about this
+/// reply must be settled at Server 3.
 ///
 /// About half the time, the reply first reaches Server 1, which already has the comment. That
 /// arrival must not settle the question.

@@ -23,9 +23,8 @@ pub const DISK_LOST: &str = "Its disk is lost";
 pub const NOBODY: &str = "nobody";
 pub const NONE: &str = "none";
 
-/// Describes an entry of a server's version vector. `is_own` says whether the server currently
-/// counts in the entry. `was_own` says whether the server has ever owned the entry, either now
-/// or before it lost a disk.
+/// Describes an entry of a server's version vector. A server gets a new entry when it loses its
+/// disk. `is_own` is true for its current entry, and `was_own` for its earlier ones too.
 pub fn entry(slot: Slot, count: u64, is_own: bool, was_own: bool) -> String {
     match (is_own, was_own) {
         (true, _) => format!("{slot}: the entry in which it counts now, {count} so far"),

@@ -34,10 +34,11 @@ pub(super) struct Graph {
 }
 
 impl Graph {
-    /// Arranges the cards in a grid. `rows` limits the number of rows, and `lanes` the number of
-    /// cards in a row. If they do not all fit, cards are dropped, starting with the oldest versions
-    /// that no record holds anymore. The conflicting versions in `siblings` are placed side by side
-    /// in the last row.
+    /// Arranges the cards in at most `rows` rows of `lanes` cards. The conflicting versions in
+    /// `siblings` go in the last row.
+    ///
+    /// Only the newest `CARDS_MAX` cards are considered. Until they fit, it drops the oldest
+    /// version that no record holds, or else the oldest of all.
     pub fn new(mut cards: Vec<VersionCard>, siblings: &[Dot], rows: u32, lanes: usize) -> Graph {
         const CARDS_MAX: usize = 16;
         cards.drain(..cards.len().saturating_sub(CARDS_MAX));
@@ -63,27 +64,26 @@ impl Graph {
         }
     }
 
-    /// Sets the `side` of each version in `row`, so that a branch of the history stays on the same
-    /// side from one row to the next.
+    /// Positions the versions in `row`, so that a branch stays in line from row to row.
     fn assign_sides(&mut self, row: u32) {
         let mut members: Vec<usize> =
             (0..self.placed.len()).filter(|at| self.placed[*at].row == row).collect();
         sort_by_key(&mut members, |at| {
-            ((self.preferred_side(*at) * 100.0) as i64, self.placed[*at].card.dot)
+            ((self.sideways_pull(*at) * 100.0) as i64, self.placed[*at].card.dot)
         });
         for (rank, &at) in members.iter().enumerate() {
             self.placed[at].side = match members.len() {
-                1 => self.preferred_side(at).clamp(-1.0, 1.0),
+                1 => self.sideways_pull(at).clamp(-1.0, 1.0),
                 count => 2.0 * rank as f64 / (count - 1) as f64 - 1.0,
             };
         }
     }
 
-    /// Returns the side that the version at index `at` prefers, as a signed weight. A version that
-    /// continues a branch prefers its parent's side. A version that starts a branch prefers −1 if
-    /// Warehouse A wrote it, and 1 if Warehouse B wrote it. The parent's side has double weight, so
-    /// that a continuing branch wins if a new branch wants the same side.
-    fn preferred_side(&self, at: usize) -> f64 {
+    /// Returns how strongly a version is pulled toward the negative or positive end of its row.
+    ///
+    /// A new branch gets −1 if Warehouse A wrote it, and 1 if Warehouse B did. A version that
+    /// continues a branch gets twice its parent's position, so that it outweighs a new branch.
+    fn sideways_pull(&self, at: usize) -> f64 {
         let PlacedCard { card, parents, .. } = &self.placed[at];
         match (parents.as_slice(), card.dot.map(|dot| dot.who)) {
             ([parent], _) if self.placed[*parent].card.dot.is_some() => {

@@ -19,9 +19,9 @@ pub(super) struct Memo<S: Space, T> {
     rename: Rename<S, T>,
     /// The profile of each part, indexed by id, or `None` if it has not been computed.
     profiles: Vec<Option<Profile>>,
-    /// The cache keys of past calls of `renamed`, concatenated. A key is the part's id, followed by
-    /// the class (see `Profile::ByNode`) of each node in that call's `order`. Swapping two nodes of
-    /// one class changes nothing, so orders that differ only in that way share a key.
+    /// The keys of past `renamed` calls, concatenated. A key is the part's id, followed by each
+    /// node's class from `Profile::ByNode`. Permutations that differ only within a class have the
+    /// same result, and so share a key.
     cache_keys: Vec<u32>,
     /// Maps a cache key to its position in `renamed`.
     index: Index,

@@ -54,8 +54,8 @@ fn setting_a_clock_changes_nothing_that_members_do() {
     }
 }
 
-/// The digests come from an earlier version, which reported such false pauses. The fix changed the
-/// first and the third run, but not the second.
+/// The digests come from a version that reported false pauses. Fixing that changed the first and
+/// the third run, but not the second.
 #[test]
 fn only_digests_of_corrected_runs_are_from_an_earlier_version() {
     let wrong = "f706-G7jMhbMCdXmz47kOsh2IEouhNKBFKlZfIqv_t190NyNNOM3ZtJOAKiK8NgOebUabiahM";

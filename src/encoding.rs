@@ -36,10 +36,10 @@ pub fn text_of(bytes: &[u8]) -> String {
     }
 }
 
-/// Decodes text that is not valid UTF-8. If damaged sequences do not outnumber valid non-ASCII
-/// characters, the text is still read as UTF-8. Otherwise each line is decoded separately, because
-/// the text may be a concatenation of files from different programs. A line is read as UTF-8 if it
-/// is valid, and as Windows-1252 if not.
+/// Decodes text that is not valid UTF-8.
+///
+/// If at least half of its non-ASCII sequences are valid, it is read as damaged UTF-8. Otherwise,
+/// only its invalid lines are read as Windows-1252, because it may join files in both encodings.
 fn decode_invalid_utf8(bytes: &[u8]) -> String {
     let (mut valid, mut invalid) = (0, 0);
     for chunk in bytes.utf8_chunks() {

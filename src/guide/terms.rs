@@ -77,8 +77,7 @@ pub struct Punctuated<'t> {
 }
 
 /// Splits `text` like [`pieces`], and attaches to each term the punctuation that touches it.
-/// Otherwise a comma could wrap to the next line by itself, because a term is shown as a button and
-/// browsers may break a line beside a button.
+/// A term is shown as a button, so a comma after it could otherwise wrap to the next line.
 pub fn punctuated(text: &str) -> Vec<Punctuated<'_>> {
     const OPENING: [char; 3] = ['(', '“', '‘'];
     const CLOSING: [char; 9] = [')', '”', '’', '.', ',', ':', ';', '!', '?'];

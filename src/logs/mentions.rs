@@ -186,7 +186,7 @@ fn is_retry(text: &str) -> bool {
 /// on what its host logged earlier about the same message. `group` holds the mentions of one
 /// message, in chronological order.
 pub(super) fn correct_roles(group: &mut [Mention<'_>]) {
-    let is_queued = |it: &Mention<'_>| {
+    let is_queue_operation = |it: &Mention<'_>| {
         words(it.text).any(|word| word.get(..6).is_some_and(|it| is_in(it, "enqueu dequeu")))
     };
     // For each host, the index in `group` of its latest send or receipt.
@@ -202,18 +202,19 @@ pub(super) fn correct_roles(group: &mut [Mention<'_>]) {
                 (this.role, this.peer) = (Role::Send, send.peer);
             }
             (_, Role::Neither | Role::Unknown) => continue,
-            // An enqueue or dequeue normally counts as a send or receipt. It does not if the queue
-            // is local. That shows in three sequences at one host: enqueue then dequeue, receive
-            // then dequeue, and (in the next arm) enqueue then send.
-            (Some(before), Role::Receive) if is_queued(this) => {
-                if before.role == Role::Send && is_queued(before) {
+            // A local queue operation is neither a send nor a receipt. A queue is local if one host
+            // logs enqueue then dequeue, receive then dequeue, or enqueue then send.
+            (Some(before), Role::Receive) if is_queue_operation(this) => {
+                if before.role == Role::Send && is_queue_operation(before) {
                     (before.role, this.role) = (Role::Neither, Role::Neither);
-                } else if before.role == Role::Receive && !is_queued(before) {
+                } else if before.role == Role::Receive && !is_queue_operation(before) {
                     this.role = Role::Neither;
                 }
             }
             (Some(before), Role::Send)
-                if before.role == Role::Send && is_queued(before) && !is_queued(this) =>
+                if before.role == Role::Send
+                    && is_queue_operation(before)
+                    && !is_queue_operation(this) =>
             {
                 before.role = Role::Neither;
             }

@@ -104,9 +104,9 @@ impl<'k> Sorter<'k> {
         for edge in edges {
             sorter.in_degree[edge.to as usize] += 1;
         }
-        let free = (0..count as u32).filter(|at| sorter.in_degree[*at as usize] == 0);
-        let free: Vec<u32> = free.collect();
-        free.into_iter().for_each(|at| sorter.mark_ready(at));
+        let roots = (0..count as u32).filter(|at| sorter.in_degree[*at as usize] == 0);
+        let roots: Vec<u32> = roots.collect();
+        roots.into_iter().for_each(|at| sorter.mark_ready(at));
         sorter
     }
 

@@ -13,8 +13,7 @@ use crate::sim::time::{Clock, NodeId, TRUE_RATE_PPM, Time};
 #[doc(hidden)]
 pub use crate::compat::renamed::run_clocks::*;
 
-/// A change of a node's clock. The node has the new `clock` from event `from` on. `since` is the
-/// time of that event.
+/// A node's new clock setting, with the event and the time at which it took effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct ClockChange {
     node: NodeId,
@@ -54,8 +53,7 @@ pub struct ClockHistory {
 }
 
 impl ClockHistory {
-    /// Records that `node` has this `clock` from event `from` on. `since` is the time of that
-    /// event.
+    /// Records a node's new clock setting, with the event and the time at which it took effect.
     pub(crate) fn set(&mut self, node: NodeId, (from, since): (u32, Time), clock: &Clock) {
         self.changes.push(ClockChange { node, from, since, clock: clock.clone() });
     }

@@ -34,13 +34,13 @@ pub(super) fn canonical_view(trace: &Trace, mut link: Link) -> Link {
         (!text.contains(['-', '−'])).then(|| number.to_string())
     };
     let target = |text: &str| Some(intervention::normalize_selection(&trace.cast, text));
-    let listed = |text: &str| Some(text.replace([' ', ';', '.'], ",").replace(",,", ","));
+    let with_commas = |text: &str| Some(text.replace([' ', ';', '.'], ",").replace(",,", ","));
     let is_target = |text: &str| target_text::read(trace, text).is_some();
     let repair = |value: &mut Option<String>,
-                  fits: &dyn Fn(&str) -> bool,
+                  is_valid: &dyn Fn(&str) -> bool,
                   repaired: &dyn Fn(&str) -> Option<String>| {
-        if let Some(text) = value.as_mut().filter(|text| !fits(text))
-            && let Some(other) = repaired(text).filter(|other| fits(other))
+        if let Some(text) = value.as_mut().filter(|text| !is_valid(text))
+            && let Some(other) = repaired(text).filter(|other| is_valid(other))
         {
             *text = other;
         }
@@ -51,6 +51,6 @@ pub(super) fn canonical_view(trace: &Trace, mut link: Link) -> Link {
     repair(&mut link.at, &is_moment, &event);
     repair(&mut link.select, &is_target, &target);
     repair(&mut link.with, &is_target, &target);
-    repair(&mut link.cut, &|text| Cut::read(trace, text).is_some(), &listed);
+    repair(&mut link.cut, &|text| Cut::read(trace, text).is_some(), &with_commas);
     link
 }

@@ -6,8 +6,8 @@ use crate::lesson::Cell;
 use crate::sim::time::NodeId;
 
 impl Session {
-    /// Returns the event that gave a cell on the card of `node` its current value: the last event
-    /// up to the cursor that changed it. `cell` is the cell's label, and `row` is its row's name.
+    /// Returns the last event up to the cursor that changed a cell on a node's card. The cell is
+    /// identified by its row's name and its own label.
     pub fn origin(&self, node: NodeId, row: &str, cell: &str) -> Option<u32> {
         let stage = self.trace.stage();
         let find = |at: u32| -> Option<Cell> {

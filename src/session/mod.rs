@@ -144,8 +144,7 @@ pub struct Session {
     pub beside: Option<NodeId>,
     /// The cut: a line across the diagram's lanes that selects a global state.
     pub cut: Option<Cut>,
-    /// The link at which the user left the story for free play, which is exploring the run without
-    /// the story's guidance. `None` outside free play.
+    /// The link at which the user left the guided story for free play. `None` outside free play.
     pub story: Option<Rc<Link>>,
     /// The exercise that the run belongs to.
     pub exercise: Option<Rc<Exercise>>,
@@ -165,10 +164,9 @@ pub struct Session {
     left_chapter: Option<usize>,
     /// The link to the chapter and part that the reader saw last, while another run is open.
     left_part: Option<Rc<Link>>,
-    /// The experiment (one of the pattern's prepared runs) that this run belongs to.
+    /// The prepared experiment that this run belongs to.
     experiment: Option<&'static Preset>,
-    /// Several story parts can belong to one event. This is the number of the current event's parts
-    /// that have not been shown yet.
+    /// Number of story parts at the current event that have not been shown yet.
     pending_parts: usize,
 }
 

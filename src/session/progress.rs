@@ -1,6 +1,6 @@
 //! The learner's saved progress in stories, exercises and interview questions. Decides what counts
-//! as read, where "Continue" on the home page resumes, and which interview question comes next,
-//! including how soon a badly answered one returns.
+//! as read, and where "Continue" on the home page resumes. Also picks the next interview question,
+//! and repeats badly answered ones.
 //!
 //! The progress is stored in the browser as one JSON string, and is never sent anywhere.
 //!
@@ -227,7 +227,7 @@ mod tests {
     use super::*;
 
     /// Progress as the first release of this format saved it in browsers and files.
-    const FIRST: &str = concat!(
+    const SAVED_V1: &str = concat!(
         r#"{"version":1,"#,
         r#""stories":[{"pattern":"quorum","part":7,"of":8,"done":false}],"#,
         r#""answers":[{"question":"quorum.choose","well":true}]}"#,
@@ -235,8 +235,8 @@ mod tests {
 
     #[test]
     fn saved_progress_round_trips() {
-        let saved = Progress::read(FIRST).expect("version 1");
-        assert_eq!(saved.text(), FIRST);
+        let saved = Progress::read(SAVED_V1).expect("version 1");
+        assert_eq!(saved.text(), SAVED_V1);
         assert_eq!(saved.story("quorum").map(|story| story.part), Some(7));
         assert_eq!(Progress::read(r#"{"version":1}"#), Some(Progress::default()));
         for other in ["", "7", "{}", r#"{"version":2}"#, r#"{"version":1,"stories":7}"#] {
@@ -266,7 +266,7 @@ mod tests {
 
     #[test]
     fn reading_chapters_keeps_the_progress_saved_before_they_existed() {
-        let mut progress = Progress::read(FIRST).expect("version 1");
+        let mut progress = Progress::read(SAVED_V1).expect("version 1");
         let before = progress.clone();
         for link in ["quorum", "quorum?at=2&select=B", "quorum?at=20", "quorum?n=4&at=9"] {
             read(&mut progress, link);

@@ -1,5 +1,5 @@
-//! Selects and compares nodes, events and messages. Also decides which other items are highlighted
-//! together with the selected or hovered item, so that all views highlight the same items.
+//! Selects and compares nodes, events and messages. Also decides what a selection or a hover
+//! highlights, so that all views agree.
 
 use super::{Kind, Session, target_text};
 use crate::run::trace::Ending;

@@ -4,8 +4,8 @@
 /// Seconds to wait before estimating, because startup costs dominate the rate until then.
 const WARM_UP_SECONDS: f64 = 1.0;
 
-/// Formats the remaining time, given that the completed fraction (0 to 1) went from `first` to
-/// `now` in `seconds`. Returns `None` if it is too early to estimate, or the job is done.
+/// Formats the remaining time. Takes the completed fraction (0 to 1) at two moments, and the
+/// seconds between them. Returns `None` if it is too early to estimate, or the job is done.
 pub fn time_left(first: f64, now: f64, seconds: f64) -> Option<String> {
     if seconds < WARM_UP_SECONDS || now <= first || now >= 1.0 {
         return None;

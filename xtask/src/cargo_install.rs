@@ -25,8 +25,8 @@ pub struct Program {
     /// The exclusive upper bound of the accepted versions. If `None`, only `version` is accepted.
     pub version_below: Option<&'static str>,
     pub names: &'static [&'static str],
-    /// Whether to pass `--no-default-features`. It is set for tools whose default features only add
-    /// TLS. They need TLS only for downloads that this project never makes.
+    /// Whether to pass `--no-default-features`. This leaves out TLS, which the tools need only for
+    /// downloads that this project never makes.
     pub no_default_features: bool,
     /// CPU-bound dependencies, which are compiled with optimization.
     pub optimized_crates: &'static [&'static str],

@@ -1,7 +1,8 @@
-//! The pseudocode listing, with its heading, the "Whole algorithm" and "Show optional rules"
-//! buttons, the number of rules that are off, and a remark on what a line is for.
+//! The pseudocode listing, with the "Whole algorithm" and "Show optional rules" buttons. Its
+//! heading counts the rules that are off.
 //!
-//! While a rule is off, the remark comes from `rule_off.rs` instead.
+//! A remark below the listing explains what a line is for. While a rule is off, `rule_off.rs`
+//! supplies the remark.
 
 mod line;
 pub mod operator_tree;

@@ -71,7 +71,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
     let can_fold = active_lanes.is_some() || trace.cast.len() > fold::LANES_MAX;
     let requested = props.lanes.clone().or(active_lanes.filter(|_| !*show_all));
     let lane_count = requested.as_ref().map_or(lane_count, |lanes| lanes.len());
-    let lanes = requested.or_else(|| Some(with_playhead((*top_lanes).clone()?, session)));
+    let lanes = requested.or_else(|| Some(with_current_node((*top_lanes).clone()?, session)));
     let band = if lanes.is_some() { fold::BAND } else { 0.0 };
     let options = SpacetimeOptions {
         width,
@@ -131,10 +131,9 @@ pub(super) fn Lanes(props: &Props) -> Html {
     }
 }
 
-/// In an imported log, makes sure that the current event's node has a lane, by replacing the last
-/// lane if necessary. Users search such a log rather than play it, so the playhead can jump to any
-/// node.
-fn with_playhead(lanes: Rc<[NodeId]>, session: &Session) -> Rc<[NodeId]> {
+/// Gives the current event's node a lane, replacing the last lane if necessary. Only imported logs
+/// need this, because a search in them can jump to any node.
+fn with_current_node(lanes: Rc<[NodeId]>, session: &Session) -> Rc<[NodeId]> {
     let node = session.trace.record(session.cursor).node.filter(|_| session.trace.is_imported());
     let Some(node) = node.filter(|node| !lanes.contains(node)) else { return lanes };
     let mut lanes = lanes.to_vec();

@@ -1,5 +1,5 @@
-//! The timeline of a film (an exported GIF or video): its frame rate, speed and maximum length, its
-//! captions and their reading times, and the events that "This part" and "This chapter" cover.
+//! The timeline of a film, which is an exported GIF or video. Sets the frame rate, speed, maximum
+//! length, captions and reading times. Also picks the events for "This part" and "This chapter".
 //!
 //! At an event with a caption, the film pauses long enough for the viewer to read the caption. Then
 //! a series of short frames, called motion frames, animates the transition to the next event.
@@ -18,16 +18,14 @@ const MESSAGE_MS: u32 = 1_600;
 /// Maximum playback time between two events while no message is in flight. It also sets the speed
 /// of a film without messages, where the median gap between events plays for this long.
 const IDLE_MS: u32 = 600;
-/// Minimum and maximum playback time between two events, before `MOVING_MS` is applied. The minimum
-/// keeps each event visible.
+/// Minimum and maximum playback time between two events. A long film may go below the minimum.
 const GAP_MS: (u32, u32) = (400, 1_500);
-/// Limit on the sum of a film's gaps (the playback times between events). If the sum is larger, all
-/// gaps shrink in proportion. No gap shrinks below half of `FRAME_MS`, so that every event stays
-/// visible.
-const MOVING_MS: u32 = 40_000;
-/// Replaces `MOVING_MS` in the film of a chapter. It is lower because such a film hides its
-/// captions during motion, so their full reading time adds to its length.
-const CHAPTER_MOVING_MS: u32 = 28_000;
+/// Limit on the total playback time between events. Above it, all gaps shrink in proportion. Each
+/// keeps at least half of `FRAME_MS`, so that every event stays visible.
+const MOTION_MAX_MS: u32 = 40_000;
+/// The lower motion limit for a chapter. Its captions cannot be read during motion, so its pauses
+/// take longer.
+const CHAPTER_MOTION_MAX_MS: u32 = 28_000;
 /// Minimum and maximum time for which the film pauses at a caption.
 const READING_MS: (u32, u32) = (1_200, 8_000);
 /// Reading time per word, at 240 words per minute.
@@ -110,9 +108,9 @@ impl Plan {
 /// Returns the first and last event of the current story part, or of the whole run if no story is
 /// followed.
 ///
-/// A stop is an event at which the story pauses. The range normally leads from the previous stop to
-/// the current one, as the "Next part" button plays it. If no message arrives or is lost in that
-/// range, there is little to watch, so the range from the current stop to the next is preferred.
+/// The range normally leads from the story's previous stop to the current one, as "Next part" plays
+/// it. If no message arrives or is lost there, it has little to show. The range up to the next stop
+/// is then preferred.
 pub fn part_range(session: &Session) -> (u32, u32) {
     let (first, last) = whole_range(session);
     if !session.follows() {
@@ -148,7 +146,8 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
     let from = from.min(to);
     let captions = captions(session, to);
     let is_chapter = session.part().is_some();
-    let gaps = gaps(trace, from, to, if is_chapter { CHAPTER_MOVING_MS } else { MOVING_MS });
+    let gaps =
+        gaps(trace, from, to, if is_chapter { CHAPTER_MOTION_MAX_MS } else { MOTION_MAX_MS });
     let mut frames = Vec::new();
     let mut caption = captions.iter().rposition(|one| one.at <= from).unwrap_or_default();
     for at in from..=to {
@@ -161,9 +160,8 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
             here = vec![caption];
         }
         let next = captions.iter().map(|one| one.at).find(|next| *next > at).unwrap_or(to).min(to);
-        // The event's last caption stays visible during the motion up to the next caption. The
-        // viewer can read on during that time, so the caption's pause is shorter by as much. This
-        // does not apply in a chapter, which hides its captions during motion.
+        // Shorten the pause of the event's last caption, because the viewer can keep reading during
+        // the motion that follows. Chapters are exempt: they hide captions during motion.
         let motion_ms: u32 = gaps[(at - from) as usize..(next - from) as usize].iter().sum();
         for (position, number) in (1..).zip(&here) {
             let motion_ms = if position == here.len() && !is_chapter { motion_ms } else { 0 };
@@ -209,8 +207,8 @@ fn reading_ms(caption: &Caption) -> u32 {
 }
 
 /// Returns the playback time in ms of each gap between consecutive events. The speed is chosen so
-/// that a viewer can follow a typical message. `moving_ms` is the limit on the total.
-fn gaps(trace: &Trace, from: u32, to: u32, moving_ms: u32) -> Vec<u32> {
+/// that a viewer can follow a typical message. `motion_max_ms` is the limit on the total.
+fn gaps(trace: &Trace, from: u32, to: u32, motion_max_ms: u32) -> Vec<u32> {
     let elapsed = |at: u32, later: u32| trace.record(later).time.since(trace.record(at).time).0;
     let latencies = trace.letters.iter().filter_map(|message| match message.ending {
         Ending::Arrived(end) | Ending::Lost(end, _) if message.sent_by < to && end > from => {
@@ -232,8 +230,8 @@ fn gaps(trace: &Trace, from: u32, to: u32, moving_ms: u32) -> Vec<u32> {
     let gaps: Vec<u32> = (from..to).map(gap).collect();
     let sum: u32 = gaps.iter().sum();
     let scaled = |gap: u32| {
-        if sum > moving_ms {
-            (u64::from(gap) * u64::from(moving_ms) / u64::from(sum)) as u32
+        if sum > motion_max_ms {
+            (u64::from(gap) * u64::from(motion_max_ms) / u64::from(sum)) as u32
         } else {
             gap
         }
@@ -382,7 +380,7 @@ mod tests {
         let session = open("quorum?seed=1");
         // The events from a doctor's request to its response.
         let (from, to) = (12, 20);
-        let gaps = gaps(&session.trace, from, to, MOVING_MS);
+        let gaps = gaps(&session.trace, from, to, MOTION_MAX_MS);
         let within = session.trace.letters.iter().filter_map(|message| match message.ending {
             Ending::Arrived(end) if message.sent_by >= from && end <= to => {
                 Some((message.sent_by, end))

@@ -5,8 +5,8 @@
 //!
 //! In a release build, the viewer is a separate wasm chunk, loaded when its page is opened.
 //!
-//! A log contains one or more executions (recorded runs of the user's system). The viewer shows one
-//! execution in a pane, or two in adjacent panes for comparison.
+//! A log contains one or more executions of the user's system. A pane shows one execution, and a
+//! second pane allows a comparison.
 //!
 //! A log reaches the screen in three steps:
 //!

@@ -101,8 +101,8 @@ pub fn Panels(props: &Props) -> Html {
     let Props { panel, open, show } = props;
     let session = &panel.session;
     // Keep the Measure panel mounted once opened, so that its results survive closing it.
-    let measured = use_mut_ref(|| false);
-    *measured.borrow_mut() |= *open == Some(Tool::Measure);
+    let was_measure_opened = use_mut_ref(|| false);
+    *was_measure_opened.borrow_mut() |= *open == Some(Tool::Measure);
     let base = DefaultView::of(session);
     let closed = open.is_none_or(|open| open == Tool::Algorithm);
     let sheet = |which: Tool, body: Html| {
@@ -133,7 +133,7 @@ pub fn Panels(props: &Props) -> Html {
             }
             <div class="side opened" hidden={closed}>
                 { body }
-                if *measured.borrow() {
+                if *was_measure_opened.borrow() {
                     { sheet(Tool::Measure, lazy(LazyView::Measure, panel)) }
                 }
             </div>

@@ -9,9 +9,8 @@ use patternscope::session::{Embed, Session};
 use patternscope::view::svg::Escaped;
 use yew::prelude::*;
 
-/// Returns the iframe code for embedding the run. The link omits the run's digest (`run`). The
-/// digest only serves to report whether a shared run was reproduced exactly, and an embed shows no
-/// such report.
+/// Returns the iframe code for embedding the run. The link omits the digest, because an embed does
+/// not report whether the run was reproduced exactly.
 pub(super) fn embed(session: &Session, link: Link, part: Embed) -> String {
     let link = Link { run: None, embed: Some(part.word().to_string()), ..link };
     let address = address(&link.address());

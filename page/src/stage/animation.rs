@@ -121,10 +121,10 @@ impl Animation {
         let scene = &self.shown;
         let trails: Vec<Item> = scene.visible_capsules().map(Capsule::trail).collect();
         let messages: Vec<Item> = scene.visible_capsules().map(Capsule::item).collect();
-        let (mut backdrops, solid): (Vec<&Item>, Vec<&Item>) =
+        let (mut backdrops, foreground): (Vec<&Item>, Vec<&Item>) =
             scene.items.iter().partition(|item| item.is_backdrop);
         backdrops.extend(&trails);
-        let items = [backdrops, solid, messages.iter().collect()];
+        let items = [backdrops, foreground, messages.iter().collect()];
         for ((layer, groups), items) in self.layers.iter_mut().zip(items) {
             if let Some(layer) = layer.cast::<Element>() {
                 sync(&layer, groups, &items, &ctx.props().handles);

@@ -91,7 +91,7 @@ pub fn cut_menu(
                 {title} {onclick}>{ label }</button>
         }
     };
-    let (one, other) = (short(&left), short(&right));
+    let (one, other) = (abbreviate(&left), abbreviate(&right));
     let lost = |from: &str, to: &str| format!("messages from {from} to {to} are lost");
     html! {
         <div class="picked" role="group" aria-label="Split the network" data-test="knife"
@@ -110,7 +110,7 @@ pub fn cut_menu(
 }
 
 /// Joins node codes with spaces, abbreviating a long list.
-fn short(codes: &str) -> String {
+fn abbreviate(codes: &str) -> String {
     let all: Vec<&str> = codes.split(',').collect();
     match all.len() {
         0..=4 => all.join(" "),

@@ -1,5 +1,5 @@
-//! Updates the SVG elements in the DOM to match a scene. Nodes and messages get a halo (the outline
-//! that shows a selection), and nodes can be reached with Tab.
+//! Updates the SVG elements in the DOM to match a scene. Nodes and messages get a selection
+//! outline, the halo. Nodes can be reached with Tab.
 //!
 //! The update bypasses Yew's virtual DOM. Each frame of an animation changes only a few attributes
 //! of a few shapes. Writing just those attributes is several times cheaper than building and
@@ -59,8 +59,7 @@ impl Tag {
 pub struct Group {
     tag: Tag,
     key: String,
-    /// The subject, opacity and handle from which the attributes of the `<g>` were last written, or
-    /// `None` before the first write.
+    /// The subject, opacity and handle that were last written to the `<g>`, if any.
     written: Option<(Option<Subject>, f64, Option<Handle>)>,
     /// The tooltip, the halo, and the bounds that the halo surrounds.
     handle: Option<(Tag, Tag, Option<Rect>)>,

@@ -1,5 +1,5 @@
-//! A node's log, vector clock or other list as a row of cells in the Inspect panel, and the table
-//! that compares two vectors entry by entry. Changed cells are highlighted and scrolled into view.
+//! Shows a node's log, vector clock or other list as a row of cells in the Inspect panel. Changed
+//! cells are highlighted and scrolled into view. Also has the table that compares two vectors.
 //!
 //! Markers between the cells show positions in the list, such as a commit index.
 

@@ -1,7 +1,6 @@
-//! The form field that edits one setting, with a button that restores the default. A setting
-//! without effect gets the hint "Does nothing here". A choice gets a list or a switch. A number
-//! gets a text field and a slider. Durations and wide ranges get plus and minus buttons instead of
-//! the slider, and their step size is set here.
+//! The form field that edits one setting, with a button that restores the default. A choice gets a
+//! list or a switch. A number gets a text field and a slider. Durations and wide ranges use plus
+//! and minus buttons to step instead. A setting without effect gets the hint "Does nothing here".
 
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
@@ -90,11 +89,10 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
     }
 }
 
-/// Returns the label of the button that resets `param`, and the text of the value that the button
-/// sets. Returns `None` if there is nothing to reset.
+/// Returns the reset button's label and the value that it sets, if there is anything to reset.
 ///
-/// During an exercise, the button sets the exercise's starting value. Otherwise the text is `None`,
-/// which removes the parameter from the link.
+/// In an exercise, the button restores the starting value. Otherwise it has no value, and removes
+/// the parameter from the link.
 fn reset(session: &Session, param: &Param) -> Option<(String, Option<String>)> {
     let values = &session.declared.values;
     if let Some(start) = session.starting_value(param) {
@@ -198,8 +196,8 @@ fn amount(editor: &Editor, value: Value, id: &str) -> Html {
     }
 }
 
-/// The on/off switch of a number or duration that can be turned off. While it is off there is no
-/// text field, so the switch takes over the element id `id`, which the label refers to.
+/// The on/off switch of an optional number or duration. While off, it takes the id of the hidden
+/// text field, so that the label still has a target.
 pub fn off_switch(editor: Editor, value: Value, id: &str) -> Html {
     let off = value == Value::Off;
     let label = format!("{}: on", editor.param.label);

@@ -1,5 +1,5 @@
-//! Text fields and helpers that the worksheet views share, including the warning that the browser
-//! is not saving the work, and the cleanup and shortening of file names.
+//! Text fields and helpers that the worksheet views share. One warns that the browser is not saving
+//! the work. Another cleans up and shortens file names.
 
 use super::storage;
 use crate::browser::window;

@@ -1,6 +1,7 @@
 //! A worksheet as a student sees it: the "Student ID" and name fields, the progress, and a card for
-//! each item, with options, a text box, "Solve in the lab" or "I have seen it". The "Hand in"
-//! section is in `hand_in.rs`, but its "Delete my answers" button is handled here.
+//! each item. A card offers options, a text box, "Solve in the lab" or "I have seen it".
+//!
+//! The "Hand in" section is in `hand_in.rs`, but its "Delete my answers" button is handled here.
 
 use super::controls::{
     focus, on_text_area, pluralize, sentence, storage_warning, text_field, user_text,
@@ -169,10 +170,10 @@ impl Component for Student {
 impl Student {
     fn identity(&self, ctx: &Context<Self>) -> Html {
         let (submission, link) = (&self.submission, ctx.link());
-        let is_due = self.needs_id || !submission.student.trim().is_empty();
+        let shows_error = self.needs_id || !submission.student.trim().is_empty();
         let sheet = &ctx.props().sheet;
         let normalized = normalize_labeled_id(&submission.student, &sheet.id_label_in_messages());
-        let error = normalized.err().filter(|_| is_due);
+        let error = normalized.err().filter(|_| shows_error);
         let label = if sheet.id_label.is_empty() { "Student ID" } else { &sheet.id_label };
         html! {
             <section class="card" aria-label="About you">

@@ -1,7 +1,9 @@
 //! Writes the gradebook's two CSV files and defines their columns. One has a row per student, with
-//! points, shortened item titles as headings, and the `reasons` for lost points. The other has a
-//! row per hand-in, with the student ID and flags, and exists only if a single exercise is graded.
-//! Its `same_as` column points to an earlier hand-in that is identical or a near copy.
+//! points and the `reasons` for lost points. Long item titles are shortened in its headings. The
+//! other has a row per hand-in, with the student ID, flags and `same_as`.
+//!
+//! The second file exists only if a single exercise is graded. Its `same_as` column points to an
+//! earlier hand-in that is identical or a near copy.
 
 use super::{Gradebook, Grader, Status, Student, points_text};
 use crate::exercise::hand_in::{HEAD, Row};

@@ -1,6 +1,5 @@
-//! Decides which student owns the ID that a worksheet hand-in states, even if several students gave
-//! the same ID. A hand-in that states another student's ID can lose points, and `entry.rs` decides
-//! which points it loses.
+//! Decides which student owns the student ID in a worksheet hand-in, even if several gave the same
+//! ID. `entry.rs` decides which points a hand-in with another student's ID loses.
 //!
 //! The lecturer has a list with one row for each hand-in. The list may identify a student by email
 //! address, while the ID in the hand-in is a student number. So if the ID appears in any cell of

@@ -1,11 +1,10 @@
-//! Reduces a hand-in to the student's choices (settings, up to 64 interventions, and their times),
-//! which `gradebook/copied_solutions.rs` compares to detect copying. Each time is classified as an
-//! event's time (which the page offers), a round number, or an arbitrary one.
+//! Reduces a hand-in to the student's choices: settings, up to 64 interventions, and their times.
+//! `gradebook/copied_solutions.rs` compares the choices to detect copying.
 //!
-//! The result ignores how interventions are spelled and ordered, and omits those that have no
-//! effect. Each number is stored with its likely [`Origin`]: for example, it may be the time of an
-//! event, or a round number that the student typed. The origin decides how surprising it is that
-//! two students share the number.
+//! Spelling and order are ignored, as are interventions that have no effect.
+//!
+//! Each choice has a likely [`Origin`], which says how suspicious a match is. Two students may well
+//! pick the same event time or round number, but hardly the same arbitrary number.
 
 use crate::link::Link;
 use crate::link::intervention::{message, split_time};
@@ -79,9 +78,7 @@ impl Solution {
             if let Some(duration) = duration {
                 choose(" by", duration, typed_origin(duration));
             }
-            // The time of these message faults does not count as a choice. A fault that is
-            // scheduled before its message is sent takes effect when the message is sent, so its
-            // own time does not matter.
+            // These faults wait until their message is sent, so their time is not a choice.
             if matches!(verb, "drop" | "dup" | "hold" | "delay") {
                 continue;
             }

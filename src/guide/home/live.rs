@@ -56,8 +56,7 @@ impl Transfer {
     /// Returns two flipbooks: the run up to the crash, and the crash itself.
     fn flipbooks(&self, room: Room) -> Option<[Flipbook; 2]> {
         let mut before = Flipbook::new(self.scene(0, room)?);
-        // Skip the fault event that only schedules the crash for the middle of a later step. It
-        // changes nothing in the scene.
+        // Skip the fault event that only schedules the crash. It changes nothing in the scene.
         let is_visible = |event: &u32| self.trace.record(*event).kind != RecordKind::Fault;
         for event in (1..self.crash).filter(is_visible) {
             before.hold(PAUSE_MS);

@@ -37,7 +37,7 @@ pub(in crate::logs) fn name_components(entries: &mut [Entry], hosts: &Hosts, not
     let mut owners: Vec<Option<String>> = vec![None; width];
     let (mut guesses, mut is_possible) = (0, unassigned.len() <= width.min(WIDTH_MAX));
     while is_possible && !unassigned.is_empty() {
-        let free = |host: usize| {
+        let open_positions = |host: usize| {
             let positions = fits[host].iter().zip(&owners).enumerate();
             positions
                 .filter(|(_, (fits, owner))| **fits && owner.is_none())
@@ -45,10 +45,10 @@ pub(in crate::logs) fn name_components(entries: &mut [Entry], hosts: &Hosts, not
         };
         // Prefer a host that has only one possible position left. Otherwise guess that the
         // positions follow the order of the hosts' names.
-        let forced = unassigned.iter().position(|host| free(*host).count() == 1);
+        let forced = unassigned.iter().position(|host| open_positions(*host).count() == 1);
         guesses += usize::from(forced.is_none());
         let host = unassigned.remove(forced.unwrap_or(0));
-        let position = free(host).next();
+        let position = open_positions(host).next();
         match position {
             Some(position) => owners[position] = Some(names[host].to_string()),
             None => is_possible = false,

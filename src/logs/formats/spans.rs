@@ -102,9 +102,9 @@ pub(crate) async fn draft(mut spans: Vec<Span>) -> Draft {
         checkpoint(at).await;
         let Some(parent) = caller(at) else { continue };
         let (from, (start, end)) = (&spans[parent], bounds[at]);
-        let is_direct =
+        let has_client_span =
             from.kind == Kind::Producer || (from.kind == Kind::Client && callees[parent] == 1);
-        let (call, return_event) = if is_direct {
+        let (call, return_event) = if has_client_span {
             let return_event = bounds[parent].1.filter(|_| has_returned(span, from));
             (bounds[parent].0, return_event)
         } else {
@@ -160,10 +160,8 @@ fn expects_return(span: &Span, caller: &Span) -> bool {
 
 /// Whether the `client` span received the answer of the `server` span.
 ///
-/// Clock skew is the only explanation for a server span that starts before its client span, so that
-/// is tolerated. But if the server span ends later or lasts longer than the client span, the server
-/// may really have answered too late. The call then counts as not returned. It also counts as not
-/// returned if the server succeeded but the client failed.
+/// The answer counts as missed if the server span ends later or lasts longer, or if only the client
+/// failed. A server span may start before its client span, because that can only be clock skew.
 fn has_returned(server: &Span, client: &Span) -> bool {
     let fits = server.duration().zip(client.duration()).is_some_and(|(it, outer)| it <= outer)
         && server.end <= client.end;

@@ -170,9 +170,8 @@ impl Installation {
             if entry.file_type().map_err(with_path(&path))?.is_dir() {
                 self.copy_sources(&path, &copy)?;
             } else if path.is_file() {
-                // Do not use `fs::copy`. It would keep read-only modes and, on some systems, the
-                // old modification time. With that old time, Cargo would treat files left by the
-                // build of another patternscope version as up to date.
+                // Avoid `fs::copy`, which keeps read-only modes and sometimes modification times.
+                // An old time would make Cargo reuse another version's build output.
                 fs::write(&copy, fs::read(&path).map_err(with_path(&path))?)
                     .map_err(with_path(&copy))?;
             }

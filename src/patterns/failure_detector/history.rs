@@ -1,6 +1,5 @@
-//! The record of what really happened in a run with a monitor (the ground truth), from which the
-//! guarantees and metrics are computed. It defines what counts as a false alarm, a needless
-//! restart, and downtime for clients.
+//! The ground truth of a run with a monitor, for the guarantees and metrics. Defines what counts as
+//! a false alarm, a needless restart, and downtime for clients.
 //!
 //! A monitor cannot know whether it is right to suspect a service. The history defined here can
 //! tell, because it sees all nodes. It records process states, machine faults, routes and the
@@ -83,8 +82,7 @@ pub struct Evidence {
     pub service: NodeId,
     /// Time for which the service had been silent.
     pub silence: Span,
-    /// The recent gaps between heartbeats (the sampling window) that the monitor had at that
-    /// moment.
+    /// The monitor's sampling window: the recent gaps between heartbeats.
     pub gaps: Gaps,
 }
 

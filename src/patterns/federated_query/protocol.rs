@@ -1,6 +1,5 @@
-//! Connects the pattern to the simulator: this `Protocol` creates the nodes and passes each input
-//! to its node's handler. It also says which messages are delayed by the replication lag, and which
-//! messages and timers are background activity that does not keep a run going.
+//! Connects the pattern to the simulator: creates the nodes and dispatches their inputs. Also
+//! decides which messages take the replication lag, and which messages and timers keep a run going.
 
 use super::algorithm::switched_off;
 use super::cast::{self, Node};

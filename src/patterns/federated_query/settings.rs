@@ -1,6 +1,6 @@
-//! The settings: their ranges, defaults and options, and when the lab offers each setting and each
-//! mistake (a rule broken on purpose). The maximum number of measured queries (`asks`) shrinks as
-//! `rows` grows. Labels and help texts are in `text/settings.rs`.
+//! The settings, with their ranges, defaults and options. Also decides when the lab offers a
+//! setting or a deliberate mistake. The limit on measured queries shrinks as tables get more rows.
+//! Labels and help texts are in `text/settings.rs`.
 
 use super::algorithm::Line;
 use super::data::Data;
@@ -88,8 +88,7 @@ settings! {
         /// The mean one-way delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(10))).range(|_| (10, 1_000_000)),
             |it: &Values| it.span("delay");
-        /// A rule to break on purpose. This setting is older than the more general `off`, and its
-        /// values keep their names from the first release.
+        /// The legacy way to break a rule, kept for old links. The `off` setting is more general.
         mistake: Mistake = Param::mistake::<Mistake>().offering(mistake_applies),
             |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
@@ -259,8 +258,10 @@ impl Asked {
     }
 
     /// Returns whether several sources each send their top rows, so that the engine must apply the
-    /// LIMIT again. `Movers` reads the feeds, and there are two feeds if `sources` is at least 3.
-    /// `Largest` reads the portfolio databases, and there are several if `sources` is at least 5.
+    /// LIMIT again.
+    ///
+    /// `Movers` reads several feeds with more than 2 sources. `Largest` reads several portfolio
+    /// databases with more than 4.
     pub(super) fn is_limited_twice(self, sources: u32) -> bool {
         match self {
             Asked::Movers => sources > 2,

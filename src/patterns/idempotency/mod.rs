@@ -209,9 +209,8 @@ impl Lesson for Idempotency {
         measures::theory(self)
     }
 
-    /// Returns how long a run may continue once only periodic events remain. One day is in effect
-    /// no limit. None is needed, because `Protocol::rests` ends the run as soon as resending the
-    /// outbox can change nothing more.
+    /// Returns how long a run may continue once only periodic events remain: in effect, forever.
+    /// `Protocol::rests` already ends the run once resending the outbox can change nothing.
     fn settle(&self) -> Span {
         Span::seconds(86_400)
     }

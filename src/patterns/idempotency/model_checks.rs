@@ -48,8 +48,8 @@ const fn title(id: &str) -> &'static str {
     phrase_by_id(id, CHECK_TITLES).title
 }
 
-/// The last argument is the expected number of states for `holds`, and the length of the shortest
-/// counterexample for `breaks`.
+/// The model checks. Each ends in an expected number: the states that `holds` visits, or the length
+/// of the shortest counterexample that `breaks` finds.
 pub(super) const CHECKS: &[Check] = &[
     holds(title("once"), THREE_ATTEMPTS, PAY, ANY_NETWORK, ONCE, 10_053),
     holds(title("one-parcel"), THREE_ATTEMPTS, PAY, ANY_NETWORK, ONE_PARCEL, 10_053),

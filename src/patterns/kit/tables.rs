@@ -1,6 +1,8 @@
 //! Constructors for the constant lists that every pattern declares: trade-offs, citations, rules
-//! and alternate answers. An alternate answer is a run in which a given option of a story's
-//! question is correct. A learner who wrongly chose that option can open the run.
+//! and alternate answers.
+//!
+//! A learner who answers a story question wrongly can open a run in which that answer is right.
+//! Such a run is an alternate answer.
 //!
 //! This file also re-exports the constructors in `experiments.rs` and `model_checks.rs`.
 

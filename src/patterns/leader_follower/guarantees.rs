@@ -101,9 +101,8 @@ pub(super) fn excuse(config: &LeaderFollower, world: &Cluster, id: &str) -> Opti
     Some(reason.to_string())
 }
 
-// The functions below check the guarantees. A reload is a user's read. The checks about reloads run
-// whenever a node reports anything, so they only need to look at the latest answered reload (the
-// last `PageLoad`).
+// The read guarantees are checked whenever a node reports anything, so they only need to look at
+// the latest read (`PageLoad`).
 
 fn own_writes(_: &LeaderFollower, world: &Cluster) -> Finding {
     let Some(page) = world.history().pages.last() else { return Ok(()) };

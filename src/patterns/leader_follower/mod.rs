@@ -1,6 +1,5 @@
 //! Leader-follower replication, shown with a delivery address that two users share. This file
-//! connects the pattern to the lab, and sets the fixed network delay and the node that the Reload
-//! command suggests.
+//! connects the pattern to the lab. It also sets the network delay and the default node for Reload.
 //!
 //! The leader takes every write and appends it to its log. The followers copy that log and answer
 //! reads. The code uses these terms:

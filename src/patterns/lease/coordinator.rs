@@ -168,9 +168,8 @@ impl Lease {
         }
     }
 
-    /// Recovers from a crash. If a durable coordinator finds a lease on disk, it reserves that
-    /// lease for the holder for one full lease duration from now. A coordinator that keeps no
-    /// leases on disk instead grants nothing for one full lease duration.
+    /// Recovers from a crash. A lease that is found on disk is reserved again for its full
+    /// duration. A coordinator that keeps no leases on disk instead grants nothing for that long.
     fn recover(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
         io.line(Line::TokenSurvives);
         let window = self.full_lease_window(io);
@@ -409,8 +408,7 @@ impl Lease {
         request: u32,
         io: &mut Context<'_, Self>,
     ) {
-        // Record the number of the released request. If that request was delayed and arrives after
-        // this `Release`, it is then ignored.
+        // Mark the released request as seen, so that it is ignored if it arrives late.
         coordinator.record_if_new(from, request);
         if let LeaseRecord::Kept(reservation) = &coordinator.table
             && reservation.holder == from

@@ -1,6 +1,6 @@
-//! The prepared runs: the experiments, the parameter sweep of **Many runs** with its values and
-//! seeds, and the defaults of **Measure**. Titles and hints are in `text/experiments.rs`, and the
-//! suggested experiments are in `chapters.rs`.
+//! The settings of the lease experiments, the **Many runs** sweep and the **Measure** defaults.
+//!
+//! Titles and hints are in `text/experiments.rs`. `chapters.rs` picks the experiments to suggest.
 
 use super::text::{self, EXPERIMENTS};
 use crate::lesson::phrase::phrase_by_id;

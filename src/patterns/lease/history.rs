@@ -109,7 +109,7 @@ pub struct Writes {
     /// The first accepted write whose token was lower than that of the previous accepted write.
     pub disorder: Option<StaleWrite>,
     /// The first accepted write whose token was lower than the highest that the store had seen.
-    /// Unlike for `disorder`, that includes the tokens of reads (`Load` messages).
+    /// The store also sees tokens in reads (`Load` messages).
     pub outdated: Option<StaleWrite>,
     /// The first update that a node began without the lease: the node and the new price.
     pub unleased: Option<(NodeId, i64)>,

@@ -24,13 +24,13 @@ macro_rules! ticking {
 
 pub(super) use ticking;
 
-const SLOW_TRUE_FAST: &[u32] = &[820_000, 1_000_000, 1_220_000];
+const DRIFT_RATES_PPM: &[u32] = &[820_000, 1_000_000, 1_220_000];
 
 /// The base timing: nine ticks, clocks without drift, and messages that take no time.
 pub(super) const BASE_PACE: Pace =
     Pace { tick: Span::ms(100), ticks: 9, longest: 0, rates: &[], failing: &[], pauses: 0 };
 const DRIFTING: Pace =
-    Pace { longest: 1, rates: &[("A", SLOW_TRUE_FAST), ("L", SLOW_TRUE_FAST)], ..BASE_PACE };
+    Pace { longest: 1, rates: &[("A", DRIFT_RATES_PPM), ("L", DRIFT_RATES_PPM)], ..BASE_PACE };
 /// Node A's clock is so slow that it takes seven ticks to count four. That exceeds the drift that
 /// the lease tolerates.
 const EXCESS_DRIFT: Pace = Pace { longest: 1, rates: &[("A", &[571_429])], ..BASE_PACE };

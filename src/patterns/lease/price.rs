@@ -1,6 +1,5 @@
-//! How a client node updates the stock price and serves it to traders: the lease check before a
-//! write, resending an unanswered write, and reading from its own copy or from the store. The
-//! timeout for a write is in `settings.rs`.
+//! How a client node updates the stock price and serves it to traders. It checks its lease before a
+//! write, and resends an unanswered write after the timeout in `settings.rs`.
 //!
 //! Only the node that holds the lease may update the price. The node checks its lease, works for a
 //! while, and then sends the write to the store, together with the lease's fencing token. The node
@@ -149,9 +148,8 @@ impl Lease {
         }
     }
 
-    /// Whether the store's `Loaded` reply, which carries the price and `token`, belongs to the
-    /// node's current lease. With the `ShowNewToken` rule off, the `Load` request carries no token.
-    /// The node then cannot tell, and accepts any reply while it holds a lease.
+    /// Whether the store's `Loaded` reply belongs to the node's current lease. With the
+    /// `ShowNewToken` rule off, there is no token to compare, so a lease holder accepts any reply.
     fn is_for_current_lease(&self, client: &Client, token: u32) -> bool {
         if self.is_enabled(Line::ShowNewToken) {
             client.holds_with(token)

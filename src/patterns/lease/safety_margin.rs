@@ -36,10 +36,10 @@
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{Clock, LocalTime, Span, Time};
 
-/// Whether the lease is safe under clock drift, meaning that two nodes can never hold it at once.
-/// `fastest_ppm` is the highest rate of any coordinator's clock, and `slowest_ppm` is the lowest
-/// rate of any holder's clock. Both are in parts per million of true time. The condition is lease /
-/// deadline ≥ fastest / slowest.
+/// Whether the lease is safe under clock drift: lease / deadline ≥ fastest / slowest.
+///
+/// `fastest_ppm` is the highest clock rate of any coordinator, and `slowest_ppm` is the lowest of
+/// any holder. Both are in parts per million of true time.
 ///
 /// Equality is safe: a window excludes its end, and the coordinator's window never starts before
 /// the holder's.
@@ -63,9 +63,8 @@ pub fn settings(lease: Span, deadline: Span, retry: Span) -> Result<(), &'static
     Ok(())
 }
 
-/// Returns how long a holder can really use a lease, which Gray and Cheriton call the effective
-/// term. Three things are subtracted from the granted duration, `lease`: the grant's `propagation`
-/// delay, the processing time `work` on each of the two sides, and the clock `uncertainty`.
+/// Returns how long a holder can really use a lease: Gray and Cheriton's effective term. It
+/// excludes the grant's travel time, the processing time on both sides, and the clock uncertainty.
 ///
 /// A simulated holder gets less than this. It cannot know when the coordinator granted the lease,
 /// so it counts from when it sent its request, and also loses the request's travel time. In return,
@@ -101,14 +100,12 @@ pub struct Window {
 }
 
 impl Window {
-    /// Returns a holder's window, which lasts for `deadline` from its request at monotonic time
-    /// `asked`.
+    /// Returns a holder's window, which starts at the monotonic time of its request.
     pub fn for_holder(asked: LocalTime, deadline: Span) -> Window {
         Window { since: asked, span: deadline }
     }
 
-    /// Returns a coordinator's window, which lasts for `lease` from its grant at monotonic time
-    /// `granted`.
+    /// Returns a coordinator's window, which starts at the monotonic time of its grant.
     pub fn for_coordinator(granted: LocalTime, lease: Span) -> Window {
         Window { since: granted, span: lease }
     }

@@ -178,9 +178,8 @@ impl Copy {
         values.join(" | ")
     }
 
-    /// Returns the size in bytes. Each value counts with its length. Each version adds 6 bytes,
-    /// whether it is held or only listed in `past`: 4 for its position in the version order, and 2
-    /// for its clinic.
+    /// Returns the size in bytes: the length of each value, plus 6 per version, including those in
+    /// `past`. A version takes 4 bytes for ordering and 2 for its clinic.
     pub fn bytes(&self) -> u64 {
         let size = |item: &Item| 6 + item.value.len() + 6 * item.past.len();
         self.items.iter().map(size).sum::<usize>() as u64

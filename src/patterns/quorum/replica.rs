@@ -2,11 +2,9 @@
 //! and how it replies to each message. Also sets the number of fallback nodes (stand-ins) in a
 //! sloppy quorum. `record.rs` merges copies, and `protocol.rs` decides what survives a crash.
 //!
-//! Every clinic can also coordinate requests (`coordinator.rs`), and its own copy is one of the N
-//! replicas. The clinic accesses that copy by sending itself a message. The model counts disk time
-//! as part of a message's delay, so a direct access would take no time. This matches
-//! Probabilistically Bounded Staleness (Bailis and others 2012), which samples all N replicas'
-//! delays from the same distribution.
+//! A clinic that coordinates a request (`coordinator.rs`) accesses its own copy by sending itself a
+//! message. Disk time is modeled as message delay, so this gives all N replicas the same delay
+//! distribution. Probabilistically Bounded Staleness (Bailis and others 2012) assumes the same.
 //!
 //! Stale copies catch up through `read_repair.rs`, `hinted_handoff.rs` and `anti_entropy.rs`.
 
@@ -37,8 +35,7 @@ pub struct Clinic {
     pub numbered: u32,
     /// The operations that this clinic coordinates. Lost in a crash.
     pub ops: SortedMap<u32, Op>,
-    /// The hints (writes held for unresponsive replicas), keyed by the replica that they are meant
-    /// for. Lost in a crash.
+    /// Writes held for unresponsive replicas, keyed by the intended replica. Lost in a crash.
     pub hints: SortedMap<NodeId, Copy>,
 }
 

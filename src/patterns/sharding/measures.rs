@@ -43,9 +43,8 @@ fn variance(store: &Sharding) -> f64 {
     nodes.iter().map(deviation).map(|it| it * it).sum::<f64>() / f64::from(nodes.len())
 }
 
-/// Returns the percentage of the traffic that went to the owner of the hot (most requested) cart.
-/// It counts only the requests that were routed with the initial shard map, before any change of
-/// nodes.
+/// Returns the percentage of the traffic that went to the owner of the most requested cart. Counts
+/// only requests that were routed with the initial shard map.
 fn hot_node_percent(store: &Sharding, run: &Run<'_, Sharding>) -> Option<f64> {
     let owner = store.hashing.owner(store.first_map().nodes, store.hashing.hot_cart);
     let (mut all, mut to_owner) = (0_u32, 0_u32);

@@ -1,6 +1,6 @@
-//! Connects the sharding nodes to the simulator: creates and names them, including the spare that
-//! can join later, and dispatches their inputs. Sets the interval for resending shard maps and
-//! handoffs (carts sent to their new owner).
+//! Connects the sharding nodes to the simulator: creates and names them, and dispatches their
+//! inputs. One node is a spare that can join later. Also sets the interval for resending shard maps
+//! and cart handoffs.
 //!
 //! A move of carts is blocked while a node that takes part is down, paused or cut off. The run then
 //! ends, and the unfinished move does not count as a violation.

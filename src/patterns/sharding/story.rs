@@ -1,5 +1,5 @@
-//! The captions (story parts) that narrate a run that is not one of the prepared chapters. Each has
-//! its text and the event that triggers it, such as a queue growing long.
+//! The story's captions for runs outside the chapters. Each has a text and a trigger, such as a
+//! queue growing long.
 
 use super::Sharding;
 use super::message::{Note, Origin, describe_carts};
@@ -9,8 +9,7 @@ use super::shard::CAPACITY;
 use crate::lesson::{Beat, Moment, Phrase, phrase, pluralize};
 use crate::patterns::kit::story::{find_note, part};
 
-/// The titles of the story parts. The third argument is a hint for runs in which the part does not
-/// occur. It is empty here, so those runs do not list the part.
+/// The titles of the story parts. They have no hints, so a part is listed only if it occurs.
 pub(super) const PARTS: &[Phrase] = &[
     phrase("routed", "The map picks a node", ""),
     phrase("new-map", "The map changes", ""),

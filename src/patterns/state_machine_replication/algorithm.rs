@@ -1,4 +1,4 @@
-//! The ids of the pseudocode lines, and the lines that the user can switch off (the rules),
+//! The ids of the pseudocode lines, and the rules. A rule is a line that the user can switch off,
 //! directly or through a setting such as "PreVote". The pseudocode's text is in `pseudocode.rs`.
 //!
 //! The engine uses the ids to report which lines a step ran. Each rule names the guarantee that it

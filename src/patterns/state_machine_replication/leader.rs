@@ -44,8 +44,7 @@ impl Raft {
         if self.is_enabled(Line::QuorumCheck) {
             io.arm(Timer::Quorum, self.election_most);
         }
-        // The election workload crashes the leader, but only the first one, which is recognized by
-        // its empty log.
+        // The election workload crashes only the first leader, whose log is still empty.
         if self.workload == Workload::Election && next == 1 {
             io.arm_between(Timer::Fail, Span(0), self.heartbeat);
         }
@@ -206,9 +205,8 @@ impl Raft {
         let Role::Leader(lead) = role else { return };
         let Some(peer) = lead.peers.get_mut(&from) else { return };
         peer.heard = Answer::Yes;
-        // Detect a follower that has rejoined with an empty log: its log now ends before entries
-        // that it has acknowledged. The reply must be from a later heartbeat round than all of its
-        // previous replies, or it could just be a delayed one.
+        // A follower whose log ends before entries that it acknowledged has lost its log. Conclude
+        // this only from a new heartbeat round, because an older reply may just be delayed.
         if round > peer.round && Some(hint.index) < peer.matched {
             peer.matched = None;
         }

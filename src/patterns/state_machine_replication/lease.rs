@@ -1,5 +1,5 @@
-//! Lease reads, which let a leader answer a read without asking a majority: when a lease starts,
-//! when a read may use it, and how much it is shortened to allow for clock drift.
+//! Lease reads let a leader answer a read without asking a majority. This file decides when a lease
+//! starts, when a read may use it, and how much it is shortened for clock drift.
 //!
 //! A lease is a period in which the leader knows that no other leader can be elected (Ongaro 2014,
 //! 6.4.1).

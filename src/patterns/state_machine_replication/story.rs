@@ -1,6 +1,6 @@
-//! The narration of any run that is not a chapter. Lists the story parts that can occur under the
-//! settings. Also lists example runs in which a question's right answer differs from that in the
-//! default run. The parts' triggers are in `story/`, and their wording is in `text/story/`.
+//! Lists the story parts that can narrate a run outside the chapters. Also lists example runs for
+//! the other answers to each question. The parts' triggers are in `story/`, and their wording is in
+//! `text/story/`.
 //!
 //! A story part is a short text about one kind of event in the factory. Its function examines each
 //! step, and returns the text if the step matches. Some parts also ask the learner to predict what
@@ -121,6 +121,6 @@ fn shutdown_counts(now: &Now<'_>) -> (usize, usize) {
     let up = now.protocol.servers().filter(|id| now.world.is_up(*id));
     let servers = up.filter_map(|id| now.world.node(id).server());
     let statuses: Vec<Status> = servers.map(|server| server.machine.view.status).collect();
-    let down = statuses.iter().filter(|status| **status == Status::ShutDown).count();
-    (statuses.len(), down)
+    let stopped = statuses.iter().filter(|status| **status == Status::ShutDown).count();
+    (statuses.len(), stopped)
 }

@@ -64,8 +64,8 @@ fn replicate(code: &mut Pseudocode<Line>, lesson: &TwoPhaseCommit) {
     code.append(BACKUP);
 }
 
-/// A participant in doubt first asks only the coordinator for the decision. After a while it also
-/// asks its peers or the backups. Returns the pseudocode's `if` line for that wait.
+/// Returns the `if` line that says when a participant in doubt also asks its peers or the backups.
+/// Until then, it asks only the coordinator.
 fn if_asked_before(lesson: &TwoPhaseCommit) -> &'static str {
     if lesson.retry > lesson.vote_timeout {
         "  if I first asked {retry} ago:"

@@ -20,7 +20,7 @@ type Envelopes<'f> = &'f [Envelope<TwoPhaseCommit>];
 /// are three such messages: a credit that is not applied yet, a compensation of a completed step,
 /// and a PREPARE for a transfer that another node has committed. Returns `None` for any other
 /// message.
-fn payload(
+fn pending_change(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,
     to: NodeId,
@@ -45,9 +45,8 @@ fn payload(
     }
 }
 
-/// Whether the coordinator still knows the outstanding changes of `tx`, from its log in a saga or
-/// from its memory with `protocol=none`. If so, [`total_money`] already counts them, and the
-/// messages that carry them must not be counted again.
+/// Whether the coordinator still knows the outstanding changes of `tx`. If so, [`total_money`]
+/// already counts them, so their messages must not count again.
 fn is_tracked(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, tx: Tx) -> bool {
     let slot = world.slot(COORDINATOR);
     match lesson.variant {
@@ -70,7 +69,7 @@ pub(super) fn is_only_record(
     to: NodeId,
     message: &Message,
 ) -> bool {
-    payload(lesson, world, to, message).is_some_and(|(tx, _)| !is_tracked(lesson, world, tx))
+    pending_change(lesson, world, to, message).is_some_and(|(tx, _)| !is_tracked(lesson, world, tx))
 }
 
 /// Returns the changes that the messages in flight carry, by transfer and receiver. Duplicates
@@ -101,7 +100,7 @@ fn carried_by(
     };
     let mut all = SortedMap::new();
     for &(to, message) in messages {
-        let Some((tx, change)) = payload(lesson, world, to, message) else { continue };
+        let Some((tx, change)) = pending_change(lesson, world, to, message) else { continue };
         if !(matches!(message, Message::Move { .. }) && is_cancelled(tx, to)) {
             all.insert((tx, to), change);
         }
@@ -109,9 +108,8 @@ fn carried_by(
     all
 }
 
-/// Returns the bank's total money. It starts from `total_money`, which looks only at the nodes'
-/// states. If that differs from the total at the start of the run, this adds the amounts that are
-/// recorded only in messages in flight.
+/// Returns the bank's total money. If the nodes' states do not add up to the initial total, also
+/// counts the money that exists only in messages in flight.
 pub(super) fn total(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,

@@ -1,101 +1,101 @@
-//! The prepared runs (experiments), and one series of runs (a sweep) with its values, plots and
-//! number of seeds. The defaults of **Compare settings** and **Many runs** are here too. The
-//! wording is in `text/experiments.rs`.
+//! The experiments, the parameter sweep, and the defaults of **Compare settings** and **Many
+//! runs**. The sweep's values, plots and seeds are set here. The wording is in
+//! `text/experiments.rs`.
 
 use super::text;
 use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Plot, Preset, Setting, Spacing, Study, Sweep};
 use crate::patterns::kit::tables::Experiments;
 
-const PRESET_TEXTS: Experiments = Experiments(text::EXPERIMENTS);
+const BUILDER: Experiments = Experiments(text::EXPERIMENTS);
 
 /// The experiments: links that demonstrate the pattern's numbered claims, in claim order, followed
 /// by links that each break one rule.
 pub(super) const PRESETS: &[Preset] = &[
-    PRESET_TEXTS.claim(
+    BUILDER.claim(
         1,
         "concurrent",
         "gossip=off&skip=all&do=10ms.like.S1.B~12ms.like.S2.C~30ms.sync.S1",
     ),
-    PRESET_TEXTS.claim(
+    BUILDER.claim(
         2,
         "one-sync",
         "gossip=off&skip=all&do=10ms.like.S1.B~12ms.like.S2.C~30ms.sync.S1~50ms.sync.S2",
     ),
-    PRESET_TEXTS.claim(2, "gossip", "servers=6&users=8&topology=line&skip=8~9~10"),
-    PRESET_TEXTS.claim(3, "last-writer-wins", "merge=last-writer-wins"),
-    PRESET_TEXTS.claim(
+    BUILDER.claim(2, "gossip", "servers=6&users=8&topology=line&skip=8~9~10"),
+    BUILDER.claim(3, "last-writer-wins", "merge=last-writer-wins"),
+    BUILDER.claim(
         3,
         "wrong-clock",
         "merge=last-writer-wins&gossip=off&users=4&skip=all&do=1ms.clock.S1.3600s,100%~\
          10ms.like.S1.B~20ms.like.S2.C~24ms.like.S2.D~40ms.sync.S1~60ms.sync.S2",
     ),
-    PRESET_TEXTS.claim(4, "add", "merge=add"),
-    PRESET_TEXTS.claim(4, "double-click", "gossip=off&skip=all&do=10ms.double.S1.B~30ms.sync.S1"),
-    PRESET_TEXTS.claim(
+    BUILDER.claim(4, "add", "merge=add"),
+    BUILDER.claim(4, "double-click", "gossip=off&skip=all&do=10ms.double.S1.B~30ms.sync.S1"),
+    BUILDER.claim(
         4,
         "double-click-set",
         "merge=set-of-users&gossip=off&skip=all&do=10ms.double.S1.B~12ms.like.S2.B~\
          30ms.sync.S1~50ms.sync.S2",
     ),
-    PRESET_TEXTS.claim(
+    BUILDER.claim(
         4,
         "unlike",
         "gossip=off&skip=all&do=10ms.unlike.S1.B~12ms.unlike.S2.B~30ms.sync.S1~50ms.sync.S2",
     ),
-    PRESET_TEXTS.claim(
+    BUILDER.claim(
         5,
         "split",
         "servers=4&users=6&gossip=100ms&skip=all&do=2ms.split.S1,S2.S3,S4~10ms.like.S1.B~\
          12ms.like.S3.C~14ms.like.S4.D~60ms.unlike.S3.C~80ms.like.S2.E~600ms.heal",
     ),
-    PRESET_TEXTS.claim(
+    BUILDER.claim(
         6,
         "reply-first",
         "causal=off&servers=3&gossip=off&skip=all&do=0.delay.S1-S3.1.80ms~\
          10ms.comment.S1.B.Where to?~30ms.comment.S2.C.To the lake!",
     ),
-    PRESET_TEXTS.claim(
+    BUILDER.claim(
         6,
         "reply-waits",
         "servers=3&gossip=off&skip=all&do=0.delay.S1-S3.1.80ms~10ms.comment.S1.B.Where to?~\
          30ms.comment.S2.C.To the lake!",
     ),
-    PRESET_TEXTS.claim(
+    BUILDER.claim(
         7,
         "twice-and-late",
         "gossip=off&users=5&skip=all&do=0.dup.S1-S2.1~0.hold.S1-S2.2~10ms.like.S1.B~\
          12ms.like.S2.C~30ms.sync.S1~50ms.like.S1.D~55ms.sync.S1~60ms.like.S1.E~65ms.sync.S1~\
          85ms.sync.S2~105ms.deliver.S1-S2.2",
     ),
-    PRESET_TEXTS.claim(
+    BUILDER.claim(
         7,
         "bad-network",
         "servers=6&users=8&topology=ring&gossip=200ms&latency=exponential&delay=50ms&loss=10%&\
          dup=30%",
     ),
-    PRESET_TEXTS.claim(
+    BUILDER.claim(
         8,
         "new-entry",
         "disk=lost&gossip=off&users=4&skip=all&do=10ms.like.S1.B~12ms.like.S2.C~20ms.sync.S1~\
          40ms.crash.S1~60ms.restart.S1~80ms.like.S1.D~100ms.sync.S1~120ms.sync.S2",
     ),
-    PRESET_TEXTS.claim(
+    BUILDER.claim(
         8,
         "old-entry",
         "disk=lost&gossip=off&users=4&mistake=reuse-slot&skip=all&do=10ms.like.S1.B~\
          12ms.like.S2.C~20ms.sync.S1~40ms.crash.S1~60ms.restart.S1~80ms.like.S1.D~\
          100ms.sync.S1~120ms.sync.S2",
     ),
-    PRESET_TEXTS.claim(9, "six-servers", "servers=6&users=8"),
-    PRESET_TEXTS.broken("by-entry", "mistake=compare-by-sum"),
-    PRESET_TEXTS.broken("keep-larger", "mistake=overwrite"),
-    PRESET_TEXTS.broken(
+    BUILDER.claim(9, "six-servers", "servers=6&users=8"),
+    BUILDER.broken("by-entry", "mistake=compare-by-sum"),
+    BUILDER.broken("keep-larger", "mistake=overwrite"),
+    BUILDER.broken(
         "used-again",
         "disk=lost&gossip=off&users=4&mistake=reuse-slot&skip=all&do=10ms.like.S1.B~\
          20ms.sync.S1~40ms.crash.S1~60ms.restart.S1~80ms.like.S1.D~100ms.sync.S1",
     ),
-    PRESET_TEXTS.broken("own-entry", "mistake=shared-slot"),
+    BUILDER.broken("own-entry", "mistake=shared-slot"),
 ];
 
 /// The only sweep. It measures clock bytes per message and convergence time for 2 to 6 servers in

@@ -1,6 +1,6 @@
-//! Gossip: a server resends its copy of the post, on a timer with random jitter, until its
-//! neighbors acknowledge the current state. Each topology's neighbors are defined here. A received
-//! copy is handled here too, but `feed.rs` compares and merges it.
+//! Gossip: a server resends its copy of the post until its neighbors acknowledge it. The resend
+//! timer has random jitter. Also defines each topology's neighbors, and passes received copies to
+//! `feed.rs` for merging.
 
 use super::algorithm::Line;
 use super::feed::{Feed, VersionOrder};

@@ -1,6 +1,5 @@
-//! The nodes' messages (with their sizes in bytes), timers, user commands and notes. Each note has
-//! a name for exports, and some mark a write as complete. The text that learners see is in
-//! `text/events.rs`.
+//! The messages and their sizes in bytes, the timers, the user commands, and the notes that nodes
+//! report. The text that learners see for them is in `text/events.rs`.
 //!
 //! A *movement* is a delivery or a shipment. A *dot* is an id that identifies both a write and the
 //! version that the write creates. *Siblings* are conflicting versions that a record holds side by
@@ -29,9 +28,8 @@ pub struct Revision {
 pub enum Message {
     /// The sender's record as of `revision`.
     Sync { record: Record, revision: Revision },
-    /// Sync reply, sent if the merged record differs from the one in the `Sync`. It carries the
-    /// merged record and its `revision`. It also acknowledges the `Sync`, whose revision was
-    /// `heard`.
+    /// The reply to a `Sync`, if the merged record differs from the received one. It carries the
+    /// merged record and its `revision`. The field `heard` acknowledges the `Sync`'s revision.
     Back { record: Record, revision: Revision, heard: Revision },
     /// Acknowledgment of the record with this `revision`.
     Have { revision: Revision },
@@ -267,7 +265,7 @@ pub enum Note {
     Booked(StoredWrite),
     /// The warehouse received a duplicate of a write that it has already stored.
     Again { dot: Dot },
-    /// A shipment of `asked` items was rejected, because the node knows of only `known` items.
+    /// A shipment was rejected, because it exceeds the stock that the node knows of.
     TooFew { asked: i64, known: i64 },
     /// A user asked to resolve a conflict, but there is none. `has` is the number of versions in
     /// the record.

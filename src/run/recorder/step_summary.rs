@@ -1,7 +1,6 @@
-//! A summary of one simulation step, without the pattern's types. It gives the step's kind, its
-//! default caption, and the fault intervals that it begins or ends. In a fault interval, a node is
-//! down, paused or cut off, or has a skewed clock or a slow disk. The captions' wording is in
-//! `src/lesson/text.rs`.
+//! A summary of one simulation step, without the pattern's types. It gives the step's kind and
+//! default caption. It also says which fault intervals the step begins or ends, such as a node
+//! being down, paused or cut off. The captions' wording is in `src/lesson/text.rs`.
 //!
 //! Code that works on this summary is not generic, so it is compiled once instead of once per
 //! pattern.

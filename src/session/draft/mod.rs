@@ -55,12 +55,12 @@ pub struct Draft {
     given: Vec<String>,
     /// The author's run, with its notes, as of the draft's last update from the session.
     run: Link,
-    /// The note lists of earlier runs, which the author can return to with the browser's Back
-    /// button.
+    /// Earlier note lists, kept so that the browser's Back button does not start a new draft.
     left: Recent,
-    /// The lists of notes that the draft recently wrote to the session's link. The session can lag
-    /// behind, and show such a list after the draft has changed again. The list must then still
-    /// count as the draft's own, because a link with unknown notes starts a new draft.
+    /// The note lists that the draft recently wrote to the session's link.
+    ///
+    /// A link with unknown notes starts a new draft. The session can lag behind the draft, so these
+    /// older lists must still count as known.
     sent: Recent,
 }
 

@@ -1,4 +1,4 @@
-//! Formats the results of a sweep (metrics over many seeds) as tables of text for the command line.
+//! Formats the results of a parameter sweep as text tables for the command line.
 
 use super::{Survey, SurveyLine, SurveyRow};
 use crate::lesson::{Plot, Sweep, format_rounded};

@@ -71,9 +71,8 @@ where
     (yes, no)
 }
 
-/// Returns a copy of `history` in which the operations outside `set` are relaxed, and so is the one
-/// with index `removed`. A relaxed operation loses its timing and its response, so it may take
-/// effect at any time or never.
+/// Returns a copy of `history` in which some operations are relaxed: they may take effect at any
+/// time or never. Only those in `set` keep their timing and response, except the `removed` one.
 fn relax_except<C: Clone, A: Clone>(
     history: &[Operation<C, A>],
     set: &[usize],

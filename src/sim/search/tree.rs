@@ -23,9 +23,10 @@ pub struct Origin {
 pub(super) struct Candidate {
     pub(super) hash: u128,
     pub(super) origin: Origin,
-    /// The state's id, assigned by the merge. With symmetry reduction, a duplicate gets no id: the
-    /// state in the tree may be a permutation of this one, so the worker must not expand this one
-    /// in its place.
+    /// The state's id, assigned by the merge.
+    ///
+    /// With symmetry reduction, a duplicate gets no id. It may be only a permutation of the visited
+    /// state, so it must not be expanded in that state's place.
     pub(super) id: Option<u32>,
 }
 

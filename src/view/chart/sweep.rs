@@ -19,7 +19,7 @@ const MARGIN_BOTTOM: f64 = 34.0;
 /// Padding between the ends of the x-axis and the outermost values.
 const PAD: f64 = 12.0;
 /// Minimum distance between labels on the y-axis.
-const VALUE_GAP: f64 = 24.0;
+const Y_LABEL_GAP: f64 = 24.0;
 const TEXT_SIZE: f64 = SMALL;
 /// Half the size of a marker.
 const MARKER_RADIUS: f64 = 3.4;
@@ -142,12 +142,15 @@ fn y_range(graph: &Graph) -> (f64, f64) {
         Spacing::Linear => (0.0, max * 1.04),
         Spacing::Log => {
             let min = lows.fold(max, f64::min);
-            (power(libm::log10(min).floor()), power(libm::log10(max).ceil()).max(min * 10.0))
+            (
+                power_of_ten(libm::log10(min).floor()),
+                power_of_ten(libm::log10(max).ceil()).max(min * 10.0),
+            )
         }
     }
 }
 
-fn power(exponent: f64) -> f64 {
+fn power_of_ten(exponent: f64) -> f64 {
     libm::pow(10.0, exponent)
 }
 
@@ -190,15 +193,17 @@ impl Frame<'_> {
         let text = |value: f64| (value, format_number(Some(value)));
         match self.graph.upward {
             Spacing::Linear => {
-                let step = step(self.y_max * VALUE_GAP / (self.bottom - MARGIN_TOP));
+                let step = step(self.y_max * Y_LABEL_GAP / (self.bottom - MARGIN_TOP));
                 let values = (0..32).map(|k| f64::from(k) * step);
                 values.take_while(|value| *value <= self.y_max).map(text).collect()
             }
             Spacing::Log => {
                 let decades = libm::log10(self.y_max / self.y_min).round().max(1.0);
-                // Number of decades per tick, chosen so that the labels fit.
-                let gap = (decades * VALUE_GAP / (self.bottom - MARGIN_TOP)).ceil().max(1.0);
-                let values = (0..32).map(|k| self.y_min * power(f64::from(k) * gap));
+                // Skip decades if the labels would not fit otherwise.
+                let decades_per_tick =
+                    (decades * Y_LABEL_GAP / (self.bottom - MARGIN_TOP)).ceil().max(1.0);
+                let values =
+                    (0..32).map(|k| self.y_min * power_of_ten(f64::from(k) * decades_per_tick));
                 values.take_while(|value| *value <= self.y_max * 1.001).map(text).collect()
             }
         }
@@ -215,16 +220,16 @@ impl Frame<'_> {
             let at = Point::new(self.left - 6.0, y + 3.5);
             shapes.push(Shape::text(at, Anchor::End, text.clone(), "tick"));
         }
-        let mut free = 0.0;
+        let mut min_label_x = 0.0;
         for (x, (text, _)) in self.xs.iter().zip(&self.graph.values) {
             let (foot, low) = (Point::new(*x, self.bottom), Point::new(*x, self.bottom + 3.0));
             shapes.push(Shape::line(foot, low, "rail"));
             let half = text_width(text, TEXT_SIZE, Face::Sans) / 2.0;
             let middle = x.clamp(half, self.right - half);
-            if middle - half >= free {
+            if middle - half >= min_label_x {
                 let at = Point::new(middle, self.bottom + 13.0);
                 shapes.push(Shape::text(at, Anchor::Middle, text.clone(), "tick"));
-                free = middle + half + 5.0;
+                min_label_x = middle + half + 5.0;
             }
         }
         let at = Point::new((self.left + self.right) / 2.0, height - 4.0);

@@ -27,7 +27,7 @@ use crate::view::svg::path::PathData;
 /// Horizontal distance between the samples of a curve.
 const SAMPLE_SPACING: f64 = 2.0;
 /// Minimum distance between labels on the y-axis.
-const VALUE_GAP: f64 = 26.0;
+const Y_LABEL_GAP: f64 = 26.0;
 const TEXT_SIZE: f64 = SMALL;
 
 /// Options for drawing a chart.
@@ -130,7 +130,7 @@ impl Frame<'_> {
         let title = fit(&title, right, TEXT_SIZE, Face::Sans);
         let mut shapes =
             vec![Shape::text(Point::new(2.0, 11.0), Anchor::Start, title, "axis-name")];
-        let step = step(y_axis.top * VALUE_GAP / (y_axis.floor - y_axis.roof).max(1.0));
+        let step = step(y_axis.top * Y_LABEL_GAP / (y_axis.floor - y_axis.roof).max(1.0));
         let values = (0..64).map(|k| f64::from(k) * step);
         for value in values.take_while(|value| *value <= y_axis.top * 1.000_001) {
             let y = y_axis.y(value);
@@ -154,12 +154,12 @@ impl Frame<'_> {
     /// Splits a curve into polylines at the points where it has no value.
     fn polylines(&self, curve: &Curve) -> Vec<Vec<Point>> {
         let mut pieces = vec![Vec::new()];
-        for dot in &curve.dots {
-            let Some(value) = dot.value else {
+        for sample in &curve.dots {
+            let Some(value) = sample.value else {
                 pieces.push(Vec::new());
                 continue;
             };
-            let x = self.scale.x_after(self.trace, dot.after, dot.time);
+            let x = self.scale.x_after(self.trace, sample.after, sample.time);
             let point = Point::new(x, self.y_axis.y(value));
             if let Some(piece) = pieces.last_mut()
                 && piece.last() != Some(&point)
@@ -270,8 +270,8 @@ impl Frame<'_> {
         path.line_to(last.x, self.y_axis.floor).closed()
     }
 
-    /// Draws the overlay that covers the time after the playhead. It is opaque over the part of the
-    /// run that is not revealed yet. While the story asks a question, all of it is opaque.
+    /// Draws a translucent overlay over the time after the playhead. The overlay is opaque where
+    /// the run is not revealed yet, and everywhere while the story asks a question.
     fn future_overlay(&self) -> Vec<Shape> {
         let left = self.playhead_x.max(self.scale.left) + 0.7;
         let revealed_x = match self.options.until.filter(|until| *until < self.trace.last()) {
@@ -335,8 +335,8 @@ impl Frame<'_> {
         let fits = |space: &BoundingBox| {
             space.left > self.scale.left && space.bottom < self.y_axis.floor + 1.0
         };
-        let free: Vec<BoundingBox> = spaces.into_iter().filter(fits).collect();
-        let chosen = free[placer.place(free.iter().copied())?];
+        let in_plot: Vec<BoundingBox> = spaces.into_iter().filter(fits).collect();
+        let chosen = in_plot[placer.place(in_plot.iter().copied())?];
         let class = format!("{} end", line_class(at));
         let text = Shape::text(
             Point::new(chosen.right, chosen.bottom - 2.0),

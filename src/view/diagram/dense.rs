@@ -1,6 +1,6 @@
 //! Draws the space-time diagram when too many events are visible to show each one. Events become
 //! tick marks, and message arrivals become a histogram on each lane. Only faults and current or
-//! highlighted items are still drawn individually. `detail.rs` decides when to use this level.
+//! highlighted items are still drawn individually. `detail.rs` decides how many is too many.
 
 use super::arrows::{self, ArrowDetail};
 use super::detail::{SINGLES_MAX, Visible, draw_labels, has_flag};

@@ -1,5 +1,5 @@
-//! Places the menu (panel) of a selected node or message over the ring view, where it covers the
-//! nodes least: beside the node, in a corner, at an edge or in the center.
+//! Places the menu panel of a selected node or message so that it covers the ring's nodes least. It
+//! can go beside the node, in a corner, at an edge or in the center.
 
 use super::layout::Ring;
 use super::{TopologyOptions, ring, with_valid_size};
@@ -109,12 +109,12 @@ pub fn beside(trace: &Trace, options: &TopologyOptions, node: NodeId, panel: (f6
         let space = side.space(stage, panel);
         Point::new((space.left + space.right) / 2.0, (space.top + space.bottom) / 2.0)
     });
-    let inside = |half: f64, most: f64, x: f64| x.min(most - half - 4.0).max(half + 4.0);
+    let clamp_to_stage = |half: f64, most: f64, x: f64| x.min(most - half - 4.0).max(half + 4.0);
     let mut best = (Point::default(), f64::INFINITY);
     for candidate in near.into_iter().chain(fixed_positions) {
         let middle = Point::new(
-            inside(width / 2.0, stage.x, candidate.x),
-            inside(height / 2.0, stage.y, candidate.y),
+            clamp_to_stage(width / 2.0, stage.x, candidate.x),
+            clamp_to_stage(height / 2.0, stage.y, candidate.y),
         );
         let cost = covered_area(&ring, &BoundingBox::around(middle, width, height))
             + DISTANCE_WEIGHT * middle.distance(at);

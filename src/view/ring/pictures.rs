@@ -30,8 +30,8 @@ pub fn fills_card(card: &Card) -> bool {
     card.picture.as_ref().is_some_and(|picture| !matches!(picture, Picture::Gauge { .. }))
 }
 
-/// Draws a card with name, badge and picture. A crashed or paused node shows `since`, the time at
-/// which it stopped, instead of the picture.
+/// Draws a card with name, badge and picture. A crashed or paused node shows when it stopped
+/// instead of the picture.
 pub fn card(
     stage: &Stage<'_>,
     id: NodeId,
@@ -40,9 +40,9 @@ pub fn card(
     since: Time,
 ) -> Vec<Shape> {
     let (half, top) = (stage.ring.width / 2.0 - PAD, -stage.ring.height / 2.0);
-    let is_timed = matches!(picture, Picture::Price { .. });
+    let has_countdown_bar = matches!(picture, Picture::Price { .. });
     // A price has its own countdown bar, so it needs no dial.
-    let dial = if is_timed { 0.0 } else { dial_width(stage.trace, id) };
+    let dial = if has_countdown_bar { 0.0 } else { dial_width(stage.trace, id) };
     let roomy = stage.ring.height >= CARD.y;
     let (name_offset, bottom_pad) = if roomy { (27.0, PAD) } else { (21.0, 8.0) };
     let is_chart = matches!(picture, Picture::Chart { .. });
@@ -64,7 +64,7 @@ pub fn card(
         shapes.extend(illustrations::person(Point::new(9.0 - half, top + name_offset - 9.0)));
     }
     shapes.push(Shape::text(name_at, Anchor::Start, name, "node-name"));
-    if !is_timed {
+    if !has_countdown_bar {
         let dial_position = Point::new(half - DIAL_RADIUS - 1.5, name_at.y - 4.5);
         shapes.extend(symbols::dial(stage.trace, id, stage.cursor, dial_position, DIAL_RADIUS));
     }

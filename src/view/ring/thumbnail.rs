@@ -94,7 +94,7 @@ fn stateful_nodes(trace: &Trace, cursor: u32) -> Vec<NodeId> {
     }
 }
 
-/// Lays out `line` as a row, as large as fits. All other nodes are placed far off the canvas.
+/// Lays out the given nodes in a row, as large as fits. All others are placed off the canvas.
 fn side_by_side(trace: &Trace, line: &[NodeId], size: Point) -> Ring {
     let count = line.len().max(1) as f64;
     let max_width = (size.x - 2.0 * MARGIN - GAP * (count - 1.0)) / count;
@@ -103,8 +103,9 @@ fn side_by_side(trace: &Trace, line: &[NodeId], size: Point) -> Ring {
         if is_card { (Form::Card, pictures::COMPACT_CARD) } else { (Form::Tag, pictures::TAG) };
     let width = max_width.min(largest.x);
     // Spare width goes between the nodes, so that messages are visible there.
-    let free = size.x - 2.0 * MARGIN - width * count;
-    let step = width + (free / (count - 1.0).max(1.0)).min(if count < 4.0 { 110.0 } else { 14.0 });
+    let spare_width = size.x - 2.0 * MARGIN - width * count;
+    let step =
+        width + (spare_width / (count - 1.0).max(1.0)).min(if count < 4.0 { 110.0 } else { 14.0 });
     let left = size.x / 2.0 - step * (count - 1.0) / 2.0;
     let outside = Point::new(-1_000.0, -1_000.0);
     let mut centers = vec![outside; trace.cast.len()];

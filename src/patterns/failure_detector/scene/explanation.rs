@@ -42,8 +42,7 @@ enum Bullet {
     Sign(Sign, Color),
 }
 
-/// Returns the explanation that the current part of the chapter requests with a cue. `subject` is
-/// the service that the inset (the detail panel) is about.
+/// Returns the explanation that the current story part requests, about the service `subject`.
 pub(super) fn from_cues(fleet: &Fleet<'_>, subject: &Row<'_>) -> Option<Explanation> {
     let (detector, view) = (fleet.detector, subject.view.as_ref()?);
     let has = |cue: &str| fleet.shot.has_cue(cue);
@@ -71,7 +70,7 @@ pub(super) fn from_cues(fleet: &Fleet<'_>, subject: &Row<'_>) -> Option<Explanat
         ];
         ("No fixed timeout: the monitor learns", Body::Lines(lines), None)
     } else if has(cue::SCALE) {
-        ("The rarer the silence, the higher φ", scale(fleet, view), None)
+        ("The rarer the silence, the higher φ", phi_levels(fleet, view), None)
     } else if has(cue::WIDENED) {
         ("Silence allowed before a failover", failover_time_bars(fleet, view), None)
     } else if has(cue::OUTAGE) {
@@ -102,7 +101,7 @@ pub(super) fn from_cues(fleet: &Fleet<'_>, subject: &Row<'_>) -> Option<Explanat
 
 /// Returns a line for each of the levels φ = 1 and φ = 2. During an alarm, adds a line for φ = 3.
 /// Each line states the silence at which its level is reached.
-fn scale(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Body {
+fn phi_levels(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Body {
     let line = |level: u8| {
         let phi = f64::from(level);
         let span = seconds(fleet.detector.crossing(&view.watch.gaps, phi));
@@ -156,8 +155,7 @@ fn cost_of_waiting(fleet: &Fleet<'_>) -> Option<Explanation> {
 impl Explanation {
     pub(super) fn panel(&self, frame: Rect) -> Item {
         let panel = things::inset("remark", frame, &self.title, Color::Request);
-        // Returns the left end of row `index`, if the area below the title is divided into `count`
-        // rows.
+        // Divides the area below the title into equal rows, and returns the left end of one.
         let row = |index: u8, count: f64| {
             frame.at(12.0, 30.0 + (frame.height - 34.0) * (f64::from(index) + 0.5) / count)
         };

@@ -1,19 +1,19 @@
-//! Chooses the labels on the messages in the scene that shows the services and their monitor. Also
-//! decides whether a heartbeat has room for its ♥. The names of the messages are in
-//! `text/events.rs`.
+//! Labels the messages in the monitor's scene, and decides whether a heartbeat has room for its ♥.
+//! The message names are in `text/events.rs`.
 
 use super::layout::Layout;
 use crate::draw::CapsuleContent;
 use crate::patterns::failure_detector::message::Message;
 use crate::patterns::failure_detector::text::{message_name, message_title};
 
-/// The minimum distance between two services' rows at which a heartbeat gets its "♥" label. Closer
-/// rows have no room for it.
-const CAPSULE_PITCH: f64 = 30.0;
+/// Minimum row spacing that leaves room for a heartbeat's "♥" label.
+const MIN_PITCH_FOR_HEART: f64 = 30.0;
 
 pub(super) fn capsule_content(layout: &Layout, message: &Message) -> CapsuleContent {
     match message {
-        Message::Heartbeat { .. } if layout.pitch >= CAPSULE_PITCH => CapsuleContent::new("♥", "♥"),
+        Message::Heartbeat { .. } if layout.pitch >= MIN_PITCH_FOR_HEART => {
+            CapsuleContent::new("♥", "♥")
+        }
         Message::Heartbeat { .. } | Message::Routed { .. } | Message::Started { .. } => {
             CapsuleContent::default()
         }

@@ -69,8 +69,8 @@ pub(super) fn figure(feet: Point, scale: f64, color: Color, mood: Mood) -> Vec<S
     shapes
 }
 
-/// Returns the path of a service's requests and, if they are rerouted to the standby, the point in
-/// the gateway at which they turn off.
+/// Returns the path of a service's requests. If they are rerouted, also returns the point in the
+/// gateway where they turn toward the standby.
 fn route(fleet: &Fleet<'_>, row: &Row<'_>) -> (Track, Option<Point>) {
     let Layout { gateway, standby, .. } = fleet.layout;
     let (service, at) = (fleet.layout.service(row.id), Point::new);

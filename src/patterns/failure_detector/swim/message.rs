@@ -11,7 +11,8 @@ use crate::sim::{NodeId, Span};
 pub enum Message {
     /// A probe. `of` is the sender's incarnation.
     Ping { number: u32, of: Incarnation, news: Vec<Update> },
-    /// The reply to a ping: `by` is alive in incarnation `of`. Another member may relay it.
+    /// The reply to a ping, with the pinged member's id and incarnation. Another member may relay
+    /// it.
     Ack { number: u32, by: NodeId, of: Incarnation, news: Vec<Update> },
     /// A request to probe `target` on the sender's behalf.
     PingReq { number: u32, target: NodeId, news: Vec<Update> },
@@ -95,11 +96,11 @@ pub enum Note {
     /// The member checks whether `target` is reachable again by pinging it. The target is either
     /// listed as dead, or is a seed node that is missing from the membership list.
     LooksAgain { target: NodeId },
-    /// The membership list entry for `about` changes from `was` to `is`.
+    /// An entry of the membership list changes.
     Learns { about: NodeId, was: Option<MemberStatus>, is: MemberStatus, from: Source },
-    /// `by` confirms that `about` is suspect. `left` is the time remaining until the timeout.
+    /// Another member confirms a suspicion. The field `left` is the time until the timeout.
     Confirmed { about: NodeId, by: NodeId, confirmations: u32, left: Span },
-    /// The member learns from `by` that it is suspected or was declared dead.
+    /// The member learns from a peer that it is suspected or was declared dead.
     Accused { is: MemberStatus, by: NodeId },
     /// The member increments its own incarnation number.
     Refutes { of: Incarnation },
@@ -114,7 +115,7 @@ pub enum Note {
     Begins { of: Incarnation },
     /// The member sends a join request to `seed`.
     Seeks { seed: NodeId },
-    /// The member has joined and knows `known` other members.
+    /// The member has joined, and knows this many other members.
     Joined { known: u32 },
     /// No seed answered, so the member starts a new group.
     Founds,
@@ -127,7 +128,7 @@ pub enum Note {
     /// All-to-all: the member sends a heartbeat to every other member. `to` is the number of
     /// receivers.
     Beats { to: u32 },
-    /// All-to-all: `about` has been silent for more than `periods` periods.
+    /// All-to-all: a peer has been silent for more than this many periods.
     Misses { about: NodeId, periods: u32 },
     /// All-to-all: a heartbeat arrives from a member that was declared dead.
     HearsAgain { about: NodeId },

@@ -11,7 +11,7 @@ use crate::sim::{Fault, Intervention, NodeId, Span, Time};
 pub(super) const CRASH_AFTER: u64 = 2;
 
 /// The member that is paused later in the story.
-const SLOW: NodeId = NodeId(1);
+const PAUSED_MEMBER: NodeId = NodeId(1);
 
 /// Returns the member that crashes, which has the highest id.
 fn victim(protocol: &FailureDetector) -> NodeId {
@@ -42,17 +42,17 @@ pub fn script(protocol: &FailureDetector) -> Vec<Cue<FailureDetector>> {
     vec![
         crash,
         Cue::once(all_know, period, fault(Fault::Restart(victim))),
-        Cue::once(has_rejoined, period.times(3), fault(Fault::Pause(SLOW))),
+        Cue::once(has_rejoined, period.times(3), fault(Fault::Pause(PAUSED_MEMBER))),
         Cue::once(
-            |now| !now.world.is_up(SLOW) && is_newly_suspected(now, SLOW),
+            |now| !now.world.is_up(PAUSED_MEMBER) && was_marked_not_alive(now, PAUSED_MEMBER),
             Span(period.0 / 2),
-            fault(Fault::Resume(SLOW)),
+            fault(Fault::Resume(PAUSED_MEMBER)),
         ),
     ]
 }
 
 /// Returns whether a member marked `who` as suspect, dead or left in this step.
-fn is_newly_suspected(now: &Now, who: NodeId) -> bool {
+fn was_marked_not_alive(now: &Now, who: NodeId) -> bool {
     notes(now).any(|(_, note)| match note {
         Note::Learns { about, is, .. } => *about == who && is.state != State::Alive,
         Note::Misses { about, .. } => *about == who,

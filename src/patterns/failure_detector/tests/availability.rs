@@ -1,5 +1,4 @@
-//! Tests that failover lowers downtime (claim 13), by comparing the downtime that clients see in a
-//! year of faults with and without it.
+//! Tests claim 13: failover lowers the downtime that clients see in a year of faults.
 //!
 //! A run is limited to 20,000 events, which is a few hours of heartbeats, so the year is
 //! extrapolated. Each kind of fault is run with several seeds, and its mean downtime is multiplied

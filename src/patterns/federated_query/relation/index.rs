@@ -12,8 +12,8 @@ use super::value::Value;
 /// A set of keys, numbered in order of insertion.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Index {
-    /// The hash slots. Each holds the 1-based number of a key, or 0 if it is empty. The number of
-    /// slots is a power of two.
+    /// The hash slots. Each holds a key's index plus 1, or 0 if empty. The length is a power of
+    /// two.
     slots: Vec<u32>,
     hashes: Vec<u32>,
     /// The values of all keys, concatenated in order of insertion. All keys have the same length.
@@ -26,13 +26,13 @@ impl Index {
         self.hashes.len()
     }
 
-    /// Returns the values of the key with this number.
+    /// Returns the values of the key at this index.
     pub(crate) fn key(&self, number: usize) -> &[Value] {
         let width = self.values.len().checked_div(self.len()).unwrap_or(0);
         &self.values[number * width..(number + 1) * width]
     }
 
-    /// Returns the number of this key, if it is present.
+    /// Returns the index of this key, if it is present.
     pub(crate) fn find(&self, key: &[Value]) -> Option<usize> {
         if self.slots.is_empty() {
             return None;
@@ -40,7 +40,7 @@ impl Index {
         self.slots[self.slot(hash(key), key)].checked_sub(1).map(|number| number as usize)
     }
 
-    /// Returns the number of this key, inserting the key if it is new.
+    /// Returns the index of this key, inserting the key if it is new.
     pub(crate) fn intern(&mut self, key: &[Value]) -> usize {
         if self.slots.len() < 2 * (self.len() + 1) {
             self.grow();

@@ -1,5 +1,5 @@
-//! The position and size of everything in the scene, including the routes of messages. Each canvas
-//! size (wide, presenting or narrow) has its own layout and its own maximum number of sources.
+//! The position and size of everything in the scene, including the routes of messages. Also limits
+//! how many sources fit on a wide, presenting or narrow canvas.
 //!
 //! The layout depends only on the settings and the canvas size.
 //!
@@ -11,9 +11,8 @@ use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
 use crate::sim::NodeId;
 
-/// Minimum height of the notch: the free space above a primary, in which the arrows to its replicas
-/// are drawn.
-const NOTCH: f64 = 14.0;
+/// Minimum free height above a primary for the arrows to its replicas.
+const ARROW_CLEARANCE: f64 = 14.0;
 
 /// The layout of the scene. The fields hold the fixed frames, and the methods compute those that
 /// depend on the number of sources and replicas.
@@ -113,7 +112,7 @@ impl Layout {
     /// Returns whether replicas are drawn partly behind their primary. If a source's row is not
     /// tall enough for that, they are drawn beside it.
     pub(super) fn is_stacked(&self) -> bool {
-        !self.is_narrow() && self.primary(0).y - self.source_area(0).y >= NOTCH
+        !self.is_narrow() && self.primary(0).y - self.source_area(0).y >= ARROW_CLEARANCE
     }
 
     /// Returns the frame of the part of a replica that its primary does not cover. Replicas are

@@ -303,9 +303,9 @@ fn the_story_parts_follow_the_settings() {
     assert!(!ids("").contains(&"next-replica"), "parts that did not occur are not listed");
 }
 
-/// Duplicated, lost or reordered messages break no guarantee. In particular, all replicas are asked
-/// before a source counts as missing (`tried`), and no replica goes back to older data (`forward`).
-/// No order is executed twice (`order`), and every row names its source (`traced`).
+/// Duplicated, lost or reordered messages break no guarantee. All replicas are still tried before a
+/// source counts as missing, and replicas only move forward. No sell order is executed twice, and
+/// every row is traced to its source.
 #[test]
 fn updates_and_orders_may_come_late_and_twice() {
     for seed in 0..12 {

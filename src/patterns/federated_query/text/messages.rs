@@ -1,5 +1,5 @@
-//! The names of messages: their labels in the scene ("all prices", "Partial result"), their titles
-//! in the diagram and captions ("Sub-query", "Retry"), and the short table names that both use.
+//! The names of messages. The scene uses labels such as "all prices" and "Partial result". The
+//! diagram and captions use titles such as "Sub-query" and "Retry". Both use short table names.
 
 use super::money;
 use crate::patterns::federated_query::Federation;

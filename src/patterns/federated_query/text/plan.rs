@@ -1,6 +1,5 @@
-//! The text of the **Plan** panel: operator names, column headings, the status of a sub-query, the
-//! labels of alternative plans, and the remarks that explain the planner's decisions, with their
-//! estimated times and sizes.
+//! The text of the **Plan** panel: operator names, column headings, sub-query statuses and labels
+//! of alternative plans. Also explains the planner's decisions, with estimated times and sizes.
 
 use super::{are, money};
 use crate::lesson::Switch;
@@ -11,8 +10,7 @@ use crate::patterns::kit::words::{listed, pluralize};
 
 // The planner's decisions.
 
-/// Two versions of the data layout (which source holds which rows): the one that the catalog
-/// describes, and the newest one.
+/// The catalog's layout version and the newest one. A layout says which source holds which rows.
 pub type Layouts = (u32, u32);
 
 /// Returns the singular or plural verb to agree with the number of `names`.
@@ -161,12 +159,12 @@ pub fn cost_comparison(maximal: &Estimate, no_pushdown: &Estimate, chosen: &Esti
     )
 }
 
-fn within(lag_us: Option<u64>) -> String {
+fn lag_clause(lag_us: Option<u64>) -> String {
     lag_us.map_or_else(String::new, |max_lag| format!(" at most {} behind", ms(max_lag)))
 }
 
 pub fn no_replica(source: &Name, lag_us: Option<u64>) -> String {
-    format!("No replica of {source} is{}.", within(lag_us))
+    format!("No replica of {source} is{}.", lag_clause(lag_us))
 }
 
 pub fn one_replica(source: &Name) -> String {
@@ -184,7 +182,7 @@ pub fn fastest_replica(
     format!(
         "Replica {replica} of {source} is asked. Of {eligible} replicas{} it is the fastest, with \
          {}.",
-        within(lag_us),
+        lag_clause(lag_us),
         ms(latency_us)
     )
 }

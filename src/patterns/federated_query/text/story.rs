@@ -1,6 +1,8 @@
-//! The story's titles, captions and prediction questions for runs that belong to no chapter. Also
-//! puts the portfolio manager's query into words, for the story and the **Plan** panel. The query's
-//! title on her screen is in `../scene/screen.rs`, and the chapters' text is in `../chapters.rs`.
+//! The story's titles, captions and prediction questions for runs outside the chapters. Also words
+//! the portfolio manager's query for the story and the **Plan** panel.
+//!
+//! The chapters' text is in `../chapters.rs`. The query's title in the scene is in
+//! `../scene/screen.rs`.
 
 use super::{are, bytes, money, short_duration};
 use crate::lesson::{Phrase, phrase};
@@ -128,8 +130,7 @@ pub fn query(question: &str, locations: &[TableLocation], coverage: CopyCoverage
 pub enum CatalogState {
     /// The catalog is up to date.
     Fresh,
-    /// The catalog is stale, so it is not used for pruning (skipping sources that have no matching
-    /// rows).
+    /// The catalog is stale, so the planner does not use it to prune (skip) sources.
     Stale,
     /// The catalog is stale, but is used for pruning anyway.
     Trusted,

@@ -55,7 +55,7 @@ pub(super) fn timeline(view: &View<'_>, frame: Rect) -> Item {
         .shape(tick(LEAD_IN, "0".to_string(), Anchor::Middle))
         .shape(tick(area.width, horizon.to_string(), Anchor::End))
         .shapes(view.config.replicas().map(name))
-        .children(chart.marks(frame, marks(view)))
+        .children(chart.bars_and_marks(frame, marks(view)))
 }
 
 fn marks(view: &View<'_>) -> Vec<Mark> {
@@ -135,8 +135,8 @@ impl Chart<'_> {
             segments.push(segment(format!("bar-{}-{number}", id.0), frame, address.as_ref()));
             left += width;
         }
-        // Prepare the animation of the next segment: add an invisible placeholder with its key at
-        // the end of the bar. The real segment then grows from there without a gap.
+        // Add an invisible placeholder with the next segment's key, so that the animation grows
+        // that segment from the end of the bar.
         let (key, tip) =
             (format!("bar-{}-{}", id.0, changes.len()), Rect { x: left, width: 0.0, ..row });
         let address = changes.last().and_then(|(_, address)| address.as_ref());
@@ -145,14 +145,14 @@ impl Chart<'_> {
     }
 
     /// Returns the bars and their marks. Labels that would overlap are pushed apart.
-    fn marks(&self, frame: Rect, marks: Vec<Mark>) -> Vec<Item> {
+    fn bars_and_marks(&self, frame: Rect, marks: Vec<Mark>) -> Vec<Item> {
         let width = |mark: &Mark| text::width(mark.label, MIN_SIZE) + 6.0;
-        let (mut free, mut needed) = (frame.x, marks.iter().map(width).sum::<f64>());
+        let (mut min_left, mut remaining_width) = (frame.x, marks.iter().map(width).sum::<f64>());
         let (mut items, mut dots) = (Vec::new(), Vec::new());
         for mark in &marks {
             let (x, width) = (self.x(mark.event), width(mark));
-            let left = (x - width / 2.0).max(free).min(frame.right() - needed);
-            (free, needed) = (left + width, needed - width);
+            let left = (x - width / 2.0).max(min_left).min(frame.right() - remaining_width);
+            (min_left, remaining_width) = (left + width, remaining_width - width);
             let slot = Rect::new(left, frame.y, width, 18.0);
             let corners = [self.area.y, self.area.bottom()].map(|y| Point::new(x, y));
             let line = Shape::line(&[slot.at(width / 2.0, 19.0), corners[0], corners[1]]);

@@ -14,8 +14,7 @@ impl Lease {
     /// none of its writes reaches the store after the release. If the store never replies, the
     /// lease simply expires, because the node has stopped renewing it.
     ///
-    /// A write can still outlast its lease because of a pause, but not because of a voluntary
-    /// release.
+    /// A pause can still delay a write until after the lease has expired.
     pub(in crate::patterns::lease) fn request_release(
         &self,
         client: &mut Client,

@@ -2,8 +2,8 @@
 //!
 //! At the top of the scene is the coordinator, which grants the lease. In the middle are the nodes
 //! that compete for the lease, and the traders who ask those nodes for a stock's price. At the
-//! bottom is the store, which keeps the price. The store checks the fencing token (the lease's
-//! number) of each write. This check is drawn as a gate in front of the store.
+//! bottom is the store, which keeps the price. A gate in front of the store shows how it checks
+//! each write's fencing token.
 
 mod bill;
 mod callout;

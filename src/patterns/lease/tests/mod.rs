@@ -1,9 +1,8 @@
-//! Tests of the lease pattern. The pattern makes numbered claims about its behavior, and each claim
-//! is demonstrated by prepared runs, called experiments. Each claim has a test that runs those
-//! experiments and asserts their outcome. Statistical claims are checked over many random seeds.
+//! Tests of the lease pattern, and their shared helpers. Each of the pattern's numbered claims has
+//! a test that runs its experiments. Statistical claims are checked over many random seeds.
 
-/// Returns the moments, in microseconds, at which a node announced a note that matches the pattern
-/// `$note`. `$code` is the node's short name, such as "A" or "L".
+/// Returns the times, in microseconds, at which a node announced a note that matches `$note`.
+/// `$code` is the node's short name, such as "A" or "L".
 macro_rules! times {
     ($seen:expr, $code:expr, $note:pat) => {
         $seen.times($code, |note| matches!(note, $note))

@@ -83,7 +83,8 @@ fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
     let hints = [format!("hint for {hints}"), format!("for {hints}"), "hint".to_string()];
     let hints = if clinic.hints.is_empty() { &[][..] } else { &hints };
     let read = ctx.requests.read.as_ref().filter(|_| ctx.shot.has_cue(NO_QUORUMS));
-    // `later_write` is set only in the story's example of two writers. It is the copy that wins.
+    // `later_write` is the winning copy in the story's example of two writers. Elsewhere it is
+    // unset.
     let color = match copy {
         _ if read.is_some_and(|it| it.has_reply_from(id) && it.is_stale(ctx.lesson, ctx.shot)) => {
             Color::Bad

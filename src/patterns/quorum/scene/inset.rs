@@ -1,6 +1,6 @@
-//! Draws the panel below the clinics (the inset), which shows who is in each quorum and where the
-//! quorums overlap. The sum R + W, the legend of versions and labels such as "missed it" are here
-//! too.
+//! Draws the inset: the panel below the clinics that shows who is in each quorum and where the
+//! quorums overlap. Also draws the sum R + W, the legend of versions and labels such as "missed
+//! it".
 //!
 //! The inset has one row for the write quorum and one for each read quorum, with a cell below each
 //! clinic. A clinic that is in both the write quorum and the read quorum gets a frame.

@@ -82,9 +82,8 @@ impl Layout {
         curve.line_to(end).resting_before_end(if self.room == Room::Wide { 34.0 } else { 28.0 })
     }
 
-    /// Returns the track of a write in the narrow layout, for when the shared coordinator box is
-    /// showing a read. The track starts at the writing doctor instead, and runs above the other
-    /// messages.
+    /// Returns a track that starts at the writing doctor and runs above the other messages. The
+    /// narrow layout needs it while its only coordinator box shows a read.
     pub(super) fn bypass(&self, node: NodeId) -> Track {
         const LANE: f64 = 107.5;
         let (start, end) = (Point::new(4.0, LANE), self.roof(node));

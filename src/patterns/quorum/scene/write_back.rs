@@ -1,6 +1,5 @@
-//! Shows what write-back would have changed in a run that has write-back turned off. With
-//! write-back, a read stores its result at the clinics (nodes) before answering the doctor. The
-//! scene redraws the last two reads as if the earlier read had written back its result.
+//! Redraws the last two reads as if write-back had been on. With write-back, a read stores its
+//! result at the clinics before answering the doctor.
 
 use super::labels::short_version;
 use super::requests::{Requests, State};

@@ -1,6 +1,5 @@
-//! Builds the names of the patient record's versions and of the clinics' copies of it, such as "v2
-//! from Clinic A". Badges and other texts use these names. The clinics' names are in
-//! `../record.rs`, and the doctors' names are in `../scene/doctor.rs`.
+//! Labels for the versions and copies of the patient record, such as "v2 from Clinic A". The
+//! clinics' names are in `../record.rs`, and the doctors' are in `../scene/doctor.rs`.
 
 use crate::patterns::kit::words::listed;
 use crate::patterns::quorum::record::{Copy, Item, Version, clinic};

@@ -29,7 +29,7 @@ pub(super) enum RingGeometry {
 }
 
 impl RingGeometry {
-    /// Returns the point at `turn`, `depth` units inside the ring or below the line.
+    /// Returns a point on the ring. A positive `depth` moves it inward, or below the flat line.
     fn at(self, turn: f64, depth: f64) -> Point {
         match self {
             RingGeometry::Round { center, radius } => center.polar(radius - depth, 360.0 * turn),

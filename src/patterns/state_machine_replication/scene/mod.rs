@@ -29,9 +29,9 @@ use factory_state::{Condition, FactoryState};
 use layout::Layout;
 pub(super) use remarks::cue;
 
-/// A cue (an instruction from a chapter to the scene) that simplifies the scene. Messages that the
-/// chapter does not explain become dots. The operator, the event stream and the database are
-/// hidden. In a run without replication, the operator appears once it has sent a request.
+/// A cue with which a chapter simplifies the scene. Messages that the chapter does not explain
+/// become dots. The operator, the event stream and the database are hidden. In a run without
+/// replication, the operator appears once it has sent a request.
 pub(super) const GUIDED: &str = "guided";
 /// Cue: label one of the election timers.
 pub(super) const TIMER: &str = "timer";

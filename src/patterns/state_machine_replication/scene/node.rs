@@ -1,6 +1,5 @@
-//! Draws a node in the ring: its letter, term, role (such as "timed out") and clock rate, a
-//! leader's crown, the dots that count its votes, and the arc that counts down its election timer
-//! or lease.
+//! Draws a Raft node with its letter, term, clock rate and role, such as "timed out". A leader gets
+//! a crown. Dots count a node's votes, and an arc counts down its election timer or lease.
 
 use super::factory_state::Condition;
 use super::layout::SMALL;

@@ -170,9 +170,8 @@ pub(super) fn read(now: &Now<'_>) -> Option<String> {
     })
 }
 
-/// Narrates a lease, if a voter's acknowledgment has just given the leader a lease that it can use
-/// for reads. With slow messages that never happens, because every lease has expired by the time
-/// the responses arrive.
+/// Narrates the acknowledgment that gives the leader a usable lease. With slow messages there is
+/// none, because each lease expires before the responses arrive.
 pub(super) fn lease(now: &Now<'_>) -> Option<String> {
     let (from, who, _) = now.arrived()?;
     let server = now.world.node(who).server().filter(|_| now.world.is_up(who))?;

@@ -1,6 +1,6 @@
-//! Checks that the captions and the story's texts are true, in regression cases and in random runs
-//! from `nemesis.rs`. Those runs have partitions, pauses and membership changes, with up to four
-//! rules switched off.
+//! Checks that the captions and the story's texts are true, in regression cases and under random
+//! faults. `nemesis.rs` injects partitions, pauses and membership changes. Up to four rules are
+//! off.
 
 use super::narration::{GRAMMAR_ERRORS, PREMISES, Premise, one_of_each_kind};
 use super::nemesis::NemesisRun;
@@ -20,7 +20,7 @@ use std::collections::BTreeSet;
 
 const BASE_QUERY: &str = "latency=constant&skip=all";
 /// Number of steps, from the start of each nemesis run, whose captions are checked.
-const STEPS: u32 = 1_500;
+const CHECKED_STEPS: u32 = 1_500;
 
 /// Runs `BASE_QUERY` with the extra parameters `more`. Returns the text of the story part `id`, if
 /// the run reached it.
@@ -49,8 +49,8 @@ fn a_lease_that_expires_before_the_answers_arrive_is_not_announced() {
     assert!(part("reads=lease&delay=30ms&election_most=600ms", "lease").is_some());
 }
 
-/// Returns the words with which the text for a lost election gives one reason for a refused vote.
-/// `refused` selects the reason: it takes a voter, and returns that voter's refusal.
+/// Returns the narration's wording for one kind of refused vote. The callback builds such a refusal
+/// for a given voter.
 ///
 /// To leave out node names, this builds the text for two different voters and keeps the common end.
 fn reason(refused: impl Fn(NodeId) -> text::Refusals) -> String {
@@ -163,7 +163,7 @@ fn captions_are_true_under_the_nemesis_with_several_rules_off() {
         let nemesis = NemesisRun::new(number, &rules_off(number));
         let mut parts = nemesis.raft.beats();
         nemesis.play(|now| {
-            if now.step.index > STEPS {
+            if now.step.index > CHECKED_STEPS {
                 return;
             }
             let mut texts: Vec<String> = story::caption(now).into_iter().collect();
@@ -174,8 +174,9 @@ fn captions_are_true_under_the_nemesis_with_several_rules_off() {
             parts.retain(|part| {
                 // The `broken-rule` part checks every guarantee, which is too slow for whole runs.
                 // It is therefore dropped after the first fifth of the checked steps.
-                let is_due = part.title != "broken-rule" || now.step.index < STEPS / 5;
-                let Some(text) = (part.when)(now) else { return is_due };
+                let keeps_checking =
+                    part.title != "broken-rule" || now.step.index < CHECKED_STEPS / 5;
+                let Some(text) = (part.when)(now) else { return keeps_checking };
                 for (clause, premise) in PREMISES.iter().chain(MORE_PREMISES) {
                     if text.contains(clause) {
                         seen.insert(*clause);

@@ -83,8 +83,7 @@ fn a_run_goes_on_until_the_shutdown_is_published_and_delivered() {
         // The sensor tries four crashed nodes before it finds the leader.
         "nodes=9&do=0.crash.A~0.crash.B~0.crash.C~0.crash.D~1s.alert.S1",
         "do=0.drop.ES-DB.1~0.drop.ES-DB.2~400ms.alert.S1",
-        // By the time the partition heals, the sensor has retried so often that its retries count
-        // as background activity, which does not keep a run going by itself.
+        // The partition outlasts many retries. By then, retries alone no longer keep the run going.
         "do=400ms.split.S1~410ms.alert.S1~9.15s.heal",
     ] {
         let played = play(more);
@@ -112,8 +111,8 @@ fn a_run_does_not_wait_for_work_that_is_blocked() {
     }
 }
 
-/// `shared` is the digest (hash) of this run from a release that ended it too early. The run now
-/// has more events, but it begins in the same way, so the digest must still match.
+/// An earlier release ended this run too early. The run now has more events, but the same
+/// beginning, so the digest in an old link must still match.
 #[test]
 fn a_run_that_ended_early_only_grows() {
     let trace = play("nodes=2&do=400ms.crash.A~450ms.remove.B.A~1.4s.alert.S1").trace;

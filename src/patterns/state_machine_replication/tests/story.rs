@@ -22,9 +22,8 @@ fn part(query: &str, id: &str) -> Option<String> {
     parts.find(|part| part.name == id && part.at.is_some()).map(|part| part.text)
 }
 
-/// The temperature starts at 20. Two sensors send concurrent readings, and at least one of them is
-/// 20 again. That reading seems to change nothing, but the linearizability check must still treat
-/// it as a write. It may take effect after a reading of 50 and set the temperature back to 20.
+/// A reading that repeats the current value is still a write. The temperature starts at 20, and two
+/// sensors concurrently report 50 and 20. The 20 may take effect last and undo the 50.
 #[test]
 fn a_reading_that_repeats_the_current_value_is_linearizable() {
     for (first, second) in [(50, 20), (20, 50), (20, 20)] {

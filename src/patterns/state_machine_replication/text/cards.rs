@@ -62,11 +62,11 @@ pub const IN_SNAPSHOT: &str = "These entries are in the snapshot.";
 pub const LAST_APPLIED: &str = "The last request of this client that was applied.";
 
 /// The range of the gauge, in degrees Celsius.
-const GAUGE: [i32; 2] = [0, 120];
+const GAUGE_RANGE: [i32; 2] = [0, 120];
 
 /// Returns a gauge of the temperature in a node's replica.
 pub fn gauge(view: &View) -> Picture {
-    let [least, most] = GAUGE;
+    let [least, most] = GAUGE_RANGE;
     let percent = |value: i32| ((value.clamp(least, most) - least) * 100 / (most - least)) as u8;
     let (quantity, value) = (Quantity::Temperature, view.reading(Quantity::Temperature));
     Picture::Gauge {

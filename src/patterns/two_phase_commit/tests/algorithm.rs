@@ -51,8 +51,8 @@ fn a_mistake_is_equivalent_to_a_disabled_line() {
     );
 }
 
-/// Returns the ids of the pseudocode lines that ran in the first event at the time `us`, in
-/// microseconds, and the id of the highlighted line.
+/// Returns the ids of the pseudocode lines that an event ran, and of the highlighted line. Uses the
+/// first event at the given time in microseconds.
 fn lines_at(trace: &Trace, us: u64) -> (Vec<&str>, &str) {
     let at = trace.records.partition_point(|record| record.time.0 < us) as u32;
     assert_eq!(trace.record(at).time.0, us);
@@ -77,7 +77,7 @@ fn an_event_runs_several_lines_and_highlights_one() {
     }
     let last_yes = trace.records.partition_point(|record| record.time.0 <= 35_000) as u32 - 1;
     assert_eq!(rules::highlighted_lines(&trace, last_yes).1, "write-decision");
-    // A node that restarts in doubt locks its account again and asks.
+    // A node that restarts in doubt locks its account again and asks for the decision.
     let restarted = run("latency=constant&do=30ms.crash.N2~300ms.restart.N2");
     assert_eq!(lines_at(&restarted, 300_000), (vec!["never-guess", "lock-again"], "never-guess"));
     let refused = run("latency=constant&amount=3000");

@@ -1,5 +1,5 @@
-//! The story's text for runs outside the chapters: each part's title, narration and hint on how to
-//! trigger it, and the questions with their options. The chapters' text is in `../chapters.rs`.
+//! The story's titles, narration, hints and questions for runs outside the chapters. The chapters'
+//! text is in `../chapters.rs`.
 
 use super::formatting::{copy_summary, missing_comments, named, servers};
 use crate::lesson::{Phrase, phrase};
@@ -116,8 +116,8 @@ pub fn sends(
     )
 }
 
-/// Explains the event clock (the vector clock that counts all events). `sent` is the message's
-/// event clock, and `after` is the event clock of the receiver `to` after the arrival.
+/// Explains the vector clock that counts all events. Takes the message's clock and the receiver's
+/// clock after the arrival.
 ///
 /// If a `comparison` of the version vectors is given, the text starts with its result, because only
 /// the version vectors show which copy is newer.

@@ -1,9 +1,8 @@
-//! The notes that chapters add to the inset (the scene's explanatory panel). One introduces the
-//! stock record, and one its version vector. The third appears when a warehouse has received a
-//! conflicting version, and lists the deliveries and shipments in it.
+//! The notes that chapters add to the scene's explanatory panel, the inset. They introduce the
+//! stock record and its version vector, or list the deliveries and shipments in a conflicting
+//! version.
 //!
-//! A note appears only if the current part of the story requests it with a cue (an instruction to
-//! the scene).
+//! A note appears only if the current story part sets its cue.
 
 use super::{SceneContext, cue};
 use crate::patterns::version_vector::version::{letter, number, signed};

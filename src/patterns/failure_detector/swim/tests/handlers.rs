@@ -87,7 +87,7 @@ fn a_suspicion_is_refuted_in_the_ack() {
     let (to, Message::Ack { of, news, .. }) = &sent(&effects)[0] else { panic!("no ack") };
     assert_eq!((*to, *of), (PEER, incarnation(1, 1)));
     assert_eq!(news[0].standing, MemberStatus::alive(incarnation(1, 1)));
-    // Suspicions of an older incarnation or of another instance are ignored.
+    // Suspicions of an older incarnation are ignored, including those from an earlier life.
     for old in [incarnation(1, 0), incarnation(0, 7)] {
         let effects =
             fixture.receive_ping(PEER, &[self::update(ME, MemberStatus::suspect(old), THIRD)]);
@@ -129,8 +129,8 @@ fn only_the_instance_number_survives_a_crash() {
     assert_eq!(sent(&effects), [(PEER, Message::Join { of: incarnation(2, 0) })]);
 }
 
-/// A suspicion's timeout shrinks as more members (accusers) suspect the same member. Each accuser
-/// counts once, regardless of which member relayed its update.
+/// A suspicion's timeout shrinks as more members accuse the suspect. Each accuser counts once, no
+/// matter who relays its update.
 #[test]
 fn confirmations_count_accusers() {
     let mut fixture = Fixture::new("members=8");

@@ -52,8 +52,7 @@ pub fn flag(note: &Note) -> Option<String> {
 
 // Names and descriptions of messages, timers and notes.
 
-/// Formats incarnation number 2 as `2`, or as `2 of instance 3` if the member has started over, for
-/// example after a restart.
+/// Formats as `2`. After a fresh start, such as a restart, adds the instance: `2 of instance 3`.
 impl fmt::Display for Incarnation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.life {

@@ -1,5 +1,5 @@
-//! The titles of the story parts that narrate any run other than a chapter's. Also has the hints
-//! that tell the learner how to trigger a part that did not occur.
+//! The titles of the story parts for runs outside the chapters, such as experiments. Also has the
+//! hints on how to trigger a part that did not occur.
 
 use crate::lesson::{Phrase, phrase};
 

@@ -11,8 +11,8 @@
 //! Note over B: 40ms: Clinic B crashes.
 //! ```
 //!
-//! The arrow is `->>` for a request, `-->>` for an answer and `-)` for a question, such as a read.
-//! The arrow of a lost message ends in `x` instead.
+//! The arrow depends on the message's role: `->>` for `Request`, `-->>` for `Answer`, and `-)` for
+//! `Question`, such as a read. The arrow of a lost message ends in `x` instead.
 //!
 //! The diagram shows every event in order. It omits messages that are still in flight when the run
 //! ends. By default, Mermaid rejects a source of more than 50,000 characters: see [`size_warning`].

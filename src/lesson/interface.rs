@@ -266,8 +266,8 @@ pub trait Lesson: Protocol {
     /// [`storyboard`](Self::storyboard). Without a scene, the nodes are shown as a ring of
     /// [cards](Self::card).
     ///
-    /// The layout may depend on the settings and on the available size (the room), but not on the
-    /// current event, so that items do not move during playback.
+    /// The layout must not depend on the current event, or items would jump during playback. It may
+    /// depend on the settings and the available room.
     fn scene(&self, _shot: &Shot<'_, Self>, _room: Room) -> Option<Scene> {
         None
     }
@@ -515,10 +515,11 @@ pub trait Lesson: Protocol {
         Span(0)
     }
 
-    /// Whether simulating one step may take longer than an animation frame. If so, each step is
-    /// first dry-run in small slices, between which the page stays responsive. The protocol must do
-    /// its work [`in_slices`](crate::run::in_slices) and memoize the results, so that the real step
-    /// is then fast.
+    /// Whether simulating one step may take longer than an animation frame.
+    ///
+    /// To keep the page responsive, each step is then run twice. The first run works in short time
+    /// slices, and the second reuses its results. The protocol must therefore work
+    /// [`in_slices`](crate::run::in_slices) and memoize the results.
     fn is_slow(&self) -> bool {
         false
     }

@@ -1,6 +1,6 @@
-//! Statements: a pattern's plain sentences about what happened in a run, for verdicts and exercise
-//! feedback. They report the most important broken guarantee (by default as "a guarantee was
-//! broken"), or a metric as a count, a time or a dollar amount.
+//! A pattern's plain sentences about what happened in a run, called statements. Verdicts and
+//! exercise feedback use them. A statement reports the most important broken guarantee, or a metric
+//! such as a count, a time or a dollar amount. The fallback is "a guarantee was broken".
 //!
 //! For example, the learner reads that a ping got no answer, instead of seeing the guarantee's
 //! title "Every ping is answered" marked as broken. Likewise, a sentence replaces a metric's label

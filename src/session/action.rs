@@ -72,7 +72,7 @@ pub enum Action {
     Cut(Option<Cut>),
     /// Place a cut right after the current event, or remove the cut.
     ToggleCut,
-    /// Show or hide the previous run (the one before the last edit) behind the current one.
+    /// Show or hide the run from before the last edit, behind the current one.
     Ghost(bool),
     /// Leave the story and play freely.
     Explore,

@@ -1,5 +1,6 @@
-//! Finds out which switched-off line of the pseudocode (a rule) is to blame for a broken guarantee,
-//! as in "With line 5 on, this does not happen", and which broken guarantee to show for each rule.
+//! Finds which switched-off rule of the pseudocode is to blame for a broken guarantee. The learner
+//! then reads, for example, "With line 5 on, this does not happen". Also picks the broken guarantee
+//! to show for each rule.
 //!
 //! A rule is blamed only if switching it back on makes the guarantee hold. To test this, the run is
 //! repeated once for each switched-off rule. If several rules are off, the run is also repeated
@@ -106,10 +107,8 @@ impl Blame {
 
     /// Chooses the broken guarantee to show for `line`, and returns it with the line's role in it.
     ///
-    /// The first criterion is that the guarantee would hold with this line on. The second, which
-    /// breaks ties, is that the line's rule exists to protect that guarantee.
-    ///
-    /// A broken guarantee that meets neither criterion is shown only if no other rule is off.
+    /// Prefers a guarantee that would hold with this line on. Next, prefers the one that the line
+    /// exists to protect. Any other is shown only if no other rule is off.
     pub fn shown<'v>(&self, line: &Line, verdicts: &'v [Verdict]) -> Option<(&'v Verdict, Cause)> {
         let is_its_own = |verdict: &Verdict| line.rule.is_some_and(|it| it.breaks == verdict.name);
         let broken = verdicts.iter().filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
@@ -121,8 +120,8 @@ impl Blame {
 }
 
 impl Cause {
-    /// Returns the text to append to a report of a violation, such as "A doctor saw an outdated
-    /// chart at event 7". The report has no final period, so the returned text starts with one.
+    /// Returns the cause as text to append to the report of a violation. The text starts with a
+    /// period, because the report ends without one.
     pub fn words(self, line: &Line) -> String {
         let number = &line.number;
         match self {

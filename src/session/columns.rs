@@ -50,15 +50,15 @@ pub fn by_entries(columns: &[Column]) -> String {
     let count = |order: Ordering| {
         columns.iter().filter(|column| column.first.cmp(&column.second) == order).count()
     };
-    let strictly = |many: usize| match many {
+    let count_text = |many: usize| match many {
         1 => "one".to_string(),
         many => many.to_string(),
     };
     match order(columns) {
         Some(Ordering::Equal) => "every entry =".to_string(),
-        Some(Ordering::Less) => format!("every entry ≤, {} <", strictly(count(Ordering::Less))),
+        Some(Ordering::Less) => format!("every entry ≤, {} <", count_text(count(Ordering::Less))),
         Some(Ordering::Greater) => {
-            format!("every entry ≥, {} >", strictly(count(Ordering::Greater)))
+            format!("every entry ≥, {} >", count_text(count(Ordering::Greater)))
         }
         None => "one entry is <, another >; neither is ahead".to_string(),
     }

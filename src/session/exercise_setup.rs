@@ -1,6 +1,5 @@
-//! Finds the event that is shown first when a run is opened. For an exercise, this is the last
-//! event of the setup. The setup consists of the exercise's own interventions (commands and faults)
-//! and their effects.
+//! Finds the event at which a run opens. An exercise opens after its setup: the commands and faults
+//! that come with the exercise, and their effects.
 
 use super::Session;
 use super::target_text::message_name;
@@ -10,10 +9,10 @@ use crate::run::trace::{RecordKind, Source};
 impl Session {
     /// Returns the event that is shown first if the link does not name one with `at=`.
     ///
-    /// An unmodified exercise opens at the end of its setup (see `end_of_setup`). Two kinds of link
-    /// do not skip the setup. One is a hand-in, so that stored hand-ins still open where they
-    /// always did. The other is a link with notes, because a note may be at an event within the
-    /// setup.
+    /// An unmodified exercise opens at the end of its setup. The setup is not skipped for:
+    ///
+    /// - A hand-in, so that stored hand-ins open where they always did.
+    /// - A link with notes, because a note may be within the setup.
     pub(super) fn opening(&self) -> u32 {
         let is_untouched = |exercise: &&Exercise| {
             self.link.same_experiment(&exercise.start) && self.link.notes.is_empty()

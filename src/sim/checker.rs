@@ -1,7 +1,7 @@
 //! The untimed model checker, which tries every order of events to find the shortest run that
-//! violates a property. Lists the moves (deliveries, timeouts, crashes and so on) that are possible
-//! in a state, within the check's bounds. The search loop is in `search.rs`, and the browser's
-//! limit on states is in `src/check/limits.rs`.
+//! violates a property. This file lists the moves that the check's bounds allow in a state, such as
+//! deliveries, timeouts and crashes. The search loop is in `search.rs`, and the browser's limit on
+//! states is in `src/check/limits.rs`.
 //!
 //! The search is breadth-first and uses the same [`World::apply`] as the simulation. Messages may
 //! arrive in any order and timers may fire at any moment, so a result holds for every timing.
@@ -106,8 +106,8 @@ impl<P: Protocol> Checker<P> {
         }
     }
 
-    /// Plays the moves of `opening` from `start`. Returns every resulting state (random rolls can
-    /// give several), with the moves that lead to it.
+    /// Plays the opening moves from `start`. Random choices can lead to several states. Returns
+    /// each of them with its moves.
     ///
     /// # Panics
     ///
@@ -212,8 +212,8 @@ fn rename_messages<P: Protocol>(
         (symmetry.rename_message)(&mut message, renaming);
         let is_same = packet.matches(from, to, &message);
         let packet = if is_same { packet } else { Packet::new(from, to, &message) };
-        // The renaming may be a projection, which gives several nodes the same name. Different
-        // messages can then become equal, so add up their counts.
+        // The renaming may give several nodes the same name. Different messages can then become
+        // equal, so add up their counts.
         let count = in_flight.entry(packet).or_insert(0);
         *count = count.saturating_add(copies);
     }
@@ -304,8 +304,7 @@ impl<P: Protocol> Local for Checker<P> {
         !matches!(mv, Move::Event(Event::Deliver { .. } | Event::Forced { .. }))
     }
 
-    /// Removes the delivered message from the network (unless the mode is `Kept`), adds the
-    /// messages that the step sent, and updates the budgets.
+    /// Updates the messages in flight and the budgets after a move.
     fn post(&self, state: &mut State<P>, mv: &Move<P>, applied: &Applied<P>) {
         match mv {
             Move::Drop(from, to, message) => {

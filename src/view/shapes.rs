@@ -357,7 +357,7 @@ pub enum Grip {
     Playhead,
 }
 
-/// A linear movement in simulated time, from `from` at time `start` to `to` at time `end`.
+/// A linear movement between two points, over an interval of simulated time.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Motion {
     /// The start position.

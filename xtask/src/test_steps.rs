@@ -126,8 +126,8 @@ fn native_tests(toolbox: &mut Toolbox) -> Result {
     Ok(())
 }
 
-/// Runs the wasm tests. The test runner may pick any driver whose environment variable is set.
-/// `other_driver` names the variable for the unwanted browser, so that it can be removed.
+/// Runs the wasm tests in one browser. The environment variable named by `other_driver` is unset,
+/// so that the test runner cannot pick the other browser.
 fn wasm_tests(toolbox: &Toolbox, other_driver: &str) -> Result {
     let args = "test --target wasm32-unknown-unknown --package patternscope --test wasm";
     let mut command = toolbox.shell.cargo(args);

@@ -88,8 +88,7 @@ impl Toolbox {
         Ok(installed)
     }
 
-    /// Makes `tool` available. Returns whether it had to be installed, as does each method that it
-    /// dispatches to.
+    /// Makes `tool` available. Returns whether it had to be installed.
     fn provide(&mut self, tool: Tool) -> Result<bool> {
         match tool {
             Tool::Rustfmt => self.component("fmt", "rustfmt"),

@@ -23,8 +23,8 @@ pub struct LegendProps {
     pub show: Callback<usize>,
 }
 
-/// The chart's legend with the values at the playhead, and a histogram of one series (curve). The
-/// series of a hovered or selected node has priority.
+/// The chart's legend, with each curve's value at the playhead. Below it is the histogram of one
+/// curve, preferably that of the hovered or selected node.
 #[component]
 pub fn ChartLegend(props: &LegendProps) -> Html {
     let LegendProps { panel, chart: number, show } = props;

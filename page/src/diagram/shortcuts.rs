@@ -1,6 +1,6 @@
-//! The diagram's keyboard shortcuts: + and − zoom by one step (as the toolbar's buttons do), 0
-//! shows the whole run, and T spaces the events by time or evenly. The keys for the cut (a snapshot
-//! line) and the logical clocks are in `page/src/shortcuts.rs`.
+//! The diagram's keyboard shortcuts. The keys + and − zoom by one step, and 0 shows the whole run.
+//! T switches between spacing the events by time and spacing them evenly. The keys for the snapshot
+//! cut and the logical clocks are in `page/src/shortcuts.rs`.
 
 use super::Render;
 use super::viewport::Viewport;

@@ -36,7 +36,7 @@ pub enum Msg {
     Progress(usize, Report, bool),
 }
 
-/// The texts that report a check's result: `broken` if it finds a violation, and `held` otherwise.
+/// The texts for a check's two possible results: the guarantee was broken, or it held.
 struct Headlines {
     broken: String,
     held: String,

@@ -1,6 +1,6 @@
-//! The caption below the stage: the current event's time, kind (such as "arrival") and description,
-//! any cut connections or broken guarantee, and a tip at the start of a run. A long caption gets a
-//! smaller font. Screen readers also hear the story and the running line of code.
+//! The caption below the stage, which gives the current event's time, kind and description. It also
+//! reports cut connections and a broken guarantee. At the start of a run, it shows a tip. A long
+//! caption gets a smaller font. Screen readers also hear the story and the running line of code.
 
 use crate::panel::Panel;
 use crate::text;
@@ -38,8 +38,8 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
     // In a chapter the caption omits the violation, because the chapter's own text reveals it,
     // possibly after a question.
     let broken = broken.filter(|_| panel.session.part().is_none());
-    // The notes (what the node announced) state the event's outcome. If several story parts share
-    // the event, the scene shows that outcome only in the last part, so hide the notes until then.
+    // The notes give away the event's outcome. If several story parts share the event, hide the
+    // notes until the last part, as the scene does.
     let notes = if panel.session.has_another_part_here() { &[][..] } else { &record.notes[..] };
     let notes_length = notes.iter().map(|note| note.text.len()).sum::<usize>();
     let tip = tip(&panel.session);

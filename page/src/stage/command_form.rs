@@ -1,6 +1,6 @@
-//! The form in which the user sends a command, such as a write, to a node. It has a short version
-//! for a node's menu. Typed text has a maximum length, and word and node arguments are prefilled.
-//! The suggested numbers come from `src/session/exercise.rs`.
+//! The form in which the user sends a command, such as a write, to a node. A node's menu shows a
+//! short version. The fields are prefilled, and typed text has a maximum length. The suggested
+//! numbers come from `src/session/exercise.rs`.
 //!
 //! The fields are generated from the command's declaration (`CommandSpec`).
 
@@ -32,8 +32,8 @@ pub enum Fields {
     /// Only number and word arguments, so that the form fits into a node's menu. The other
     /// arguments keep their default.
     Values,
-    /// All arguments, although the form is in a node's menu. Exercises need this, because sending a
-    /// default that the learner has not seen would use up an intervention.
+    /// All arguments, in a node's menu. Exercises need this, because a hidden default could waste
+    /// one of the learner's limited interventions.
     Inline,
 }
 
@@ -98,7 +98,7 @@ pub fn Command(props: &Props) -> Html {
             send.emit(Action::AddAct(text));
         })
     };
-    let (is_quick, is_short) = (props.fields != Fields::All, props.fields == Fields::Values);
+    let (is_in_menu, is_short) = (props.fields != Fields::All, props.fields == Fields::Values);
     if is_short && lacks_option {
         return html! {};
     }
@@ -115,7 +115,7 @@ pub fn Command(props: &Props) -> Html {
     html! {
         <form {class} {onsubmit} data-test={format!("{name}-{}", spec.verb)}>
             <button class="button small" type="submit" disabled={lacks_option}
-                data-test={is_quick.then(|| format!("do-{}", spec.verb))}>{ spec.label }</button>
+                data-test={is_in_menu.then(|| format!("do-{}", spec.verb))}>{ spec.label }</button>
             if props.to.is_none() {
                 { node_select(trace, spec.to, Some(to), &format!("{}: at", spec.label), pick) }
             }

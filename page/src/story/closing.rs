@@ -23,8 +23,8 @@ use yew::prelude::*;
 /// Number of story parts in the recap.
 const RECAP_PARTS: usize = 3;
 
-/// Returns the story parts to recap after a run that is not a chapter: the pattern's key parts if
-/// they all occurred, or else the run's last few parts. Their texts are worded as in this run.
+/// Returns the story parts to recap after a run outside a chapter. These are the pattern's key parts
+/// if they all occurred. Otherwise they are the run's last few parts.
 fn recap_parts(session: &Session) -> Vec<KeyMoment> {
     let parts = key_moments(session.declared.about.name);
     let to_moment = |part: &patternscope::run::trace::NarratedPart| {
@@ -32,12 +32,12 @@ fn recap_parts(session: &Session) -> Vec<KeyMoment> {
         Some(KeyMoment { title, text, at: part.at? })
     };
     let story_parts = || session.trace.beats.iter();
-    let same: Vec<KeyMoment> = parts
+    let key_parts: Vec<KeyMoment> = parts
         .iter()
         .filter_map(|(_, name)| to_moment(story_parts().find(|part| part.name == *name)?))
         .collect();
-    if same.len() == RECAP_PARTS {
-        return same;
+    if key_parts.len() == RECAP_PARTS {
+        return key_parts;
     }
     let all: Vec<KeyMoment> = story_parts().filter_map(to_moment).collect();
     all[all.len().saturating_sub(RECAP_PARTS)..].to_vec()

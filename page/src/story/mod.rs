@@ -46,18 +46,18 @@ pub fn Column(panel: &Panel) -> Html {
 fn Story(panel: &Panel) -> Html {
     let session = &panel.session;
     let page = session.page();
-    // The effect below scrolls to the graded answers if there are any. In a chapter, pretend that
-    // there are none, because scrolling to them could hide the explanation above them.
-    let verdicts = if session.part().is_some() { 0 } else { page.judged.len() };
-    let shown = (page.number, verdicts, page.question.is_some());
-    use_effect_with(shown, move |&(part, verdicts, has_question)| {
+    // In a chapter, do not scroll to the graded answers. That could hide the explanation above
+    // them.
+    let graded_count = if session.part().is_some() { 0 } else { page.judged.len() };
+    let shown = (page.number, graded_count, page.question.is_some());
+    use_effect_with(shown, move |&(part, graded_count, has_question)| {
         // Scroll the story text and the graded answer into view, since a short screen can hide
         // them.
         if part > 1 || has_question {
             scroll_into_view(".column > .telling", (PROGRESS_HEIGHT, 0.0));
         }
         scroll_into_view(".progress", (0.0, 0.0));
-        if verdicts > 0 {
+        if graded_count > 0 {
             scroll_into_view(".verdict", (0.0, 12.0));
         }
     });

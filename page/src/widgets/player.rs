@@ -1,6 +1,6 @@
-//! The loop that animates the diagram, the chart and the ring of cards during playback or a single
-//! step, unless the user prefers reduced motion. A pattern's own picture (its scene) is animated
-//! separately, by `stage/scene.rs`.
+//! Animates the diagram, the chart and the ring of cards during playback or a single step. There is
+//! no animation if the user prefers reduced motion. Scenes are animated separately, by
+//! `stage/scene.rs`.
 //!
 //! Between two events, nothing changes except the simulated time, so no component needs to render
 //! again. A drawing renders once per event and registers its moving elements with the `Player`. One

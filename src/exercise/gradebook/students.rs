@@ -1,7 +1,6 @@
 //! Merges each student's hand-ins into one gradebook row, with a name, an ID, total points and a
-//! Gradescope folder name. If a student hands in a worksheet several times, only one hand-in
-//! counts. Warns if the class list is empty, or if a row names no student, so that the ID in its
-//! link had to be trusted.
+//! Gradescope folder name. Of repeated worksheet hand-ins, only one counts. Warns if there are no
+//! hand-ins, or if a student is identified only by the ID in their link.
 
 use super::entry::Attempt;
 use super::{Grade, Gradebook, Grader, Repeats, Status};

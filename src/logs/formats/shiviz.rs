@@ -1,11 +1,11 @@
-//! Reads logs with vector clocks in the standard layouts of ShiViz, GoVector and TLC (the TLA+
-//! model checker). Guesses whether an event's text is above or below its clock.
+//! Reads logs with vector clocks in the standard layouts of ShiViz, GoVector and TLC. Guesses
+//! whether an event's text is above or below its clock.
 //!
-//! ShiViz is a log viewer, and GoVector is a logging library. These layouts need no regular
-//! expression from the user.
+//! ShiViz is a log viewer, GoVector is a logging library, and TLC is the TLA+ model checker. Their
+//! logs need no regular expression from the user.
 //!
-//! Here is the same event in each of the three layouts. Its host is `a`, its clock is `{"a":1}`,
-//! and its text is "sends vote".
+//! Apart from TLC's traces, there are three layouts. In these examples, host `a` logs "sends vote"
+//! with the clock `{"a":1}`:
 //!
 //! ```text
 //! text first:    sends vote
@@ -70,14 +70,14 @@ pub(super) async fn read(text: &str, typed: &Expressions, notes: &mut Notes) -> 
     if most_lines_match(text, |line| parse_inline(line).is_some()) {
         return Some(Parsed::Drafts(read_inline(text, notes).await));
     }
-    let parts = split(text, 1).await;
-    let first = parts.iter().find(|part| !part.hosts.is_empty())?;
+    let executions = split(text, 1).await;
+    let first = executions.iter().find(|execution| !execution.hosts.is_empty())?;
     let standard = Search::new(sample(text), TEXT_FIRST, typed).ok()?;
     if Layout::of(&standard).is_none() {
         let layout = first.layout(None, &mut Notes::default());
         return search(if layout == Layout::TextFirst { TEXT_FIRST } else { CLOCK_FIRST });
     }
-    Some(Parsed::Drafts(drafts(parts, None, notes).await))
+    Some(Parsed::Drafts(drafts(executions, None, notes).await))
 }
 
 /// Reads a log with a known layout.
@@ -109,7 +109,7 @@ struct Line<'t> {
 
 /// The lines of one execution.
 #[derive(Default)]
-struct Part<'t> {
+struct Execution<'t> {
     name: &'t str,
     lines: Vec<Line<'t>>,
     /// The known host names. They are collected only from trustworthy clock lines: those whose
@@ -134,42 +134,47 @@ fn clock_line(line: &str) -> Option<ClockLine<'_>> {
 }
 
 /// Splits a text into executions at lines such as `=== name ===`.
-async fn split(text: &str, first_line: u32) -> Vec<Part<'_>> {
-    let (mut parts, mut part) = (Vec::new(), Part::default());
+async fn split(text: &str, first_line: u32) -> Vec<Execution<'_>> {
+    let (mut executions, mut execution) = (Vec::new(), Execution::default());
     for (number, text) in (first_line..).zip(text.lines()) {
         checkpoint(number as usize).await;
         if is_banner(text) {
             let name = text.trim().trim_matches('=');
-            parts.push(std::mem::replace(&mut part, Part { name, ..Part::default() }));
+            executions.push(std::mem::replace(
+                &mut execution,
+                Execution { name, ..Execution::default() },
+            ));
             continue;
         }
         let clock = clock_line(text);
         if let Some(ClockLine { host, clock: Some(clock), .. }) = &clock
             && clock.iter().any(|(name, _)| name == host)
         {
-            part.clock_count += 1;
-            for (name, _) in clock.iter().take(ROWS_MAX.saturating_sub(part.hosts.len())) {
-                if !part.hosts.contains(name) && part.hosts.len() <= crate::logs::HOSTS_MAX {
-                    part.hosts.insert(name.clone());
+            execution.clock_count += 1;
+            for (name, _) in clock.iter().take(ROWS_MAX.saturating_sub(execution.hosts.len())) {
+                if !execution.hosts.contains(name)
+                    && execution.hosts.len() <= crate::logs::HOSTS_MAX
+                {
+                    execution.hosts.insert(name.clone());
                 }
             }
         }
-        part.lines.push(Line { number, text, clock });
+        execution.lines.push(Line { number, text, clock });
     }
-    parts.push(part);
+    executions.push(execution);
     // An event's text may look like a clock line, as `PUT {"key":1}` does. Treat such a line as
     // text if its supposed host is neither a known host nor counted in its own clock.
-    for Part { lines, hosts, .. } in &mut parts {
+    for Execution { lines, hosts, .. } in &mut executions {
         let counts_itself =
             |it: &ClockLine<'_>| it.clock.iter().flatten().any(|(name, _)| name == it.host);
         for line in lines {
             line.clock.take_if(|it| !hosts.contains(it.host) && !counts_itself(it));
         }
     }
-    parts
+    executions
 }
 
-impl Part<'_> {
+impl Execution<'_> {
     /// Returns the index of the text line that belongs to the clock line `at`.
     fn text_of(&self, at: usize, layout: Layout) -> Option<usize> {
         let at = if layout == Layout::TextFirst { at.checked_sub(1)? } else { at + 1 };
@@ -241,23 +246,28 @@ impl Part<'_> {
     }
 }
 
-async fn drafts(parts: Vec<Part<'_>>, given: Option<Layout>, notes: &mut Notes) -> Vec<Draft> {
+async fn drafts(
+    executions: Vec<Execution<'_>>,
+    given: Option<Layout>,
+    notes: &mut Notes,
+) -> Vec<Draft> {
     let mut drafts = Vec::new();
-    for mut part in parts {
-        let mut draft = Draft { name: part.name.trim().to_string(), ..Draft::default() };
-        let layout = part.layout(given, &mut draft.notes);
-        let mut is_used: Vec<bool> = part.lines.iter().map(|it| it.clock.is_some()).collect();
+    for mut execution in executions {
+        let mut draft = Draft { name: execution.name.trim().to_string(), ..Draft::default() };
+        let layout = execution.layout(given, &mut draft.notes);
+        let mut is_used: Vec<bool> = execution.lines.iter().map(|it| it.clock.is_some()).collect();
         let texts: Vec<Option<usize>> =
-            (0..is_used.len()).map(|at| part.text_of(at, layout)).collect();
+            (0..is_used.len()).map(|at| execution.text_of(at, layout)).collect();
         for (at, text) in texts.into_iter().enumerate() {
             checkpoint(at).await;
-            let Some(ClockLine { time, host, source, clock }) = part.lines[at].clock.take() else {
+            let Some(ClockLine { time, host, source, clock }) = execution.lines[at].clock.take()
+            else {
                 continue;
             };
             text.into_iter().for_each(|at| is_used[at] = true);
-            let line = part.lines[at.min(text.unwrap_or(at))].number;
+            let line = execution.lines[at.min(text.unwrap_or(at))].number;
             let mut entry = Entry { line, clock, ..Entry::default() };
-            let text = text.map_or("", |at| part.lines[at].text);
+            let text = text.map_or("", |at| execution.lines[at].text);
             let unread = if entry.clock.is_none() { source } else { "" };
             for (meaning, value) in [
                 (Meaning::Host, host),
@@ -269,7 +279,7 @@ async fn drafts(parts: Vec<Part<'_>>, given: Option<Layout>, notes: &mut Notes) 
             }
             draft.entries.push(entry);
         }
-        let unused = part.lines.iter().zip(is_used).filter(|(_, is_used)| !is_used);
+        let unused = execution.lines.iter().zip(is_used).filter(|(_, is_used)| !is_used);
         let notes = if draft.entries.is_empty() { &mut *notes } else { &mut draft.notes };
         for (line, _) in unused.filter(|(line, _)| !line.text.trim().is_empty()) {
             notes.add_line(line.number, UNMATCHED_LINE_NOTE);

@@ -209,8 +209,9 @@ impl Stamp {
 
     /// Reads AM or PM, a zone name and an offset from the tokens after the time of day.
     fn read_suffix(&mut self, tokens: &mut [Token<'_>]) {
-        let next = |tokens: &[Token<'_>]| tokens.iter().take_while(|it| **it == USED).count();
-        let at = next(tokens);
+        let first_unused =
+            |tokens: &[Token<'_>]| tokens.iter().take_while(|it| **it == USED).count();
+        let at = first_unused(tokens);
         let meridiem = match tokens[at..] {
             [Word(word), ..] if is_meridiem(word) => Some((word, 1)),
             [Word(word @ ("a" | "p" | "A" | "P")), Punct('.'), Word("m" | "M"), Punct('.'), ..] => {
@@ -222,13 +223,13 @@ impl Stamp {
             *time = *time % (DAY / 2) + if word.starts_with(['p', 'P']) { DAY / 2 } else { 0 };
             tokens[at..at + length].fill(USED);
         }
-        let at = next(tokens);
+        let at = first_unused(tokens);
         if let [Word(word), ..] = tokens[at..]
             && let Some(offset) = zone(word)
         {
             (self.offset, tokens[at]) = (Some(offset), USED);
         }
-        let at = next(tokens);
+        let at = first_unused(tokens);
         let (hours, minutes, length) = match tokens[at..] {
             [Punct('+' | '-' | '−'), Number(h), Punct(':'), Number(m), ..] => (h, m, 4),
             [Punct('+' | '-' | '−'), Number(both), ..] if both.len() == 4 => {

@@ -1,6 +1,6 @@
-//! Implements the orchestrator, which starts a new process (instance) for a service when the
-//! monitor orders a replacement. The orchestrator repeats its START message until a new process
-//! answers. The monitor's side and the resend interval are in `dispatcher.rs`.
+//! The orchestrator, which starts a new instance of a service when the monitor orders a
+//! replacement. It repeats its START message until the new instance answers. The monitor's side and
+//! the resend interval are in `dispatcher.rs`.
 
 use super::FailureDetector;
 use super::algorithm::Line;

@@ -289,9 +289,11 @@ fn recovery_answer(now: &Now) -> Option<usize> {
     })
 }
 
-/// Returns a caption for the steps whose default caption would not fit: a command that has an
-/// effect, a timer or heartbeat during the monitor's garbage collection, and an ignored heartbeat.
-/// Returns `None` for all other steps.
+/// Returns a custom caption for these steps, and `None` for all others:
+///
+/// - A command that has an effect.
+/// - A timer or heartbeat during the monitor's garbage collection.
+/// - An ignored heartbeat.
 pub(super) fn describe_step(now: &Now) -> Option<String> {
     if let Some((who, command)) = now.command() {
         let idle = now.notes().any(|(_, note)| matches!(note, Note::Idle));

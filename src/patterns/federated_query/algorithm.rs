@@ -59,9 +59,8 @@ pub(super) fn broken_rules(it: &Federation) -> Lines {
     })
 }
 
-/// Returns the lines that are switched off: the deliberately broken rules, and possibly
-/// `reject-old`. That line is off if a source has no reason to reject a sub-query: the settings
-/// neither limit the data's age nor ask for all prices as of the same moment.
+/// Returns the lines that are switched off. Besides the broken rules, `reject-old` is off unless
+/// the settings limit the data's age or ask for prices of one moment.
 pub(super) fn switched_off(it: &Federation) -> Lines {
     let has_bound = it.freshness.is_some() || it.cut == Moment::Common;
     broken_rules(it).with(if has_bound { Lines::NONE } else { Line::RejectOld.into() })

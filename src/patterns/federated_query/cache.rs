@@ -26,8 +26,7 @@ impl Federation {
     }
 
     pub(super) fn cache_rows(&self, node: &mut Engine, id: SubId, reply: &Reply, now: LocalTime) {
-        // With `centralised` on, queries read the engine's copy of all tables (the central copy)
-        // and never the cache, so there is no need to fill it.
+        // With `centralised` on, queries read the central copy of the tables and never the cache.
         if self.cache.is_none() || self.centralised == Switch::On {
             return;
         }

@@ -1,6 +1,6 @@
-//! The central copy of all sources' tables, which the query engine reads instead of the sources if
-//! `centralised` is on. It is refreshed at a fixed interval, until the total number of copied rows
-//! reaches a limit.
+//! The query engine's central copy of all sources' tables. With the setting `centralised`, queries
+//! read this copy instead of the sources. It is refreshed at a fixed interval, until the run has
+//! copied too many rows.
 
 use super::Federation;
 use super::algorithm::Line;
@@ -59,9 +59,9 @@ impl Federation {
         io.note(Note::Copied { bytes, missing });
     }
 
-    /// Evaluates a sub-query on the central copy, or returns `None` if a table has not been copied
-    /// or the evaluation fails. The result takes its metadata (serving node, version and
-    /// timestamps) from the oldest copied table that it reads.
+    /// Evaluates a sub-query on the central copy. The result has the serving node, version and
+    /// timestamps of the oldest table that was read. Returns `None` if a table has not been copied
+    /// or the evaluation fails.
     pub(super) fn read_copies(&self, node: &Engine, query: &Request) -> Option<Reply> {
         let mut tables = Snapshot::new();
         let mut oldest: Option<&Reply> = None;

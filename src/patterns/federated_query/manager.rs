@@ -15,7 +15,7 @@ use std::rc::Rc;
 
 /// The pause between a result and the next query in the `probe` workload, in multiples of the mean
 /// service time.
-const PAUSE: u64 = 12;
+const PAUSE_FACTOR: u64 = 12;
 /// Maximum number of attempts per query.
 const MAX_ATTEMPTS: u8 = 4;
 
@@ -126,12 +126,12 @@ impl Federation {
     fn schedule_next_query(&self, node: &Manager, io: &mut Context<'_, Self>) {
         if self.workload == Workload::Probe && node.queries_sent < self.asks && node.open.is_empty()
         {
-            io.arm(Timer::Begin, self.work.times(PAUSE));
+            io.arm(Timer::Begin, self.work.times(PAUSE_FACTOR));
         }
     }
 
-    /// Sends a sell order to the feed of `feed_node`. The order is for the most valuable
-    /// holding in the last result, among those priced by this feed.
+    /// Sends a sell order to the price feed that `feed_node` belongs to. Sells the last result's
+    /// most valuable holding that this feed prices.
     fn sell(&self, node: &mut Manager, feed_node: NodeId, io: &mut Context<'_, Self>) {
         let source = self.source_of(feed_node);
         let holding =

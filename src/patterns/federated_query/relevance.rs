@@ -1,6 +1,6 @@
-//! Finds what matters to the selected query: the sources that can contribute rows, the price feed
-//! that the story follows, the stock symbol that each feed displays, and whether the result lists
-//! holdings that the manager can sell.
+//! Finds the sources that can contribute rows to the selected query. The query also determines
+//! which price feed the story follows, which stock symbol each feed displays, and whether the
+//! manager can sell a holding.
 
 use super::Federation;
 use super::prices::cents;

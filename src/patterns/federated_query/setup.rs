@@ -1,6 +1,6 @@
-//! Builds the pattern's main type, `Federation`, from the settings: picks the predefined query,
-//! generates the tables or reuses the last ones, and tells the planner how fast the sources are.
-//! The time window of the `movers` query is set here.
+//! Builds `Federation`, the pattern's main type, from the settings. It picks the predefined query
+//! and sets the time window of `movers`. It generates the tables, or reuses the last ones. It also
+//! tells the planner how fast the sources are.
 //!
 //! The tables and the catalog come from `data.rs`. The call to the query planner is in
 //! `planner_options.rs`.
@@ -18,8 +18,7 @@ use crate::sim::Span;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// Start of the period that the movers query (largest price changes) covers: 30 seconds before the
-/// run begins.
+/// The movers query finds the largest price changes since this time, 30 seconds before the run.
 const MOVERS_SINCE_US: i64 = -30_000_000;
 
 /// Returns the selected query in the planner's terms.

@@ -28,15 +28,15 @@ fn move_symbols(data: &mut Data) {
     let [.., to, from] = feeds.as_slice() else { return };
     for name in ["quotes", "ticks"] {
         let rows = |at: usize| data.sources[at].table(name).map(|it| it.rows().to_vec());
-        let (Some(stay), Some(mut more)) = (rows(*from), rows(*to)) else { continue };
-        let mut symbols: Vec<&Value> = stay.iter().map(|row| &row[0]).collect();
+        let (Some(from_rows), Some(mut to_rows)) = (rows(*from), rows(*to)) else { continue };
+        let mut symbols: Vec<&Value> = from_rows.iter().map(|row| &row[0]).collect();
         crate::sim::sorted::sort_by_key(&mut symbols, |symbol| *symbol);
         symbols.dedup();
-        let Some(border) = symbols.get(symbols.len() / 2).map(|it| (*it).clone()) else { continue };
-        let moves = |row: &&Row| row[0] < border;
-        more.extend(stay.iter().filter(moves).cloned());
-        let stay: Vec<Row> = stay.iter().filter(|row| !moves(row)).cloned().collect();
-        for (at, rows) in [(*to, more), (*from, stay)] {
+        let Some(median) = symbols.get(symbols.len() / 2).map(|it| (*it).clone()) else { continue };
+        let moves = |row: &&Row| row[0] < median;
+        to_rows.extend(from_rows.iter().filter(moves).cloned());
+        let stay: Vec<Row> = from_rows.iter().filter(|row| !moves(row)).cloned().collect();
+        for (at, rows) in [(*to, to_rows), (*from, stay)] {
             let relation = Relation::new_unchecked(data::schema(name), rows);
             data.sources[at].set(name, relation);
         }

@@ -1,6 +1,6 @@
-//! The ids of the pseudocode lines, and the rules: the lines that the learner can switch off,
-//! either directly or through the **Replication** and **Reads** settings. Each rule has an
-//! explanation and an example run.
+//! The ids of the pseudocode lines, and the rules. A rule is a line that the learner can switch
+//! off. Each has an explanation and an example run. The **Replication** and **Reads** settings can
+//! switch rules off too.
 
 use super::LeaderFollower;
 use super::guarantees::{CONVERGED, DURABLE, MONOTONIC, OWN_WRITES};

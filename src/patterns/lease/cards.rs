@@ -1,6 +1,6 @@
 //! The content and colors of a node's badge, its card in the inspector, and its lease bar in the
-//! diagram. The wording is in `text/cards.rs`. This file also has `harmful_write`, which tells the
-//! cards, the scene and the story whether a former lease holder's late write did harm.
+//! diagram. To pick the colors, this file decides whether a former holder's late write did harm.
+//! The wording is in `text/cards.rs`.
 
 use super::client::{Client, Holding, Leaving};
 use super::coordinator::{Coordinator, LeaseRecord};
@@ -51,9 +51,8 @@ pub(super) fn badge(lease: &Lease, world: &Cluster, id: NodeId) -> (String, Tone
     }
 }
 
-/// Returns the monotonic reading of `clock` now, which here means when any node last reported a
-/// `Note`. Callers check a lease against this reading instead of trusting the node's state, because
-/// a paused holder has not yet noticed that its lease has expired.
+/// Returns the monotonic reading of `clock` at the time of the run's latest `Note`. This reveals an
+/// expired lease even if its holder is paused and has not noticed.
 fn monotonic_now(world: &Cluster, clock: &Clock) -> LocalTime {
     clock.monotonic(world.history().now())
 }
@@ -121,8 +120,8 @@ pub(super) fn lasting(lease: &Lease, world: &Cluster, id: NodeId) -> Vec<Lasting
     }
 }
 
-/// Returns the timer for which the node shows a countdown. It fires when the interval from
-/// [`lasting`] ends on that node's own clock.
+/// Returns the timer that the node shows as a countdown. It fires when the lease expires, or when a
+/// coordinator stops waiting for old leases.
 pub(super) fn awaits(world: &Cluster, id: NodeId) -> Option<Timer> {
     let slot = world.slot(id);
     match &slot.node {

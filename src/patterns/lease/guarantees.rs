@@ -1,5 +1,5 @@
-//! The guarantees, such as "Never two lease holders at the same time": their checks, the settings
-//! under which they apply, and which are waived when clocks drift too much. Their wording is in
+//! Checks the guarantees, such as "Never two lease holders at the same time". Each applies only
+//! under certain settings, and some are waived if clocks drift too much. The wording is in
 //! `text/guarantees.rs`, and the model checks are in `model_checks.rs`.
 
 use super::client::Holding;

@@ -40,10 +40,13 @@ pub(super) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
 /// Returns the expected time without a holder, and the expected renewal rate, when the holder
 /// crashes at a uniformly random moment between two renewals.
 ///
-/// The time without a holder is the lease duration, minus half a renewal interval, plus four
-/// network delays. Half an interval is subtracted because, on average, the crash comes that long
-/// after the last renewal. One delay is the time that this renewal took to reach the coordinator.
-/// The other three are for `Free`, `Acquire` and `Grant`. A durable coordinator adds one fsync.
+/// The time without a holder adds up as follows:
+///
+/// - One network delay, for the last renewal to reach the coordinator.
+/// - The lease duration.
+/// - Three more delays, for `Free`, `Acquire` and `Grant`.
+/// - One fsync, if the coordinator is durable.
+/// - Minus half a renewal interval, the mean time from the last renewal to the crash.
 pub(super) fn theory(lease: &Lease) -> Vec<Theory> {
     let is_modeled = lease.is_leased()
         && lease.workload == Workload::Crash

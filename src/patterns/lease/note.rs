@@ -1,5 +1,5 @@
-//! The notes: facts that a node reports during a step, with their stable ids and the colors of
-//! their flags in the diagram. Their wording is in `text/events.rs`.
+//! Defines `Note`, a fact that a node reports during a step. Each note has a stable id, and a color
+//! for its flag in the diagram. The wording is in `text/events.rs`.
 
 use super::message::Why;
 use crate::lesson::{Milestone, Tone};

@@ -1,6 +1,5 @@
-//! The commands and faults that happen without user input: which prices are set and when, when the
-//! traders buy, and when Node A crashes. With `workload=crash`, `client/acquire_and_renew.rs` picks
-//! the random moment of the crash.
+//! The lease pattern's scripted commands and faults: which prices are set, when the traders buy,
+//! and when Node A crashes.
 
 use super::message::{Command, Note};
 use super::roles::{A, B};
@@ -13,7 +12,8 @@ use crate::sim::{Fault, Intervention, Span, Time};
 /// the price and renews its lease, and traders read the price at Nodes A and B. Node B is asked to
 /// set the price. Then Node A crashes, and the next holder sets the price.
 ///
-/// With `workload=crash`, the script has one step: when Node A reports a fatal error, it crashes.
+/// With `workload=crash`, the script only crashes Node A when it reports a fatal error.
+/// `client/acquire_and_renew.rs` picks that moment at random.
 pub(super) fn script(lease: &Lease) -> Vec<Cue<Lease>> {
     if lease.workload == Workload::Crash && lease.is_leased() {
         let fails = |now: &Now| now.notes().any(|note| *note.1 == Note::Fails);

@@ -1,6 +1,6 @@
-//! The ids of the pseudocode's lines, and the rules: the lines that the learner can switch off,
-//! directly or through a setting such as "Broken rule". Each rule names the guarantee that it
-//! protects and a run that breaks without it. The pseudocode itself is in `pseudocode.rs`.
+//! The ids of the pseudocode's lines, and the rules. A rule is a line that the learner can switch
+//! off, directly or through a setting such as "Broken rule". Each rule names the guarantee that it
+//! protects, and an example run. The pseudocode itself is in `pseudocode.rs`.
 
 use super::guarantees::{ANSWERED, CONVERGED, DURABLE, FRESH, LINEARIZABLE};
 use super::{Handoff, Mistake, Quorum, text};

@@ -1,6 +1,6 @@
-//! The record of the doctors' requests and their results, against which the guarantees are checked.
-//! Decides when a read is stale (it missed a confirmed write) and when two writes are concurrent.
-//! The linearizability check is in `linearizability.rs`.
+//! The record of the doctors' requests and their results, for checking the guarantees. Decides when
+//! two writes are concurrent, and when a read is stale because it missed a confirmed write. The
+//! linearizability check is in `linearizability.rs`.
 
 use super::Conflict;
 use super::message::{Note, OpKind};

@@ -99,9 +99,9 @@ pub(super) fn listing(quorum: &Quorum) -> Algorithm {
     code.finish(Lines::from(Line::CountOnce).with(Line::SendAck.into()))
 }
 
-/// Returns the pseudocode of the handler that keeps and delivers hints (writes for a clinic that
-/// did not answer). Its waiting time is derived from `timeout` and is not a setting. It therefore
-/// has no placeholder like `{timeout}`, and its value is written directly into the text.
+/// Returns the pseudocode that keeps and delivers hints. A hint is a write for a clinic that did
+/// not answer. The waiting time is formatted here, because only settings have placeholders such as
+/// `{timeout}`.
 fn hinted_handoff(quorum: &Quorum) -> String {
     let keep = if quorum.handoff == Handoff::Sloppy {
         "  send Hint(c) to a fallback node      # keep-hint\n  \

@@ -1,6 +1,6 @@
-//! The narration of any run that is not a chapter. This file detects the moments that get a text (a
-//! story part), such as a lost update, and works out why a read was stale. The wording is in
-//! `text/story.rs`.
+//! Narrates a quorum run. This file detects notable moments, such as a lost update, and works out
+//! why a read was stale. Each such moment becomes a part of the story. The wording is in
+//! `text/story.rs`. Chapters have their own narration.
 //!
 //! A part depends only on the run's events, not on `script.rs`, so it can narrate any run. Some
 //! parts ask the learner a question, whose answer comes from `story_questions.rs`.
@@ -205,8 +205,8 @@ fn lost_update(now: &Now) -> Option<String> {
     if holders + usize::from(quorum.r) <= usize::from(quorum.n) {
         return None;
     }
-    // A deliberate overwrite is not a lost update. If the winner's clinic had known of `write`, it
-    // would have given the winner a higher version counter. So that counter must not be higher.
+    // Only a write that the winner's clinic did not know about counts as lost. If the winner has a
+    // higher version counter, it may be a deliberate overwrite.
     let counter_of = |write: &Entry| write.version.map(|version| version.counter);
     let beaten = |write: &&Entry| {
         let is_concurrent = !write.precedes(winner) && !winner.precedes(write);
@@ -226,8 +226,8 @@ fn lost_update(now: &Now) -> Option<String> {
     ))
 }
 
-/// Checks whether the coordinator of `later` had read `write` before `later` began. If so, returns
-/// that coordinator and the value of `write`.
+/// Checks whether a clinic had read one write (`write`) before it began another (`later`). If so,
+/// returns that clinic and the value that it read.
 fn read_before<'e>(now: &Now, write: &'e Entry, later: &Entry) -> Option<(NodeId, &'e str)> {
     let clinic = NodeId(later.version?.clinic - 1);
     let has_read = now.world.history().reads().into_iter().any(|(op, read, copy, _)| {
@@ -267,12 +267,12 @@ pub(super) fn caption(now: &Now) -> Option<String> {
     }
     let (_, to, message) = now.arrived().filter(|(from, to, _)| from == to)?;
     let local = &now.world.node(to).copy;
-    let is_newer = match message {
+    let is_covered = match message {
         Message::Write { copy, .. } | Message::Repair { copy } => {
             local.covers(copy.newest(), now.protocol.conflict)
         }
         Message::Ack { version, .. } => local.covers(*version, now.protocol.conflict),
         _ => false,
     };
-    Some(text::own_message(now.protocol, to, message, local, is_newer))
+    Some(text::own_message(now.protocol, to, message, local, is_covered))
 }

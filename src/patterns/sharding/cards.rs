@@ -50,8 +50,7 @@ fn shard_rows(shard: &Shard) -> Vec<Row> {
         Row::volatile("queued requests", shard.queue.len()),
     ];
     let row = |(key, items): (&Key, &Items)| Row::durable(&format!("cart {key}"), contents(items));
-    // Every cart starts with one item, a book. A node with many carts lists only those that hold
-    // more.
+    // If there are too many carts, skip those that still hold only their initial item.
     let is_listed =
         |(_, items): &(&Key, &Items)| shard.carts.len() <= CARTS_LISTED || items.len() > 1;
     rows.extend(shard.carts.iter().filter(is_listed).take(CARTS_LISTED).map(row));

@@ -176,8 +176,8 @@ pub(super) const EMPTY_VOTER: Check = breaks(
     2,
 );
 
-/// The list of model checks. In `holds`, the last argument is the expected number of states. In
-/// `breaks`, it is the length of the shortest counterexample.
+/// The model checks. The last argument of `holds` is the expected number of states. That of
+/// `breaks` is the length of the shortest counterexample.
 pub(super) const CHECKS: &[Check] = &[
     holds(check("one-vote"), small!("nodes=3"), &[], crash(1), ONE_VOTE, 20_035),
     holds(check("durable"), small!("nodes=3"), &[], crash(1), DURABLE, 20_035),

@@ -20,8 +20,7 @@ pub(crate) fn common_suffix<'t>(one: &'t str, other: &str) -> &'t str {
     distinctive(&one[one.len() - matching_bytes(one.chars().rev(), other.chars().rev())..])
 }
 
-/// Returns the passage in which `with` differs from `without`: the rest of `with` after their
-/// common prefix and suffix are removed.
+/// Returns what remains of the first text after removing the prefix and suffix that both share.
 #[track_caller]
 pub(crate) fn difference<'t>(with: &'t str, without: &str) -> &'t str {
     let start = matching_bytes(with.chars(), without.chars());
@@ -29,9 +28,8 @@ pub(crate) fn difference<'t>(with: &'t str, without: &str) -> &'t str {
     distinctive(&with[..with.len() - matching_bytes(with.chars().rev(), without.chars().rev())])
 }
 
-/// Asserts that `passage` occurs in `with`, but not in `without`. Use it to test that a text lacks
-/// a hard-coded phrase. Checking only `without` would pass for the wrong reason once the phrase is
-/// reworded.
+/// Asserts that a passage occurs in the first text, but not in the second. The first check keeps
+/// the test from passing by accident after the passage is reworded.
 #[track_caller]
 pub(crate) fn assert_only_in(passage: &str, with: &str, without: &str) {
     assert!(with.contains(passage), "“{passage}” may have been reworded. It is not in: {with}");

@@ -1,8 +1,8 @@
-//! A node's state as the learner sees it: its rows in the inspector, its badge and bars in the
-//! diagram ("in doubt"), and a card with its last few log records. The cards replace the scene if
-//! it does not fit the screen. The wording is in `text/cards.rs`.
+//! Prepares a node's state for display: inspector rows, a badge and bars for the diagram, and a
+//! card with the last few log records. Cards replace the scene on a screen that is too small. The
+//! wording is in `text/cards.rs`.
 //!
-//! A node is in doubt if it has voted yes and does not know the decision yet.
+//! A node is "in doubt" if it has voted yes and does not know the decision yet.
 
 use super::TwoPhaseCommit;
 use super::balances::{bank_state, money_in_transit};

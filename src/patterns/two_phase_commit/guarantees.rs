@@ -52,9 +52,8 @@ pub const RESOLVED: &str = "resolved";
 
 type CheckResult = Result<(), String>;
 
-/// Returns the guarantees of the chosen protocol. The function in `given` returns an error if the
-/// protocol does not promise the guarantee. The one in `within` does so if the run cannot be
-/// judged.
+/// Returns the guarantees of the chosen protocol. `.given(…)` tests whether the protocol promises a
+/// guarantee. `.within(…)` tests whether the run can be judged.
 pub(super) fn all(lesson: &TwoPhaseCommit) -> Vec<Property<TwoPhaseCommit>> {
     if lesson.variant == Variant::Saga {
         // A saga has no votes or prepared state, so the other guarantees do not apply.

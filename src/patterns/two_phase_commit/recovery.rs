@@ -1,10 +1,14 @@
-//! Crash recovery: what a node does with its log after a restart. The coordinator resends each
-//! logged decision, and normally aborts an undecided transfer. A participant rebuilds its balance
-//! and its lock, and asks for the decision if it is in doubt.
+//! Crash recovery: what a node does with its log after a restart. The coordinator resumes its
+//! unfinished transfers, and normally aborts the undecided ones. A participant rebuilds its balance
+//! and its lock. If it is in doubt, it asks for the decision.
 //!
-//! An undecided transfer is not aborted in three cases: a saga is resumed, a coordinator with
-//! backups leaves the outcome to them, and a three-phase coordinator that has logged PRECOMMIT asks
-//! the participants.
+//! The coordinator also resends the decisions of those transfers. Some variants recover
+//! differently:
+//!
+//! - With presumed abort, it resumes only committed transfers.
+//! - In a saga, it continues an undecided transfer.
+//! - With backups, it leaves an undecided transfer to them.
+//! - In three-phase commit, it asks the participants if it has logged PRECOMMIT but no decision.
 
 use super::algorithm::Line;
 use super::coordinator::{Coordinator, Phase, Transaction};
@@ -66,7 +70,7 @@ impl TwoPhaseCommit {
         open
     }
 
-    /// Crash recovery: resumes every transaction that is open in the log.
+    /// Resumes the transactions that `open_transactions` finds in the log.
     pub(super) fn recover_coordinator(
         &self,
         coordinator: &mut Coordinator,

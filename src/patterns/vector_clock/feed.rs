@@ -1,6 +1,6 @@
-//! One server's copy of the social media post: its likes, their version vector, and the comments. A
-//! received copy's likes are merged if newer or concurrent, and otherwise ignored. For a comment,
-//! this file decides what it replies to, what must be shown before it, and its size in bytes.
+//! One server's copy of the social media post: its likes, their version vector, and the comments.
+//! Likes from another server are merged only if their version is newer or concurrent. Each comment
+//! has causal dependencies and a size in bytes, and may reply to another one.
 
 use super::Merge;
 use super::algorithm::Line;
@@ -92,8 +92,7 @@ impl Post {
 /// A comment under the post.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Comment {
-    /// The comment's unique id, called a dot. It consists of the slot (the vector entry) of the
-    /// server where the comment was written, and a sequence number within that slot.
+    /// The comment's unique id: the origin server's vector entry, and a sequence number.
     pub dot: Dot<Slot>,
     /// The user who wrote the comment.
     pub author: String,
@@ -172,8 +171,7 @@ impl Thread {
         self.clock().covers(&comment.after.0)
     }
 
-    /// Returns the dependencies of `comment` that are not shown yet, but only the first such
-    /// dependency in each slot.
+    /// Returns the first missing dependency of `comment` from each slot.
     pub fn lacks(&self, comment: &Comment) -> impl Iterator<Item = Dot<Slot>> {
         let shown = self.clock();
         comment.after.0.entries().filter_map(move |(who, count)| {

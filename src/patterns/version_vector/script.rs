@@ -22,7 +22,7 @@ fn command_at(at: NodeId, command: Command) -> Intervention<VersionVectors> {
 }
 
 /// Number of writes that the default script makes before the conflict is detected.
-const WRITES: usize = 3;
+const INITIAL_WRITES: usize = 3;
 
 /// The default script. A receives two deliveries while B ships. A syncs, B detects the conflict and
 /// replies with the merged record, and A forwards it to the others. After all converge, the last
@@ -45,7 +45,7 @@ fn scenario(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
         // From this last sync, the warehouses learn that their peers are up to date, so no periodic
         // sync round is needed afterward.
         Cue::once(
-            |now| settled(now) && write_count(now) > WRITES,
+            |now| settled(now) && write_count(now) > INITIAL_WRITES,
             Span::ms(20),
             command_at(A, Command::Sync),
         ),
@@ -93,8 +93,7 @@ fn write_count(now: &Now) -> usize {
     now.world.history().acknowledged().count()
 }
 
-/// Whether `node` has just made a write that is not among the first `WRITES` writes. Those first
-/// writes cause the conflict.
+/// Whether `node` has just written, after the initial writes that cause the conflict.
 fn wrote_after_conflict(now: &Now, node: NodeId) -> bool {
-    stored_write(now).is_some_and(|(at, _)| at == node) && write_count(now) > WRITES
+    stored_write(now).is_some_and(|(at, _)| at == node) && write_count(now) > INITIAL_WRITES
 }

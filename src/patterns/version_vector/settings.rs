@@ -1,6 +1,6 @@
-//! The pattern's settings, such as the sync interval: their options, ranges and defaults, and when
-//! the page offers each setting and each `mistake`. The limit on sync rounds before a run ends is
-//! here too. The labels and help texts are in `text/settings.rs`.
+//! The options, ranges and defaults of the pattern's settings, such as the sync interval. Some
+//! settings and mistakes are offered only when they have an effect. This file also limits a run's
+//! sync rounds. The labels and help texts are in `text/settings.rs`.
 
 use super::algorithm;
 use super::algorithm::Line;
@@ -47,8 +47,7 @@ settings! {
         delay: Span = Param::delay(|_| Value::Span(Span::ms(5))), |it: &Values| it.span("delay");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
-        /// A deliberately disabled rule. This setting dates from the first release. `off` is the
-        /// general way to disable a rule.
+        /// The legacy way to switch off a rule. The setting `off` supersedes it.
         mistake: Mistake = Param::mistake::<Mistake>()
             .offering(|values, word| Mistake::of(word).is_some_and(|it| it.matters(values))),
             |it: &Values| it.choice("mistake");
@@ -73,9 +72,10 @@ fn uses_vectors(values: &Values) -> bool {
     values.choice::<Scheme>("scheme") != Scheme::LastWriterWins
 }
 
-/// Returns the limit on sync rounds: 40, plus 8 per percentage point of message loss (`loss` is in
-/// tenths of a percent). This allows for 50% loss in each direction, and for a slow warehouse that
-/// syncs ten times less often.
+/// Returns the limit on sync rounds: 40, plus 8 per percentage point of message loss. This allows
+/// for 50% loss in each direction, and for a slow warehouse that syncs ten times less often.
+///
+/// The setting `loss` is stored in tenths of a percent.
 fn rounds(values: &Values) -> u32 {
     const BASE_ROUNDS: u32 = 40;
     BASE_ROUNDS + 8 * values.count("loss").div_ceil(10)
@@ -118,7 +118,7 @@ choice! {
 }
 
 choice! {
-    /// A deliberately omitted rule. The `off` setting is the general way to disable a rule.
+    /// A rule that the legacy `mistake` setting can switch off.
     pub enum Mistake with MISTAKE {
         None = "none";
         SumStocks = "sum-stocks";

@@ -1,14 +1,12 @@
-//! The writes at a warehouse: a delivery, a shipment, a stock count, and picking or merging
-//! conflicting versions (siblings). A shipment beyond the stock is rejected, and a clerk's
-//! duplicate request counts once. If pruning is on, a write also trims the version vectors to a
-//! maximum number of entries, whose default is set here.
+//! The writes at a warehouse: deliveries, shipments, stock counts, and picking or merging
+//! conflicting versions (siblings). A shipment beyond the stock is rejected. A clerk's duplicate
+//! request counts once. With pruning, a write also limits the number of version vector entries.
 //!
 //! A movement is a delivery or a shipment. It is entered either by the warehouse's own workers or
 //! by a clerk, which is a remote client.
 //!
-//! A warehouse accepts a movement immediately and without coordination. The new version gets the
-//! warehouse's next dot (its write id, such as `A.2`) and replaces the versions that its writer had
-//! read.
+//! A warehouse accepts a movement immediately and without coordination. The new version replaces
+//! the versions that its writer had read. Its id is called a dot: `A.2` is the second write at A.
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Read, ShownStock, StoredWrite, WriteKind};
@@ -94,9 +92,8 @@ impl VersionVectors {
         self.store(warehouse, WriteKind::Merged, Read::Here(warehouse.record.dots()), base, io);
     }
 
-    /// Records a stock count, where `stock` is the number of items found on the shelves. The count
-    /// is stored as one more movement: the difference between `stock` and the result of merging all
-    /// known movements.
+    /// Records that `stock` items were counted on the shelves. The count is stored as a correcting
+    /// movement. If all known movements leave 10 items and the count is 8, the correction is −2.
     pub(super) fn count(&self, warehouse: &mut Warehouse, stock: i64, io: &mut Context<'_, Self>) {
         let versions = warehouse.record.versions();
         let base = merge_movements(self.opening, &versions);

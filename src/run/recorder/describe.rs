@@ -1,5 +1,5 @@
-//! Puts a run into words. Asks the pattern for each event's caption and notes, each node's badge (a
-//! short summary of its state), and each message's title. Adds a remark to the caption if a node
+//! Puts a run into words. Asks the pattern for each event's caption and notes, each message's
+//! title, and the badge that summarizes each node's state. Adds a remark to the caption if a node
 //! crashed mid-step. `step_summary.rs` chooses the default captions.
 
 use super::Recorder;

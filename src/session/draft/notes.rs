@@ -1,6 +1,6 @@
-//! The notes that an author, such as a teacher, attaches to a run's events: adding, moving,
-//! removing and restoring them, and the warning about one that is too long. By default, playback
-//! stops at a new note. The limits on notes are in `src/session/notes.rs`.
+//! Edits the notes that a teacher attaches to a run's events. A note can be added, moved, removed
+//! and restored. One that is too long gets a warning. By default, playback stops at a new note. The
+//! limits on notes are in `src/session/notes.rs`.
 //!
 //! A note stays at the same moment when the author changes the run. Event numbers shift, so the
 //! note finds its event again by the event's time and caption.
@@ -24,8 +24,8 @@ pub struct DraftNote {
     anchor: Anchor,
 }
 
-/// The position of a note: an event's index, time and caption. The last two find the event again
-/// after the run's interventions have changed.
+/// The event to which a note is attached. If the run changes, the time and caption identify the
+/// event again.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 struct Anchor {
     event: u32,

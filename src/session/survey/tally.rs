@@ -23,9 +23,9 @@ pub struct Tally {
     /// For each broken property: its title, the number of runs that broke it, and the first seed
     /// that did.
     broken: Vec<(Name, u32, u32)>,
-    /// The theoretical predictions, each as (metric, predicted mean as `f64` bits, name of the
-    /// formula). Computing them may take longer than an animation frame, so they are computed in
-    /// the background with the batch that starts at seed 1. Empty for other batches.
+    /// The theoretical predictions, each as (metric, mean as `f64` bits, formula name). They can be
+    /// too slow for the main thread, so the batch that starts at seed 1 computes them. Empty for
+    /// other batches.
     theory: Vec<(Name, u64, Name)>,
 }
 

@@ -1,5 +1,5 @@
-//! Draws the line of "Check a snapshot" (a cut) across the space-time diagram, with its drag
-//! handles and its label, "consistent" or "not consistent". The check itself is in
+//! Draws a cut through the space-time diagram, for the tool "Check a snapshot". The line has drag
+//! handles, and is labeled "consistent" or "not consistent". The check itself is in
 //! `src/run/cut.rs`.
 //!
 //! A cut divides each node's events into a past (inside the cut) and a future. On each lane, the
@@ -17,7 +17,7 @@ use crate::view::svg::path::PathData;
 const OFFSET_MAX: f64 = 14.0;
 /// Hit radius of a handle.
 const HIT_RADIUS: f64 = 11.0;
-const HANDLE: f64 = 5.0;
+const HANDLE_RADIUS: f64 = 5.0;
 /// Length of the vertical segment on each side of a lane, as a fraction of the lane spacing.
 const VERTICAL_FRACTION: f64 = 0.22;
 const TEXT_SIZE: f64 = SMALL;
@@ -83,7 +83,7 @@ fn handle(plot: &Plot<'_>, cut: &Cut, node: NodeId, x: f64) -> Shape {
         class: "cut-handle".into(),
         label: Some(format!("cut at {name}: after event {}", cut.event(node))),
         grip: Some(Grip::Cut(node)),
-        shapes: vec![circle(HIT_RADIUS, "catch"), circle(HANDLE, "cut-knob")],
+        shapes: vec![circle(HIT_RADIUS, "catch"), circle(HANDLE_RADIUS, "cut-knob")],
         ..Group::default()
     })
 }
@@ -117,18 +117,18 @@ fn crossings(plot: &Plot<'_>, cut: &Cut) -> Vec<(NodeId, f64)> {
     shown.map(crossing).collect()
 }
 
-/// Returns the cut's path from the axis line at the top (the rail) to the bottom of the diagram.
-/// The path is vertical where it crosses a lane, and is clamped to the visible window.
+/// Returns the cut's path from the top axis to the bottom of the diagram. The path is vertical
+/// where it crosses a lane, and is clamped to the visible window.
 fn line(plot: &Plot<'_>, crossings: &[(NodeId, f64)]) -> PathData {
-    let inside = |x: f64| x.clamp(plot.scale.left, plot.scale.right);
+    let clamped = |x: f64| x.clamp(plot.scale.left, plot.scale.right);
     let up = (plot.gap * VERTICAL_FRACTION).min(9.0);
     let mut points = Vec::with_capacity(2 * crossings.len() + 2);
     for (row, (node, x)) in crossings.iter().enumerate() {
         let y = plot.lane_y(*node);
         let first = points.is_empty().then_some(RAIL);
         let last = (row + 1 == crossings.len()).then_some(plot.bottom());
-        points.push(Point::new(inside(*x), first.unwrap_or(y - up)));
-        points.push(Point::new(inside(*x), last.unwrap_or(y + up)));
+        points.push(Point::new(clamped(*x), first.unwrap_or(y - up)));
+        points.push(Point::new(clamped(*x), last.unwrap_or(y + up)));
     }
     PathData::through(&points)
 }

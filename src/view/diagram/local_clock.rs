@@ -34,7 +34,7 @@ const TEXT_SIZE: f64 = SMALL;
 /// The CSS class of the label for a clock jump.
 const JUMP: &str = "local-time jump";
 /// Maximum number of time labels per lane.
-const TIMES_MAX: usize = 24;
+const LABELS_MAX: usize = 24;
 
 struct Tick {
     x: f64,
@@ -99,7 +99,7 @@ pub fn time_labels(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
         let future = |x: f64| if x > plot.now_x { " future" } else { "" };
         let mut all: Vec<(f64, String, &str)> = jumps.map(|(x, text)| (x, text, JUMP)).collect();
         all.extend(readings.map(|(x, text)| (x, text, "local-time")));
-        for (x, text, class) in all.into_iter().take(TIMES_MAX) {
+        for (x, text, class) in all.into_iter().take(LABELS_MAX) {
             let half = text_width(&text, TEXT_SIZE, Face::Sans) / 2.0;
             if x < plot.scale.left + half || x > plot.scale.right - half || x > plot.revealed_x {
                 continue;

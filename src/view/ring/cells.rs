@@ -52,7 +52,7 @@ impl Widths {
         widths.find(|width| *width <= max).unwrap_or(max)
     }
 
-    /// Drops the labels if that is necessary and sufficient to fit all cells into `max_width`.
+    /// Drops the labels if the cells fit into `max_width` only without them.
     pub(super) fn fit_to(self, max_width: f64) -> Widths {
         let bare = Widths { label: 0.0, ..self };
         if self.fitting_count(max_width) < self.cell_count

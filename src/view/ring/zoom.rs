@@ -9,7 +9,7 @@ use crate::run::trace::Trace;
 #[doc(hidden)]
 pub fn max_zoom(trace: &Trace, (width, height): (f64, f64), max: f64) -> f64 {
     /// Maximum fraction of the stage's area that the cards may cover.
-    const SHARE: f64 = 0.2;
+    const MAX_COVERAGE: f64 = 0.2;
     const STEP: f64 = 0.1;
     let at = |zoom: f64| {
         let (width, height) = (width / zoom, height / zoom);
@@ -18,12 +18,12 @@ pub fn max_zoom(trace: &Trace, (width, height): (f64, f64), max: f64) -> f64 {
             &with_valid_size(&TopologyOptions { width, height, ..TopologyOptions::default() }),
         )
     };
-    let usual = at(1.0);
+    let unzoomed = at(1.0);
     let fits = |zoom: &f64| {
         let ring = at(*zoom);
-        let cards = ring.width * ring.height * ring.centers.len() as f64 * zoom * zoom;
-        (ring.form, ring.has_cells) == (Form::Card, usual.has_cells)
-            && cards <= SHARE * width * height
+        let card_area = ring.width * ring.height * ring.centers.len() as f64 * zoom * zoom;
+        (ring.form, ring.has_cells) == (Form::Card, unzoomed.has_cells)
+            && card_area <= MAX_COVERAGE * width * height
     };
     let steps = ((max - 1.0) / STEP).clamp(0.0, 40.0) as u32;
     (1..=steps).rev().map(|step| 1.0 + STEP * f64::from(step)).find(fits).unwrap_or(1.0)

@@ -1,5 +1,5 @@
-//! Geometry for the user's clicks and drags on a scene: where the menu of a clicked node or message
-//! hides the least, and which nodes are on each side of a line drawn to split the network.
+//! Geometry for clicks and drags on a scene. Places the menu of a clicked node or message where it
+//! hides the least. When the user draws a line to split the network, finds the nodes on each side.
 
 use crate::draw::{Capsule, Item, Point, Rect, Scene, Subject};
 use crate::sim::NodeId;
@@ -7,8 +7,7 @@ use crate::sim::sorted::sort_by_key;
 
 /// The gap between a menu and its subject, the node or message that was clicked.
 const GAP: f64 = 8.0;
-/// The candidate positions for a menu are next to its subject, and next to the nodes and messages
-/// within this distance of the subject.
+/// A menu may also be placed beside other nodes and messages within this distance of its subject.
 const REACH: f64 = 200.0;
 /// Maximum number of nodes and messages that yield candidate positions. The number of positions
 /// grows with the square of this number.

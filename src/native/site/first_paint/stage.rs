@@ -11,9 +11,9 @@ use crate::view::stage::{Element, element};
 use maud::{Markup, PreEscaped, html};
 
 /// Maximum range of a number setting that gets − and + buttons.
-const STEPS_MAX: i64 = 20;
+const STEPPER_MAX: i64 = 20;
 /// Maximum range of a number setting that gets a slider.
-const STOPS_MAX: i64 = 1_000;
+const SLIDER_MAX: i64 = 1_000;
 /// Length of the caption, in bytes, above which its font shrinks.
 const LONG_CAPTION_BYTES: usize = 130;
 
@@ -90,7 +90,7 @@ fn setting(session: &Session, param: &Param, label: &str) -> Markup {
             input.switch type="checkbox" checked[value == Value::Choice("on")] inert;
         },
         (Kind::Choice(words), _) => choice(session, param, words),
-        (_, Value::Number(number)) if most - least <= STEPS_MAX && !param.can_be_off => {
+        (_, Value::Number(number)) if most - least <= STEPPER_MAX && !param.can_be_off => {
             let step = |by: i64, verb: &str, sign: &str| {
                 html! {
                     button aria-label={ (verb) " " (label) }
@@ -135,7 +135,7 @@ fn amount(param: &Param, value: Value, (least, most): (i64, i64)) -> Markup {
     html! {
         span.amount inert {
             @if param.can_be_off { input.switch type="checkbox" checked[value != Value::Off]; }
-            @if let (Value::Number(amount), ..=STOPS_MAX) = (value, most.saturating_sub(least)) {
+            @if let (Value::Number(amount), ..=SLIDER_MAX) = (value, most.saturating_sub(least)) {
                 input.slider type="range" min=(least) max=(most) value=(amount)
                     style={ "--done:" ((amount - least) * 100 / (most - least).max(1)) "%" };
             }

@@ -21,10 +21,9 @@ impl Handler<'_, '_> {
         self.bump_foreign_incarnation(who);
     }
 
-    /// Models a mistake: a member clears its suspicion of another member by incrementing that
-    /// member's incarnation number. In the correct protocol, only a member itself may increment its
-    /// number. This is called after hearing from `who`, and does nothing unless the
-    /// `own-incarnation` rule is switched off.
+    /// With the rule `own-incarnation` off, clears the suspicion of a member that was just heard
+    /// from, by incrementing its incarnation number. This is a deliberate mistake. In SWIM, a
+    /// member may increment only its own number.
     fn bump_foreign_incarnation(&mut self, who: NodeId) {
         let Some(known) = self.member.roster.get(&who).copied() else { return };
         if known.state == State::Suspect && !self.line(Line::OwnIncarnation) {
@@ -67,8 +66,8 @@ impl Handler<'_, '_> {
         }
     }
 
-    /// Returns whether `update` clears the suspicion `known`, although both have the same
-    /// incarnation. An alive update does so only if the `later-wins` rule is switched off.
+    /// Whether an alive update clears a suspicion of the same incarnation. That happens only if the
+    /// rule `later-wins` is off.
     fn clears_suspicion(&mut self, update: MemberStatus, known: Option<MemberStatus>) -> bool {
         let same = |known: MemberStatus| {
             known.state == State::Suspect && known.incarnation == update.incarnation
@@ -90,7 +89,7 @@ impl Handler<'_, '_> {
             State::Suspect => self.start_suspicion(about, by),
             State::Dead | State::Left => self.stop_probing(about),
         }
-        // `about` is new or has come back, so add it to the members that this one probes.
+        // Start probing a member that is new or has come back.
         if status.is_living() && !was.is_some_and(MemberStatus::is_living) {
             let current_period = self.member.periods;
             Rc::make_mut(&mut self.member.attended).insert(about, current_period);

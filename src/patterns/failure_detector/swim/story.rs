@@ -176,8 +176,8 @@ fn declared_dead(now: &Now) -> Option<String> {
     })
 }
 
-/// Narrates the step after which all running members know of a death. In that step, the last member
-/// that did not know either learns of the death, or itself crashes, pauses or leaves.
+/// Narrates the step after which all running members know of a death. Usually the last of them has
+/// just learned of it. That member may instead have crashed, paused or left.
 fn all_know(now: &Now) -> Option<String> {
     let mut dead: Vec<NodeId> = notes(now).filter_map(|(_, note)| marked_dead(note)).collect();
     let leaves =

@@ -181,10 +181,9 @@ impl Query {
         self.set_operation(other, |_, last| last.eq(1))
     }
 
-    /// Implements `INTERSECT` and `EXCEPT`: returns the distinct rows that `wanted` selects, based
-    /// on which operands contain them. The left operand is numbered 1, and the right operand 2. For
-    /// each row, `wanted` gets the lowest and the highest number of an operand that contains it:
-    /// (1, 1) for left only, (2, 2) for right only, and (1, 2) for both.
+    /// Implements `INTERSECT` and `EXCEPT`. Each distinct row gets two numbers: (1, 1) if only the
+    /// left input has it, (2, 2) if only the right one does, and (1, 2) if both do. The predicate
+    /// `wanted` selects rows by these numbers.
     fn set_operation(self, other: Query, wanted: impl FnOnce(Expr, Expr) -> Expr) -> Query {
         self.combine(other, |sides| {
             let side = sides.fresh_label("side");

@@ -76,9 +76,8 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let (lesson, frame) = (ctx.lesson, ctx.layout.inset);
     let (top, pitch) = (ctx.layout.pick([33.0, 29.0, 0.0]), ctx.layout.pick([21.0, 16.0, 0.0]));
     let area = frame.part(84.0, top, frame.width - 100.0, 4.0 * pitch);
-    // The time axis must not reveal how long a running query will take. Its minimum length is
-    // therefore a multiple of `usual`: the mean latency of a sub-query (a round trip plus the
-    // service time), plus 10%.
+    // The time axis must not reveal how long a running query will take. Base its minimum length on
+    // the mean latency of a sub-query, plus 10%.
     let usual = (2 * lesson.delay.0 + lesson.work.0) * 11 / 10;
     let span = match &ctx.timeline {
         Some(timeline) if !timeline.is_first_try() => timeline.elapsed.0.max(usual * 3 / 2),

@@ -1,6 +1,6 @@
-//! Draws the data sources under their column headings: each primary with its live data, and each
-//! replica with the age of its data. Labels them "live", "slow", "queued", or "stale" for a replica
-//! that has missed an update.
+//! Draws the data sources under their column headings. A primary shows its live data, and a replica
+//! shows the age of its data. A node may be labeled "live", "slow" or "queued". A replica that has
+//! missed an update is "stale".
 
 use super::shapes::{self, CylinderStyle, Line, plain};
 use super::{SceneContext, format};
@@ -19,13 +19,13 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
         items.push(primary(ctx, source));
     }
     if lesson.replicas > 1 && !layout.is_narrow() {
-        let behind = layout.replica(0, 1);
+        let first_replica = layout.replica(0, 1);
         let heading = |x: f64, label: &str| {
-            let at = Point::new(x, behind.y - 11.0);
+            let at = Point::new(x, first_replica.y - 11.0);
             Item::of_text(label, plain(at, label, Anchor::Middle, Color::Soft))
         };
         let replicas = if lesson.replicas > 2 { "Replicas" } else { "Replica" };
-        items.push(heading(behind.center().x + 4.0, replicas));
+        items.push(heading(first_replica.center().x + 4.0, replicas));
         items.push(heading(layout.primary(0).center().x + 6.0, "Primary"));
     }
     items
@@ -120,9 +120,9 @@ fn replica(ctx: &SceneContext<'_>, source: u8, number: u16) -> Item {
         let lines = [content, format::age(age)].map(|it| Line::bold(it, Color::Bad));
         (CylinderStyle::stale(), [stale].into_iter().chain(lines).collect())
     } else {
-        let is_over = ctx.lesson.freshness.is_some_and(|bound| age > bound);
+        let is_too_old = ctx.lesson.freshness.is_some_and(|bound| age > bound);
         let first = load_status(ctx, node).unwrap_or_else(|| Line::plain(content, Color::Soft));
-        let age = Line::bold(format::age(age), if is_over { Color::Warn } else { Color::Ink });
+        let age = Line::bold(format::age(age), if is_too_old { Color::Warn } else { Color::Ink });
         let symbol = symbol.map(|it| Line::plain(vec![it], Color::Soft));
         let lines = symbol.into_iter().chain([first, age]).collect();
         (CylinderStyle::new(ctx.color(source), Color::Soft), lines)

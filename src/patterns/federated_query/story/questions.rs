@@ -34,9 +34,8 @@ pub(super) fn is_faster(now: &Now) -> Option<usize> {
     Some(if waited.0 * 20 >= sum.0 * 19 { NO } else { YES })
 }
 
-/// Returns the correct answer to the question of which replica's rows count when a sub-query is
-/// hedged (also sent to a second replica). It looks at the run's first hedged sub-query, and
-/// returns `None` until that query has a result.
+/// Answers the question of whose rows count when a sub-query is also sent to a second replica. Uses
+/// the run's first such sub-query. Returns `None` until its query has a result.
 pub(super) fn whose_rows(now: &Now) -> Option<usize> {
     const OF_THE_FASTER: usize = 0;
     const OF_BOTH: usize = 1;
@@ -50,8 +49,8 @@ pub(super) fn whose_rows(now: &Now) -> Option<usize> {
     })
 }
 
-/// Returns whether the next result will be read from the sources, and not from a cache or the
-/// engine's copy of the tables, and whether it will also report any missing source.
+/// Whether results come straight from the sources and report any missing source. This is false with
+/// a cache or a central copy.
 pub(super) fn reads_from_sources(now: &Now) -> bool {
     let it = now.protocol;
     it.centralised == Switch::Off && it.cache.is_none() && it.is_enabled(Line::SayMissing)

@@ -1,6 +1,6 @@
-//! Draws the sketch "Copies before “Saved”" in place of the detail panel (the inset). It shows
-//! which nodes must have a change before the leader confirms it, with asynchronous,
-//! semi-synchronous and synchronous replication.
+//! Draws the panel "Copies before “Saved”", which compares asynchronous, semi-synchronous and
+//! synchronous replication. For each, it shows which nodes must have a change before the leader
+//! confirms it.
 
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Rect, Shape, Sign, things};

@@ -1,5 +1,5 @@
-//! Computes the positions of the scene's elements, and the paths (tracks) along which messages
-//! travel. Both depend only on the settings and the size of the scene.
+//! The positions of the lease scene's elements, and the tracks along which its messages travel.
+//! Both depend only on the settings and the size of the scene.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::lease::Lease;
@@ -16,8 +16,8 @@ pub(super) struct Layout {
     /// The gate in front of the store, which depicts the check of fencing tokens. Includes both
     /// gateposts.
     pub(super) gate: Rect,
-    /// The center of the chip (a small label) that says whether the store accepted or rejected a
-    /// write. `None` if there is no room for it.
+    /// The center of the label that says whether the store accepted or rejected a write. `None` if
+    /// there is no room for it.
     pub(super) decision: Option<Point>,
     pub(super) traders: [TraderLayout; 2],
     pub(super) timeline: Option<Rect>,
@@ -112,7 +112,7 @@ impl Layout {
         let port = coordinator.at(coordinator.width / 2.0, coordinator.height);
         let top = node.at(node.width / 2.0, 0.0);
         if self.is_pair && self.coordinators.len() == 1 {
-            self.elbow(node, 0.3, port.offset(self.side(node.center()) * self.lane() * 1.4, 0.0))
+            self.elbow(node, 0.3, port.offset(self.side(node.center()) * self.spread() * 1.4, 0.0))
         } else if self.timeline.is_some_and(|inset| inset.y < top.y && node.x > inset.x - 40.0) {
             // This node is below the timeline inset. Route the track through the gap between the
             // inset and the nodes, so that the mark of a cut connection stays visible.
@@ -131,7 +131,7 @@ impl Layout {
     fn to_store(&self, node: Rect) -> Track {
         let port = self.store.at(self.store.width / 2.0, 0.0);
         if self.is_pair {
-            self.elbow(node, 0.66, port.offset(self.side(node.center()) * self.lane(), 0.0))
+            self.elbow(node, 0.66, port.offset(self.side(node.center()) * self.spread(), 0.0))
         } else {
             self.bend(node.at(node.width / 2.0, node.height), port)
         }
@@ -162,7 +162,7 @@ impl Layout {
 
     /// Returns the horizontal distance from the scene's center line at which tracks end, in the
     /// layout with two facing nodes.
-    fn lane(&self) -> f64 {
+    fn spread(&self) -> f64 {
         match self.room {
             Room::Wide => 30.0,
             Room::Presenting => 12.0,

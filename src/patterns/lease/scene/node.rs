@@ -1,6 +1,6 @@
-//! Draws a node that competes for the lease: its copy of the price, the key that stands for its
-//! lease, and a state such as "no lease", "expired" or "thinks it is valid". A node gets a red
-//! outline if its late write (one made under an expired lease) did harm.
+//! Draws a node that competes for the lease. It shows its copy of the price, a key icon for its
+//! lease, and a state such as "no lease", "expired" or "thinks it is valid". A red outline marks a
+//! node that did harm by writing under an expired lease.
 
 use super::key::Key;
 use super::labels::{amount, bold, fitting, seconds};
@@ -31,9 +31,8 @@ pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     } else {
         small(ctx, id, Item::new(key, frame), &content)
     };
-    // This red outline marks the sender of a harmful late write. Add the shape even when it is
-    // invisible, so that the item's list of shapes never changes. The other shapes then keep their
-    // animation when the outline appears or disappears.
+    // A red outline marks the sender of a harmful late write. Other nodes get an invisible outline,
+    // because adding or removing a shape would disturb the animation of the rest.
     let mut blame = Shape::rect(frame, 12.0).hollow().stroke(Color::Bad, 3.0);
     blame.stroke = blame.stroke.filter(|_| ctx.late_write.is_some_and(|it| it.by == id));
     item.shapes.push(blame);

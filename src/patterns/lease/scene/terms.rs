@@ -4,9 +4,8 @@
 //! Each bar is a term: a period in which a holder uses the lease, or a coordinator reserves it.
 //! Nodes measure terms on their own clocks, and this module converts them to true (simulated) time.
 //!
-//! The terms are rebuilt from the notes that the nodes have reported up to the current event. The
-//! trace also has lease intervals, which the diagram shows as bars. Those intervals cannot be used
-//! here, because they cover the whole run and so include renewals that are still in the future.
+//! The terms are rebuilt from the nodes' notes up to the current event. The trace's own lease
+//! intervals would not do, because they include future renewals.
 
 use crate::lesson::Shot;
 use crate::patterns::lease::Lease;
@@ -125,8 +124,8 @@ pub(super) fn recent(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Term> {
     terms
 }
 
-/// Returns the event and the moment of the crash that cut `term` short, if any. That is a crash of
-/// the node `term.by` between the term's last renewal and its end.
+/// Returns the event and time at which the node that measures `term` crashed. Only a crash between
+/// the term's last renewal and its end counts.
 fn crash(shot: &Shot<'_, Lease>, term: &Term) -> Option<(u32, Time)> {
     let crashes = shot.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(term.by));
     let event =

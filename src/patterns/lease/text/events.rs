@@ -1,6 +1,6 @@
-//! The text of a run's events: timers, commands, notes ("It grants the lease to Node A") and the
-//! short labels (flags) that mark events in the diagram. Messages get their uppercase export names
-//! here; the names on the page are in `text/names.rs`.
+//! The wording of a run's timers, commands and notes, such as "It grants the lease to Node A". Also
+//! has the diagram's flags, and the uppercase message names for exports. The page uses the message
+//! names in `text/names.rs`.
 
 use super::cards;
 use super::names::{comparison, node, price};

@@ -110,7 +110,7 @@ fn claim_4_stale_reads_happen_as_often_as_theory_says() {
     }
 }
 
-/// If R + W ≤ N, the story says that a fresh read was not guaranteed, even when the read is fresh.
+/// If R + W ≤ N, a read may still be fresh. The story must say that this was not guaranteed.
 #[test]
 fn claim_4_a_fresh_read_without_overlap_is_called_not_guaranteed() {
     let quorum = |n, r, w| {

@@ -1,5 +1,6 @@
-//! The wording of the story for runs that belong to no chapter, such as experiments. It has titles,
-//! hints, questions and captions, including why a read was fresh or stale.
+//! The wording of the quorum story: titles, hints, questions and captions, including why a read was
+//! fresh or stale. It narrates experiments and the learner's own runs. Chapters have their own
+//! texts.
 
 use super::experiments::EXPERIMENTS;
 use super::names::{contents, origin, read_result, version_label};
@@ -158,8 +159,8 @@ pub(super) fn timeout_clause(received: u16, prefix: &str, needs: u16, noun: &str
     }
 }
 
-/// Narrates a write that timed out. If it was `sent`, the counts are acknowledgments. Otherwise
-/// they are answers to the preceding query for the highest version.
+/// Narrates a write that timed out while waiting for acknowledgments. If `sent` is false, it timed
+/// out earlier, while asking the clinics for the highest version.
 pub(crate) fn write_fails(received: u16, needs: u16, sent: bool) -> String {
     if sent {
         format!(

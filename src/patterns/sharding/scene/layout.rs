@@ -76,9 +76,8 @@ impl Layout {
         }
     }
 
-    /// Returns the path from `server` (the app server or the coordinator) down to a storage node.
-    /// `shift` moves the path's end to the right of the node's middle, as a fraction of the node's
-    /// width.
+    /// Returns the path from the app server or the coordinator down to a storage node. It ends
+    /// right of the node's middle, by `shift` times the node's width.
     fn track_to_node(&self, server: Rect, node: NodeId, shift: f64) -> Track {
         let fraction = (f64::from(node.0 - FIRST_SHARD) + 0.5) / f64::from(self.count);
         let start = server.at(server.width * (0.25 + 0.5 * fraction), server.height);

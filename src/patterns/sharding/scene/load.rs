@@ -1,5 +1,5 @@
-//! Draws the bar chart "Requests per second" and its conclusion, such as "Every node keeps up". A
-//! node counts as overloaded if its load, computed here, exceeds the limit that `../shard.rs` sets.
+//! Computes each node's load, and draws it in the bar chart "Requests per second". A line below the
+//! chart says "Every node keeps up", or reports the overloaded nodes.
 
 use super::cart::{Cart, Size, Style, flame};
 use super::{CACHE, EVEN, View, color, fitting_label};
@@ -87,15 +87,14 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
     // A bar is tall if the number above it would reach the limit line.
     let is_tall = |(_, load): &(NodeId, Load)| (LIMIT - load.demand()) * unit < 26.0;
     let tall_columns = loads.iter().rposition(is_tall).map_or(0, |index| index + 1);
-    let free = plot.width - step * tall_columns as f64;
-    let limit = limit_line(view, plot, plot.bottom() - LIMIT * unit, free);
+    let label_space = plot.width - step * tall_columns as f64;
+    let limit = limit_line(view, plot, plot.bottom() - LIMIT * unit, label_space);
     (panel.children(bars).child(limit), conclusion)
 }
 
-/// Returns the dashed line that marks a node's limit, with its label. `free` is the width to the
-/// right of all tall bars. If the label fits into that width, it sits on the line. Otherwise it
-/// goes above the plot.
-fn limit_line(view: &View<'_>, plot: Rect, y: f64, free: f64) -> Item {
+/// Returns the dashed line that marks a node's limit. Its label sits on the line if it fits into
+/// `label_space`, the width to the right of all tall bars. Otherwise the label goes above the plot.
+fn limit_line(view: &View<'_>, plot: Rect, y: f64, label_space: f64) -> Item {
     let dashed = |from: Point, length: f64| {
         Shape::line(&[from, from.offset(length, 0.0)]).stroke(Color::Warn, 2.0).dash(Dash::Dashed)
     };
@@ -111,7 +110,7 @@ fn limit_line(view: &View<'_>, plot: Rect, y: f64, free: f64) -> Item {
             legend(at, format!("limit: {CAPACITY}")),
             legend(at.offset(0.0, 16.0), "a second".into()),
         ]
-    } else if width <= free {
+    } else if width <= label_space {
         vec![legend(Point::new(plot.right() - width, y - 12.0), text)]
     } else {
         let at = plot.at(0.0, -36.0);

@@ -3,8 +3,8 @@
 //! crowd replaces the shopper Ana.
 //!
 //! Ana, the app server and the coordinator are on top. Below them is a row of storage nodes with
-//! their carts. The detail panel (the inset) shows the hash ring, the table for hash mod N, or the
-//! load chart. A chapter changes the picture by setting the flags (cues) defined here.
+//! their carts. The detail panel, or inset, shows the hash ring, the table for hash mod N, or the
+//! load chart. A cue is a flag that a chapter sets to change the picture.
 
 mod cart;
 mod status_line;
@@ -30,8 +30,7 @@ use shopper::ShopperRequest;
 
 pub(super) use shopper::poster;
 
-/// Cue: hide the labels about the map of cart owners and about moving carts, because the story has
-/// not introduced them yet.
+/// Cue: hide labels that mention the shard map or moving carts. The story introduces both later.
 pub(super) const NO_MOVE: &str = "no-move";
 /// Cue: keep showing the answer to Ana's request after it has arrived.
 pub(super) const SHOW_ANSWER: &str = "show-answer";

@@ -1,6 +1,5 @@
-//! Draws the panel "Two possible rings". The panel shows that the carts are spread more evenly when
-//! each node has more points (virtual nodes). On one ring, each node has a single point. On the
-//! other ring, each node has as many points as in the current run.
+//! Draws the panel "Two possible rings", which shows that virtual nodes spread the carts more
+//! evenly. One hash ring has a single point per node. The other has as many as the current run.
 
 use super::ring::{RingGeometry, arcs, points};
 use super::{View, color};

@@ -9,8 +9,7 @@
 //! - Log matching: `append_entries` and, after a mismatch, `conflict_hint` and `next_index`.
 //! - CheckQuorum, by which a leader without a majority steps down: `keeps_quorum`.
 //!
-//! The functions work on terms and log indexes, both of which start at 1, and need no running
-//! cluster:
+//! Terms and log indexes start at 1:
 //!
 //! ```
 //! use patternscope::patterns::state_machine_replication::log::{Log, Position};
@@ -67,9 +66,8 @@ pub fn majority(voters: usize) -> usize {
     voters / 2 + 1
 }
 
-/// Whether a leader may stay leader (CheckQuorum), which requires `heard` to be a majority of
-/// `voters`. `heard` counts the leader itself and the voters that it has heard from within an
-/// election timeout.
+/// Whether a leader has heard from a majority within an election timeout, and so may stay leader
+/// (CheckQuorum). The count `heard` includes the leader itself.
 pub fn keeps_quorum(heard: usize, voters: usize) -> bool {
     heard >= majority(voters)
 }

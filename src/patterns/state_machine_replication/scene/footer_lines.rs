@@ -65,8 +65,8 @@ fn share(count: usize, voters: Voters) -> String {
 pub(super) fn replica_counts(ctx: &SceneContext<'_>) -> Vec<ReplicaCount> {
     let count = |(leader, server): (NodeId, &Server)| {
         let before = ctx.shot.before.node(leader).server()?.commit;
-        let is_fresh = before < server.commit;
-        let is_committed = is_fresh || server.commit >= server.log.last().index;
+        let has_just_committed = before < server.commit;
+        let is_committed = has_just_committed || server.commit >= server.log.last().index;
         let index = server.commit + u32::from(!is_committed);
         let peers = &server.lead()?.peers;
         let has_entry = |id: &NodeId| match peers.get(id) {
@@ -74,7 +74,7 @@ pub(super) fn replica_counts(ctx: &SceneContext<'_>) -> Vec<ReplicaCount> {
             None => *id == leader && server.saved >= index,
         };
         let stored = ctx.raft.voters(server).iter().filter(has_entry).collect();
-        let is_current = is_fresh || !is_committed;
+        let is_current = has_just_committed || !is_committed;
         (index > 0).then_some(ReplicaCount { leader, index, stored, is_committed, is_current })
     };
     ctx.leaders().filter_map(count).collect()
@@ -234,8 +234,8 @@ fn membership(ctx: &SceneContext<'_>) -> Option<StatusLine> {
     let count = ctx.voters.count();
     let figure = format!("{count} {}", if count == 1 { "voter" } else { "voters" });
     let style = (Color::Ink, Sign::Check);
-    let is_partial = count < usize::from(ctx.raft.nodes);
-    is_partial.then(|| line("voters", figure, [&text::letters(ctx.voters), ""], style))
+    let has_non_voters = count < usize::from(ctx.raft.nodes);
+    has_non_voters.then(|| line("voters", figure, [&text::letters(ctx.voters), ""], style))
 }
 
 fn failures(ctx: &SceneContext<'_>) -> Option<StatusLine> {

@@ -1,6 +1,6 @@
 //! Draws the connections between the nodes of the Raft scene. A cut connection gets a cross. A
-//! follower's connection to its leader gets a check mark once it has stored an entry. A partition
-//! is a jagged line, whose sides are labeled as majority and minority.
+//! check mark shows that a follower has stored the leader's entry. A partition is a jagged line,
+//! whose sides are labeled as majority and minority.
 
 use super::footer_lines::ReplicaCount;
 use super::{BACKGROUND, SceneContext, cue, observers};
@@ -99,11 +99,13 @@ impl PartitionLine {
                 double if double == ctx.voters.count() => ("half", Color::Warn),
                 _ => ("minority", Color::Warn),
             };
-            let is_partial = ctx.voters.count() < ctx.layout.nodes.len();
+            let has_non_voters = ctx.voters.count() < ctx.layout.nodes.len();
             let detail = match (self.is_past, count >= ctx.voters.majority()) {
                 (true, true) => "commits".to_string(),
                 (true, false) => "waits".to_string(),
-                (false, _) => pluralize(count as u64, if is_partial { "voter" } else { "node" }),
+                (false, _) => {
+                    pluralize(count as u64, if has_non_voters { "voter" } else { "node" })
+                }
             };
             let label = format!("{name}: {detail}");
             let chip = |at: Point| things::chip(&format!("side-{side}"), at, &label, color, None);
@@ -118,22 +120,21 @@ impl PartitionLine {
     }
 }
 
-/// Returns the y coordinate at which the partition line continues from `end` to the left edge of
-/// the scene, so that it also separates a sensor.
+/// Returns the y coordinate at which to extend the partition line to the scene's left edge. The
+/// extension shows that one of two sensors is cut off from the leftmost node.
 ///
-/// This applies only if there are two sensors. `end` must be in the left half of the ring, and the
-/// sensor at its height (upper or lower) must be cut off from the leftmost node.
+/// Returns `None` unless this end of the line is in the ring's left half, next to such a sensor.
 fn beside_sensor(ctx: &SceneContext<'_>, end: Point) -> Option<f64> {
     let layout = &ctx.layout;
     let [upper, lower] = layout.sensors[..] else { return None };
     let x = |id: NodeId| layout.nodes[id.index()].x;
-    let nearest = ctx.raft.servers().reduce(|left, id| if x(id) < x(left) { id } else { left })?;
-    let (number, y) = if end.y < layout.nodes[nearest.index()].y {
+    let leftmost = ctx.raft.servers().reduce(|left, id| if x(id) < x(left) { id } else { left })?;
+    let (number, y) = if end.y < layout.nodes[leftmost.index()].y {
         (1, upper.bottom() + 6.0)
     } else {
         (2, (layout.machine_label.bottom() + lower.y) / 2.0)
     };
-    let is_beyond = ctx.shot.is_cut(nearest, ctx.raft.sensor(number));
+    let is_beyond = ctx.shot.is_cut(leftmost, ctx.raft.sensor(number));
     (is_beyond && end.x < layout.ring.center().x).then_some(y)
 }
 

@@ -1,6 +1,6 @@
-//! Draws the observers of the cluster, unless a chapter hides them: the event stream, the database
-//! and the operator. A card beside the operator shows what they last learned, and warns of a "stale
-//! read". A speech bubble appears if one request got two different answers.
+//! Draws the cluster's observers: the event stream, the database and the operator. Chapters may
+//! hide them. A card shows what the operator last learned, and warns of a "stale read". A speech
+//! bubble appears if one request got two different answers.
 //!
 //! The stream carries the changes of the factory machine's status. The database and the operator
 //! subscribe to it.

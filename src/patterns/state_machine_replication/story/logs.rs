@@ -2,8 +2,8 @@
 //! entries, log repair and snapshots. Also finds the right answer to the question "When will the
 //! leader act on this entry?". The wording is in `text/story/`.
 //!
-//! Each part of the story has a function that looks at the current step of the run. If the step is
-//! the kind of event that the part describes (it "matches"), the function returns the narration.
+//! Each part of the story has a function that examines the current step. If the step matches the
+//! part, the function returns the narration.
 
 use super::elections::voters_of;
 use super::{Now, cluster, name};
@@ -45,8 +45,7 @@ pub(super) fn failure_parts(raft: &Raft) -> Vec<Beat<Raft>> {
     if raft.snapshot.is_some() {
         all.push(part("snapshot", snapshot));
     }
-    // A snapshot can only be installed if there is a second node, the leader, to send it. The
-    // receiver is a follower that is far behind or has lost its log.
+    // Installing a snapshot takes two nodes: a leader sends it to a follower.
     if raft.snapshot.is_some() && raft.nodes > 1 {
         all.push(part("installed", installed));
     }
@@ -167,12 +166,12 @@ fn commits(now: &Now<'_>) -> Option<String> {
         Some((change, _)) => (voters_before(now.protocol, server, change), None),
         None => (now.protocol.voters(server), known_replicas(now, who, index)),
     };
-    let have = copies(now, voters, index, server.log.term(index)?);
-    let replicas = replicas.unwrap_or(voters.majority()).min(have);
+    let on_disk = copies(now, voters, index, server.log.term(index)?);
+    let replicas = replicas.unwrap_or(voters.majority()).min(on_disk);
     let basis = match now.protocol.nodes {
         1 => CommitBasis::Alone,
         _ if voters.iter().eq([who]) => CommitBasis::OnlyVoter,
-        _ if have < voters.majority() => CommitBasis::TooEarly(have),
+        _ if on_disk < voters.majority() => CommitBasis::TooEarly(on_disk),
         _ if now.protocol.preserves_committed_entries() => CommitBasis::Safe(replicas),
         _ => CommitBasis::Unprotected(replicas),
     };
@@ -270,12 +269,12 @@ fn old_term(now: &Now<'_>) -> Option<String> {
     let server = now.world.node(leader).server()?;
     server.lead()?;
     let voters = now.protocol.voters(server);
-    let have = |index: &u32| known_replicas(now, leader, *index).unwrap_or(0);
-    let mut open = (server.commit + 1..=server.log.last().index).rev();
-    let index = open.find(|index| have(index) >= voters.majority())?;
+    let replicas = |index: &u32| known_replicas(now, leader, *index).unwrap_or(0);
+    let mut uncommitted = (server.commit + 1..=server.log.last().index).rev();
+    let index = uncommitted.find(|index| replicas(index) >= voters.majority())?;
     let term = server.log.term(index).filter(|term| *term < server.term)?;
     let entry = Position::new(term, index);
-    Some(text::old_term(leader, server.term, entry, (have(&index), cluster(now, voters))))
+    Some(text::old_term(leader, server.term, entry, (replicas(&index), cluster(now, voters))))
 }
 
 fn snapshot(now: &Now<'_>) -> Option<String> {

@@ -1,8 +1,9 @@
-//! The three story parts about membership changes: a new node copies the log, a leader adds a
-//! voter, and a leader removes one. The wording is in `text/story/membership.rs`.
+//! Narrates Raft's membership changes: a new node copies the log, a leader adds a voter, or a
+//! leader removes one. The wording is in `text/story/membership.rs`.
 //!
-//! A new node must copy the log before it may vote. To add or remove a voter, the leader appends a
-//! configuration (the new set of voters) to its log. That takes effect before it is committed.
+//! A new node must copy the log before it may vote. The leader then appends the new set of voters,
+//! called a configuration, to its log. A removal is a configuration too. Each takes effect even
+//! before it is committed.
 
 use super::Now;
 use crate::lesson::Beat;

@@ -14,9 +14,11 @@ fn at(term: u32, index: u32) -> Position {
     Position::new(term, index)
 }
 
-/// Checks how a follower handles AppendEntries. `log` holds the terms of its entries and its
-/// commitIndex, and `entries` holds the terms of the entries in the message. `expected` is the
-/// resulting matchIndex, terms and commitIndex, or `None` for a mismatch.
+/// Checks how a follower handles AppendEntries. Entries are given by their terms.
+///
+/// - `log`: the follower's entries and commitIndex.
+/// - `entries`: the entries in the message.
+/// - `expected`: the resulting matchIndex, entries and commitIndex, or `None` for a mismatch.
 #[track_caller]
 fn check_append(
     log: (&[u32], u32),
@@ -140,8 +142,8 @@ fn the_first_conflicting_entry_is_found() {
 #[test]
 fn conflict_hint_finds_the_last_possible_match() {
     // `TestFindConflictByTerm`: the hint is the last position at which two logs may still match.
-    // Each row has a log, the index and term of an entry in the other log, and the hint's expected
-    // index. The hint's term must be the first log's term at that index, or 0 if that is unknown.
+    // The columns are the local log, a remote entry's index and term, and the hint's index. The
+    // hint's term comes from the local log, and is 0 if unknown.
     let whole = Log::of_terms(&[2, 2, 5, 5, 5]);
     let short = Log::new(at(3, 10), Log::of_terms(&[3, 3, 4, 4, 4]).entries().to_vec());
     for (log, index, term, expected) in [

@@ -135,7 +135,7 @@ impl<'r> Nemesis<'r> {
 
     /// Returns a random moment after `time` and before `self.end`. `tenths` is the longest wait, in
     /// tenths of an election timeout.
-    fn within(&mut self, time: Time, tenths: u64) -> Time {
+    fn soon_after(&mut self, time: Time, tenths: u64) -> Time {
         let wait = Span(1 + below(&mut self.rng, self.raft.election.0 * tenths / 10));
         time.after(wait).min(Time(self.end.0 - 1))
     }
@@ -168,7 +168,7 @@ impl<'r> Nemesis<'r> {
             let victim = victim.unwrap_or_else(|| self.any_node());
             self.favorite = None;
             let ends_at = self.episode(time, victim);
-            self.next_episode = self.within(ends_at, 80);
+            self.next_episode = self.soon_after(ends_at, 80);
         }
     }
 
@@ -179,11 +179,11 @@ impl<'r> Nemesis<'r> {
         self.next_write = time;
         self.read_gap = pick(&mut self.rng, &[1, 4, 10]);
         if self.favorite.take().is_some() && !self.one_in(3) || self.one_in(8) {
-            let start = self.within(time, 10);
-            let (cut, ends_at) = (self.isolate(leader), self.within(start, 80));
+            let start = self.soon_after(time, 10);
+            let (cut, ends_at) = (self.isolate(leader), self.soon_after(start, 80));
             self.fault(start, cut);
             self.fault(ends_at, Fault::Heal);
-            self.next_episode = self.within(ends_at, 40);
+            self.next_episode = self.soon_after(ends_at, 40);
         }
     }
 
@@ -197,11 +197,11 @@ impl<'r> Nemesis<'r> {
         if time >= self.next_read && is_idle(operators) {
             let ask = if self.one_in(20) { Action::Reset } else { Action::Read };
             self.plan.push((time, Intervention::Command(operators, Command::Ask(ask))));
-            self.next_read = self.within(time, self.read_gap);
+            self.next_read = self.soon_after(time, self.read_gap);
         }
         if time >= self.next_write && is_idle(sensor) {
             self.plan.push((time, Intervention::Command(sensor, Command::Ask(Action::Alert))));
-            self.next_write = self.within(time, 15);
+            self.next_write = self.soon_after(time, 15);
         }
     }
 
@@ -222,7 +222,7 @@ impl<'r> Nemesis<'r> {
     fn release(&mut self, time: Time, one_in: u64) {
         for name in std::mem::take(&mut self.held) {
             if self.one_in(one_in) {
-                let due = self.within(time, 3);
+                let due = self.soon_after(time, 3);
                 self.plan.push((due, Intervention::Fate(name, MessageFault::Deliver)));
             } else {
                 self.held.push(name);
@@ -233,11 +233,11 @@ impl<'r> Nemesis<'r> {
     /// Plans an episode: one fault and its repair, or a burst of membership changes. Returns the
     /// moment after which the next episode may start, which is usually the moment of the repair.
     fn episode(&mut self, time: Time, victim: NodeId) -> Time {
-        let mut ends_at = self.within(time, 60);
+        let mut ends_at = self.soon_after(time, 60);
         let (fault, repair) = match below(&mut self.rng, 16) {
             0..=3 | 13 | 14 => {
                 self.favorite = Some(victim).filter(|_| !self.one_in(4));
-                ends_at = self.within(time, 1);
+                ends_at = self.soon_after(time, 1);
                 (Fault::Crash(victim), Fault::Restart(victim))
             }
             4 => {
@@ -246,7 +246,7 @@ impl<'r> Nemesis<'r> {
             5 => (Fault::Pause(victim), Fault::Resume(victim)),
             6..=8 => (self.isolate(victim), Fault::Heal),
             9 => {
-                let (other, at) = (self.any_node(), self.within(time, 1).min(ends_at));
+                let (other, at) = (self.any_node(), self.soon_after(time, 1).min(ends_at));
                 self.fault(at, Fault::Crash(other));
                 self.fault(ends_at, Fault::Restart(other));
                 (self.isolate(victim), Fault::Heal)
@@ -264,8 +264,8 @@ impl<'r> Nemesis<'r> {
         if self.one_in(4) { time } else { ends_at }
     }
 
-    /// Returns a partition that isolates `victim` together with the client that sends the reads
-    /// (the operators), and sometimes with one more server.
+    /// Returns a partition that isolates `victim` together with the operators, who send the reads.
+    /// Sometimes one more server is on their side.
     fn isolate(&mut self, victim: NodeId) -> Fault {
         let companion = if self.one_in(4) { self.any_node() } else { victim };
         let near = [victim, companion, self.raft.operators()];

@@ -1,8 +1,9 @@
-//! A backup coordinator, which takes over when the main coordinator does not answer. Several
-//! backups take turns. This file decides how long each waits for its turn, when it tries again, and
-//! which decision it proposes under which ballot (in Paxos, the number of an attempt to decide).
+//! A backup coordinator, which takes over when the main coordinator does not answer. This file
+//! decides how long each backup waits for its turn, when it retries, and which ballot and decision
+//! it proposes.
 //!
-//! Normally a backup only stores the coordinator's decisions, as a Paxos acceptor.
+//! Normally a backup only stores the coordinator's decisions, as a Paxos acceptor. A ballot is the
+//! number of one attempt to decide.
 //!
 //! A participant that has voted yes and is still waiting may ask a backup for the decision. If the
 //! backup does not know the decision, it takes over as a Paxos proposer. The backup first asks the

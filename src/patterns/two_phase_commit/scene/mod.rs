@@ -1,6 +1,6 @@
-//! Two-phase commit's picture of one moment in a run, and its summary for screen readers. This file
-//! assembles the customer, the coordinator, the banks and the lines between them, and picks the
-//! small panel (the inset), which normally adds up all the money.
+//! Two-phase commit's picture of one moment in a run, and its summary for screen readers. It shows
+//! the customer, the coordinator, the banks and the lines between them. A small panel, the inset,
+//! normally adds up all the money.
 
 mod bank;
 mod coordinator;
@@ -24,8 +24,7 @@ use crate::sim::NodeId;
 use layout::Layout;
 pub(super) use poster::poster;
 
-/// Cue (a story part's instruction to the scene): the idle coordinator states the goal of the
-/// protocol.
+/// Cue from a story part: the idle coordinator states the goal of the protocol.
 pub(super) const GOAL: &str = "goal";
 /// Cue: highlight that the banks all depend on a single coordinator.
 pub(super) const DEPENDS: &str = "depends";

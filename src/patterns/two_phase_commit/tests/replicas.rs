@@ -37,16 +37,16 @@ fn claim_15_the_crash_that_blocks_with_one_coordinator_costs_a_timeout_with_thre
 
 #[test]
 fn claim_15_cost_of_replication() {
-    // `copies` is the number of backup coordinators. Each adds two messages and one fsync.
-    for (copies, protocol) in [(0, "basic"), (2, "basic"), (2, "presumed-abort"), (4, "basic")] {
-        let coordinators = copies + 1;
+    // Each backup coordinator adds two messages and one fsync.
+    for (backups, protocol) in [(0, "basic"), (2, "basic"), (2, "presumed-abort"), (4, "basic")] {
+        let coordinators = backups + 1;
         let query = format!("protocol={protocol}&coordinators={coordinators}&latency=constant");
         let trace = run(&query);
         let found = (trace.costs.messages, trace.costs.forced_writes);
-        assert_eq!(found, (8 + 2 * copies, 5 + copies), "{query}");
+        assert_eq!(found, (8 + 2 * backups, 5 + backups), "{query}");
         // Replication adds 20 ms: instead of one fsync, the decision takes an ACCEPT message, an
         // fsync at the backup, and an ACCEPTED message, at 10 ms each.
-        let commit = if copies == 0 { 40.0 } else { 60.0 };
+        let commit = if backups == 0 { 40.0 } else { 60.0 };
         assert_eq!(metric(&trace, "commit_ms"), Some(commit), "{query}");
     }
 }

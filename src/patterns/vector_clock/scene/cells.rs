@@ -22,9 +22,8 @@ pub(super) struct Columns {
     gap: f64,
 }
 
-/// Returns the slots (the keys of clock entries) that need a column, sorted and without duplicates.
-/// `own` has the slot that each server currently increments. These are included because a new slot
-/// may not appear in any of the `clocks` yet.
+/// Returns the sorted, distinct keys of the clock entries that need a column. `own` adds each
+/// server's current entry, which may be too new to appear in any clock.
 pub(super) fn slots(clocks: &[&PostClock], own: &[Slot]) -> Vec<Slot> {
     let used = clocks.iter().flat_map(|clock| clock.slots()).map(|(slot, _)| slot);
     used.chain(own.iter().copied()).collect::<SortedSet<Slot>>().into_iter().collect()

@@ -1,6 +1,5 @@
-//! Draws the inset (the scene's explanatory panel) at the start of the third chapter. The inset
-//! shows the likes that users are about to give. It also shows the chapter's merge rule, which adds
-//! up the servers' like counts.
+//! Draws the explanatory panel that opens the third chapter. It shows the likes that users are
+//! about to give, and the chapter's merge rule: add up the servers' like counts.
 
 use super::cells::{caption, divider};
 use super::clicks::heart;

@@ -1,6 +1,6 @@
-//! The text that describes a run's messages, commands and notes. It includes the diagram's flags
-//! (short labels such as "concurrent", "too early" or two compared vectors), and the choice of
-//! symbols for the legend.
+//! The wording of a run's messages, commands and notes. Some notes get a short flag in the diagram,
+//! such as "concurrent", "too early" or two compared vectors. This file also picks the symbols for
+//! the legend.
 
 use super::formatting::{copy_summary, dotted, missing_comments, named, servers};
 use crate::lesson::Symbol;
@@ -26,9 +26,9 @@ pub fn command_caption(who: NodeId, command: &Command) -> String {
     }
 }
 
-/// Returns the short label (flag) that the diagram shows for a note, such as `[0, 1] ∥ [1, 0]`.
-/// Vectors with more than two entries are replaced by the word "newer" or "concurrent". A received
-/// copy with nothing new gets no flag.
+/// Returns the diagram's short label for a note, such as `[0, 1] ∥ [1, 0]`. If the vectors have
+/// more than two entries, it just says "newer" or "concurrent". A received copy with nothing new
+/// gets no label.
 pub fn flag(note: &Note) -> Option<String> {
     let comparison @ Comparison { found, mine, theirs, .. } = match note {
         Note::Compared(comparison) => comparison,

@@ -1,6 +1,6 @@
-//! Draws the inset (the scene's explanatory panel) for narrow screens, as a compact strip. The
-//! strip has two lines of text that describe the latest write or sync. The stock record's version
-//! history runs from left to right between the two lines.
+//! Draws the scene's explanatory panel as a compact strip, for narrow screens. Two lines of text
+//! describe the latest write or sync. Between them, the stock record's version history runs from
+//! left to right.
 
 use super::finding::{self, Finding, Relation, VectorComparison};
 use super::history_graph::{Graph, PlacedCard, with_stock};
@@ -78,8 +78,8 @@ fn lines(ctx: &SceneContext<'_>, id: NodeId, finding: &Finding, max_width: f64) 
             reason,
         }) => {
             let word = relation.word();
-            let joint = if *relation == Relation::Equal { "to" } else { "than" };
-            let mut spans = vec![(format!("{new} is {word} {joint} {old}"), *ink)];
+            let preposition = if *relation == Relation::Equal { "to" } else { "than" };
+            let mut spans = vec![(format!("{new} is {word} {preposition} {old}"), *ink)];
             if labels::width(&spans, MIN_SIZE) > max_width {
                 spans = vec![(format!("The vector is {word}"), *ink)];
             }

@@ -1,7 +1,6 @@
-//! The text of the guarantees: their titles, their explanations, and the details of each violation.
-//! Also has the reasons why a guarantee is not promised, the reason why each rule of the algorithm
-//! is needed, and the titles of the model checks. The sentences in a run's summary are in
-//! `../verdicts.rs`.
+//! The wording of the guarantees, the rules and the model checks. Each guarantee has a title, an
+//! explanation, and texts for when it is violated or not promised. Each rule has a reason. The
+//! sentences in a run's summary are in `../verdicts.rs`.
 
 use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};
@@ -117,8 +116,7 @@ pub mod broken {
     use crate::patterns::version_vector::version::{Vector, dots, dotted, number, warehouse};
     use crate::sim::{Dot, NodeId};
 
-    /// Formats a record's dots (the ids of its writes) and its vector, such as "A.2 and B.1 at [2,
-    /// 1, 0]".
+    /// Formats a record's write ids and its vector, such as "A.2 and B.1 at [2, 1, 0]".
     fn describe_record(record: &Record) -> String {
         format!("{}{}", dots(&record.dots()), vector_suffix(&record.context()))
     }

@@ -1,8 +1,8 @@
-//! The inset (detail panel) "Who thinks Member N is". It sorts the other SWIM members into the
-//! lanes alive, suspect and dead, and counts down the time that member N has left to refute a
+//! Draws the panel "Who thinks Member N is". It groups the other SWIM members by whether they
+//! consider that member alive, suspect or dead. A countdown shows the time left to refute a
 //! suspicion.
 //!
-//! The code calls member N the *subject*.
+//! The code calls member N the *subject*, and each group's box a *lane*.
 
 use super::Group;
 use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
@@ -66,9 +66,9 @@ pub(super) fn inset(group: &Group<'_>, subject: NodeId) -> Item {
     let has_left = group.active_members().any(|(_, member)| {
         member.roster.get(&subject).is_some_and(|status| status.state == State::Left)
     });
-    let sorted = members_by_belief(group, subject);
-    let is_undecided = sorted[2].is_empty();
-    let lanes = LANES.into_iter().zip(sorted);
+    let by_belief = members_by_belief(group, subject);
+    let is_undecided = by_belief[2].is_empty();
+    let lanes = LANES.into_iter().zip(by_belief);
     let mut member_icons = Vec::new();
     for (index, ((word, color, icon), ids)) in (0_u8..).zip(lanes) {
         let shift = f64::from(index);

@@ -94,8 +94,8 @@ fn a_crash_is_probed_as_soon_as_theory_says() {
         ] {
             let query = format!("{base}&probe={order}");
             let (mean, error) = sample(&query, "first_probe", seeds);
-            let off = (mean - expected).abs();
-            assert!(off < 5.0 * error, "{query}: {mean} ± {error}, not {expected}");
+            let deviation = (mean - expected).abs();
+            assert!(deviation < 5.0 * error, "{query}: {mean} ± {error}, not {expected}");
             assert!((expected - LIMIT).abs() < 0.35, "{members}: {expected}");
         }
     }
@@ -220,8 +220,8 @@ fn both_sides_of_a_partition_find_each_other() {
     assert!(count(&trace, "looks-again") > 0);
 }
 
-/// A restarted member joins as a new instance through any live seed member (a contact for joining).
-/// If none is alive, it starts a new group.
+/// A restarted member joins as a new instance, through any of its contacts that is alive. If none
+/// is, it starts a new group.
 #[test]
 fn a_restarted_member_rejoins() {
     let link = |script: &str| format!("detector=swim&members=4&skip=all&do={script}");

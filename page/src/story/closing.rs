@@ -23,8 +23,8 @@ use yew::prelude::*;
 /// Number of story parts in the recap.
 const RECAP_PARTS: usize = 3;
 
-/// Returns the story parts to recap after a run outside a chapter. These are the pattern's key parts
-/// if they all occurred. Otherwise they are the run's last few parts.
+/// Returns the story parts to recap after a run outside a chapter. These are the pattern's key
+/// parts if they all occurred. Otherwise they are the run's last few parts.
 fn recap_parts(session: &Session) -> Vec<KeyMoment> {
     let parts = key_moments(session.declared.about.name);
     let to_moment = |part: &patternscope::run::trace::NarratedPart| {

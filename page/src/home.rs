@@ -53,7 +53,7 @@ pub fn keep_static_parts() {
 }
 
 /// Returns each picture's name, with the pattern that draws it. The animated scene comes last,
-/// because every newly drawn picture replaces the page's markup, which would restart the animation.
+/// because drawing another picture would restart its animation.
 fn picture_names() -> impl Iterator<Item = (&'static str, &'static str)> {
     let posters = entries().into_iter().map(|entry| (entry.pattern, entry.pattern));
     posters.chain([(LIVE, LIVE_PATTERN)])

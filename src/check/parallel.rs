@@ -31,8 +31,8 @@ const NO_PANIC: &str = "no thread of the check has panicked";
 pub trait AnyWorker {
     /// Returns a tree of the initial states.
     fn tree(&mut self) -> Tree;
-    /// Starts a round. `batch` holds the states that this worker found in its last round. Records
-    /// the ids that they got when they were merged into `tree`, and empties the batch.
+    /// Starts a round and empties `batch`, which holds the states found in this worker's last
+    /// round. The worker first records the ids that `tree` gave them.
     fn begin_round(&mut self, tree: &Tree, batch: &mut Batch);
     /// Expands state `id` into `batch`.
     fn expand(&mut self, tree: &Tree, id: u32, batch: &mut Batch);
@@ -97,8 +97,8 @@ pub(crate) fn run_with_spare(
         let (mut helpers, mut batches) = (Vec::new(), vec![Batch::default()]);
         let ending = loop {
             let mut round = shared.write().expect(NO_PANIC);
-            let useful = (round.advance() / STATES_PER_THREAD_MIN).max(1);
-            while batches.len() < useful && claim_core() {
+            let useful_threads = (round.advance() / STATES_PER_THREAD_MIN).max(1);
+            while batches.len() < useful_threads && claim_core() {
                 let helper = Helper::spawn(scope, lesson, check, &shared, batches.len());
                 let Some(helper) = helper else { break };
                 helpers.push(helper);
@@ -106,7 +106,7 @@ pub(crate) fn run_with_spare(
             }
             // If a helper is not needed in this round, its batch stays untouched until a round that
             // needs it.
-            let batches = &mut batches[..useful.min(helpers.len() + 1)];
+            let batches = &mut batches[..useful_threads.min(helpers.len() + 1)];
             round.assign(batches.len());
             drop(round);
 

@@ -16,9 +16,10 @@ impl fmt::Display for Link {
 
 impl Link {
     /// Returns the URL-safe form of the link, which survives mail, chat and Markdown. Every literal
-    /// `%` is encoded. A trailing `_` or `-` is encoded too, because such software would treat it
-    /// as punctuation and cut it off. That case is common: one digest in 32 ends with one of the
-    /// two.
+    /// `%` is encoded.
+    ///
+    /// So is a trailing `_` or `-`, which such software would cut off as punctuation. One shared
+    /// link in 32 would otherwise end that way.
     pub fn address(&self) -> String {
         let mut text = self.format("-_.,:");
         escape_last(&mut text, &['_', '-']);
@@ -54,9 +55,9 @@ impl Link {
             let all: Vec<String> =
                 interventions.iter().map(|intervention| encode(intervention, unescaped)).collect();
             let mut all = all.join("~");
-            // `~` separates the interventions. If a list has no literal `~`, the parser assumes
-            // that other software encoded the separators, and splits at `%7E` too. That could cut a
-            // single intervention in two, so prepend a `~` in that case.
+            // Prepend a `~` if the parser would otherwise cut a lone intervention in two. In a list
+            // without a literal `~`, the parser takes `%7E` for a separator that other software
+            // encoded.
             if all.contains('%')
                 && !all.contains('~')
                 && split::split_interventions(&all) != *interventions

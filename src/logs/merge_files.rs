@@ -22,8 +22,8 @@ pub(super) struct Merger {
     /// name no host go to that lane.
     lanes: Files,
     spans: Vec<spans::Span>,
-    /// The drafts (parsed events, not yet a diagram) of files that contain a single execution.
-    /// `finish` merges them, unless they turn out to be separate runs.
+    /// The events of each file that holds a single execution. `finish` merges them, unless they
+    /// turn out to be separate runs.
     parts: Vec<Draft>,
     /// The drafts of files that contain several executions. They stay separate.
     executions: Vec<Draft>,
@@ -35,9 +35,8 @@ impl Merger {
     pub(super) async fn add(&mut self, parsed: Parsed, origin: Origin<'_>, offset: u32) {
         match parsed {
             Parsed::Table(mut table) => {
-                // Rows without a host go to a lane named after the file. The exception is a single
-                // file that is a table with a header. In such a table, a row without a host is
-                // usually a total or the continuation of a text, and is left out.
+                // Rows without a host go to a lane named after the file. But if the only file has a
+                // header row, they are left out. There, they are usually totals or continued text.
                 let has_lane = !table.has_header || matches!(origin, Origin::OneOfSeveral(_));
                 let lane = origin.lane().filter(|_| has_lane);
                 self.lanes.starts.extend(lane.map(|lane| (offset, lane.to_string())));

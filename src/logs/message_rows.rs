@@ -1,6 +1,6 @@
-//! Turns a table row with `from` and `to` columns into a whole message: one send event, plus a
-//! receive event and an arrow for each listed receiver. There is no arrow to `*`, to `all` or to
-//! the sender itself, or if the row's status says that the message was dropped or lost.
+//! Imports a table row with `from` and `to` columns as a message. It gets one send event, and each
+//! receiver gets a receive event and an arrow. A dropped or lost message has no arrow. Neither has
+//! a message to `*`, to `all` or to the sender itself.
 
 use super::EVENTS_MAX;
 use super::columns::{Meaning, leaf, rank};

@@ -118,8 +118,8 @@ impl Table {
         }
     }
 
-    /// Converts the rows to entries. A row without a host takes its file's name in `lanes` as the
-    /// host. If `lanes` has no name for the file, the row is left out.
+    /// Converts the rows to entries. `lanes` gives each file a default host. A row with neither its
+    /// own host nor a default is left out.
     pub(super) async fn into_draft(self, columns: &Columns, lanes: &Files) -> Draft {
         let mut draft = Draft { omitted: self.omitted, ..Draft::default() };
         let (receiver, notes) = (columns.index_of(Meaning::Receiver), &mut draft.notes);

@@ -39,8 +39,7 @@ pub struct ImportedRun {
     /// Crashes, pauses and partitions.
     pub stretches: Vec<Stretch>,
     /// Extra causal edges, sorted by their first element. `(7, 3)` means that event 7 depends on
-    /// event 3. Two dependencies need no edge: the cause that an event's record names, such as the
-    /// send of its message, and the previous event at the same node.
+    /// event 3. The dependencies in `Record::cause` and `Record::before` need no edge.
     pub merges: Vec<(u32, u32)>,
     /// The nodes that have an entry in the vector clocks.
     pub keepers: Vec<NodeId>,
@@ -134,9 +133,8 @@ impl Trace {
         self.imported.as_ref().is_none_or(|imported| imported.is_timed)
     }
 
-    /// Returns the extra causal edges of `event` in an imported trace, beyond its cause and its
-    /// predecessor at the same node. Each is a pair of `event` and an earlier event that it depends
-    /// on.
+    /// Returns an imported event's dependencies, other than `Record::cause` and `Record::before`.
+    /// Each is a pair (this event, earlier event).
     pub fn merged(&self, event: u32) -> &[(u32, u32)] {
         let all = self.imported.as_ref().map_or(&[][..], |imported| &imported.merges);
         let from = all.partition_point(|(at, _)| *at < event);

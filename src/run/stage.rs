@@ -12,20 +12,19 @@ use crate::sim::sorted::SortedSet;
 use crate::sim::time::{LocalTime, NodeId, Span, Time};
 use crate::sim::world::Status;
 
-/// Queries about a run's state. They need the pattern's own types, which this trait hides, so that
-/// views work with any pattern.
+/// Queries about a run's state. This trait hides the pattern's own types, so that views work with
+/// any pattern.
 pub trait Stage {
     /// Returns every node's card after event `at`, in order of ids.
     fn cards(&self, at: u32) -> Vec<Card>;
-    /// Like `cards`, but `Card::rows`, the detailed state, may be left out. This is faster, and
-    /// enough for the page's main view.
+    /// A faster `cards` for the page's main view. It may leave out the details in `Card::rows`.
     fn glances(&self, at: u32) -> Vec<Card>;
     /// Returns the card of `node` after event `at`.
     fn card(&self, at: u32, node: NodeId) -> Card;
     /// Returns the ongoing states of `node` after event `at`, such as holding a lease.
     fn lasting(&self, at: u32, node: NodeId) -> Vec<Lasting>;
-    /// Returns the largest number that `node` accepts with the command `verb` after event `at`, if
-    /// its state sets a limit.
+    /// Returns the largest numeric argument for the command `verb`, if the node's state after event
+    /// `at` limits it.
     fn largest_number(&self, _at: u32, _node: NodeId, _verb: &str) -> Option<i64> {
         None
     }

@@ -95,8 +95,8 @@ pub struct Record {
     pub sent: Vec<u32>,
     /// The notes that nodes reported.
     pub notes: Vec<Announcement>,
-    /// The node's new badge (the short text that sums up its state) and the badge's tone, if the
-    /// event changed the text.
+    /// The text and tone of the node's badge, if the event changed the text. A badge sums up a
+    /// node's state.
     pub chip: Option<(String, Tone)>,
     /// The node's vector clock after this step. `None` if the pattern has no clocks or no node took
     /// a step.
@@ -199,8 +199,7 @@ pub struct Question {
     /// The index of the correct option, and the event that reveals it. `None` while the run has not
     /// revealed it. The recorder drops a question that is still unanswered at the end.
     pub answer: Option<(usize, u32)>,
-    /// Other runs, in which the correct option differs from the one in this run. Each has the index
-    /// of its correct option, and its link without the pattern's name.
+    /// Runs in which this question has a different answer. Each is (correct option, link query).
     pub elsewhere: Vec<(usize, &'static str)>,
 }
 

@@ -1,6 +1,6 @@
-//! Navigation in a story that has chapters: the current chapter and part, when a chapter ends, and
-//! the links to the previous chapter, to the next one and back to the story. The counts of parts
-//! and of right answers also come from here.
+//! Navigation in a story that has chapters. Finds the current chapter and part, and decides when a
+//! chapter ends. Builds the links to the previous chapter, to the next one and back to the story.
+//! Also counts the parts and the right answers.
 //!
 //! A chapter is one run with a list of parts. A part is one step of the narration, and is tied to
 //! an event of the run. Several parts can share an event, and are then shown one after another. In
@@ -82,8 +82,8 @@ impl Session {
         self.pending_parts > 0
     }
 
-    /// Returns the link to the chapter's part with this id. Returns `None` if there is no such
-    /// part, or if it is the last one at its event, which the event number alone selects.
+    /// Returns a link such as `at=4.1` to the part with this id, if there is one. Returns `None`
+    /// for an event's last part, since `at=4` already selects it.
     pub fn link_to_part(&self, id: &str) -> Option<Link> {
         let parts = self.chapter()?.1.parts;
         let index = parts.iter().position(|part| part.id == id)?;
@@ -99,9 +99,9 @@ impl Session {
         self.direction_at(self.cursor, self.part().map_or("", |part| part.id))
     }
 
-    /// Returns the scene's display options at `event`. They come from the part with the id `part`,
-    /// if that part is at `event`. Otherwise they come from the first part at `event`. If `event`
-    /// has no parts, they come from the latest part before it.
+    /// Returns the scene's display options at `event`. If several story parts share the event,
+    /// `part` is the id of the one to use. The default is the first. An event without parts uses
+    /// the latest earlier part.
     pub fn direction_at(&self, event: u32, part: &str) -> Direction {
         match (self.storyboard, self.chapter().filter(|_| self.follows())) {
             (Some(storyboard), Some((_, chapter))) => storyboard.direction(chapter, event, part),

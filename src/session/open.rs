@@ -1,6 +1,6 @@
 //! Opens a link as a session, or as the home page if it names no known pattern. A run opens paused,
-//! with "Previous run" off. If the link has the reader's own interventions, all events are revealed
-//! at once, instead of as the reader steps through them.
+//! with "Previous run" off. Events are normally revealed step by step. A link with the reader's own
+//! interventions reveals them all at once.
 
 use super::exercise_progress::Authorship;
 use super::pace::Pace;

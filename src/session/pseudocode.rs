@@ -40,9 +40,8 @@ impl Session {
     /// Returns the heading of the [running handler](Session::running_handler), such as "The
     /// coordinator runs this".
     ///
-    /// The heading normally names the role, taken from the `Row::Role` above the line. But a
-    /// listing in which every line has an id may use those rows as section titles, which would give
-    /// "The sync runs this". For such a listing, the heading names the node instead: "Clinic A runs
+    /// The role comes from the `Row::Role` above the line. If every line has an id, those rows may
+    /// be mere section titles, such as "Sync". The heading then names the node: "Clinic A runs
     /// this".
     pub fn running_heading(&self) -> Option<String> {
         let (algorithm, now) = (&self.trace.algorithm, self.line_now()?);
@@ -101,10 +100,9 @@ impl Session {
             all.map(|line| line.id)
         };
         if on {
-            // To switch the line on, remove an alias parameter that disables it. The alias clearly
-            // does so if it has the value in `rule.off`, such as `prune=2`. But other values, such
-            // as `prune=3`, can disable the line too. So if `off=` does not name the line, assume
-            // that the alias is the cause, and remove the alias whatever its value.
+            // Remove a parameter that disables the line, such as `prune=2`. `rule.off` has only one
+            // such value, but `prune=3` disables it too. So if `off=` is not the cause, remove the
+            // parameter whatever its value.
             if let Some((name, value)) = rule.off
                 && (link.param(name) == Some(value) || !is_named && link.param(name).is_some())
             {

@@ -37,8 +37,7 @@ pub struct Page<'s> {
     pub of: usize,
     /// The parts to show.
     pub parts: Vec<&'s NarratedPart>,
-    /// The newly graded answers. The run revealed the correct answer during the reader's last move,
-    /// or at or after the current stop.
+    /// The answers graded during the reader's last move, or since the current stop.
     pub judged: Vec<GradedAnswer<'s>>,
     /// The question that the reader has yet to answer, or that the run has yet to decide.
     pub question: Option<Question<'s>>,
@@ -94,9 +93,8 @@ impl Session {
     /// Returns the explanation of the answer that was decided at `event`: the text of the first
     /// story part there, or else the event's own text.
     ///
-    /// `shown` holds the story parts on the page. If they belong to `event`, the explanation would
-    /// appear twice, which is avoided as follows. With several parts, the first is removed from
-    /// `shown` and becomes the explanation. With only one, that part stays on the page and the
+    /// Never repeats a text in `shown`, the story parts on the page. If the explanation is one of
+    /// several parts there, it is removed from `shown`. If it is the only one, it stays and the
     /// result is `None`.
     fn reason(&self, event: u32, shown: &mut Vec<&NarratedPart>) -> Option<String> {
         let on_page = shown.first().is_some_and(|part| part.at == Some(event));

@@ -1,6 +1,6 @@
 //! Finds the worksheet item that the current run belongs to, and decides whether the student has
-//! completed that item. An exercise is complete when it is solved. A chapter or a run is complete
-//! when the student reaches the teacher's last note in it, or its end if it has no notes.
+//! completed it. An exercise must be solved. A chapter or a run must be watched up to the teacher's
+//! last note. Without notes, it must be watched to the end.
 //!
 //! A worksheet is a list of items that a teacher hands out.
 
@@ -32,11 +32,12 @@ impl Session {
             Kind::Chapter(link) | Kind::Run(link) => {
                 // If the item's link has notes, they identify its run even after the student has
                 // changed the settings or interventions.
-                let has_notes = !link.notes.is_empty() && link.notes == self.link.notes;
+                let is_identified_by_notes =
+                    !link.notes.is_empty() && link.notes == self.link.notes;
                 let (params, commands) = (&self.declared.params, &self.declared.commands);
                 let link = canonical_link(params, commands, &self.trace, link.clone());
                 let is_same = link.notes == self.link.notes && link.same_experiment(&self.link);
-                self.exercise.is_none() && (has_notes || is_same)
+                self.exercise.is_none() && (is_identified_by_notes || is_same)
             }
             Kind::Choice { .. } | Kind::Text { .. } => false,
         }

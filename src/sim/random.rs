@@ -50,8 +50,8 @@ impl Odometer {
 }
 
 impl Random {
-    /// Returns an independent random stream for the run's `seed`, a purpose `tag`, and a `key` that
-    /// identifies the user of the stream, such as one message.
+    /// Derives an independent random stream from the run's `seed`. `tag` and `key` say what the
+    /// stream is for, such as one particular message.
     ///
     /// Drawing from one stream does not shift any other, so an intervention changes only the random
     /// choices that it causally affects.

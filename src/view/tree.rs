@@ -43,7 +43,8 @@ pub fn rows(tree: &Tree) -> Vec<Row> {
     tree.operators.iter().enumerate().map(row).collect()
 }
 
-/// Whether the operator `at`, or its ancestor at `depth`, has a later sibling at that depth.
+/// Whether the operator's ancestor at `depth` has a later sibling. An operator counts as its own
+/// ancestor.
 fn has_later_sibling(all: &[Operator], at: usize, depth: u16) -> bool {
     let later = all[at + 1..].iter().find(|it| it.depth <= depth);
     later.is_some_and(|it| it.depth == depth)

@@ -1,6 +1,6 @@
-//! The limits on a worksheet: items, options, points, text lengths, and the sizes of its link, its
-//! file and a student's hand-in. Has the error messages for what is too long or too large.
-//! `validation.rs` checks a worksheet against the limits.
+//! The limits on a worksheet's items, options, points and text lengths. Its link, its file and a
+//! student's hand-in each have a size limit. The error messages for "too long" and "too large" are
+//! here. `validation.rs` checks a worksheet against the limits.
 
 pub use super::validation::Problem;
 

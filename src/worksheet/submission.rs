@@ -1,7 +1,6 @@
-//! A hand-in is a link that holds a student's ID, name and answers to a worksheet. This file reads
-//! and writes that link, and finds the problems that prevent handing in, such as a missing ID. It
-//! also decides which items count as answered: a solution to another student's variant does not
-//! count.
+//! Reads and writes a hand-in: a link that holds a student's ID, name and answers to a worksheet. A
+//! missing ID prevents handing in. A solution to another student's variant does not count as an
+//! answer.
 //!
 //! A hand-in does not say whether its answers are correct. The grader replays each solution against
 //! the lecturer's copy of the worksheet, so a student gains nothing by editing the link.

@@ -40,8 +40,7 @@ pub struct RuleOff {
     link: Link,
     /// The current run with and without the switched-off rules, for comparing metrics.
     comparison: Option<Variants>,
-    /// Extra runs, each with one switched-off rule back on. They show which rule a violation is due
-    /// to.
+    /// Finds the rule to blame for a violation, by rerunning with one rule at a time back on.
     blame: Blame,
     /// The jobs for `comparison` and `blame`.
     jobs: Vec<Job>,

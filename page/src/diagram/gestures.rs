@@ -1,6 +1,7 @@
-//! Clicks, drags and pinches in the diagram. A click selects an item or moves the playhead, and a
-//! Shift-click compares two events. A drag pans, or moves an arrowhead, the playhead or a cut (a
-//! snapshot line). The mouse wheel's modifier keys and zoom speed are in `widgets/wheel.rs`.
+//! Clicks, drags and pinches in the diagram. A click selects something or moves the playhead. A
+//! Shift-click compares two events. An arrowhead, the playhead and a cut's snapshot line can be
+//! dragged. Any other drag pans. The mouse wheel's modifier keys and zoom speed are in
+//! `widgets/wheel.rs`.
 
 use super::Render;
 use crate::widgets::gesture::{Drag, Gestures, Phase, Pick, Pinch};

@@ -94,9 +94,8 @@ impl Viewport {
     fn fitted_to(self, trace: &Trace, (first, last): (u32, u32)) -> Viewport {
         let events = [first, (first + 1).min(last), last];
         let [from, second, to] = events.map(|event| share_of(trace, self.axis, event));
-        // A long wait after the first event would squeeze the other events against the right edge.
-        // So start at the second event if the first sends nothing and the wait takes up more than
-        // half of the range.
+        // Leave out a first event that sends nothing and is followed by a long wait. The wait would
+        // squeeze the other events against the right edge.
         let is_idle = trace.record(first).sent.is_empty() && second < to;
         let from = if is_idle && second - from > to - second { second } else { from };
         let width = ((to - from) * 1.4).max(least_width(trace, self.axis) / 2.0).min(1.0);
@@ -154,9 +153,9 @@ impl Viewport {
 
 /// Returns the event range of the story part to zoom in on, during the first reading of a story.
 ///
-/// Returns `None` before the first step, and while an event is selected or a cut (a line across all
-/// lanes that marks a global state) is shown. Also returns `None` if the run has charts, because
-/// they share the axis and need to show earlier values.
+/// Returns `None` before the first step, and while the user studies an event or a cut across the
+/// lanes. Also returns `None` if the run has charts, which share the axis and must show earlier
+/// values.
 fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
     let has_begun = session.cursor > session.trace.opening;
     let is_studied = session.cut.is_some() || matches!(session.selected, Some(Target::Event(_)));

@@ -65,8 +65,8 @@ pub async fn record(
     let mut due = 0.0;
     let mut remaining = plan.frames.iter().peekable();
     while let Some(frame) = remaining.next() {
-        // If the browser draws too slowly, skip the brief frames that animate a movement. The video
-        // then keeps the duration that the user was shown before recording.
+        // If the browser draws too slowly, skip animation frames so that the video keeps its
+        // announced duration.
         let is_late = played > 0.0 && due + f64::from(frame.ms) < Date::now();
         if is_late && frame.is_brief() && remaining.peek().is_some() {
             due += f64::from(frame.ms);

@@ -65,22 +65,22 @@ fn terms(text: &str) -> Vec<String> {
 mod tests {
     use super::*;
 
-    fn cut(text: &str, max_lines: usize) -> Vec<String> {
+    fn wrapped(text: &str, max_lines: usize) -> Vec<String> {
         lines(text, 10.0, max_lines, &|text| text.chars().count() as f64)
     }
 
     #[test]
     fn words_stay_whole_where_they_can() {
-        assert_eq!(cut("A clinic has  the record", 9), ["A clinic", "has the", "record"]);
-        assert_eq!(cut("", 9), [""; 0]);
-        assert_eq!(cut("so aaaaaaaaaaaaaaa it is", 9), ["so", "aaaaaaaaaa", "aaaaa it", "is"]);
-        assert_eq!(cut("A clinic has the record", 2), ["A clinic", "has the…"]);
-        assert_eq!(cut("aaaaaaaaaaaa", 1), ["aaaaaaaaa…"]);
-        assert_eq!(cut("a", 0), [""; 0]);
+        assert_eq!(wrapped("A clinic has  the record", 9), ["A clinic", "has the", "record"]);
+        assert_eq!(wrapped("", 9), [""; 0]);
+        assert_eq!(wrapped("so aaaaaaaaaaaaaaa it is", 9), ["so", "aaaaaaaaaa", "aaaaa it", "is"]);
+        assert_eq!(wrapped("A clinic has the record", 2), ["A clinic", "has the…"]);
+        assert_eq!(wrapped("aaaaaaaaaaaa", 1), ["aaaaaaaaa…"]);
+        assert_eq!(wrapped("a", 0), [""; 0]);
     }
 
     #[test]
     fn names_and_equations_are_not_broken() {
-        assert_eq!(cut("to Clinic A. waits W = 3", 9), ["to", "Clinic A.", "waits", "W = 3"]);
+        assert_eq!(wrapped("to Clinic A. waits W = 3", 9), ["to", "Clinic A.", "waits", "W = 3"]);
     }
 }

@@ -6,8 +6,8 @@ use patternscope::logs::{Columns, Meaning};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// Each role that a column can have, as (role, label of its selector, word used in the summary and
-/// in the test id).
+/// Each role that a column can have, with its selector's label and a short name. The summary and
+/// the test id use the short name.
 const ROLES: [(Meaning, &str, &str); 7] = [
     (Meaning::Host, "Host", "host"),
     (Meaning::Event, "Event", "event"),
@@ -29,8 +29,8 @@ pub fn columns(send: &Callback<Msg>, columns: &Columns) -> Html {
     });
     let select = |(meaning, label, word): (Meaning, &'static str, &'static str)| {
         let chosen = columns.index_of(meaning);
-        let free = columns.all().enumerate();
-        let free = free.filter(|(_, (_, it))| *it == meaning || !REQUIRED.contains(it));
+        let selectable = columns.all().enumerate();
+        let selectable = selectable.filter(|(_, (_, it))| *it == meaning || !REQUIRED.contains(it));
         let onchange = send.reform(move |event: Event| {
             let select: HtmlSelectElement = event.target_unchecked_into();
             Msg::Column(meaning, select.value().parse().ok())
@@ -41,7 +41,7 @@ pub fn columns(send: &Callback<Msg>, columns: &Columns) -> Html {
                     if !REQUIRED.contains(&meaning) {
                         <option value="" selected={chosen.is_none()}>{ "none" }</option>
                     }
-                    { for free.map(|(at, (name, _))| html! {
+                    { for selectable.map(|(at, (name, _))| html! {
                         <option key={format!("{at} {}", chosen == Some(at))} value={at.to_string()}
                             selected={chosen == Some(at)}>{ name }</option>
                     }) }

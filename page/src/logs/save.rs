@@ -78,8 +78,8 @@ pub fn SaveLog(log: &SaveLogProps) -> Html {
 fn save(log: &SaveLogProps, format: Format, status: &UseStateSetter<String>) {
     let SaveLogProps { execution, name, .. } = log;
     let (mime, extension, text) = match format {
-        Format::Svg => return drawing(log, format!("{name}.svg"), status),
-        Format::Png => return drawing(log, format!("{name}.png"), status),
+        Format::Svg => return save_picture(log, format!("{name}.svg"), status),
+        Format::Png => return save_picture(log, format!("{name}.png"), status),
         Format::Shiviz => ("text/plain", "shiviz.log", export::shiviz(execution)),
         // Plain `.csv` could give the export the same name as the CSV file that the user opened.
         Format::Table => ("text/csv", "events.csv", export::table(execution)),
@@ -102,7 +102,7 @@ fn save(log: &SaveLogProps, format: Format, status: &UseStateSetter<String>) {
 }
 
 /// Saves the diagram of the visible hosts, including the selection.
-fn drawing(log: &SaveLogProps, name: String, status: &UseStateSetter<String>) {
+fn save_picture(log: &SaveLogProps, name: String, status: &UseStateSetter<String>) {
     let (session, trace) = (&log.session, &log.session.trace);
     let options = SpacetimeOptions {
         lane_height: LANE_HEIGHT,

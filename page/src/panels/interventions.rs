@@ -1,6 +1,6 @@
 //! The "What is done" list in the Settings panel, which shows a run's interventions (commands and
-//! faults). The user can edit or take back their own interventions, and leave out or put back those
-//! that the story makes. An intervention is flagged if it had no effect or could not be parsed.
+//! faults). Users can edit or take back their own. The story's interventions can be left out and
+//! put back. An intervention is flagged if it had no effect or could not be parsed.
 
 use crate::panel::{Highlight, Panel};
 use crate::text;

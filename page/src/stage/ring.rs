@@ -48,7 +48,7 @@ pub struct Props {
     pub notify: Callback<()>,
 }
 
-/// Calls `notify` when it is mounted, which `Lazy` does once the ring's chunk is loaded.
+/// Calls `notify` once the ring's chunk is loaded. `Lazy` mounts this component only then.
 #[component]
 pub fn Loaded(Props { notify }: &Props) -> Html {
     let notify = notify.clone();

@@ -1,6 +1,6 @@
-//! The list of a pattern's experiments, which are prepared runs that each demonstrate one thing: a
-//! few under "Try these first", then all by topic. While one is open, its title and "Back to the
-//! story" appear above the story.
+//! Lists a pattern's experiments. An experiment is a prepared run that demonstrates one thing. A
+//! few appear under "Try these first", and then all follow by topic. While one is open, its title
+//! and "Back to the story" appear above the story.
 
 use super::about::about;
 use crate::browser::href;
@@ -85,16 +85,21 @@ fn group(panel: &Panel, title: &str, hint: &str, presets: &[&Preset]) -> Html {
 /// first topic form two more groups: "What the pattern claims" and "Broken rules".
 fn groups(panel: &Panel) -> Vec<Html> {
     let declared = &panel.session.declared;
-    let (mut before, mut all) = (declared.presets, Vec::new());
+    let (mut ungrouped, mut all) = (declared.presets, Vec::new());
     let Some(lesson) = catalog().get(declared.about.name) else { return all };
     for topic in lesson.topics().iter().rev() {
         let first = lesson.experiment(topic.id).map(|preset| preset.title);
-        let Some(at) = before.iter().position(|it| Some(it.title) == first) else { continue };
-        all.push(group(panel, topic.title, topic.text, &before[at..].iter().collect::<Vec<_>>()));
-        before = &before[..at];
+        let Some(at) = ungrouped.iter().position(|it| Some(it.title) == first) else { continue };
+        all.push(group(
+            panel,
+            topic.title,
+            topic.text,
+            &ungrouped[at..].iter().collect::<Vec<_>>(),
+        ));
+        ungrouped = &ungrouped[..at];
     }
     let (broken, claims): (Vec<&Preset>, Vec<&Preset>) =
-        before.iter().partition(|preset| preset.shows == Shows::Mistake);
+        ungrouped.iter().partition(|preset| preset.shows == Shows::Mistake);
     all.push(group(panel, "Broken rules", "", &broken));
     all.push(group(panel, "What the pattern claims", "", &claims));
     all.reverse();

@@ -1,5 +1,5 @@
-//! Converts a shape of the diagram, a chart or the ring of cards into the tag and attributes of an
-//! SVG element, including the `tabindex` that lets the Tab key reach a node.
+//! Converts a shape into the tag and attributes of an SVG element. The diagram, the charts and the
+//! ring of cards use this. Nodes get a `tabindex`, so that the Tab key reaches them.
 //!
 //! A group of shapes becomes a `<g>` element. Its `data-target` attribute says what a click
 //! selects, and its `data-grip` attribute says what a drag moves.

@@ -37,7 +37,7 @@ pub fn on_message(message: &JsValue) {
     }
 }
 
-/// Starts the job with the given number, or cancels it if the message has no request.
+/// Handles the JSON pair `[job number, request]`. A request starts the job, and `null` cancels it.
 fn on_request(text: &str) {
     let Ok((number, request)) = serde_json::from_str::<(u32, Option<Request>)>(text) else {
         return;

@@ -1,6 +1,6 @@
-//! The parser for interventions in canonical syntax, such as `12ms.crash.A`, with its error
-//! messages. It decides which connections `split` and `cut` break. It limits times, clock rates,
-//! message numbers, and the length of a command's text, such as a patient's allergy or a comment.
+//! Parses interventions in canonical syntax, such as `12ms.crash.A`, and words the errors. Works
+//! out the connections that a `split` or a `cut` severs. Limits times, clock rates and message
+//! numbers. Also limits the length of a command's text, such as an allergy or a comment.
 
 use super::{Arg, ArgKind, ArgSpec, CommandSpec, RawIntervention, Specs};
 use crate::link::actor::Actor;

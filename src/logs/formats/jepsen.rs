@@ -18,10 +18,9 @@ use crate::logs::time_slices::checkpoint;
 use crate::logs::times::split_leading;
 
 const TYPES: [&str; 4] = ["invoke", "ok", "fail", "info"];
-/// Number of unclosed EDN maps after which each further map must end on the line where it starts.
-/// Looking for the end of an unclosed map scans the rest of the file, so without this limit many
-/// such maps would take quadratic time.
-const DAMAGED_MAX: usize = 8;
+/// After this many unclosed EDN maps, a map may no longer span lines. Each unclosed map costs a
+/// scan of the rest of the file, so many of them would take quadratic time.
+const UNCLOSED_MAPS_MAX: usize = 8;
 
 type Fields = Vec<(String, String)>;
 
@@ -65,7 +64,7 @@ fn map_start(text: &str) -> Option<&str> {
 }
 
 async fn read_edn(text: &str, table: &mut Table, notes: &mut Notes) {
-    let (mut rest, mut lines, mut damaged) = (text, LineCounter::new(text), 0);
+    let (mut rest, mut lines, mut unclosed_maps) = (text, LineCounter::new(text), 0);
     for step in 0.. {
         checkpoint(step).await;
         rest = rest.trim_start_matches(|c: char| c.is_whitespace() || ",[]()".contains(c));
@@ -75,9 +74,10 @@ async fn read_edn(text: &str, table: &mut Table, notes: &mut Notes) {
         let line = lines.line(rest);
         let line_length = |text: &str| text.find('\n').unwrap_or(text.len());
         let map = map_start(rest).and_then(|map| {
-            let scope = if damaged < DAMAGED_MAX { map } else { &map[..line_length(map)] };
+            let scope =
+                if unclosed_maps < UNCLOSED_MAPS_MAX { map } else { &map[..line_length(map)] };
             let length = form_length(scope);
-            damaged += usize::from(length.is_none());
+            unclosed_maps += usize::from(length.is_none());
             Some(map.split_at(length?))
         });
         if !rest.starts_with(';') {

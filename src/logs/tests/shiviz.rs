@@ -9,7 +9,7 @@ use crate::sim::random::{Random, Tag, below};
 use serde_json::Value;
 use std::{env, fs};
 
-const THREE: &str = r#"asks
+const THREE_HOSTS: &str = r#"asks
 alice {"alice":1}
 is asked
 bob {"alice":1, "bob":1}
@@ -23,7 +23,7 @@ alice {"alice":2}
 
 #[test]
 fn only_direct_messages_get_arrows() {
-    let execution = only_execution(THREE);
+    let execution = only_execution(THREE_HOSTS);
     assert_consistent(&execution);
     assert_eq!(arrows(&execution), ["alice 1 → bob 1", "bob 2 → carol 1"]);
     assert_eq!(notes(&execution), Vec::<String>::new());
@@ -83,7 +83,7 @@ fn separators_split_executions() {
 #[test]
 fn an_expression_that_does_not_fit_is_reported() {
     let typed = |event: &str| Expressions { event: event.to_string(), between: String::new() };
-    let why = |event: &str| log(THREE, &typed(event)).expect_err("no log");
+    let why = |event: &str| log(THREE_HOSTS, &typed(event)).expect_err("no log");
     assert!(why("(?<host>.*)").contains("(?<event>…)"), "{}", why("(?<host>.*)"));
     assert!(why("nothing (?<event>.*) (?<host>.*)").contains("finds no event"));
     let unknown = log("only\nsome text\n", &Expressions::default()).expect_err("no log");

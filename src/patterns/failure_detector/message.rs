@@ -1,6 +1,6 @@
 //! The messages, timers, commands and notes of the heartbeat-based detector. Also defines the
-//! message sizes in bytes, the node ids, and each service's name ("Service 1") and code in links
-//! ("S1"). The text of the events is in `text/events.rs`.
+//! message sizes in bytes, the node ids, and service names such as "Service 1" and "S1". The text
+//! of the events is in `text/events.rs`.
 
 use super::gaps::Gaps;
 use super::swim;
@@ -47,9 +47,8 @@ pub enum Site {
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Service to monitor: a heartbeat, with its sequence number (`number`) and the service's
-    /// instance number (`life`). The instance number grows with every start of the service's
-    /// process.
+    /// Service to monitor: a heartbeat. `number` is its sequence number. `life` is the instance
+    /// number, which grows with every start of the service's process.
     Heartbeat { number: u32, life: u32, weather: LinkQuality },
     /// Monitor to gateway: route the traffic of `service` to the site `to`. `order` is the sequence
     /// number of this routing order. `Routed`, `Serve` and `Ready` carry the same number.
@@ -150,8 +149,7 @@ pub enum GapHandling {
 /// An event that a node reports during a step.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
-    /// The orchestrator wants this number of services to run. All of them are running when the run
-    /// begins.
+    /// The orchestrator announces how many services it must keep up. All are up at first.
     Wanted { services: u16 },
     /// A restarted process is running, as instance `life`.
     Started { life: u32 },
@@ -181,9 +179,8 @@ pub enum Note {
     SetBack { span: Span },
     /// The monitor's clock was set forward by `span`.
     SetForward { span: Span },
-    /// The dispatcher orders a failover (to the standby) or a failback (to the service itself).
-    /// `after` is the number of the suspected instance, or 0 if the monitor had no heartbeat from
-    /// the service.
+    /// The monitor orders a failover to the standby, or a failback to the service. `after`
+    /// identifies the suspected instance. It is 0 if no heartbeat has arrived from the service.
     Orders { service: NodeId, to: Site, after: u32 },
     /// The standby is ready to take over for this service.
     Ready { service: NodeId },

@@ -1,6 +1,6 @@
 //! The sample data, generated from a seed: clients, holdings, initial prices, risk profiles and
-//! sectors. Includes the names of sources, clients and stock symbols, the number of price feeds,
-//! and the catalog, which lists each source's rows and supported operations.
+//! sectors. This file names the sources, clients and stock symbols, and sets the number of price
+//! feeds. It also builds the catalog of each source's rows and supported operations.
 //!
 //! The overview below lists each source's tables. "Split by" names the key by which a table is
 //! partitioned across sources of the same kind.
@@ -173,8 +173,7 @@ fn symbol(at: u32) -> Name {
 pub(super) struct Generator {
     pub(super) data: Data,
     setup: Setup,
-    /// Fragments that have no statistics yet, each as the index of its table in the catalog and its
-    /// index within that table.
+    /// The fragments that have no statistics yet, as (table index, fragment index).
     pending_statistics: Vec<(usize, usize)>,
 }
 

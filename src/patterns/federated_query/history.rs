@@ -17,8 +17,8 @@ pub const INITIAL_TICK: Tick = Tick { at: LocalTime(0), jump: 0 };
 pub struct History {
     /// Each feed's updates after its initial prices, by source.
     pub ticks: SortedMap<u8, Vec<Tick>>,
-    /// The events that the guarantees check. They all come from one step: the most recent step that
-    /// emitted a note.
+    /// The events for the guarantees to check. Holds only those of the last step that emitted a
+    /// note.
     pub events: Vec<Event>,
     /// Statistics of the run so far.
     pub stats: Stats,
@@ -127,8 +127,8 @@ impl History {
         }
     }
 
-    /// Returns the price updates that make up a version of a source: `INITIAL_TICK`, followed by
-    /// `version` − 1 later updates. Returns fewer if the source never reached that version.
+    /// Returns a source's price updates up to `version`. Version 1 is `INITIAL_TICK` alone. Returns
+    /// all updates if the source never reached that version.
     pub fn version(&self, source: u8, version: u32) -> Vec<Tick> {
         let later = self.ticks.get(&source).map_or(&[][..], Vec::as_slice);
         let all = [INITIAL_TICK].into_iter().chain(later.iter().copied());

@@ -82,8 +82,8 @@ pub(super) fn theory(it: &Federation) -> Vec<Theory> {
         return Vec::new();
     }
     let (n, m) = (it.relevant_sources().len() as u32, it.work.as_ms());
-    // `legs` counts consecutive one-way messages: two between the manager and the engine, and two
-    // for each round of sub-queries.
+    // `legs` counts one-way network delays. The query's round trip has two, and so has each round
+    // of sub-queries.
     let (mean, legs, source) = match it.execution {
         Execution::Parallel => {
             let harmonic: f64 = (1..=n).map(|k| 1.0 / f64::from(k)).sum();

@@ -1,5 +1,5 @@
-//! The protocol's messages, timers, commands and notes, with each message's size in bytes and
-//! drawing style (question, request or answer), and each note's stable id. Their wording is in the
+//! The protocol's messages, timers, commands and notes. Each message has a size in bytes, and is
+//! drawn as a question, a request or an answer. Each note has a stable id. The wording is in the
 //! `text` module.
 
 use super::answer::Answer;
@@ -53,9 +53,12 @@ pub enum Message {
     Ask { number: u32 },
     /// Engine to source: run a sub-query.
     Query { id: SubId, query: Rc<Request>, bound: Bound },
-    /// Source to engine: the rows that answer a sub-query. The source finished computing them at
-    /// time `served_at`. It read version `version` of its data. That version became current at
-    /// `since`, and is known to have still been current at `as_of`.
+    /// Source to engine: the rows that answer a sub-query.
+    ///
+    /// - `version`: the version of the data that was read.
+    /// - `since`: when that version became current.
+    /// - `as_of`: when it was last known to be current.
+    /// - `served_at`: when the source finished computing the rows.
     Rows {
         id: SubId,
         version: u32,
@@ -225,11 +228,13 @@ pub(super) fn role(message: &Message) -> MessageRole {
     }
 }
 
-/// Returns the modeled size of a message. Every message has a 20-byte header. A sub-query adds
-/// its SQL, including any join keys. A reply with rows adds their values, and 12 bytes for the
-/// version and timestamps. A time or a price takes 8 bytes. A result adds its rows, plus
-/// provenance of 16 bytes per sub-query and 4 per row. An update to a replica adds a fixed 20
-/// bytes, as if it carried only the latest change.
+/// Returns the modeled size of a message: a 20-byte header, plus its payload.
+///
+/// - A time or a price takes 8 bytes.
+/// - A sub-query carries its SQL, including any join keys.
+/// - Rows come with 12 bytes for the version and timestamps.
+/// - A result's provenance takes 16 bytes per sub-query and 4 per row.
+/// - An update to a replica counts as if it carried only the latest change.
 pub(super) fn bytes(message: &Message) -> u64 {
     20 + match message {
         Message::Ask { .. } => 0,

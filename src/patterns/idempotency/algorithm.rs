@@ -1,6 +1,6 @@
-//! The ids of the pseudocode lines, and the lines that the learner can switch off (the rules). Each
-//! rule has an explanation, an example run, and a model check that finds the shortest run in which
-//! a guarantee breaks without the rule.
+//! The ids of the pseudocode lines, and the rules. A rule is a line that the learner can switch
+//! off. Each has an explanation, an example run and a model check. The check finds the shortest run
+//! that breaks a guarantee without the rule.
 
 use super::guarantees::{ONCE, ONE_PARCEL, PAID, SHIPPED};
 use super::model_checks::{LOSS_AND_CRASH, PAY, with_timers};

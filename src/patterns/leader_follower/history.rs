@@ -1,6 +1,6 @@
-//! An outside observer's record of the replies that users received when they saved an address or
-//! reloaded their page. It shows whether a reload was stale or went back in time, and which saved
-//! changes a log lacks. The guarantees and metrics read it, but the nodes cannot.
+//! Records the replies to the users' saves and page reloads. This shows whether a reload was stale
+//! or went back in time, and which saved changes a log lacks. The guarantees and metrics read this
+//! history. The nodes cannot.
 
 use super::address::Address;
 use super::note::Note;
@@ -41,8 +41,8 @@ pub(super) struct PageLoad {
     pub(super) missed: Option<Reply>,
     /// Like `missed`, but among the user's own saves.
     pub(super) missed_own: Option<Reply>,
-    /// The address on the user's previous page, if this page went back in time: it lacks the save
-    /// that the previous page showed.
+    /// Set if this page went back in time, so that it lacks a save shown on the user's previous
+    /// page. Holds the address from that previous page.
     pub(super) went_back_from: Option<Address>,
 }
 

@@ -1,6 +1,6 @@
-//! The ids of the pseudocode lines, and the rules: the lines that the user can switch off, either
-//! directly or through the `mistake` setting. The pseudocode is in `pseudocode.rs`, and the rules'
-//! explanations are in `text/rules.rs`.
+//! The ids of the pseudocode lines, and the rules. A rule is a line that the user can switch off,
+//! with the `off` setting or the legacy `mistake` setting. The pseudocode is in `pseudocode.rs`,
+//! and the rules' explanations are in `text/rules.rs`.
 //!
 //! Each rule names the guarantee that breaks without it, and has an example run. Most also have a
 //! model check, which finds the shortest such run.
@@ -89,14 +89,14 @@ const CUT_OFF: &str = "latency=constant&skip=all&do=1s.cut.A-L";
 const PAUSED_HOLDER: &str = "latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~8s.resume.A~\
                       9s.read.T1.B";
 
-const RULE: Rules = Rules(text::RULES);
+const RULE_REASONS: Rules = Rules(text::RULES);
 
 /// Every line that can be switched off, in the order of the pseudocode.
 pub(super) static RULES: [Rule; 12] = [
     Rule {
         off: Some(("mistake", "from-answer")),
         check: shortest(ticking!("renew=600ms&off=count-from-request"), &[], timed(&LATE), ONE, 13),
-        ..RULE.rule(
+        ..RULE_REASONS.rule(
             "count-from-request",
             ONE,
             "latency=constant&skip=all&do=0.delay.L-A.1.2.5s~30ms.cut.A-L",
@@ -111,24 +111,24 @@ pub(super) static RULES: [Rule; 12] = [
             ONE,
             17,
         ),
-        ..RULE.rule("own-clock", ONE, "offset=-3s&latency=constant&skip=all&do=1s.cut.A-L")
+        ..RULE_REASONS.rule("own-clock", ONE, "offset=-3s&latency=constant&skip=all&do=1s.cut.A-L")
     },
     Rule {
         check: shortest(ticking!("renew=600ms&off=margin"), &[], timed(&SLOW), ONE, 18),
-        ..RULE.rule("margin", ONE, "skew=-5%&latency=constant&skip=all&do=1s.cut.A-L")
+        ..RULE_REASONS.rule("margin", ONE, "skew=-5%&latency=constant&skip=all&do=1s.cut.A-L")
     },
-    RULE.rule("show-new-token", FRESH, PAUSED_HOLDER),
+    RULE_REASONS.rule("show-new-token", FRESH, PAUSED_HOLDER),
     Rule {
         check: shortest(ticking!("renew=600ms&off=step-down"), &[], timed(&BASE_PACE), ONE, 18),
-        ..RULE.rule("step-down", ONE, CUT_OFF)
+        ..RULE_REASONS.rule("step-down", ONE, CUT_OFF)
     },
     Rule {
         check: shortest("off=check-first", &["update.B.97"], Bounds::CALM, HOLDER, 1),
-        ..RULE.rule("check-first", HOLDER, "skip=all&do=1s.update.B.97")
+        ..RULE_REASONS.rule("check-first", HOLDER, "skip=all&do=1s.update.B.97")
     },
     Rule {
         check: shortest(ticking!("renew=600ms&off=one-at-a-time"), &[], timed(&BASE_PACE), ONE, 8),
-        ..RULE.rule("one-at-a-time", ONE, "skip=all&do=1s.update.A.95")
+        ..RULE_REASONS.rule("one-at-a-time", ONE, "skip=all&do=1s.update.A.95")
     },
     Rule {
         off: Some(("mistake", "same-token")),
@@ -139,12 +139,12 @@ pub(super) static RULES: [Rule; 12] = [
             TOKENS,
             14,
         ),
-        ..RULE.rule("growing-token", TOKENS, "skip=all&do=1s.crash.A")
+        ..RULE_REASONS.rule("growing-token", TOKENS, "skip=all&do=1s.crash.A")
     },
     Rule {
         off: Some(("mistake", "renew-expired")),
         check: shortest(ticking!("renew=300ms&off=no-late-renewal"), &[], timed(&LATE), ONE, 17),
-        ..RULE.rule(
+        ..RULE_REASONS.rule(
             "no-late-renewal",
             ONE,
             "renew=3s&retry=2.7s&latency=constant&skip=all&do=0.delay.A-L.2.2.5s~0.drop.A-L.3",
@@ -153,7 +153,7 @@ pub(super) static RULES: [Rule; 12] = [
     Rule {
         off: Some(("mistake", "no-wait")),
         check: shortest(ticking!("renew=600ms&off=wait-after-crash"), &[], CRASH_RESTART, ONE, 8),
-        ..RULE.rule("wait-after-crash", ONE, "skip=all&do=5s.crash.L~5s.restart.L")
+        ..RULE_REASONS.rule("wait-after-crash", ONE, "skip=all&do=5s.crash.L~5s.restart.L")
     },
     Rule {
         check: shortest(
@@ -163,7 +163,11 @@ pub(super) static RULES: [Rule; 12] = [
             TOKENS,
             22,
         ),
-        ..RULE.rule("token-survives", TOKENS, "skip=all&do=1s.crash.A~1s.crash.L~1s.restart.L")
+        ..RULE_REASONS.rule(
+            "token-survives",
+            TOKENS,
+            "skip=all&do=1s.crash.A~1s.crash.L~1s.restart.L",
+        )
     },
     Rule {
         off: Some(("mistake", "lower-tokens")),
@@ -174,6 +178,6 @@ pub(super) static RULES: [Rule; 12] = [
             HIGHEST,
             17,
         ),
-        ..RULE.rule("reject-lower", HIGHEST, PAUSED_HOLDER)
+        ..RULE_REASONS.rule("reject-lower", HIGHEST, PAUSED_HOLDER)
     },
 ];

@@ -1,7 +1,7 @@
 //! The inputs of a node: messages with their sizes in bytes, timers and commands. The number of
 //! shares per trade is here too. The wording is in the `text` folder.
 //!
-//! Also re-exports the notes from `note.rs`.
+//! A node's reports about its own steps are in `note.rs`.
 
 use crate::lesson::MessageRole;
 use crate::sim::{LocalTime, NodeId};
@@ -62,8 +62,8 @@ pub enum Timer {
     Work(u32),
     /// Client or trader: the write or the price request with this number has timed out.
     Patience(u32),
-    /// Client, in the crash workload: it is time to emit `Note::Fails`. The script reacts to that
-    /// note by crashing the node.
+    /// Client, in the crash workload: time to crash. The node emits `Note::Fails`, and the script
+    /// then crashes it.
     Fail,
     /// Coordinator: the lease has expired by the coordinator's own clock.
     Expiry,

@@ -6,9 +6,10 @@ use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statem
 
 pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
-/// For each guarantee: its id, the sentence for a violation, and the sentence for a run without
-/// one. The violations that a user would notice most directly come first. `takeover` is a goal
-/// instead, so its first sentence says that it was reached.
+/// Each row has a guarantee's id, the sentence if it is violated, and the sentence if it holds. The
+/// most noticeable violations come first.
+///
+/// `takeover` is a goal, so its sentences mean "reached" and "not reached".
 const GUARANTEES: &[Statement] = &[
     statement(
         "fresh",

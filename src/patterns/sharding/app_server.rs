@@ -1,6 +1,6 @@
 //! The app server, which routes each request for a cart to a storage node and gives up after a
-//! timeout. It also generates the requests of the "Traffic" setting, and decides how long that
-//! traffic lasts and which requests go to the hot (most requested) cart.
+//! timeout. It also generates the requests of the "Traffic" setting, for a fixed time. A share of
+//! them goes to one popular cart, the hot cart.
 //!
 //! A map assigns each cart to the node that owns it. The server has its own copy of the map, which
 //! may be stale. A node that no longer owns a cart replies `Moved` with a newer map, and the server

@@ -4,8 +4,8 @@ use super::guarantees::{FRESH, KEPT, MINIMAL, ONE_OWNER, SETTLED};
 use crate::lesson::{Bounds, Check, Timers};
 use crate::patterns::kit::tables::{Commands, breaks, holds};
 
-/// The link query for the smallest store in which a cart moves, optionally with a rule switched
-/// off. When Node C joins, it takes the only cart from Node A.
+/// The smallest settings under which a cart moves. When Node C joins, it takes the only cart from
+/// Node A. The optional argument names a rule to switch off.
 macro_rules! small {
     ($($off:literal)?) => {
         concat!("nodes=2&vnodes=1&carts=1" $(, "&off=", $off)?)

@@ -1,6 +1,6 @@
-//! Leader election: the random election timer, PreVote, RequestVote, CheckQuorum, and how long a
-//! node ignores candidates after it has heard from a leader or has restarted. The conditions for
-//! granting a vote and for winning are in `rules/voting.rs`.
+//! Leader election, with the random election timer, PreVote, RequestVote and CheckQuorum. A node
+//! may ignore candidates for a while after it hears from a leader, or after it restarts. The
+//! conditions for granting a vote and for winning are in `rules/voting.rs`.
 //!
 //! See sections 3.4, 4.2.3 and 9.6 of Ongaro's thesis (2014).
 //!
@@ -198,8 +198,8 @@ impl Raft {
         votes.insert(from, answer);
         match round {
             Round::Pre => io.line(Line::AskFirst),
-            // Do not report the `Win` line for the node's own vote. That vote is counted when its
-            // fsync completes, and such a step reports the `VoteOnDisk` line instead.
+            // A node counts its own vote when the vote's fsync completes. That step highlights
+            // `VoteOnDisk` in the pseudocode, so do not highlight `Win` too.
             Round::Real => from != io.me() && io.line(Line::Win),
         };
         let all: Vec<_> = voters.iter().map(|id| votes.get(&id).copied()).collect();

@@ -1,6 +1,6 @@
-//! The replicated state machine: how sensor readings, alerts and resets change the factory machine,
-//! and how repeated requests are recognized. Each measured quantity has its unit, its initial value
-//! and the threshold above which the machine slows down.
+//! The replicated state machine. Sensor readings, alerts and resets change the factory machine, and
+//! repeated requests are recognized. Each measured quantity has a unit, an initial value and a
+//! threshold. A reading above the threshold slows the machine down.
 //!
 //! Every node applies the same requests in the same order, so all nodes reach the same state. Each
 //! request carries a sequence number from its client. The session table keeps each client's last

@@ -1,5 +1,5 @@
-//! Crash recovery: how a server restarts from its disk, and how a server with a damaged log halts,
-//! reports the damage, and rejoins after a repair.
+//! Crash recovery. A server restarts from its disk. If its log is damaged, it halts and reports the
+//! damage. It rejoins after a repair.
 //!
 //! A node has two disks. One disk holds the node's term, its vote and the position of its last log
 //! entry. The other disk holds the snapshot and the log, and can be damaged. A node that restarts

@@ -1,10 +1,9 @@
-//! Decides when a run ends: how long it continues after the last intervention, usually and at most,
-//! and which unfinished work keeps it going.
+//! Decides when a run ends. A run continues for a while after the last intervention. Unfinished
+//! work keeps it going longer, up to a limit.
 //!
-//! Raft's heartbeats never stop, so the simulator cannot wait until it has nothing left to process.
-//! It treats replication and publishing to the event stream as background activity, which does not
-//! keep a run going. But a run must not end while such work can still finish, nor wait for work
-//! that a crash or a partition blocks. This module tells the two cases apart from the nodes' state.
+//! Raft's heartbeats never stop, so the simulator never runs out of events. This file instead looks
+//! for unfinished work in the nodes' state, such as entries to replicate or publish. Work that a
+//! crash or a partition blocks does not count.
 
 use super::algorithm::Line;
 use super::state::{Node, Role, Server, Stream, Subscription};
@@ -12,9 +11,9 @@ use super::voters::Voters;
 use super::{Raft, Replication};
 use crate::sim::{NodeId, Span, World};
 
-/// Upper bound on the wait for unfinished work, as a multiple of `usual_wait`. A client keeps a run
-/// going for 20 retries, and `usual_wait` covers one retry. So this bound outlasts all 20.
-const LONGEST_WAIT: u64 = 30;
+/// The longest wait for unfinished work, as a multiple of `usual_wait`. It must outlast a client's
+/// 20 retries, each of which fits into one `usual_wait`.
+const LONGEST_WAIT_FACTOR: u64 = 30;
 
 /// Whether both nodes are running and can exchange messages.
 pub(super) fn connected(world: &World<Raft>, a: NodeId, b: NodeId) -> bool {
@@ -48,7 +47,7 @@ impl Raft {
     /// Returns the longest time after the last intervention for which background work keeps a run
     /// going.
     pub(super) fn longest_wait(&self) -> Span {
-        Span(self.usual_wait().0 * LONGEST_WAIT)
+        Span(self.usual_wait().0 * LONGEST_WAIT_FACTOR)
     }
 
     /// Returns the time from the last intervention to the end of the run, or `None` while work can
@@ -107,9 +106,8 @@ impl Raft {
         self.servers().any(is_busy) || self.can_deliver(world, stream)
     }
 
-    /// Whether the leader can still publish a transition (a change of the machine's status). The
-    /// leader must have applied a transition that the event stream lacks, and must be able to reach
-    /// the stream.
+    /// Whether the leader has applied a change of the machine's status that it can still publish to
+    /// the event stream.
     fn can_publish(
         &self,
         world: &World<Raft>,

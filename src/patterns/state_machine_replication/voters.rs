@@ -78,9 +78,8 @@ pub struct HashIfSet<T>(pub T);
 impl<T: Default + PartialEq + Hash> Hash for HashIfSet<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         if self.0 == T::default() {
-            // Write an empty slice. Most hashers ignore that, but the one of the parallel search
-            // does not. Without it, the fields (unset, x) and (x, unset) would hash alike there,
-            // and the search would take two states for one.
+            // Mark the unset field, or the parallel search would take the states (unset, x) and (x,
+            // unset) for one. Its hasher notices an empty slice, which most hashers ignore.
             state.write(&[]);
         } else {
             self.0.hash(state);

@@ -1,6 +1,5 @@
-//! Test helpers that check a pattern's pseudocode against its engine. Every line must be executed
-//! by some run. Every rule (a line that the learner can switch off) must be needed: switching it
-//! off must violate a guarantee.
+//! Test helpers that check a pattern's pseudocode against its engine. Some run must execute each
+//! line. Switching off any rule must violate a guarantee.
 
 use super::{link, property_status, run, values};
 use crate::lesson::algorithm::Named;
@@ -46,8 +45,8 @@ pub(crate) fn every_rule_is_needed<L: Lesson>(rules: &[Rule]) {
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
-/// Checks that the model checker finds a counterexample of the declared length for each rule that
-/// has a check, and that the counterexample can be opened as a run.
+/// Runs each rule's model check, if it has one. The counterexample must have the declared length
+/// and must open as a run.
 #[track_caller]
 pub(crate) fn shortest_runs_are_found<L: Lesson>(rules: &[Rule]) {
     let mut problems = Vec::new();

@@ -30,11 +30,13 @@
 //! its decision to backups. A backup can then take over, so the participants need not wait for the
 //! coordinator: see [`replicas`].
 //!
-//! The model is simplified. Each participant has one account, which is locked as a whole. There is
-//! no read-only optimization, so an audit (which adds up all balances) runs as a full transaction,
-//! although it changes nothing. Participants never truncate their logs. Deadlocks are resolved only
-//! by the coordinator's timeout for votes. A saga has one coordinator, and every step of the saga
-//! can be undone.
+//! The model is simplified:
+//!
+//! - Each participant has one account, which is locked as a whole.
+//! - There is no read-only optimization. Even an audit of the balances is a full transaction.
+//! - Participants never truncate their logs.
+//! - Only the coordinator's timeout for votes resolves deadlocks.
+//! - A saga has one coordinator, and each of its steps can be undone.
 //!
 //! This file connects the other files to the lab:
 //!
@@ -253,10 +255,10 @@ impl Lesson for TwoPhaseCommit {
     /// as soon as it is decided.
     fn milestone(&self, note: &Note) -> Option<Milestone> {
         let op = |tx: &Tx| OpId { at: COORDINATOR, number: tx.0 };
-        let presumes = self.variant == Variant::PresumedAbort;
+        let is_presumed_abort = self.variant == Variant::PresumedAbort;
         match note {
             Note::Begun { tx, .. } => Some(Milestone::Begins(op(tx))),
-            Note::Verdict { tx, decision: Decision::Abort, .. } if presumes => {
+            Note::Verdict { tx, decision: Decision::Abort, .. } if is_presumed_abort => {
                 Some(Milestone::Completes(op(tx)))
             }
             Note::Ended { tx, .. } | Note::Denied { tx } => Some(Milestone::Completes(op(tx))),

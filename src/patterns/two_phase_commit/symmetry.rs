@@ -2,9 +2,9 @@
 //! that differ only by a renaming of those participants (symmetry reduction).
 //!
 //! Participants are interchangeable if every transaction changes their balances by the same amount.
-//! The checker does not need to rename participants inside log records and messages. Records and
-//! messages mention nodes only in a transaction's list of changes and in its list of peers.
-//! Swapping two interchangeable participants leaves those lists the same.
+//!
+//! Log records and messages need no renaming. They name participants only in a transaction's lists
+//! of changes and peers, which a swap leaves the same.
 
 use super::abort_reasons::{ReasonFlaw, UnjustifiedAbort};
 use super::coordinator::Transaction;

@@ -37,23 +37,23 @@ settings! {
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
         /// The mean one-way message delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(5))), |it: &Values| it.span("delay");
-        /// The rule that the `mistake` setting deliberately leaves out. That setting dates from the
-        /// first release, and `off` is the general way to disable a rule.
+        /// The legacy way to switch off a rule, kept for old links. `off` replaces it.
         mistake: Mistake = Param::mistake::<Mistake>(), |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
     }
     so {
-        /// Maximum number of gossip rounds for which a run continues when nothing but gossip is
-        /// left to do. It is high enough for the servers to converge even after an unlucky series
-        /// of lost messages, so it cuts off only runs that cannot converge.
+        /// Maximum number of gossip rounds once nothing else is left to do. It ends runs whose
+        /// servers cannot converge, and is high enough to outlast an unlucky series of lost
+        /// messages.
         rounds: u32 = rounds;
     }
 }
 
-/// Returns the limit on gossip rounds: 40, plus 8 per percentage point of message loss (`loss` is
-/// in tenths of a percent). This allows for 50% loss in each direction, and for a slow server that
-/// gossips ten times less often.
+/// Returns the limit on gossip rounds. Servers must have time to converge even if half of all
+/// messages are lost, or if one server gossips ten times less often.
+///
+/// Each percent of loss adds 8 rounds. `loss` is in tenths of a percent, hence the division by 10.
 fn rounds(values: &Values) -> u32 {
     const BASE_ROUNDS: u32 = 40;
     BASE_ROUNDS + 8 * values.count("loss").div_ceil(10)
@@ -95,7 +95,7 @@ choice! {
 }
 
 choice! {
-    /// A deliberately omitted rule. The `off` setting is the general way to disable a rule.
+    /// A rule that the legacy `mistake` setting switches off. New links use `off`.
     pub enum Mistake with MISTAKE {
         None = "none";
         CompareBySum = "compare-by-sum";

@@ -6,10 +6,10 @@ use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statem
 
 pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
-/// For each guarantee: its id, the sentence for a run that violates it, and the sentence for a run
-/// without a violation. `met` is the exception: it is a goal, so its two sentences say that the
-/// goal was reached and that it was not. The list starts with the violations that a user would
-/// notice most directly.
+/// Each row has a guarantee's id, the sentence if it is violated, and the sentence if it holds. The
+/// most noticeable violations come first.
+///
+/// `met` is a goal, so its sentences mean "reached" and "not reached".
 const GUARANTEES: &[Statement] = &[
     statement(
         "complete",

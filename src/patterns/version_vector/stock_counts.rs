@@ -2,14 +2,12 @@
 //! person counts the items on the shelves. The guarantees take the result as the true stock at that
 //! moment. `writes.rs` handles the command that enters a count.
 //!
-//! A warehouse stores a stock count as a movement (a change in stock), like a delivery or a
-//! shipment. The movement's size is the counted stock minus the stock that results from all
-//! movements in the warehouse's own record.
+//! A *movement* is a change in stock, such as a delivery. A stock count is stored as a movement
+//! too. If the record's movements give 100 and the count finds 77, the warehouse stores −23.
 //!
-//! This movement merges correctly only if the record already included every earlier write. If the
-//! record missed a write, the shelves still reflect that write, so the merge applies it twice. For
-//! example, suppose that the records say 100 and two warehouses concurrently count 77. Each stores
-//! −23, and the merge gives 54.
+//! That is correct only if the record includes every earlier write. Otherwise, a later merge
+//! applies the missed change twice. If two warehouses concurrently count 77, each stores −23, and
+//! the merge gives 54.
 
 use super::message::{ShownStock, StoredWrite, WriteKind};
 use crate::sim::{Dot, OpId, SortedMap, SortedSet};
@@ -23,8 +21,7 @@ pub(super) struct StockCount {
     /// The movements that the counted stock already reflects: all that happened before the stock
     /// count, and the correction that the stock count itself stored.
     pub included: SortedMap<Dot, i64>,
-    /// The movements in `included` that were unknown to the warehouse that made the count, each as
-    /// (write id, change in stock).
+    /// The movements in `included` that the counting warehouse had not heard of.
     pub missed: Vec<(Dot, i64)>,
     /// The write requests that clerks had sent before the stock count, but that no warehouse had
     /// stored yet.

@@ -31,8 +31,8 @@ pub struct Warehouse {
     pub record: Record,
     /// Write counter: the number of writes that this warehouse has coordinated. Stored on disk.
     pub counted: u64,
-    /// Request counter: the number of writes requested at this warehouse itself, not through a
-    /// clerk. It provides their operation ids. Stored on disk.
+    /// Number of writes requested here directly, without a clerk. Used to generate their operation
+    /// ids. Stored on disk.
     pub asked: u32,
     /// Deduplication table: the dot of each clerk's write that this warehouse has stored, by
     /// request id. Stored on disk.

@@ -16,10 +16,9 @@ pub(super) struct PropertyMonitor<'l, L: Lesson> {
     lesson: &'l L,
     properties: Vec<Property<L>>,
     pub(super) verdicts: Vec<Verdict>,
-    /// Whether a violation has been left unreported, because a message in flight might still
-    /// restore the property. Losing that message would make the violation final. So once this flag
-    /// is set, properties with `Scope::World` are also checked after events that change no node,
-    /// such as a loss.
+    /// Whether a violation was held back because a message in flight might repair it. Losing that
+    /// message makes the violation final. So from then on, even events that change no node are
+    /// checked.
     has_deferred: Cell<bool>,
 }
 

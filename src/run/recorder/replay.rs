@@ -22,9 +22,9 @@ use crate::sim::world::{Event, Outcome, Status, World};
 use std::cell::RefCell;
 
 /// Minimum number of events between key frames.
-const KEY_FRAME_INTERVAL: usize = 128;
-/// A large cluster has large key frames, so it stores them less often. Its interval is this many
-/// events times the number of nodes, if that exceeds `KEY_FRAME_INTERVAL`.
+const KEY_FRAME_INTERVAL_MIN: usize = 128;
+/// Events between key frames, per node. A large cluster has large key frames, so it stores them
+/// less often.
 const KEY_FRAME_INTERVAL_PER_NODE: usize = 5;
 
 /// The data for replay: key frames, and every event with its time and its random draws.
@@ -73,18 +73,18 @@ impl<L: Lesson> Replay<L> {
     fn seek(&self, recent: &mut Vec<(usize, World<L>)>, at: usize) {
         let at = at.min(self.log.len() - 1);
         let frame = at / key_frame_interval(&self.key_frames[0]);
-        let key = frame * key_frame_interval(&self.key_frames[0]);
+        let key_frame_event = frame * key_frame_interval(&self.key_frames[0]);
         let found = recent.iter().position(|(event, _)| *event == at);
         // If a cached state lies between the key frame and `at`, start from that state. It leaves
         // fewer events to replay.
-        let nearer = || recent.iter().position(|(event, _)| (key..at).contains(event));
+        let nearer = || recent.iter().position(|(event, _)| (key_frame_event..at).contains(event));
         let (mut event, mut world) = match found.or_else(nearer) {
             Some(index) => recent.remove(index),
             None => {
                 if recent.len() > 1 {
                     recent.remove(0);
                 }
-                (key, self.key_frames[frame].clone())
+                (key_frame_event, self.key_frames[frame].clone())
             }
         };
         while event < at {
@@ -130,7 +130,7 @@ impl<L: Lesson> Replay<L> {
 }
 
 fn key_frame_interval<L: Lesson>(world: &World<L>) -> usize {
-    KEY_FRAME_INTERVAL.max(KEY_FRAME_INTERVAL_PER_NODE * world.slots().len())
+    KEY_FRAME_INTERVAL_MIN.max(KEY_FRAME_INTERVAL_PER_NODE * world.slots().len())
 }
 
 /// A cursor that replays a run forward, one event at a time.

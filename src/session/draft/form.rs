@@ -76,9 +76,8 @@ pub struct GoalRow {
 }
 
 impl GoalRow {
-    /// Creates a row whose subject is not used in `rows`. The goal is to break the most important
-    /// unused guarantee. If there is none, the goal is a lower bound on the first unused metric. If
-    /// there is no such metric either, the subject is empty.
+    /// Suggests a goal that `rows` do not cover yet. Prefers breaking a guarantee, the most
+    /// important first, over a lower bound on a metric. If all are taken, the subject is empty.
     pub fn unused(rows: &[GoalRow], trace: &Trace) -> GoalRow {
         let kinds = [GoalKind::Break, GoalKind::Least];
         let of_kind = |kind: GoalKind| {

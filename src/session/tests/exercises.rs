@@ -61,8 +61,8 @@ fn the_result_of_a_solution_is_ahead_until_the_guarantee_breaks() {
     assert!(!solved.update(&catalog(), Action::Go(event)).is_before_result());
 }
 
-/// The settings form selects a default value by removing the parameter from the link. An exercise
-/// may start with another value, so there the default must be written into the link.
+/// Choosing a setting's default normally removes it from the link. In an exercise, that would bring
+/// back the exercise's own starting value. So the default must be written out.
 #[test]
 fn the_default_of_a_setting_can_solve_an_exercise() {
     let catalog = catalog();

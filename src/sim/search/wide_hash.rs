@@ -1,11 +1,10 @@
 //! Computes the 128-bit hash by which the threads of a parallel search identify states. Using a
 //! hash in place of the state is known as hash compaction.
 //!
-//! A collision is unlikely. The main risk comes from messages in flight: a state's hash includes
-//! only each message's cached 64-bit hash, not the message's content. Even so, among 10,000
-//! different messages, the probability that any two have the same 64-bit hash is below 10⁻¹¹. This
-//! estimate assumes that `Hash` feeds the hasher different data for different values, as a derived
-//! `Hash` does.
+//! A collision is unlikely. The weakest point is that each message in flight contributes only its
+//! cached 64-bit hash. Among 10,000 different messages, the chance of a collision is still below
+//! 10⁻¹¹. This assumes that different values feed the hasher different data, as with a derived
+//! `Hash`.
 
 use std::hash::{Hash, Hasher};
 

@@ -1,6 +1,5 @@
-//! Draws the flag labeled "the run changes here" in the space-time diagram. The flag marks the
-//! first event at which the current run differs from the run that it is compared with, such as the
-//! one before the user's last change.
+//! Draws the flag "the run changes here" in the space-time diagram. When two runs are compared,
+//! such as before and after the user's last change, it marks the first event that differs.
 
 use super::layout::{Plot, RAIL};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};

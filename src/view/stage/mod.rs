@@ -1,6 +1,6 @@
-//! Displays a scene: the picture that a pattern draws of its run at one event. This file highlights
-//! the items that the story mentions, or else the node at which the event happens. It also picks
-//! the moment shown on the pattern's poster on the home page.
+//! Prepares a scene for display. A scene is a pattern's picture of one event. Whatever the story
+//! mentions is highlighted, and by default the event's node. Also picks the moment that the
+//! pattern's poster shows on the home page.
 //!
 //! Each pattern draws its scenes. This module adds what all patterns share: highlighting, message
 //! placement, animation and SVG output.

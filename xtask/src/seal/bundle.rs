@@ -1,5 +1,6 @@
-//! Speeds up the first load by joining the page's scripts into one file and its style sheets,
-//! except `drawing.css`, into another. Each is named after its hash, and the styles are preloaded.
+//! Speeds up the first load by bundling. The page's scripts become one file. Its style sheets
+//! become another, except for `drawing.css`. Each bundle is named after its hash, and the styles
+//! are preloaded.
 //!
 //! Chrome does not scan ahead for files to load if a page has a Content Security Policy in a
 //! `<meta>` tag, as this page does. Each separate script would therefore cost a round trip before

@@ -12,9 +12,8 @@ use yew::prelude::*;
 const CONTRADICTIONS_SHOWN: usize = 4;
 
 impl Pane {
-    /// Lists the importer's notes: contradictions in the log, and remarks such as lines that could
-    /// not be used. Relies on the contradictions coming first among the notes. `at` is this pane's
-    /// index.
+    /// Renders the box for the pane with index `at`. Contradictions must come first in the
+    /// execution's notes.
     pub(super) fn notes(&self, send: &Callback<Msg>, at: usize) -> Html {
         let notes = &self.execution.notes;
         let item = |note: &Note| {

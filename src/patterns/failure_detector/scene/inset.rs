@@ -1,6 +1,6 @@
-//! The inset (detail panel) that shows how the monitor judges one service. It has a conclusion,
-//! such as "Timed out, declared dead", below a picture: the bars that grow toward a timeout, the
-//! last chapter's comparison of three φ thresholds, or the bell curve from `curve.rs`.
+//! The inset: a detail panel that shows how the monitor judges one service. It has a picture and a
+//! conclusion, such as "Timed out, declared dead". The picture is a bell curve, bars that grow
+//! toward a timeout, or a comparison of three φ thresholds. `curve.rs` draws the bell curve.
 
 use super::fleet::Fleet;
 use super::labels::{caption, label, seconds};
@@ -23,9 +23,8 @@ const ODDS_PHI_MAX: f64 = 9.5;
 /// The first wording that fits is shown.
 type Conclusion = (Vec<String>, Color);
 
-/// Returns the inset for the service in `row`. In the narrow layout, the inset is a single line. If
-/// `brief` (a short explanation from the story) is given, that line shows it instead of the
-/// service.
+/// Returns the inset for the service in `row`. In the narrow layout it is a single line, which the
+/// story can replace with the text in `brief`.
 pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> Item {
     let (frame, service) = (fleet.layout.inset, name(row.id));
     let plot = frame.part(14.0, 30.0, frame.width - 28.0, frame.height - 60.0);
@@ -179,9 +178,8 @@ fn timeout_bars(fleet: &Fleet<'_>, view: &MonitorView<'_>, gap: Option<Span>, pl
         .child(Item::new("limit", plot).shapes([line, text]).backdrop())
 }
 
-/// Predicts how long a paused service will have been silent when its next heartbeat arrives,
-/// assuming that it is not replaced. Returns `None` unless the `THRESHOLDS` cue is set, the service
-/// is suspected, and the scheduled end of its garbage collection has not passed.
+/// Predicts the full silence of a service that is paused for garbage collection, if it is not
+/// replaced. Returns `None` unless the service is suspected and the `THRESHOLDS` cue is set.
 fn expected_silence(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>) -> Option<Span> {
     let Fleet { shot, detector, .. } = fleet;
     if !shot.has_cue(cue::THRESHOLDS) || view.watch.level != Level::Suspected {
@@ -197,9 +195,8 @@ fn expected_silence(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>) ->
     Some(Span(view.silence.0 + left + detector.delay.0))
 }
 
-/// Returns three bars, each of which shows the silence that one threshold tolerates: a low
-/// threshold, the configured one and a high one. A line marks `next_gap`, the silence after which
-/// the service's next heartbeat would arrive.
+/// Returns bars for the silence that a low, the configured and a high threshold each tolerate. A
+/// line marks when the next heartbeat would arrive.
 fn threshold_bars(fleet: &Fleet<'_>, view: &MonitorView<'_>, next_gap: Span, plot: Rect) -> Item {
     let configured = fleet.detector.threshold();
     let limit = |phi: f64| fleet.detector.crossing(&view.watch.gaps, phi);

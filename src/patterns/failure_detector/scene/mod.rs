@@ -1,5 +1,5 @@
-//! The pattern's two scenes (`fleet` for the φ accrual detector and `group` for SWIM), and the cues
-//! with which a chapter asks a scene to show something extra.
+//! Chooses the scene to draw: `fleet` for the φ accrual detector, or `group` for SWIM. Also lists
+//! the cues with which a chapter asks a scene to show something extra.
 
 mod curve;
 mod explanation;
@@ -62,7 +62,7 @@ const INSET: &str = "inset";
 
 type DetectorShot<'s> = Shot<'s, FailureDetector>;
 
-/// The label (such as "crashed"), color and pictogram for the state of a node that is not working.
+/// The label, color and pictogram of a node that is not working, such as a crashed one.
 type Outage = (&'static str, Color, Sign);
 
 /// Draws the scene, or returns `None` if the nodes do not fit into `room`.

@@ -40,9 +40,10 @@ pub fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>) -> Ve
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
-/// Returns up to two theoretical values, each only if its formula applies. One is the mean number
-/// of periods from the scripted crash to the first probe of the crashed member. The other is the
-/// percentage of probes that fail due to message loss.
+/// Returns these theoretical values, where their formulas apply:
+///
+/// - The mean number of periods until the crashed member is first probed.
+/// - The percentage of probes that fail due to message loss.
 pub fn expected(protocol: &FailureDetector) -> Vec<Theory> {
     let members = u32::from(protocol.swim.members);
     let (mean, source) = match protocol.swim.probe {

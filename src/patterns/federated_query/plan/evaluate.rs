@@ -3,9 +3,9 @@
 //! A plan is a tree of operators. A [`Cursor`] runs them one at a time, each after its inputs. It
 //! keeps every operator's complete output, which the page shows when the user clicks the operator.
 //!
-//! A long query must not block a frame, so [`Cursor::advance`] returns after about a given number
-//! of rows (its budget). For example, it can pause a join after 4,200 of 10,000 rows. The scans
-//! that feed the join are then done, and a sort of its output has not started.
+//! A long query must not freeze the page, so [`Cursor::advance`] processes only about `budget` rows
+//! per call. It can pause in the middle of an operator, such as after 4,200 of a join's 10,000
+//! rows.
 
 use super::logical::Plan;
 use super::operator::{Operator, Rows};

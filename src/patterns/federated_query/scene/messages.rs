@@ -17,8 +17,8 @@ use crate::sim::{NodeId, Span};
 pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let (lesson, layout) = (ctx.lesson, &ctx.layout);
     let attempts = ctx.timeline.as_ref().map_or(&[][..], |timeline| &timeline.attempts);
-    // Adds the track from `from` to `to`. It is always drawn if `to` is the `usual` receiver. Any
-    // other track is drawn only if it is cut, carries a message, or was used by the current query.
+    // The track to the `usual` receiver is always drawn. Any other track is drawn only if it is
+    // cut, carries a message, or was used by the current query.
     let mut add = |from: NodeId, to: NodeId, usual: Option<NodeId>| {
         let key = format!("track-{}-{}", from.0, to.0);
         let mut ends = ctx.deliveries.iter().map(|(_, sent)| [sent.from, sent.to]);
@@ -36,8 +36,8 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     for source in lesson.all_sources() {
         let node = |number| lesson.replica(source, number);
         for number in 0..lesson.replicas {
-            // Every replica is a usual receiver. The primary (number 0) is one only if it has no
-            // replicas.
+            // Always draw the tracks to the replicas. If there are none, always draw the track to
+            // the primary, which is number 0.
             add(ENGINE, node(number), Some(node(number.max(1).min(lesson.replicas - 1))));
         }
         if lesson.is_feed(source) && lesson.is_sellable() {
@@ -114,8 +114,8 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
         let content = CapsuleContent::new(label, short);
         match sent.message {
             Message::Sold { .. } => scene.send(*delivery, track, content),
-            // A cut connection from a primary to a replica is marked with a cross. Do not draw an
-            // update that would cover this cross, which already shows that the update is lost.
+            // Hide an update that would cover the cross on a cut connection. The cross already
+            // shows that the update is lost.
             Message::Replicate { .. }
                 if ctx.shot.is_cut(sent.from, sent.to)
                     && (delivery.progress == Progress::Lost || !ctx.layout.is_stacked()) => {}

@@ -88,8 +88,8 @@ pub(super) fn add_stale_tags<'s>(
     shown: Option<&ShownResult<'s>>,
     scene: &mut Scene,
 ) {
-    // Hide the tags while a message travels between the manager and the engine. These two nodes
-    // have the lowest ids, so `max` identifies their messages.
+    // Hide the tags while a message travels between the manager and the engine. Only the manager
+    // has a lower id than `ENGINE`.
     let is_track_busy = ctx.deliveries.iter().any(|(delivery, sent)| {
         sent.from.max(sent.to) == ENGINE && delivery.progress != Progress::Arrived
     });

@@ -1,6 +1,6 @@
-//! Triggers for the story parts about prices: a jump, an update that a replica misses, a result
-//! with old prices, and the manager's sale. The freshness bound that the story suggests after a
-//! costly sale is computed here.
+//! Decides when the story narrates a price jump, a replica's missed update, a result with old
+//! prices, or a sale of shares. After a costly sale, it suggests a freshness bound: a maximum age
+//! for prices.
 
 use super::results::result_caption;
 use super::{Now, note, received_result};
@@ -95,16 +95,17 @@ fn preventing_bound(now: &Now, result: &Answer) -> Option<Span> {
     let next = *history.version(source, u32::MAX).get(read.version as usize)?;
     // The rows must have been read from a replica for this query. Rows that the engine had before
     // the query arrived came from the cache.
-    let read_for_it =
+    let is_replica_read =
         now.protocol.replica_of(read.from) > 0 && read.received_at >= result.started_at;
     // A bound helps only if the replica reports the true age of its data, and rejects sub-queries
     // when the data is too old. Both of these rules must therefore be on.
     let rules = Lines::from(Line::RejectOld).with(Line::TimeAtSource.into());
     let is_enforced = !broken_rules(now.protocol).meets(rules);
-    let bounded = now.protocol.cut == Moment::Latest && !history.skewed && is_enforced;
+    let would_bound_apply = now.protocol.cut == Moment::Latest && !history.skewed && is_enforced;
     let tenth = 100_000;
     let age = Span(result.started_at.since(read.as_of).0 / tenth * tenth);
-    (read_for_it && bounded && next.at <= result.started_at && age > Span(0)).then_some(age)
+    (is_replica_read && would_bound_apply && next.at <= result.started_at && age > Span(0))
+        .then_some(age)
 }
 
 /// Narrates a replica receiving the updates that it had missed.

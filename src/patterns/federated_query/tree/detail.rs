@@ -1,5 +1,6 @@
-//! Builds the view that opens when the user clicks an operator in the **Plan** panel: its SQL, its
-//! status, and its first 12 output rows, each with its sources and the age of its data.
+//! Builds the view that opens when the user clicks an operator in the **Plan** panel. It shows the
+//! operator's SQL, status and first 12 output rows. Each row names its sources and the age of its
+//! data.
 
 use super::{FlatOperator, View, memo};
 use crate::lesson::Switch;
@@ -103,8 +104,8 @@ impl View<'_> {
         }
     }
 
-    /// Returns whether sub-query `part` still waits for another one, whose rows supply the keys
-    /// that `part` looks up (a bind join).
+    /// Returns whether this sub-query still waits for its lookup keys. In a bind join, another
+    /// sub-query's rows supply them.
     fn awaits_keys(&self, part: u32) -> bool {
         let suppliers = &self.protocol.split.parts[part as usize].depends_on;
         suppliers.iter().any(|at| !self.sub_queries[usize::from(*at)].is_closed())

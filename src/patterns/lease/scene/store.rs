@@ -1,6 +1,6 @@
-//! Draws the store with its price, and the gate in front of it that stands for the fencing token
-//! check. Includes the gate's sign ("highest token seen"), the "No fencing" warning, and the label
-//! for an accepted or rejected write.
+//! Draws the store with its price. A gate in front of it stands for the fencing token check, and
+//! its sign shows the "highest token seen". Also draws the "No fencing" warning, and the label for
+//! an accepted or rejected write.
 
 use super::labels::{Remark, amount, bold, fitting};
 use super::{SceneContext, cue};

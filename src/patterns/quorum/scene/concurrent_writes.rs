@@ -15,9 +15,9 @@ use crate::sim::NodeId;
 /// The allergy that Doctor 2 records.
 const LATER_VALUE: &str = "latex";
 
-/// Turns the latest write and read in `requests` into two confirmed writes. The earlier write is
-/// acknowledged by the first W clinics, and the later one by the last W, where W is the size of the
-/// write quorum. Returns the patient record as the later write leaves it.
+/// Turns the latest write and read in `requests` into two confirmed writes. The first clinics form
+/// the earlier write's quorum, and the last clinics form the later one's. Returns the patient
+/// record after both writes.
 pub(super) fn apply(requests: &mut Requests, clinic_count: u16) -> Option<Copy> {
     let (earlier, later) = (requests.write.as_mut()?, requests.read.as_mut()?);
     let version = Version { clinic: clinic_count, ..earlier.version? };

@@ -49,7 +49,7 @@ pub(super) struct Request {
 pub(super) struct Requests {
     pub(super) write: Option<Request>,
     pub(super) read: Option<Request>,
-    /// The second-to-last read, if it began after the latest write began and has been answered.
+    /// The second-to-last read, if it has been answered and started later than `write`.
     pub(super) earlier_read: Option<Request>,
     /// The clinics that read repair has reached since the latest write began.
     pub(super) repaired: Vec<NodeId>,

@@ -81,9 +81,8 @@ impl Oracle {
 
     fn read(&mut self, op: OpId, value: &str) {
         let began = self.invocations[&op].0;
-        // The event at which the write of the returned value was confirmed. For the initial record,
-        // that is event 0. For an unconfirmed write it is `None`: such a write may take effect at
-        // any time, so returning it is never wrong.
+        // When the returned value was confirmed. The initial record counts as confirmed at event 0.
+        // An unconfirmed write may take effect at any time, so returning it is never wrong.
         let confirmed_at = match value {
             "none" => Some(0),
             _ => self.writes.get(value).and_then(|(_, confirmed)| *confirmed),

@@ -39,8 +39,8 @@ pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
             // apart, each is drawn above its receiver.
             scene.deliver(flight, track.resting_before_end(48.0), content);
         } else if matches!(sent.message, Message::Handoff { .. } | Message::Ack { .. }) {
-            // Handoffs and their ACKs travel along the same line below the nodes. While in flight,
-            // each is drawn below its sender, so that the messages do not swap places.
+            // Handoffs and their ACKs share one line below the nodes. Draw each below its sender,
+            // so that their left-to-right order stays that of the nodes.
             let distance = track.length() - if view.layout.is_narrow() { 32.0 } else { 56.0 };
             scene.deliver(flight, track.resting_before_end(distance), content);
         } else {
@@ -49,9 +49,11 @@ pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
     }
 }
 
-/// Adds the tracks from the app server to each node in the map, and between nodes with an
-/// unfinished handoff. The coordinator's tracks, to the app server and to the nodes that it waits
-/// for, appear only while they are cut.
+/// Adds the tracks on which messages travel:
+///
+/// - From the app server to each node in the map.
+/// - Between nodes with an unfinished handoff.
+/// - From the coordinator, but only to show a cut connection that it needs.
 fn add_tracks(view: &View<'_>, scene: &mut Scene) {
     let world = view.shot.world;
     let mut pairs: Vec<(NodeId, NodeId)> = view.map.nodes.iter().map(|id| (APP, id)).collect();

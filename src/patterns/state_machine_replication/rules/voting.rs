@@ -60,7 +60,7 @@ pub enum LeaderContact {
     Leader,
     /// The voter has not heard from a leader.
     Nobody,
-    /// The voter restarted less than that timeout ago, and has forgotten what it heard before.
+    /// The voter has just restarted, so it may have heard from a leader and forgotten it.
     Forgotten,
 }
 
@@ -109,10 +109,9 @@ pub enum Refusal {
 /// Decides whether `voter` grants a vote. The error is the first applicable reason, in the order of
 /// [`Refusal`].
 ///
-/// Terms, votes and logs are compared as in Figure 2 of the paper. A voter in an earlier term is
-/// treated as if it had moved to the candidate's term, which clears its vote. For a PreVote, the
-/// result only says what the voter would do. A voter that has heard from a leader recently, or has
-/// just restarted, refuses every request for a later term and every PreVote.
+/// Follows Figure 2 of the Raft paper. A vote cast in an earlier term does not prevent a new one.
+///
+/// Leader stickiness (`Voter::hears`) applies only to PreVotes and to requests for a later term.
 pub fn vote(voter: &Voter, candidacy: &Candidacy) -> Result<(), Refusal> {
     if candidacy.term < voter.term {
         return Err(Refusal::OldTerm);

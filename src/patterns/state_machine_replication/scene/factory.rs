@@ -1,6 +1,6 @@
-//! Draws the factory machine, with its gears and an icon for each of its states, and the sensors.
-//! Each sensor shows its last request, how often it has sent it, and an hourglass while it waits
-//! for the reply.
+//! Draws the factory machine and its sensors. The machine has gears, and an icon for each state. A
+//! sensor shows its last request and the number of tries. An hourglass means that it is waiting for
+//! the reply.
 
 use super::SceneContext;
 use super::factory_state::{Condition, FactoryState};
@@ -104,8 +104,6 @@ pub(super) fn condition_label(key: &str, frame: Rect, condition: Condition) -> I
         .shapes(icon.into_iter().filter(|_| has_sign))
 }
 
-/// Draws a sensor with its last request, the number of times it has sent that request, and an
-/// hourglass while it waits for the reply.
 fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     let id = ctx.raft.sensor(number);
     let (request, outage) =

@@ -284,8 +284,7 @@ pub mod broken {
         format!("{} adds {}, which has not copied any of the log", node(who), node(new))
     }
 
-    /// Describes an unsafe lease read: `who` serves it as leader of `term`, although `other` was
-    /// elected for the `later` term.
+    /// Describes a leader that serves a read under its lease after a successor was elected.
     pub fn reads_alone((who, term): (NodeId, u32), (other, later): (NodeId, u32)) -> String {
         format!(
             "{} answers a read by the lease of term {term}, and {} was elected for term {later}",

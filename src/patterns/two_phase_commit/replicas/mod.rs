@@ -7,8 +7,8 @@
 //! has it on disk. After the coordinator fails, a backup can therefore find and announce any
 //! decision that may have been made.
 //!
-//! Each attempt to decide has a number, its *ballot*. Ballot 0 belongs to the coordinator, and
-//! needs no phase 1 (the request for promises). Normally, a commit therefore takes two steps:
+//! Each attempt to decide has a number, its *ballot*. The coordinator owns ballot 0, so it can skip
+//! the first phase of Paxos. A normal commit takes two steps:
 //!
 //! 1. The coordinator proposes COMMIT to the backups, in an ACCEPT message.
 //! 2. The backups reply ACCEPTED. The commit point is reached once a majority has accepted. The
@@ -55,8 +55,8 @@ pub struct Backup {
     pub boot: Boot,
     /// The write-ahead log.
     pub log: Log,
-    /// The proposer state of each transaction whose decision a participant has requested but this
-    /// backup does not know yet. This state is only in memory.
+    /// The transactions that a participant has asked about and whose decision this backup does not
+    /// know yet. Kept only in memory.
     pub leads: SortedMap<Tx, Proposer>,
 }
 

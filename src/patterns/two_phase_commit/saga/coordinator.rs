@@ -1,7 +1,7 @@
 //! The coordinator of a saga. It runs a transfer's steps one at a time, debits first. Credited
-//! money stays pending (not spendable) until all steps are done and the coordinator releases it. If
-//! a step is rejected or times out, the coordinator undoes (compensates) the steps in reverse
-//! order. It also resends requests and resumes after a restart.
+//! money stays pending until all steps are done, and is then released for spending. If a step is
+//! rejected or times out, the coordinator undoes the steps in reverse order (compensation). It also
+//! resends requests and resumes after a restart.
 
 use crate::lesson::algorithm::SECOND_OCCURRENCE;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
@@ -45,9 +45,8 @@ impl Coordinator {
 }
 
 impl TwoPhaseCommit {
-    /// Writes the BEGIN record, which lists all steps, and starts the first step only once the
-    /// record is on disk. After a debit, the money is in no account, and only this record says
-    /// where it must go.
+    /// Logs all steps in a BEGIN record. The first step waits until the record is on disk: debited
+    /// money is in no account, and only this record says where it must go.
     pub(crate) fn plan_steps(
         &self,
         coordinator: &mut Coordinator,

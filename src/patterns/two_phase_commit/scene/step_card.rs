@@ -1,6 +1,6 @@
 //! Draws a card that names the current step of the protocol, such as "Phase 1: prepare".
 //!
-//! A card appears only when the story asks for it by setting one of the flags (cues) below.
+//! A card appears only when the story asks for it with one of the cues below.
 
 use super::SceneContext;
 use crate::draw::text::{MIN_SIZE, first_fitting};

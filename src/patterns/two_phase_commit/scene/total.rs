@@ -62,9 +62,10 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     item.children(bar(ctx, frame.part(12.0, 36.0, frame.width - 24.0, 24.0)))
 }
 
-/// Returns the bar's segments: one per account, then the money in transit, then the lost money. One
-/// node may have committed a transfer that other nodes have only prepared. The accounts of those
-/// other nodes are drawn with the change already applied, and with a dashed outline.
+/// Returns the bar's segments: one per account, then the money in transit, then the lost money.
+///
+/// Once any node has committed a transfer, its prepared changes count as applied. An account that
+/// has yet to apply its change is dashed.
 fn segments(ctx: &SceneContext<'_>) -> Vec<Segment> {
     let (lesson, world) = (ctx.lesson, ctx.shot.world);
     let banks: Vec<_> = lesson.banks().map(|id| (id, bank_state(lesson, world, id))).collect();

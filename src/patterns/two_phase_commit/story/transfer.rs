@@ -140,8 +140,7 @@ pub(super) fn vote_outcome_answer(now: &Now) -> Option<usize> {
     })
 }
 
-/// Returns the transaction for which a yes vote has just reached the coordinator, if the
-/// coordinator now has a yes from every participant.
+/// Returns the transaction whose last yes vote has just reached the coordinator.
 fn last_yes(now: &Now) -> Option<Tx> {
     let (_, to, message) = now.arrived()?;
     let Message::Yes { tx, .. } = message else { return None };
@@ -158,16 +157,18 @@ pub(super) fn waits_for_disk(now: &Now) -> bool {
 
 pub(super) fn commit_moment_answer(now: &Now) -> Option<usize> {
     const ON_DISK: usize = 0;
-    let by_disk = |tx: Tx| {
+    let answer_if_disk_first = |tx: Tx| {
         let mut others =
             tx_history(now, tx)?.decisions.iter().filter(|(who, _)| **who != COORDINATOR);
         others.all(|(_, decision)| *decision != Decision::Commit).then_some(ON_DISK)
     };
     let narrated = find_note(now, |_, note| match note {
-        Note::Verdict { tx, decision: Decision::Commit, .. } => forced(now).and(by_disk(*tx)),
+        Note::Verdict { tx, decision: Decision::Commit, .. } => {
+            forced(now).and(answer_if_disk_first(*tx))
+        }
         _ => None,
     });
-    narrated.or_else(|| by_disk(committed_during_crash(now)?))
+    narrated.or_else(|| answer_if_disk_first(committed_during_crash(now)?))
 }
 
 pub(super) fn commit_point(now: &Now) -> Option<String> {
@@ -232,8 +233,9 @@ pub(super) fn abort(now: &Now) -> Option<String> {
         // A restarted coordinator emits no `Verdict` note for a presumed abort, so narrate the
         // abort when a participant applies it.
         Note::Applied { tx, decision: Decision::Abort, why, .. } if *why != Why::OwnWill => {
-            let silent = now.world.node(COORDINATOR).coordinator()?.decision(*tx).is_none();
-            let presumed = *why == Why::Told(COORDINATOR) && silent;
+            let has_no_decision =
+                now.world.node(COORDINATOR).coordinator()?.decision(*tx).is_none();
+            let presumed = *why == Why::Told(COORDINATOR) && has_no_decision;
             Some(text::aborts(who, name_form(now, *tx), *why, presumed, committed_at(now, *tx)))
         }
         _ => None,

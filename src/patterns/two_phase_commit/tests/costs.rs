@@ -53,8 +53,8 @@ fn claim_11_a_commit_costs_what_the_literature_says() {
     assert_eq!(run(link("three-phase-cost")).costs.messages, 12);
 }
 
-/// Node 1 has insufficient funds. With n participants, the messages are n PREPARE, n votes, and
-/// ABORT to the n − 1 that voted yes. In the basic protocol, those also acknowledge.
+/// Node 1 has insufficient funds and votes no. All n participants get PREPARE and vote. The n − 1
+/// yes voters then get ABORT, which they acknowledge only in the basic protocol.
 #[test]
 fn claim_11_an_abort_is_cheap_with_presumed_abort() {
     for n in 2..=6_u64 {

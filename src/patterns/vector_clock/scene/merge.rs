@@ -224,9 +224,8 @@ impl<'s> ComparisonPanel<'_, 's> {
         self.sentence(&wordings)
     }
 
-    /// Shows the sum of the two like counts under `merge=add`, either as one heart per like or in
-    /// digits. Hearts are used only if they fit, the server's own copy has at least one click, and
-    /// each copy's count equals the number of clicks in its vector.
+    /// Shows the sum of the two like counts under `merge=add`, as one heart per like. Falls back to
+    /// digits if the hearts do not fit, do not match the counts, or are all on the received side.
     fn addition(&self) -> Vec<Item> {
         let Comparison { had: own_count, count, .. } = *self.comparison;
         let (layout, frame) = (&self.ctx.layout, self.frame);

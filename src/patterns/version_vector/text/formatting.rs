@@ -1,6 +1,6 @@
 //! Phrases that several texts share, such as "ships 40 items", "60 or 130" and shortened lists of
-//! versions. Also words the correct stock, and the explanation of why a stock count made a delivery
-//! or shipment apply twice.
+//! versions. One phrase states the correct stock. Another explains why a delivery or shipment
+//! applied twice after a stock count.
 //!
 //! A *movement* is a delivery or a shipment. In a *stock count*, a person counts the items on the
 //! shelves.

@@ -55,9 +55,8 @@ fn random_faults(seed: u64, loss: &[&str]) -> (String, u64) {
     (query, members)
 }
 
-/// No guarantee is violated in 1,200 random runs. To be sure that this means something, over 300 of
-/// the runs must contain a crash and last long enough to judge `LEARN`, the guarantee that all
-/// members learn of a crash.
+/// No guarantee is violated in 1,200 random runs. In over 300 of them, a member must crash and the
+/// others must learn of it. Otherwise the test could pass without checking anything.
 #[test]
 fn guarantees_hold_under_random_faults() {
     let (mut checked, mut deaths) = (0, 0);

@@ -135,7 +135,8 @@ pub fn suspect(who: NodeId, about: NodeId, time: Span, audience: Audience) -> St
     )
 }
 
-/// Describes how `who` learns that `by` also suspects `about`. `by` may be `who` itself.
+/// Describes a second suspicion of the same member. `by` raised it, and `who` learns of it. These
+/// two may be the same member.
 pub fn second_suspicion(who: NodeId, by: NodeId, about: NodeId, left: Span) -> String {
     let about = member(about);
     let found = if who == by {
@@ -221,7 +222,7 @@ pub fn pause(who: NodeId) -> String {
     )
 }
 
-/// Describes a refutation. `ack_clears_suspicion` is true only if a rule is switched off.
+/// Describes how a suspect refutes the suspicion by raising its incarnation.
 pub fn refutes(who: NodeId, of: Incarnation, ack_clears_suspicion: bool) -> String {
     let why = if ack_clears_suspicion {
         ""

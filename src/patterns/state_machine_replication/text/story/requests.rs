@@ -79,8 +79,8 @@ pub enum AppendOutcome {
     AtOnce,
 }
 
-/// Narrates that the leader `who` appends the request `action` at `index`. It sends the entry to
-/// `receivers`. `others` is the number of servers besides the leader.
+/// Narrates that the leader appends a request and sends the entry on. `others` is the number of
+/// servers besides the leader.
 pub fn appends(
     who: NodeId,
     (action, index): (Action, u32),
@@ -317,9 +317,8 @@ pub fn lease(who: NodeId, until: LocalTime) -> String {
     )
 }
 
-/// Narrates that the former leader `who` answers a read under its lease, although `leader` has
-/// taken over. `ppm` is the rate of the former leader's clock, where 1,000,000 is the true rate.
-/// `status` is the machine's status on the new leader.
+/// Narrates that a former leader answers a read under its lease. `ppm` is its clock's rate, where
+/// 1,000,000 is the true rate. `status` is the machine's status on the new leader.
 pub fn late_lease(
     (who, ppm): (NodeId, u32),
     (leader, term): (NodeId, u32),
@@ -337,8 +336,8 @@ pub fn late_lease(
     )
 }
 
-/// Narrates that the client `who` got two conflicting replies to one request. `first` and `then`
-/// are the parts of the replies that differ. The second reply came from node `by`.
+/// Narrates that a client got two conflicting replies to one request. `by` is the sender of the
+/// second reply.
 pub fn two_answers(who: &str, first: &str, by: NodeId, then: &str) -> String {
     format!(
         "{who} asked once and got two answers. The first was “{first}”, and {} says “{then}”. \

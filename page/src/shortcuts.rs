@@ -1,13 +1,16 @@
-//! The keyboard shortcuts for playback, selection, the cut (a snapshot line), clocks, undo and
-//! redo, and the help dialog's list of all keys. A key that a focused field or button needs is not
-//! treated as a shortcut. The diagram's keys (+, −, 0, T) are in `diagram/shortcuts.rs`, and the
-//! presenter's are in `present.rs`.
+//! The keyboard shortcuts for playback, selection, clocks, undo, redo and the cut (a snapshot
+//! line). Also holds the help dialog's list of all keys. A key that a focused field or button needs
+//! is not treated as a shortcut.
 //!
 //! Every action can be reached by keyboard, either through a shortcut or with the Tab key.
 //!
-//! Some other keys are also handled by the feature that uses them. `story/question.rs` handles the
-//! keys that answer a question. `header.rs` handles the key that starts presentation mode, and
-//! `help.rs` handles `?`.
+//! Some features handle their own keys:
+//!
+//! - `diagram/shortcuts.rs`: +, −, 0 and T
+//! - `header.rs`: the key that starts presentation mode
+//! - `present.rs`: the presenter's keys
+//! - `story/question.rs`: the keys that answer a question
+//! - `help.rs`: `?`
 
 use crate::browser::window;
 use gloo_timers::callback::Timeout;
@@ -210,12 +213,12 @@ fn unclaimed_key(event: &KeyboardEvent) -> Option<String> {
     }
     let key = event.key();
     let is_pointer_focus = || is_inside(event, &format!("[{POINTER_FOCUS}]"));
-    let pressed = is_inside(event, "button, a, summary, [role=button]") && !is_pointer_focus();
-    let presses = key == " " && (pressed || is_inside(event, "[type=checkbox]"));
+    let is_on_button = is_inside(event, "button, a, summary, [role=button]") && !is_pointer_focus();
+    let activates_control = key == " " && (is_on_button || is_inside(event, "[type=checkbox]"));
     const TAKEN: &str = "input:not([type=checkbox]), select, textarea, dialog[open], \
                          [role=dialog], [role=menu]";
     let taken = is_inside(event, TAKEN);
-    (!presses && !taken).then_some(key)
+    (!activates_control && !taken).then_some(key)
 }
 
 /// Whether the event's target or one of its ancestors matches the selector.

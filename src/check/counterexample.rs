@@ -5,10 +5,9 @@
 //! message. A path says only in which order things happen. A link must say when they happen, with a
 //! list of timed interventions.
 //!
-//! The table below shows each move of a path beside the intervention that it becomes. An
-//! intervention starts with its time, and `A-B.1` names the first message from A to B. An
-//! intervention on a message, such as a delay, can have the time 0, and then takes effect when the
-//! message is sent. In the link, the interventions are joined by `~`.
+//! The table below shows how moves become interventions. Each intervention starts with its time.
+//! `A-B.1` is the first message from A to B. A delay at time 0 takes effect when its message is
+//! sent. In the link, the interventions are joined by `~`.
 //!
 //! ```text
 //! move in the path                intervention in the link
@@ -29,9 +28,9 @@
 //! If postponing fails, timers and fsyncs are allowed to happen early, so the run may deviate from
 //! the path.
 //!
-//! Paths from the timed checker (`TimedChecker`) are simpler. That checker advances time in steps
-//! called ticks, so its paths already respect the timers, and nothing is postponed. The moves are
-//! then only microseconds apart, which keeps the moves within one tick in order.
+//! Paths from `TimedChecker` need no postponing. That checker advances time in ticks, so its paths
+//! already respect the timers. Moves within one tick are placed microseconds apart, to keep their
+//! order.
 //!
 //! Messages are known only once they are sent, so the link is built one move at a time. To add a
 //! delivery, the builder runs the link so far, finds the message, and sets its arrival time. The
@@ -142,8 +141,8 @@ struct LinkBuilder<'d> {
     step_us: u64,
 }
 
-/// Returns the intervention that postpones events of `kind`, as `(verb, [slow, restore])`. The
-/// argument `slow` slows the disk or clock down, and `restore` undoes that.
+/// Returns the intervention that postpones events of `kind`: its verb and two alternative
+/// arguments. The first slows the disk or clock down, and the second restores its speed.
 fn slowdown(kind: RecordKind) -> (&'static str, [&'static str; 2]) {
     match kind {
         RecordKind::Forced => ("disk", ["10s", "normal"]),

@@ -1,6 +1,6 @@
-//! An exercise's goals (`goal=`): break a guarantee, keep one, or keep a metric within a bound.
-//! Parses and checks them, and words both the task ("Make a run in which …") and the feedback on a
-//! missed goal ("but the task needs at least 2").
+//! An exercise's goals: break a guarantee, keep one, or keep a metric within a bound. Parses them
+//! from `goal=` and checks them. Also writes the task, as in "Make a run in which …", and the
+//! feedback, as in "but the task needs at least 2".
 //!
 //! A goal has one of four forms. Its second part names a guarantee or a metric of the pattern:
 //!

@@ -15,7 +15,7 @@ pub struct Direction {
     /// The short names, such as "A", of the nodes that the story's text mentions, in order of
     /// mention.
     pub named: Vec<&'static str>,
-    /// The number of an event. Messages that were lost after that event stay visible in the scene.
-    /// With `None`, a lost message is visible only at the event in which it is lost.
+    /// Messages that were lost after this event stay visible in the scene. With `None`, a lost
+    /// message is visible only at the event in which it is lost.
     pub losses_after: Option<u32>,
 }

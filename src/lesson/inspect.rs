@@ -1,5 +1,5 @@
-//! The types in which a pattern describes a node's state for its card and the inspector: rows,
-//! cells, pictures, and tones (statuses such as good or bad, shown as colors). Comparing two cards
+//! The types that describe a node's state for its card and the inspector: rows, cells, pictures and
+//! tones. A tone is a status, such as good or bad, that is shown as a color. Comparing two cards
 //! gives the rows and cells that changed.
 //!
 //! None of the types contains markup.
@@ -47,9 +47,8 @@ pub struct Lasting {
     /// Short labels of the state's parallel branches, such as concurrent versions. The diagram
     /// draws them as a fork in the node's lane. If empty, the state is drawn as a bar.
     pub strands: Vec<String>,
-    /// The simulated time at which the state expires, assuming that the node's clock keeps its rate
-    /// and nothing intervenes. It is global time, not a reading of the node's clock. `None` for a
-    /// state that does not expire.
+    /// The expected expiry time, if the state expires. It is in global time, not on the node's
+    /// clock. It assumes that the clock keeps its rate and nothing intervenes.
     pub until: Option<Time>,
     /// The name of the resource, such as "the lease", if at most one node should hold it at a time.
     pub sole: Option<&'static str>,
@@ -127,9 +126,8 @@ pub fn has_groups(cells: &[Cell]) -> bool {
 pub struct Mark {
     /// The name, such as "commit". Marks with the same name are drawn alike.
     pub name: String,
-    /// The short name of the node that the mark describes, such as "B" for a follower. Empty if the
-    /// mark describes the node that owns the row. In that case, the mark covers every cell up to
-    /// its position, as a commit index does.
+    /// The node that the mark is about, such as "B" in "match of B". Empty for a node's own mark,
+    /// such as its commit index. A node's own mark covers every cell up to its position.
     pub whose: String,
     /// The position in the pattern's own terms, such as a log index.
     pub value: String,
@@ -139,8 +137,7 @@ pub struct Mark {
 }
 
 impl Mark {
-    /// Creates a mark that describes the node that owns the row. It is at the cell with the 1-based
-    /// index `at`, and is displayed as `value`.
+    /// Creates a node's own mark, such as its commit index. `at` is the cell's 1-based index.
     pub fn new(name: &str, value: impl ToString, at: u32) -> Mark {
         Mark { name: name.to_string(), whose: String::new(), value: value.to_string(), at }
     }
@@ -305,7 +302,7 @@ pub enum Picture {
     },
     /// Data that a node stores for others.
     Data {
-        /// A one-word description of the data, such as "positions".
+        /// A short label for the data, such as "positions" or a price.
         value: String,
         /// The age of the data, such as "up to date" or "2 s old".
         about: String,

@@ -23,7 +23,7 @@ pub const fn phrase(id: &'static str, title: &'static str, text: &'static str) -
     Phrase { id, title, text }
 }
 
-/// A run in which a prediction question has a different answer than in the story.
+/// A run that is offered after a wrong prediction. In this run, the learner's answer is right.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct AlternateAnswer {
     /// The id of the story part that asks the question.

@@ -1,6 +1,6 @@
-//! The chapters of a story, for patterns that draw their own scene: the link that opens each
-//! chapter, its narration and questions, how long its highlights last, and the `[[word]]` markup
-//! that colors a word.
+//! The chapters of a story, for patterns that draw their own scene. A chapter has a link, a
+//! narration and questions. This file also decides how long highlights last, and parses the
+//! `[[word]]` markup that colors a word.
 //!
 //! A chapter is one fixed link, so its run is always the same. Each step of its narration, called a
 //! part, can therefore be tied to an event number.

@@ -131,9 +131,8 @@ pub(super) fn ends_with_text(link: &str) -> bool {
         .is_some_and(|intervention| may_have_free_text(&intervention))
 }
 
-/// Returns the start and end offsets of each separator between two interventions in `text`, which
-/// is already decoded. If the original list had a literal `~` (`has_literal_tilde`), nothing inside
-/// free text counts as a separator.
+/// Returns the byte range of each separator between interventions in the decoded `text`. If the
+/// original list had a literal `~`, nothing inside free text counts as a separator.
 fn separators(text: &str, has_literal_tilde: bool) -> Vec<(usize, usize)> {
     let mut all = Vec::new();
     let mut in_free_text = may_have_free_text(text);

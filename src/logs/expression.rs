@@ -1,7 +1,9 @@
 //! Reads a log with a regular expression that matches one event. The expression is entered under
 //! "How to read it", or is the file's first line. This module also suggests an expression, previews
-//! the first matches, and reports a missing capture group or a lack of matches. By default, a line
-//! `=== name ===` separates the executions (recorded runs) in a file.
+//! the first matches, and reports a missing capture group or a lack of matches.
+//!
+//! A file can hold several recorded runs, called executions. By default, a line `=== name ===`
+//! separates them.
 //!
 //! Expressions use JavaScript syntax, as in the log viewer ShiViz. This module does not run them
 //! itself. It gives the caller a [`Search`] to run, and converts the matches that come back into

@@ -17,8 +17,8 @@ use super::time_slices::{checkpoint, yield_now};
 use crate::lesson::pluralize;
 use crate::sim::sorted::{sort_by, sort_by_key};
 
-/// Maximum number of sends with the same key (message ID or content) that are compared with each
-/// receipt. If there are more, the messages are paired in chronological order.
+/// Maximum number of sends that a receipt is compared with. If more sends share its ID or content,
+/// the messages are paired in chronological order.
 const SENDS_MAX: usize = 64;
 
 /// The result of pairing. The lists of events hold entry indexes.
@@ -205,17 +205,16 @@ impl Pairs {
     /// events are processed in bursts. A burst ends as soon as it has as many receipts as sends.
     fn add_in_order(&mut self, events: &[&Mention<'_>]) {
         let (mut sends, mut receipts) = (Vec::<&Mention<'_>>::new(), Vec::<&Mention<'_>>::new());
-        // The previous burst's send, and the hosts that have received it. It is set only if that
-        // burst had a single send. Such a send may be a broadcast, so receipts at further hosts can
-        // still belong to it.
-        let mut last: Option<(&Mention<'_>, Vec<u32>)> = None;
+        // A burst with a single send may be a broadcast, so later receipts can still belong to it.
+        // Remember that send, and the hosts that have received it.
+        let mut broadcast: Option<(&Mention<'_>, Vec<u32>)> = None;
         for (at, event) in events.iter().copied().enumerate() {
             if event.role == Role::Send {
                 sends.push(event);
                 continue;
             }
             if sends.is_empty() {
-                match &mut last {
+                match &mut broadcast {
                     Some((send, hosts))
                         if send.can_reach(event) && !hosts.contains(&event.host) =>
                     {
@@ -237,7 +236,7 @@ impl Pairs {
             }
             let is_one_channel = sends.iter().all(|it| it.host == sends[0].host)
                 && receipts.iter().all(|it| it.host == event.host);
-            last = (sends.len() == 1).then(|| (sends[0], vec![event.host]));
+            broadcast = (sends.len() == 1).then(|| (sends[0], vec![event.host]));
             for (send, receipt) in sends.drain(..).zip(receipts.drain(..)) {
                 if is_one_channel && send.can_reach(receipt) {
                     self.by_order += usize::from(self.add_arrow(send, receipt));

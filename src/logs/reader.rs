@@ -61,8 +61,7 @@ struct Mailbox {
     answer: Option<Result<Found, String>>,
 }
 
-/// An incremental reader of log files. Several files are merged into one execution if they fit
-/// together.
+/// An incremental reader of log files. `merge_files.rs` decides how several files are combined.
 pub struct LogReader {
     work: Pin<Box<dyn Future<Output = Result<Log, String>>>>,
     mailbox: Rc<RefCell<Mailbox>>,

@@ -1,6 +1,5 @@
-//! Implements `--serve`, a web server that hosts the lab, for example in an offline classroom.
-//! Opens the socket and its listen queue, on port 8080 of the loopback interface unless the user
-//! gives another port or address.
+//! Implements `--serve`, a web server that hosts the lab, for example in an offline classroom. This
+//! file opens the socket and sizes its listen queue. The default is port 8080 on loopback.
 
 mod build_page;
 mod connections;

@@ -33,7 +33,7 @@ impl Embed {
 }
 
 impl Session {
-    /// Returns the panel to show beside the run if the page is embedded, or `None` if it is not.
+    /// Returns the embed mode, or `None` if the page is not embedded.
     pub fn embed(&self) -> Option<Embed> {
         let word = self.link.embed.as_deref()?;
         Embed::WORDS.iter().find(|(known, _)| *known == word).map(|(_, part)| *part)

@@ -111,8 +111,8 @@ impl Session {
         if chosen { self.speed } else { next.speed }
     }
 
-    /// Returns the extra time for reading the current event's caption. It is 0 outside the story
-    /// (see `follows`), or if playback stops at this event anyway.
+    /// Returns the extra time for reading the current event's caption. It is 0 if the reader is not
+    /// following the story, or if playback stops at this event anyway.
     fn reading_ms(&self) -> f64 {
         if self.follows() && !self.stops_at(self.cursor) {
             caption_ms(&self.trace, self.cursor) * self.pace.reading_fraction

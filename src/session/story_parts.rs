@@ -25,9 +25,9 @@ impl Session {
         beats
     }
 
-    /// Whether the page may show that `part` does not occur in this run. To avoid a spoiler, it
-    /// waits until the run has ended, or until the story has reached a later part and no question
-    /// is open.
+    /// Whether the page may reveal that `part` does not occur in this run. Doing so early would be
+    /// a spoiler. It is allowed at the end of the run. It is also allowed after a later part has
+    /// occurred, unless a question is open.
     pub fn missed(&self, part: &NarratedPart) -> bool {
         let is_at_end = self.cursor == self.trace.last();
         let past = |other: &NarratedPart| {

@@ -64,9 +64,8 @@ pub struct Operation<C, A> {
 pub enum Verdict {
     /// Some sequential order explains every answer.
     Linearizable,
-    /// The history is not linearizable. Holds the indices of the operations in a minimal
-    /// counterexample. These operations have no valid order, no matter when or whether the others
-    /// took effect. If any one of them is removed, the remaining ones have a valid order, unless
+    /// The history is not linearizable. Holds the indices of some operations that have no valid
+    /// order, no matter when or whether the others took effect. This set is minimal, unless
     /// minimizing ran out of steps.
     Not(Vec<usize>),
     /// The search reached its step limit without a result.
@@ -244,9 +243,10 @@ impl<M: Model> Search<'_, M> {
 }
 
 /// Looks for a small set of operations that is not linearizable, in at most `steps_left` steps.
+///
 /// First removes operations one at a time to get a minimal set. A different set may be smaller
-/// still, so it then tries all smaller subsets of the history, in order of increasing size. Gives
-/// up at the first size for which there are more than `SUBSETS_MAX` sets to try.
+/// still, so it then tries every subset of size 1, 2 and so on. Gives up at the first size that has
+/// more than `SUBSETS_MAX` subsets.
 fn minimize<M: Model>(model: &M, history: &History<M>, mut steps_left: u32) -> Vec<usize> {
     let mut broken =
         |kept: &[bool]| is_linearizable(model, history, kept, &mut steps_left) == Some(false);

@@ -9,10 +9,9 @@ use std::cell::Cell;
 
 /// Interchangeable nodes, and the functions that rename them in a protocol's state.
 ///
-/// Nodes are interchangeable under two conditions. First, renaming them before a move (one step of
-/// the checker, such as a delivery) must give the same states as renaming them after the move.
-/// Second, no property may depend on their names. For example, a protocol that breaks ties by node
-/// id has no interchangeable nodes.
+/// Nodes are interchangeable under two conditions. First, it must not matter whether they are
+/// renamed before or after a step, such as a delivery. Second, no property may depend on their
+/// names. For example, a protocol that breaks ties by node id has no interchangeable nodes.
 ///
 /// Each function must pass every node id in its value to the [`Renaming`].
 pub struct Symmetry<P: Protocol> {

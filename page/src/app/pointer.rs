@@ -1,8 +1,8 @@
 //! Listens for the start and end of a drag anywhere on the page. Releasing a key or committing a
 //! field's value also counts as an end.
 //!
-//! `Address` uses this to record a whole drag, such as that of a slider, as one entry in the
-//! browser's history. It also updates the address bar as soon as the drag ends.
+//! This lets `Address` record a whole slider drag as one entry in the browser's history, and update
+//! the address bar as soon as the drag ends.
 
 use crate::browser::window;
 use wasm_bindgen::JsCast;

@@ -1,6 +1,7 @@
-//! Grades one row of the class list, and remarks on links to the wrong exercise or worksheet.
-//! Withholds points from a worksheet hand-in that was made for a classmate's student ID or, with
-//! `--student`, for any other ID. `points.rs` awards the points for each answer.
+//! Grades one row of the class list, and remarks on links to the wrong exercise or worksheet. A
+//! worksheet hand-in gets no points if it was made for a classmate's student ID. With `--student`,
+//! every ID but the given one counts as a classmate's. `points.rs` awards the points for each
+//! answer.
 //!
 //! A row is called an entry, and can contain two kinds of link. One kind solves a single exercise,
 //! and the other holds the answers to a whole worksheet.

@@ -87,11 +87,15 @@ impl HandIn {
             let key = key.unwrap_or_else(|| format!("\n{}", self.line));
             return Identity { key, is_claimed: claimed.is_some(), id: claimed };
         }
-        // Without an ID column, look for the ID in the text beside the link. The candidates are, in
-        // order: the first word with a digit, the first email address, and the whole text. Later
-        // numbers and addresses are ignored, because they may be part of a student's comment. If
-        // the text has no number and no address, each of its words is a candidate too. A candidate
-        // that matches the link's claim is preferred.
+        // Without an ID column, look for the ID in the text beside the link. Prefer a candidate
+        // that matches the link's claim. Otherwise take the first valid one:
+        //
+        // 1. the first word with a digit
+        // 2. the first email address
+        // 3. the whole text
+        // 4. each word, if the text has no number and no address
+        //
+        // Later numbers and addresses are ignored, because they may be part of a student's comment.
         let name = words.join(" ");
         let address = words.iter().copied().find(|word| word.contains('@'));
         let number =

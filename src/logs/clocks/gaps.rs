@@ -1,6 +1,5 @@
-//! Reports events that are missing or duplicated in a log. A host's own count in its vector clock
-//! numbers its events, so a missing event shows up as a skipped count, and a duplicated event as a
-//! repeated one.
+//! Reports events that are missing or duplicated in a log. A host's own entry in its vector clock
+//! numbers its events. So the counts 1, 2, 4 reveal a missing event, and 1, 2, 2 a duplicate.
 
 use super::EdgeFinder;
 use crate::logs::entry::excerpt;

@@ -10,9 +10,8 @@ use crate::sim::sorted::{SortedSet, sort_by_key};
 
 /// Adds 1 to all counts of each host that numbers its events from 0.
 ///
-/// Does nothing if every clock lists every host, because in such clocks 0 means "no event seen". A
-/// count of 0 can stand for an event only if a clock omits the hosts that its owner has not heard
-/// from.
+/// Does nothing if every clock lists every host. Such clocks need 0 to mean "no event seen", so it
+/// cannot be an event's number.
 pub(in crate::logs) fn count_from_one(entries: &mut [Entry], hosts: &Hosts, notes: &mut Notes) {
     if entries.iter().flat_map(|entry| &entry.clock).all(|clock| clock.len() >= hosts.count) {
         return;

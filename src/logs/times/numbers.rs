@@ -39,22 +39,22 @@ pub(super) fn number(text: &str) -> Option<i128> {
     Some(if text.starts_with('-') { -value } else { value })
 }
 
-/// Converts a parsed number (which is multiplied by 10^9) to nanoseconds. `unit` is the length of
-/// its unit in nanoseconds. Returns `None` on overflow.
+/// Converts a result of `number()` to nanoseconds. `unit` is the length of its unit in nanoseconds.
+/// Returns `None` on overflow.
 pub(super) fn scale(number: i128, unit: i64) -> Option<i64> {
     (number.checked_mul(unit.into())? / i128::from(SECOND)).try_into().ok()
 }
 
-/// Returns the unit (s, ms, µs or ns, as its length in nanoseconds) that makes `number` a Unix time
-/// between 2001 and 2096, if there is one.
+/// Finds the unit that makes `number` a Unix time between 2001 and 2096. Tries s, ms, µs and ns,
+/// and returns the unit's length in nanoseconds.
 pub(super) fn epoch_unit(number: i128) -> Option<i64> {
     let is_recent = |ns: i64| (SECOND * SECOND..4 * SECOND * SECOND).contains(&ns);
     [SECOND, 1_000_000, 1_000, 1].into_iter().find(|it| scale(number, *it).is_some_and(is_recent))
 }
 
-/// Guesses the unit of the numbers that are written without one, and returns its length in
-/// nanoseconds. Returns `None` if there are no such numbers, or if all are Unix times, whose units
-/// are detected one by one.
+/// Guesses one unit for all numbers that lack one, and returns its length in nanoseconds. Returns
+/// `None` if there are no such numbers. Also returns `None` if all are Unix times, because each
+/// then gets its own unit.
 pub(super) fn common_unit(
     values: &[Value],
     texts: &[(u32, &str)],

@@ -106,8 +106,7 @@ pub(super) const PRESETS: &[Preset] = &[
     BUILDER.broken("one-moment", "mistake=moments&latency=constant"),
 ];
 
-/// The parameter sweeps: latency by number of sources, bytes transferred by table size with and
-/// without pushdown, age of the data by cache TTL, and throughput by number of workers.
+/// The parameter sweeps. Each varies one setting, such as the number of sources, and plots metrics.
 pub(super) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "sources",

@@ -18,9 +18,8 @@ use super::text::broken;
 use std::rc::Rc;
 
 impl Federation {
-    /// Returns the query's tables as a single database would hold them. `versions(source)` gives
-    /// the price updates to apply to a source. If `absent(source, table)` is true, that source's
-    /// rows of that table are left out.
+    /// Returns the query's tables as a single database would hold them. `versions` returns the
+    /// price updates to apply to a source. `absent` says which of a source's tables to leave out.
     fn central_snapshot(
         &self,
         versions: impl Fn(u8) -> Vec<Tick>,

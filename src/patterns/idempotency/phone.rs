@@ -1,6 +1,6 @@
 //! The client: an app on a customer's phone. It sends a payment request with an idempotency key,
-//! and retries after each timeout until it receives “Paid” or gives up. The exponential backoff,
-//! with its cap and jitter, and the start time of scripted purchases are set here.
+//! and retries after each timeout until it receives “Paid” or gives up. Retries can use capped
+//! exponential backoff with jitter. The start time of scripted purchases is set here too.
 
 use super::Idempotency;
 use super::algorithm::Line;

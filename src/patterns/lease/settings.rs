@@ -57,8 +57,7 @@ settings! {
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
         /// The mean one-way network delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(20))), |it: &Values| it.span("delay");
-        /// A rule to switch off, given by the name that links from the first release use. `off` is
-        /// the general form.
+        /// The legacy way to switch off a rule, kept so that old links work. `off` replaces it.
         mistake: Mistake = Param::mistake::<Mistake>().when(leased).offering(is_applicable),
             |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
@@ -86,8 +85,8 @@ fn is_applicable(values: &Values, mistake: &str) -> bool {
     }
 }
 
-/// Returns a percentage of the duration setting `id`, which must be declared before any setting
-/// that is computed from it.
+/// Returns a percentage of the duration setting `id`. A setting can depend only on those that are
+/// declared before it.
 fn percent_of(values: &Values, id: &str, percent: u64) -> Span {
     Span((values.span(id).0 * percent / 100).max(1))
 }
@@ -150,8 +149,7 @@ choice! {
 }
 
 choice! {
-    /// A rule to switch off, as named in the first release. The more general `off` setting can
-    /// switch off any rule.
+    /// A value of the legacy `mistake` setting, which switches off one rule. `off` replaces it.
     pub enum Mistake with MISTAKE {
         None = "none";
         FromAnswer = "from-answer";

@@ -95,8 +95,8 @@ impl Lease {
         }
     }
 
-    /// Applies a write, unless fencing rejects its token, or the same or a later update from its
-    /// sender has already been applied.
+    /// Applies a write, unless fencing rejects its token. A duplicate or out-of-order write is
+    /// acknowledged but not applied.
     fn apply_write(
         &self,
         store: &mut Store,

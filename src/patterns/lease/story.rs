@@ -1,6 +1,6 @@
-//! The narration of any run that is not a chapter, such as an experiment: which event triggers each
-//! story part, and which question the part asks. The wording is in `text/story.rs`, and the answers
-//! are in `story_questions.rs`.
+//! The narration outside the three chapters, for example in an experiment. Decides which event
+//! triggers each story part, and which question the part asks. The wording is in `text/story.rs`,
+//! and the answers are in `story_questions.rs`.
 //!
 //! A part is a short caption. It depends only on what happens in the run, not on the story's
 //! scripted commands and faults, so it can narrate any run.
@@ -198,9 +198,9 @@ fn as_write(envelope: &Envelope<Lease>) -> Option<(NodeId, u32, i64)> {
 }
 
 fn old_token(now: &Now) -> Option<String> {
-    let after = |token| now.world.history().holders.newer_than(token);
+    let newer_holder = |token| now.world.history().holders.newer_than(token);
     let sent = now.step.sent.iter().filter_map(|id| as_write(&now.flights[*id as usize]));
-    let old = |write: (NodeId, u32, i64)| Some((write, after(write.1)?));
+    let old = |write: (NodeId, u32, i64)| Some((write, newer_holder(write.1)?));
     if let Some((write, later)) = sent.filter_map(old).next() {
         return Some(text::sends_old_token(write, later));
     }
@@ -227,13 +227,13 @@ fn has_received_above(now: &Now, old: u32) -> bool {
 }
 
 fn late_write(now: &Now) -> Option<String> {
-    let after = |token| now.world.history().holders.newer_than(token);
+    let newer_holder = |token| now.world.history().holders.newer_than(token);
     let decided = now.notes().find_map(|(_, note)| match note {
         Note::Rejected { op, price, token, highest } if *token > 0 => {
             Some(text::late_write_rejected((op.at, *token, *price), *highest))
         }
         Note::Accepted { op, price, token } if *token > 0 => {
-            let later = after(*token)?;
+            let later = newer_holder(*token)?;
             // Blame the missing fencing check only if a higher token had reached the store.
             // Otherwise fencing would not have stopped the write either.
             let policy = has_received_above(now, *token).then(|| now.protocol.token_policy());
@@ -245,7 +245,7 @@ fn late_write(now: &Now) -> Option<String> {
         let Some((from, _, Message::Write { token, price, .. })) = now.arrived() else {
             return None;
         };
-        after(*token).filter(|_| *token > 0)?;
+        newer_holder(*token).filter(|_| *token > 0)?;
         Some(text::late_write_again((from, *token, *price)))
     })
 }

@@ -14,8 +14,8 @@ use crate::lesson::AlternateAnswer;
 use crate::patterns::kit::tables::when;
 use crate::sim::Envelope;
 
-/// Runs in which a question has a different answer than in the default story. Each entry holds the
-/// id of the story part that asks, the index of the answer, and a link that opens at the question.
+/// The runs that are offered after a wrong answer. Each entry has the story part that asks, the
+/// answer that is right in that run, and a link that opens at the question.
 pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("holds", 1, "off=one-at-a-time&at=2"),
     when("update", 1, "coordination=none&at=1"),

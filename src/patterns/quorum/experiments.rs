@@ -1,8 +1,7 @@
-//! The experiments (prepared runs) and sweeps, with their links, values, plots and numbers of
-//! seeds. Also the defaults for **Compare settings** and **Many runs**. Titles and hints are in
+//! The quorum pattern's experiments and sweeps. An experiment is a link to a run that demonstrates
+//! one behavior. A sweep varies one setting, and plots the results over many seeds. The defaults
+//! for **Compare settings** and **Many runs** are here too. Titles and hints are in
 //! `text/experiments.rs`.
-//!
-//! An experiment demonstrates one behavior. A sweep varies one setting over many seeds.
 
 use super::text::{self, EXPERIMENTS};
 use crate::lesson::phrase::phrase_by_id;

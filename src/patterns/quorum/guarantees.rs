@@ -68,8 +68,7 @@ fn has_anti_entropy(quorum: &Quorum) -> Result<(), String> {
     quorum.anti_entropy.map(|_| ()).ok_or_else(|| unless::NO_ANTI_ENTROPY.to_string())
 }
 
-/// Returns the reason why freshness is not guaranteed in this run, if a write got its timestamp
-/// from a skewed clock. Returns `None` for all other guarantees.
+/// Excuses `FRESH` if a write got its timestamp from a skewed clock, and returns the reason.
 ///
 /// Two writes are ordered only by their timestamps, unless writes first query a read quorum. So a
 /// skewed clock can make the later write lose.
@@ -98,8 +97,8 @@ fn newest(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     Err(broken::newest((op.at, entry.began_at), copy, newest))
 }
 
-/// Returns the confirmed versions that an up-to-date copy must cover (hold or supersede). Under
-/// last-writer-wins this is only the highest one, since a copy that covers it covers all others.
+/// Returns the confirmed versions that an up-to-date copy must hold or supersede. Under
+/// last-writer-wins, it is enough to check the highest one.
 pub(super) fn required_versions(
     quorum: &Quorum,
     world: &World<Quorum>,

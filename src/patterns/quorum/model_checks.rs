@@ -1,6 +1,6 @@
-//! The model checks that **All orderings** offers, each with its settings, its bounds, and the
-//! expected number of states or length of the counterexample. Their titles are in
-//! `text/guarantees.rs`.
+//! The model checks that **All orderings** offers. The last argument of each is its expected
+//! result: the number of states for `holds`, or the length of the counterexample for `breaks`. The
+//! titles are in `text/guarantees.rs`.
 
 use super::guarantees::{DURABLE, FRESH, LINEARIZABLE};
 use super::text::check;

@@ -30,11 +30,11 @@ pub enum Note {
         /// The replies received so far, with their senders.
         heard: Vec<(NodeId, Copy)>,
     },
-    /// Timeout: an operation received too few replies, and `had` is their number. `sent` is true if
-    /// it had already sent a copy to the replicas, which may therefore have stored it.
+    /// An operation timed out with too few replies. `had` is the number of replies. `sent` says
+    /// whether a copy had already gone to the replicas, which may then have stored it.
     Refused { op: OpId, ask: OpKind, had: u16, needs: u16, sent: bool },
-    /// Read repair found that the replica `owner` replied with the stale copy `had`. The
-    /// coordinator sends `newest` to that replica.
+    /// Read repair sends the newest copy to a stale replica. `owner` is that replica, and `had` is
+    /// the copy that it replied with.
     Stale { owner: NodeId, had: Copy, newest: Copy },
     /// This node stores a hint: a write to deliver later to the replica `owner`, which has not
     /// acknowledged it.

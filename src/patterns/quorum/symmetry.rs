@@ -1,9 +1,8 @@
 //! Tells the model checker which clinics (nodes) are interchangeable. The checker renames such
 //! clinics to recognize equivalent states, which shortens its search.
 //!
-//! A record's version and an operation's id also contain a clinic's name. (Versions use the name to
-//! break ties.) These names never need renaming. They always refer to a clinic that has received a
-//! command, and the checker never renames such a clinic.
+//! Versions and operation ids also name a clinic, but need no renaming. They always name a clinic
+//! that has received a command, and the checker never renames such a clinic.
 
 use super::algorithm::Line;
 use super::coordinator::Op;

@@ -1,6 +1,6 @@
-//! The short sentences that report a run's guarantees and metrics in its verdict and in exercises,
-//! such as "a doctor saw an outdated chart". Their order decides which broken guarantee is reported
-//! first.
+//! The short sentences about guarantees and metrics, such as "a doctor saw an outdated chart". They
+//! appear in a run's verdict and in exercises. Their order decides which broken guarantee is
+//! reported first.
 
 use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

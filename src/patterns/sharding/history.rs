@@ -1,6 +1,6 @@
-//! An outside observer's record of a run, which the guarantees and metrics read but the nodes
-//! cannot. It tracks confirmed items, what each view of a cart should show, carts that moved
-//! (needlessly or not), the slowest response and the requests that timed out.
+//! An outside observer's record of a run, for the guarantees and metrics. The nodes cannot read it.
+//! It tracks confirmed items, what each cart should show, which carts moved, and slow or timed-out
+//! requests.
 
 use super::message::{Items, Note};
 use super::placement::{Key, Map};
@@ -17,7 +17,7 @@ pub struct History {
     /// node reports a note.
     pub(super) last_view: Option<AnsweredView>,
     /// The first cart that moved needlessly, with its old and its new node. A move is needless if
-    /// both nodes are members of both the old map and the new map.
+    /// neither of the two nodes is joining or leaving.
     pub(super) needless_move: Option<(Key, NodeId, NodeId)>,
     /// The map that the first join or leave produced.
     pub(super) first_change: Option<Map>,

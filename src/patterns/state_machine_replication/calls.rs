@@ -122,16 +122,15 @@ impl Calls {
     /// a minimal set of requests that has no such order. A history that exceeds the checker's
     /// bounds passes here, and [`Calls::judged`] reports it.
     pub fn linearizable(&self) -> Result<(), String> {
-        // Skip the search after an invocation, which cannot make a linearizable history
-        // non-linearizable. Also skip it once the history has more than `MAX_CHECKED_OPS` requests.
-        // Its first `MAX_CHECKED_OPS` requests were checked in earlier steps.
+        // Only a response can break linearizability, so skip the search after an invocation. Also
+        // skip it once the history is too long. Earlier steps have checked its beginning.
         if !self.last_was_response || self.calls.len() + self.conflicting.len() > MAX_CHECKED_OPS {
             return Ok(());
         }
         let (calls, ops) = self.operations();
-        let descriptions = |at: &usize| broken::request(calls[*at]);
+        let describe = |at: &usize| broken::request(calls[*at]);
         let descriptions: Vec<String> =
-            non_linearizable_ops(&SingleMachine, &ops).iter().map(descriptions).collect();
+            non_linearizable_ops(&SingleMachine, &ops).iter().map(describe).collect();
         if descriptions.is_empty() { Ok(()) } else { Err(not_linearizable(&descriptions)) }
     }
 

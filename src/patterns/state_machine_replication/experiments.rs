@@ -1,6 +1,6 @@
-//! The experiments (prepared runs) as links, the sweeps with their values, plots and seeds, and the
-//! defaults of **Compare settings** and **Many runs**. The titles are in `text/experiments.rs`, and
-//! some links are in `paper.rs` and `lease_runs.rs`.
+//! Raft's experiments and parameter sweeps, and the defaults of **Compare settings** and **Many
+//! runs**. An experiment is a prepared run, given as a link. Some of those links are in `paper.rs`
+//! and `lease_runs.rs`. The titles are in `text/experiments.rs`.
 
 use super::text::EXPERIMENTS;
 use super::{lease, paper, text};

@@ -39,9 +39,8 @@ pub struct History {
     pub reached: SortedMap<NodeId, HighWaterMarks>,
     /// Every entry that any node has known to be committed, starting at index 1.
     committed: Vec<Entry>,
-    /// For each term, the position of the last entry that was committed during that term. When an
-    /// entry is first committed, it is filed under the committing node's current term. That term
-    /// can be later than the entry's own term.
+    /// For each term, the position of the last entry that became committed during that term. The
+    /// entry itself may be from an earlier term.
     pub frontier: SortedMap<u32, Position>,
     /// The latest committed configuration (set of voters), or `None` before the first membership
     /// change.
@@ -72,10 +71,9 @@ pub struct History {
     prevotes_after_removal: SortedSet<(u32, NodeId, NodeId)>,
     /// The leader that a higher term has just deposed, and the term that it led.
     deposed: DisplayOnly<Option<(NodeId, u32)>>,
-    /// A copy of `deposed` that takes part in equality and hashing, unlike fields wrapped in
-    /// `DisplayOnly`. It is set only after a voter has been removed. The model checks about removed
-    /// nodes test whether the leader is deposed, so they must not merge states that differ in this
-    /// field.
+    /// A copy of `deposed` for the model checks about removed nodes. They must not merge a state
+    /// that has a deposed leader with one that has none, so this copy is not `DisplayOnly`. It is
+    /// set only after a voter has been removed.
     deposed_after_removal: Option<(NodeId, u32)>,
     /// The leader that has just changed the configuration. It is used to detect a new voter with an
     /// empty log. Equality can ignore this field, because a state with such a voter can only be

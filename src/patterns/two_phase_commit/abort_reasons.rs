@@ -39,7 +39,7 @@ pub struct UnjustifiedAbort {
 /// The flaw in the stated reason for an abort.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ReasonFlaw {
-    /// The reason is a no vote from this node, but it did not vote no.
+    /// The abort cites a no vote from the given node, which did not vote no.
     NoRefusal(NodeId),
     /// The reason is a vote timeout, but all votes had arrived.
     AllInTime,
@@ -48,9 +48,9 @@ pub enum ReasonFlaw {
     NoCrash,
     /// The reason is a logged abort, but the coordinator had not decided to abort.
     NotLogged,
-    /// The reason is a message from this node, but it has committed.
+    /// The abort cites a message from the given node, which has committed.
     HasCommitted(NodeId),
-    /// The reason is a message from this node, but it has not aborted.
+    /// The abort cites a message from the given node, which has not aborted.
     HasNotAborted(NodeId),
     /// The node aborted on its own. That is allowed only together with a no vote, but it did not
     /// vote no.

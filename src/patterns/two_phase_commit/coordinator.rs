@@ -1,7 +1,7 @@
-//! The coordinator, which runs a transfer: it collects the votes, aborts on a no or a timeout, logs
-//! its decision and resends it until acknowledged. It answers nodes in doubt, and forgets finished
-//! transfers. It ignores a transfer from an account to itself. Presumed abort and the precommit
-//! round of three-phase commit are here too.
+//! The coordinator, which runs a transfer. It collects the votes, and aborts on a no or a timeout.
+//! It logs its decision, and resends it until acknowledged. It answers nodes in doubt, forgets
+//! finished transfers, and ignores a transfer from an account to itself. Presumed abort and the
+//! precommit round of three-phase commit are here too.
 //!
 //! To *force* a log record means to write the record and wait for an fsync.
 //!
@@ -477,9 +477,9 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Handles an acknowledgment of the decision `acked`. It counts only if that is the decision
-    /// that the coordinator is sending. The two can differ if a rule is disabled, or under
-    /// three-phase commit, where the participants may decide without the coordinator.
+    /// Handles an acknowledgment. It counts only if it is for the decision that the coordinator is
+    /// sending. A participant can reach another decision in three-phase commit, or if a rule is
+    /// off.
     fn on_ack(
         &self,
         coordinator: &mut Coordinator,

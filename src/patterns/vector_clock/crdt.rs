@@ -1,6 +1,6 @@
-//! Three conflict-free replicated data types (CRDTs) that store likes: a grow-only counter
-//! (G-Counter), a counter with decrements (PN-Counter), and an observed-remove set of users
-//! (OR-Set), in which a like wins over a concurrent unlike.
+//! Three conflict-free replicated data types (CRDTs) that store likes. A G-Counter only grows. A
+//! PN-Counter can also decrease. An OR-Set is an observed-remove set of users, in which a like wins
+//! over a concurrent unlike.
 //!
 //! All three are state-based: each replica updates its own copy, and merges it with the copies of
 //! other replicas. The merge, written ⊔, is the least upper bound of two states (Shapiro and others

@@ -59,9 +59,8 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
     all
 }
 
-/// Runs in which a question has a different correct answer than in the default story. Each row
-/// gives the story part that asks, the index of the answer, and a link that opens at the event
-/// where the question is asked.
+/// The runs that are offered after a wrong prediction. Each row has the story part that asks, the
+/// answer that is right in that run, and a link that opens at the question.
 pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("sends", 0, "mistake=compare-by-sum&do=20ms.like.S2.B&at=4"),
     when("sends", 1, "mistake=compare-by-sum&users=4&at=4"),
@@ -135,12 +134,11 @@ fn sends(now: &Now) -> Option<String> {
     })
 }
 
-/// Returns the like count that a copy of the post should show at `version`, or `None` if the
-/// version does not determine it. A version that includes every click (like or unlike) so far
-/// should show the true count.
+/// Returns the like count that the post should show at `version`, if that can be determined.
 ///
-/// Any other version should show the sum of its entries, provided that every click added one like.
-/// That is not the case after an unlike, or after a repeated like with `merge=set-of-users`.
+/// A version that includes every click should show the true count. Any other version should show
+/// the sum of its entries, but only if every click added one like. An unlike breaks that condition.
+/// So does a repeated like with `merge=set-of-users`.
 fn expected_likes_at(version: &PostClock, now: &Now) -> Option<i128> {
     let (history, expected) = (now.world.history(), expected_likes(now.protocol, now.world));
     if version.counts().covers(history.given()) {
@@ -361,9 +359,8 @@ fn all_servers_show(now: &Now, comment: &Comment) -> bool {
     up.all(|(_, node)| node.feed.thread.shows(&comment.dot))
 }
 
-/// Whether `reply`, which this event shows or holds back, is the reply that the prediction question
-/// asks about. The question asks about the earliest reply that some server had not yet shown before
-/// this event.
+/// Whether the prediction question is about `reply`. It is about the earliest reply that some
+/// running server had not shown before this event.
 fn is_asked_about(now: &Now, reply: &Comment) -> bool {
     let replies = now.flights.iter().filter_map(|envelope| match &envelope.message.body {
         Body::Comment(comment) if comment.answers.is_some() => Some(comment),

@@ -1,6 +1,6 @@
-//! Checks the pattern's guarantees, and decides when a guarantee is not promised. The reason can be
-//! the settings, or a stock count at a warehouse that had missed a write. `history.rs` detects lost
-//! writes and false conflicts.
+//! Checks the pattern's guarantees, and decides when one is not promised. Some settings void a
+//! guarantee. So does a stock count at a warehouse that had missed a write. `history.rs` detects
+//! lost writes and false conflicts.
 //!
 //! A *movement* is a delivery or a shipment. A *stock count* sets the stock to the number of items
 //! found on the shelves. *Siblings* are conflicting versions that a warehouse's record holds side
@@ -55,7 +55,7 @@ pub(super) fn all() -> Vec<Property<VersionVectors>> {
         guarantee(CONVERGED, Finally, converged).given(has_periodic_sync),
         guarantee(STOCK, Finally, final_stock_is_correct)
             .given(can_end_correct)
-            .within(all_connected),
+            .within(can_judge_final_stock),
     ]
 }
 
@@ -260,7 +260,7 @@ fn final_stock_is_correct(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,
 ) -> Result<(), String> {
-    if all_connected(lesson, world).is_err() {
+    if can_judge_final_stock(lesson, world).is_err() {
         return Ok(());
     }
     let expected = world.history().expected_stock(lesson.opening);
@@ -275,7 +275,10 @@ fn final_stock_is_correct(
 
 /// Checks that the final stock can be judged: no user has discarded siblings by picking one, and
 /// all warehouses can reach each other.
-fn all_connected(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
+fn can_judge_final_stock(
+    lesson: &VersionVectors,
+    world: &World<VersionVectors>,
+) -> Result<(), String> {
     nothing_discarded(lesson, world)?;
     match groups(lesson, world).as_slice() {
         [all] if all.len() == usize::from(lesson.warehouses) => Ok(()),

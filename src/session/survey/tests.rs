@@ -27,8 +27,9 @@ fn measurements_match_the_theory() {
             assert!(!row.theory.is_empty(), "{query}");
             for theory in &row.theory {
                 let measured = row.summary(&Plot::of(theory.metric)).expect("measured");
-                // The theoretical value is itself estimated by sampling, so both values have a
-                // sampling error. Allow four standard errors of their difference.
+                // The theoretical value is itself estimated from 5,000 samples, so both values have
+                // a sampling error. Allow four standard errors of their difference. One margin is
+                // about two standard errors.
                 let tolerance =
                     2.0 * measured.margin() * (1.0 + 2_000.0 / 5_000.0_f64).sqrt() + 0.002;
                 let off = (measured.mean - theory.mean).abs();

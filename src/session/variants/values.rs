@@ -9,10 +9,8 @@ use crate::lesson::{Kind, Param, Value, Values};
 const FULL_RANGE_MAX: i64 = 9;
 const PICKED_MAX: usize = 5;
 
-/// Returns the values of `param` to compare, given the current values `present`. For a choice,
-/// these are all available options. For a small range, they are all of its numbers. For a large
-/// range, they are a few numbers, usually found by halving and doubling the current one. `off`
-/// comes first if it is allowed.
+/// Returns the values of `param` to compare. `present` holds the current settings. If the setting
+/// can be switched off, `off` comes first.
 pub fn of(param: &Param, present: &Values) -> Vec<Value> {
     if let Kind::Choice(words) = param.kind {
         let words = words.iter().map(|(word, _)| Value::Choice(word));

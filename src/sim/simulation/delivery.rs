@@ -1,6 +1,6 @@
-//! The delivery of simulated messages: random delay, loss and duplication, and loss through a
-//! partition or a crashed receiver. The user's interventions on a message (drop, hold, deliver,
-//! delay, duplicate) take effect here too.
+//! The delivery of simulated messages. The network delays, loses and duplicates them at random. A
+//! partition or a crashed receiver also loses them. The user can drop, hold, deliver, delay or
+//! duplicate any message.
 
 use super::{Item, Key, Priority, Simulation, Step};
 use crate::sim::fault::{MessageFault, MessageName};

@@ -3,9 +3,8 @@
 
 use super::{LocalTime, Span, Time};
 
-/// A node's clock, with an offset and a rate. At true time `now` it reads `anchor + (now − since) ·
-/// rate`, where `since` is the true time at which it was last set, and `anchor` is its reading at
-/// that time.
+/// A node's clock, with an offset and a rate. It reads `anchor + (now − since) · rate`. Here,
+/// `since` is the true time at which it was last set, and `anchor` is its reading at that time.
 ///
 /// The clock stays continuous when its rate changes, and jumps when its offset changes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

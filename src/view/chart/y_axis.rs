@@ -3,9 +3,7 @@
 //! a threshold. `time_series.rs` draws the axes.
 //!
 //! From top to bottom, a chart has its title, the plot area, the rows of event marks and the time
-//! labels. The plot area's upper edge has the y-coordinate `roof` and stands for the value `top`.
-//! Its lower edge has the y-coordinate `floor` and stands for the value 0. Values above `top` are
-//! drawn at the upper edge.
+//! labels. The y-axis starts at 0. A value beyond its range is drawn at the edge of the plot area.
 
 use super::ChartOptions;
 use crate::lesson::chart::Chart;
@@ -18,9 +16,9 @@ const MARGIN_TOP: f64 = 18.0;
 pub const ROW_HEIGHT: f64 = 6.0;
 /// Height of the time labels at the bottom.
 pub const TIME_LABELS_HEIGHT: f64 = 17.0;
-/// Maximum number of rows of event marks. Each plotted line normally has its own row. A chart with
-/// more lines than this has a single row, which shows the marks of the highlighted line, or of all
-/// lines if none is highlighted.
+/// Maximum number of rows of event marks. Each plotted line normally has its own row. If there are
+/// more lines than this, they share a single row. Highlighting a line then limits that row to its
+/// marks.
 pub const ROWS_MAX: usize = 4;
 
 /// The y-axis of a chart.

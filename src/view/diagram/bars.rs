@@ -32,14 +32,14 @@ pub const BAR_TOP: f64 = 6.0;
 const TEXT_SIZE: f64 = SMALL;
 const FACE: Face = Face::Sans;
 /// The distance by which a label moves right in one step, to avoid other text.
-const STEP: f64 = 12.0;
+const LABEL_SHIFT: f64 = 12.0;
 /// Maximum number of steps by which a label moves right.
-const STEPS: u32 = 16;
+const LABEL_SHIFTS_MAX: u32 = 16;
 /// Minimum lane spacing at which the strands of a fork have labels.
 const FORK_LABELED_GAP: f64 = 60.0;
 /// Maximum number of strands drawn in a fork. If there are more, the last label ends with ", and N
 /// more".
-const STRANDS: usize = 3;
+const STRANDS_MAX: usize = 3;
 /// Horizontal distance over which a strand branches off its lane.
 const BRANCH_WIDTH: f64 = 7.0;
 /// Minimum lane spacing at which bars have labels.
@@ -70,8 +70,8 @@ pub fn visible_bars<'t>(plot: &Plot<'t>) -> Vec<VisibleBar<'t>> {
 fn visible_bar<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<VisibleBar<'t>> {
     let (scale, discreet) = (&plot.scale, plot.options.discreet);
     plot.lanes.row(bar.node)?;
-    // While the story asks the reader for a prediction (`discreet`), reveal nothing after the
-    // cursor, not even the bar's end.
+    // While the story waits for a prediction, reveal nothing after the cursor, not even the bar's
+    // end.
     let last_revealed = if discreet { plot.cursor } else { plot.last_revealed };
     let is_fully_revealed = !discreet && plot.is_fully_revealed();
     if !is_fully_revealed && bar.from > last_revealed {
@@ -100,7 +100,7 @@ impl VisibleBar<'_> {
     pub fn bounds(&self, plot: &Plot<'_>) -> BoundingBox {
         let (left, right) = (self.left, self.right);
         if self.bar.what.strands.is_empty() {
-            let (top, height) = row_of(plot, self.bar, self.row);
+            let (top, height) = top_and_height(plot, self.bar, self.row);
             return BoundingBox { left, top, right, bottom: top + height };
         }
         let (first, step, count) = strands(plot.gap, self.bar);
@@ -117,7 +117,7 @@ pub fn bars(plot: &Plot<'_>, bars: &[VisibleBar<'_>], placer: &mut Placer) -> Ve
 /// Returns the number of shapes needed to draw `bar`, assuming that the playhead does not split it
 /// into a past and a future part.
 pub fn shape_count(bar: &Bar) -> usize {
-    match bar.what.strands.len().min(STRANDS) {
+    match bar.what.strands.len().min(STRANDS_MAX) {
         0 => 4,
         strands => 2 + 3 * strands,
     }
@@ -146,7 +146,7 @@ fn rows(bars: &[Bar], nodes: usize) -> Vec<usize> {
 fn bar_group(plot: &Plot<'_>, visible: &VisibleBar<'_>, placer: &mut Placer) -> Group {
     let VisibleBar { bar, end, left, now, right, .. } = visible;
     let mut shapes = match bar.what.strands.as_slice() {
-        [] => bar_rects(row_of(plot, bar, visible.row), (*left, *now, *right)),
+        [] => bar_rects(top_and_height(plot, bar, visible.row), (*left, *now, *right)),
         _ => fork(plot, visible),
     };
     shapes.extend(labels_of(plot, visible, placer));
@@ -184,7 +184,7 @@ fn labels_of(plot: &Plot<'_>, visible: &VisibleBar<'_>, placer: &mut Placer) -> 
     let mut shapes = Vec::new();
     match bar.what.strands.as_slice() {
         [] if plot.gap >= LABELED_GAP => {
-            let (top, height) = row_of(plot, bar, *row);
+            let (top, height) = top_and_height(plot, bar, *row);
             let at = Point::new(left + 4.0, top + height - 3.0);
             let label = Label { text: &bar.what.words, suffix: "", at, end: right - 4.0 };
             shapes.extend(label.at_free_position(placer).or(label.at(0)));
@@ -221,10 +221,10 @@ struct Label<'w> {
 }
 
 impl Label<'_> {
-    /// Returns the label shifted right by `step * STEP` and truncated to fit, or `None` if too
-    /// little of it would be left to be meaningful.
+    /// Returns the label moved right by `step` steps and truncated to fit. Returns `None` if too
+    /// little of it would be left.
     fn at(&self, step: u32) -> Option<Shape> {
-        let at = Point::new(self.at.x + STEP * f64::from(step), self.at.y);
+        let at = Point::new(self.at.x + LABEL_SHIFT * f64::from(step), self.at.y);
         let text = fit(&format!("{}{}", self.text, self.suffix), self.end - at.x, TEXT_SIZE, FACE);
         let enough = text.chars().count() >= self.text.chars().count().min(8);
         enough.then(|| Shape::text(at, Anchor::Start, text, "bar-text"))
@@ -239,7 +239,7 @@ impl Label<'_> {
             }
             _ => unreachable!("a label is a text shape"),
         };
-        let mut candidates = (0..=STEPS).map_while(|step| self.at(step));
+        let mut candidates = (0..=LABEL_SHIFTS_MAX).map_while(|step| self.at(step));
         candidates.find(|shape| placer.place([bounds(shape)]).is_some())
     }
 }
@@ -260,7 +260,7 @@ fn expected_end(plot: &Plot<'_>, bar: &Bar) -> Option<Time> {
 
 /// Draws a bracket from the playhead to a bar's expected end.
 fn bracket(plot: &Plot<'_>, visible: &VisibleBar<'_>, until: Time) -> Option<Shape> {
-    let (top, height) = row_of(plot, visible.bar, visible.row);
+    let (top, height) = top_and_height(plot, visible.bar, visible.row);
     let x = plot.scale.x_time(plot.trace, until);
     let (from, to) = (plot.now_x.max(plot.scale.left), x.min(plot.scale.right));
     // Run along the bottom of the bar, clear of its label.
@@ -271,7 +271,7 @@ fn bracket(plot: &Plot<'_>, visible: &VisibleBar<'_>, until: Time) -> Option<Sha
 }
 
 /// Returns the y-coordinate of the top of `bar` in the given row, and its height.
-fn row_of(plot: &Plot<'_>, bar: &Bar, row: usize) -> (f64, f64) {
+fn top_and_height(plot: &Plot<'_>, bar: &Bar, row: usize) -> (f64, f64) {
     let height = match plot.gap {
         FULL_HEIGHT_GAP.. => 14.0,
         LABELED_GAP.. => 11.0,
@@ -297,7 +297,7 @@ fn strands(gap: f64, bar: &Bar) -> (f64, f64, usize) {
     let roomy = gap >= FORK_LABELED_GAP;
     let step = if roomy { 13.0 } else { (gap * 0.12).clamp(2.0, 5.0) };
     let first = if roomy { 15.0 } else { 1.6 * step };
-    (first, step, bar.what.strands.len().min(STRANDS))
+    (first, step, bar.what.strands.len().min(STRANDS_MAX))
 }
 
 /// Draws a fork: strands that branch off the lane at its start and rejoin it at its end.

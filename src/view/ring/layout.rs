@@ -60,8 +60,7 @@ pub struct Requirements<'n> {
     /// The width of each node's countdown dial, which is beside the badge. Empty if no node has a
     /// dial.
     pub dials: &'n [f64],
-    /// The tag size that a log strip (a row of log entries) or a picture on the node needs, or zero
-    /// if the nodes have neither.
+    /// The tag size needed for a row of log entries or a picture. Zero if the nodes have neither.
     pub tag: Point,
 }
 
@@ -84,8 +83,8 @@ pub const LOOP_MARGIN: f64 = 38.0;
 const MARGIN: f64 = 12.0;
 /// With at least this many nodes, they are staggered on two concentric rings.
 const STAGGER_MIN: usize = 60;
-/// Maximum number of nodes for which the layout tries to fit cards or tags by spacing them evenly
-/// (`Ring::spread`). More nodes than that fit only as discs anyway.
+/// Maximum number of nodes for which even spacing is tried to make cards or tags fit. More nodes
+/// fit only as discs anyway.
 const SPREAD_MAX: usize = 32;
 /// The extra gap between two kinds of nodes, as a fraction of the angle between neighbors.
 const KIND_GAP: f64 = 0.5;
@@ -192,9 +191,8 @@ impl Ring {
     }
 
     /// Spaces the nodes evenly along the curve, because equal angles crowd the ends of a flat
-    /// ellipse. Horizontal distance is measured in units of a box's width plus `spacing`, and
-    /// vertical distance in units of its height plus `spacing`. Boxes are wide, so vertical
-    /// neighbors end up closer than horizontal ones.
+    /// ellipse. Distance is measured in box widths and box heights, each including `spacing`. Boxes
+    /// are wide, so vertical neighbors end up closer than horizontal ones.
     fn spread(&mut self, angles: &[f64], curve: Curve, spacing: f64) {
         const STEPS: usize = 720;
         let (unit_x, unit_y) = (self.width + spacing, self.height + spacing);

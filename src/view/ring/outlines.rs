@@ -29,8 +29,8 @@ use crate::view::svg::path::PathData;
 const PADS: [f64; 2] = [10.5, 6.0];
 const CORNER: f64 = 15.0;
 const TEXT_SIZE: f64 = 13.0;
-/// In a crowded ring, nodes are drawn as small discs instead of cards. With more discs than this,
-/// no outlines are drawn, because the groups could not be told apart.
+/// Maximum number of nodes for outlines in a crowded ring, where nodes are small discs. With more
+/// nodes, the groups could not be told apart.
 const DISCS_MAX: usize = 24;
 /// Minimum length of an outline's edge for a caption to be placed at it.
 const EDGE_MIN: f64 = 60.0;
@@ -190,8 +190,8 @@ fn caption_between(
 ) -> Option<Shape> {
     let middle = stage.ring.center;
     let count = nodes.len().max(1) as f64;
-    let sum = nodes.iter().map(|node| stage.ring.centers[node.index()]);
-    let sum = sum.fold(Point::default(), |a, b| Point::new(a.x + b.x, a.y + b.y));
+    let centers = nodes.iter().map(|node| stage.ring.centers[node.index()]);
+    let sum = centers.fold(Point::default(), |a, b| Point::new(a.x + b.x, a.y + b.y));
     let centroid = if nodes.is_empty() { middle } else { Point::new(sum.x / count, sum.y / count) };
     let near = [centroid, centroid.toward(middle, 0.5), middle];
     let offsets = [0.0, 18.0, -18.0, 36.0, -36.0, 54.0, -54.0];

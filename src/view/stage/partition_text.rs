@@ -18,7 +18,7 @@ pub fn describe_cuts(trace: &Trace, event: u32) -> Vec<String> {
     };
     let mut phrases = Vec::new();
     for (is_mutual, separator) in [(true, '|'), (false, '→')] {
-        // Senders that cannot reach the same receivers form a group.
+        // Group the senders by the set of receivers that they cannot reach.
         let mut groups: Vec<(Vec<NodeId>, Vec<NodeId>)> = Vec::new();
         for from in (0..).map(NodeId).take(trace.cast.len()) {
             let outgoing =

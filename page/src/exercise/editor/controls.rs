@@ -42,12 +42,11 @@ pub(super) fn problem(text: Option<String>) -> Html {
     html! { if let Some(text) = text { <p class="problem" data-test="problem">{ text }</p> } }
 }
 
-/// The hint below a list that the editor fills with suggestions (the goals or the budget). Normally
-/// the hint is `text`, which says where the suggestions came from.
+/// The hint below the suggested goals or budget. Its `text` says where the suggestions came from.
 ///
-/// Once the author has edited the list, `reset` is `Some`, and the hint is a button instead. The
-/// button restores the suggestions, and moves the focus to the element that matches the CSS
-/// selector `next`.
+/// Once the author has edited the list, `reset` is given, and a button replaces the hint. The
+/// button restores the suggestions. `next` is the CSS selector of the element that then gets the
+/// focus.
 pub(super) fn suggestion(
     text: &'static str,
     reset: Option<Callback<()>>,

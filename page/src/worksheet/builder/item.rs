@@ -50,14 +50,14 @@ impl Editor<'_> {
     }
 }
 
-fn listed<'c>(catalog: &'c Catalog, item: &Item) -> Option<&'c CatalogEntry> {
+fn catalog_entry<'c>(catalog: &'c Catalog, item: &Item) -> Option<&'c CatalogEntry> {
     let pattern = &item.link()?.pattern;
     catalog.listed().iter().find(|it| it.about.name == pattern)
 }
 
 pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<Msg>) -> Html {
     let (item, count) = (&builder.sheet.items[at], builder.sheet.items.len());
-    let (is_open, listed) = (builder.expanded == Some(at), listed(&builder.listing, item));
+    let (is_open, listed) = (builder.expanded == Some(at), catalog_entry(&builder.listing, item));
     let number = at + 1;
     let button = |name: &'static str, label: String, symbol, msg: Option<fn(usize) -> Msg>| {
         html! {
@@ -69,9 +69,9 @@ pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<M
     };
     let up: fn(usize) -> Msg = |at| Msg::Move(at, at - 1);
     let down: fn(usize) -> Msg = |at| Msg::Move(at, at + 1);
-    // While the item's form is open, the lecturer is probably still writing, so do not report a
-    // missing text yet. The exception is `is_checked`: the lecturer has tried to hand out the
-    // worksheet, or has opened an existing one. Other problems are reported at once.
+    // Do not report a missing text while the form is open, because the lecturer is probably still
+    // writing. Do report it after an attempt to hand out the worksheet, or if an existing worksheet
+    // was opened. Other problems are reported at once.
     let is_due = |problem: &&Problem| {
         problem.item == Some(at) && (builder.is_checked || !is_open || !problem.is_omission())
     };

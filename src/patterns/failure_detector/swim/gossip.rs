@@ -78,9 +78,9 @@ impl Gossip {
 }
 
 impl Handler<'_, '_> {
-    /// Returns the updates to piggyback on a message to `to`. If this member believes that `to` is
-    /// suspect, dead or gone, the first update says so, which lets `to` refute it. The Lifeguard
-    /// paper calls this the buddy system.
+    /// Returns the updates to piggyback on a message. If the receiver is listed as suspect, dead or
+    /// gone, the first update says so, which lets the receiver refute it. The Lifeguard paper calls
+    /// this the buddy system.
     pub(super) fn piggyback_for(&mut self, to: NodeId) -> Vec<Update> {
         let by = self.io.me();
         let status = self.member.roster.get(&to).copied();

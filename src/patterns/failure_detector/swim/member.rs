@@ -71,7 +71,7 @@ pub struct Suspicion {
     pub least: Span,
     /// The maximum timeout.
     pub most: Span,
-    /// Total time added to the timeout. It grows in two cases:
+    /// Extra time that the suspect has been given. It grows in two cases:
     ///
     /// - The timer fires late because this member was paused. The suspect gets one more period from
     ///   then, because its refutation may be among the queued messages.

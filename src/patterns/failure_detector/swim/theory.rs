@@ -44,8 +44,8 @@ pub fn first_probe_round_robin(members: u32, elapsed: u32) -> f64 {
         .sum()
 }
 
-/// Returns the expected periods until a crashed member is first probed, in a large group of which
-/// the fraction `up` (0 to 1) is alive: 1 / (1 − e^−up).
+/// Returns the expected periods until a crashed member of a large group is first probed: 1 / (1 −
+/// e^−up). `up` is the fraction of members that are alive.
 pub fn first_probe_among(up: f64) -> f64 {
     -1.0 / libm::expm1(-up)
 }

@@ -69,8 +69,8 @@ fn timeouts(network: fn(u64) -> String) -> Vec<(f64, f64)> {
 #[track_caller]
 fn interpolate(points: impl Iterator<Item = (f64, f64)>, at: f64) -> f64 {
     let points: Vec<(f64, f64)> = points.collect();
-    let holds = |pair: &&[(f64, f64)]| (pair[0].0 - at) * (pair[1].0 - at) <= 0.0;
-    let pair = points.windows(2).find(holds);
+    let brackets = |pair: &&[(f64, f64)]| (pair[0].0 - at) * (pair[1].0 - at) <= 0.0;
+    let pair = points.windows(2).find(brackets);
     let [a, b] = pair.unwrap_or_else(|| panic!("{at} is not in {points:?}")) else {
         unreachable!("windows of two");
     };
@@ -78,12 +78,12 @@ fn interpolate(points: impl Iterator<Item = (f64, f64)>, at: f64) -> f64 {
     a.1 * (1.0 - share) + b.1 * share
 }
 
-/// Tests two claims about a detector that learns from the intervals between heartbeats: that it has
-/// "up to 70% fewer false alarms" than a fixed timeout, and that it is "30 to 40% faster".
+/// Tests two statements about adaptive detectors: "up to 70% fewer false alarms" than a fixed
+/// timeout, and "30 to 40% faster".
 ///
-/// If the connections differ, φ has 80% fewer false alarms than an equally fast timeout, and is 20%
-/// faster than a timeout with equally many false alarms. If all connections are alike, one timeout
-/// suits them all, and neither claim holds.
+/// If the connections differ, φ beats a fixed timeout. At equal speed, it has 80% fewer false
+/// alarms. At equally many false alarms, it is 20% faster. If all connections are alike, one
+/// timeout suits them all, and neither statement holds.
 #[test]
 fn claim_5_learning_helps_where_links_differ() {
     let fixed = timeouts(mixed_links);

@@ -31,8 +31,7 @@ pub enum Error {
     Empty,
     /// A number exceeded the range of a 64-bit integer or of a decimal (about 9.2 trillion).
     Overflow,
-    /// The source (first field) serves the table (second field) only by key, and the query supplies
-    /// no keys.
+    /// A source serves a table only by key, but the query has no keys. Holds the source and table.
     Refused(Name, Name),
     /// The placeholder with this number has not been replaced by a bind join's keys.
     Unbound(u32),

@@ -32,9 +32,8 @@ pub(super) struct PriceChart<'s> {
 }
 
 impl<'s> PriceChart<'s> {
-    /// Returns the chart, or `None` if there is no copied price to show. A central copy always gets
-    /// a chart. A replica gets one only if it has missed an update and the chart should replace the
-    /// latency bars (see `replaces_latency_bars`).
+    /// Returns the chart, if there is one to show. A central copy always gets a chart. A replica
+    /// gets one only if it has missed an update and `replaces_latency_bars` is true.
     pub(super) fn of(ctx: &SceneContext<'s>) -> Option<PriceChart<'s>> {
         let (lesson, feed) = (ctx.lesson, ctx.lesson.last_feed());
         let ticks = &ctx.source(lesson.replica(feed, 0)).filter(|_| lesson.reads_prices())?.ticks;

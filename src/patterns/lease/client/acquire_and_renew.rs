@@ -1,9 +1,10 @@
-//! How a client acquires and renews the lease: when it first asks, how long it waits to retry after
-//! a rejection or a split vote, and from which moment it counts the lease's duration. With
-//! `workload=crash`, the holder's failure is scheduled here too.
+//! How a client acquires and renews the lease: when it first asks, how long it waits to retry, and
+//! from which moment it counts the lease's duration. With `workload=crash`, the holder's failure is
+//! scheduled here too.
 //!
-//! With three coordinators, a majority must first promise the lease to the client, and then confirm
-//! its fencing token. In a split vote, some coordinators promise and others reject the request.
+//! By default, a single coordinator grants the lease. With `coordinator=replicated`, there are
+//! three. A majority must first promise the lease to the client, and then confirm its fencing
+//! token. If some promise and others reject, the client may get no majority. That is a split vote.
 
 use super::{Client, Holding, Leaving, PendingRequest, Stage};
 use crate::patterns::lease::algorithm::Line;
@@ -181,14 +182,14 @@ impl Lease {
         }
         let (pending, is_latest) = (client.asking.remove(&request), request == client.requests);
         let has_promises = pending.as_ref().is_some_and(|entry| !entry.promised.is_empty());
-        let renewed = pending.and_then(|entry| entry.renews);
+        let token_to_renew = pending.and_then(|entry| entry.renews);
         let held = client.holding.map(|holding| holding.token);
         // Release the promises that the failed request collected. Skip this if the node holds the
         // lease through an earlier request, because `Release` would give that up as well.
         if has_promises && held.is_none() {
             self.abandon_requests(client, request, io);
         }
-        match (renewed, held) {
+        match (token_to_renew, held) {
             (Some(token), Some(held)) if token == held => {
                 self.step_down(client, Loss::Refused, io);
                 return;
@@ -205,8 +206,8 @@ impl Lease {
         }
     }
 
-    /// Whether the last request ended in a split vote: some coordinators promised, and others
-    /// rejected it.
+    /// Whether the latest request is stuck in a split vote: it has both promises and rejections,
+    /// but no majority. Always false while the client holds the lease.
     pub(super) fn is_split_vote(&self, client: &Client, io: &Context<'_, Self>) -> bool {
         let split = |pending: &PendingRequest| {
             let is_mixed = !pending.promised.is_empty() && !pending.refused.is_empty();
@@ -238,9 +239,8 @@ impl Lease {
         }
     }
 
-    /// Handles `Free` from a coordinator by asking for the lease again. Does nothing in two cases:
-    /// the node already holds the lease, or its last request is still pending and this coordinator
-    /// has not rejected it.
+    /// Handles `Free` from a coordinator by asking for the lease again. The holder ignores it. So
+    /// does a client whose latest request this coordinator may still grant.
     pub(super) fn on_free(&self, client: &mut Client, from: NodeId, io: &mut Context<'_, Self>) {
         if self.valid_lease(client, io.monotonic_now()).is_some() {
             return;

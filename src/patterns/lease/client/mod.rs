@@ -8,11 +8,12 @@
 //! from just before the client sent `Acquire`. When a `Renew` is granted, the period starts again,
 //! counted from just before the client sent the `Renew`.
 //!
-//! With three coordinators (the replicated setup), acquiring a lease takes two rounds. In the first
-//! round, a majority of the coordinators promise the lease to the client, and each reports the
-//! highest token that it knows. The client takes the maximum plus one as its token. In the second
-//! round, a majority confirms that token, and only then does the client use it. Any two majorities
-//! intersect, so the next holder learns of this token and picks a higher one.
+//! With `coordinator=replicated`, there are three coordinators, and acquiring takes two rounds:
+//!
+//! 1. A majority promises the lease to the client. Each reports the highest token that it knows.
+//! 2. The client picks the next higher token, and waits for a majority to confirm it.
+//!
+//! Any two majorities intersect, so the next holder learns of this token and picks a higher one.
 //!
 //! The input handlers are in `acquire_and_renew.rs`, `step_down.rs` and the pattern's `price.rs`.
 

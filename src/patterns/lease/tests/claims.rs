@@ -42,10 +42,10 @@ fn the_default_link_runs_the_scenario() {
     assert_metrics(&observed, &[("stale_trades", 0.0), ("accepted", 2.0), ("price", 96.0)]);
     assert!(matches!(property_status(&observed, TAKEOVER), PropertyStatus::Reached(_)));
     assert_eq!(observed.end, End::Settled);
-    let asked = observed.beats.iter().filter(|part| part.at.is_some());
-    let open = asked.filter_map(|part| part.predict.as_ref());
+    let occurred = observed.beats.iter().filter(|part| part.at.is_some());
+    let questions = occurred.filter_map(|part| part.predict.as_ref());
     let answers: Vec<usize> =
-        open.filter_map(|question| question.answer).map(|(at, _)| at).collect();
+        questions.filter_map(|question| question.answer).map(|(at, _)| at).collect();
     assert_eq!(answers, [0, 0, 1], "three questions, and how the story answers them");
 }
 
@@ -162,15 +162,15 @@ fn a_node_that_resumes_too_late_does_not_seem_to_hold_the_lease() {
 
 #[test]
 fn claim_5_a_lease_alone_does_not_stop_a_late_write() {
-    let open = observe_experiment("paused");
-    assert_eq!(first!(open, "S", Note::Accepted { price: 95, token: 33, .. }), 8_020_000);
-    assert_eq!(assert_violated(&open, ORDER), broken::order(95, 33, 34));
-    assert_violated(&open, HIGHEST);
-    assert_eq!(assert_violated(&open, FRESH), broken::fresh(96, B, 95));
-    assert!(promised(&open, ORDER).is_err());
-    assert_metrics(&open, &[("accepted", 2.0), ("rejected", 0.0), ("price", 95.0)]);
+    let unfenced = observe_experiment("paused");
+    assert_eq!(first!(unfenced, "S", Note::Accepted { price: 95, token: 33, .. }), 8_020_000);
+    assert_eq!(assert_violated(&unfenced, ORDER), broken::order(95, 33, 34));
+    assert_violated(&unfenced, HIGHEST);
+    assert_eq!(assert_violated(&unfenced, FRESH), broken::fresh(96, B, 95));
+    assert!(promised(&unfenced, ORDER).is_err());
+    assert_metrics(&unfenced, &[("accepted", 2.0), ("rejected", 0.0), ("price", 95.0)]);
     // There were never two holders, so the lease itself kept its guarantee.
-    assert_holds(&open, ONE);
+    assert_holds(&unfenced, ONE);
     for id in ["paused-fenced", "slow-write"] {
         let fenced = observe_experiment(id);
         let rejects = first!(fenced, "S", Note::Rejected { price: 95, token: 33, highest: 34, .. });

@@ -56,10 +56,9 @@ fn claim_6_offsets_never_matter() {
     }
 }
 
-/// Adds the settings for a test in which Node A is cut off while it holds the lease. The cut itself
-/// must be in `query`. The message delay is minimal, so the safety margin depends almost only on
-/// the clocks.
-fn cut_off(query: &str) -> String {
+/// Adds a minimal message delay to `query`, so that the safety margin depends almost only on the
+/// clocks. Also skips the story's script.
+fn with_minimal_delay(query: &str) -> String {
     format!("latency=constant&delay=100us&skip=all&{query}")
 }
 
@@ -72,7 +71,7 @@ fn the_ratio_is_exact() {
     for (skew, safe) in
         [("-28.5714%", true), ("-33.3333%", true), ("-33.3334%", false), ("-33.34%", false)]
     {
-        let trace = run(&cut_off(&format!("{setting}&skew={skew}&do=1s.cut.A-L")));
+        let trace = run(&with_minimal_delay(&format!("{setting}&skew={skew}&do=1s.cut.A-L")));
         assert_eq!(promised(&trace, ONE).is_ok(), safe, "{skew}");
         if safe {
             assert_no_violations(&trace);
@@ -80,14 +79,14 @@ fn the_ratio_is_exact() {
     }
     // Well beyond the bound, the leases overlap. At 66%, the holder's clock needs 15.151 s to count
     // 10 s. That is 151 ms longer than the coordinator's 15 s.
-    let trace = run(&cut_off(&format!("{setting}&skew=-34%&do=1s.cut.A-L")));
+    let trace = run(&with_minimal_delay(&format!("{setting}&skew=-34%&do=1s.cut.A-L")));
     assert_violated(&trace, ONE);
     // Both clocks may be wrong: the coordinator's at 120% and the holder's at 85.8% have a ratio of
     // 1.4, which is safe.
     let both = "skew=-14.2%&do=0.clock.L.0,120%~1s.cut.A-L";
-    assert_no_violations(&run(&cut_off(&format!("{setting}&{both}"))));
+    assert_no_violations(&run(&with_minimal_delay(&format!("{setting}&{both}"))));
     // A holder with a fast clock stops early. It loses part of its lease, but that is safe.
-    let fast = observe(&cut_off(&format!("{setting}&skew=50%&do=1s.cut.A-L")));
+    let fast = observe(&with_minimal_delay(&format!("{setting}&skew=50%&do=1s.cut.A-L")));
     assert_eq!(first!(fast, "A", Note::Lost { .. }), 6_666_667);
     assert_no_violations(&fast);
 }
@@ -95,10 +94,10 @@ fn the_ratio_is_exact() {
 #[test]
 fn with_equal_windows_clocks_must_be_true() {
     let equal = "lease=2s&deadline=2s&renew=1.9s&retry=1.6s";
-    let trace = run(&cut_off(&format!("{equal}&do=1s.cut.A-L")));
+    let trace = run(&with_minimal_delay(&format!("{equal}&do=1s.cut.A-L")));
     assert_eq!(promised(&trace, ONE), Ok(()));
     assert_no_violations(&trace);
-    let off = run(&cut_off(&format!("{equal}&skew=-0.0001%&do=1s.cut.A-L")));
+    let off = run(&with_minimal_delay(&format!("{equal}&skew=-0.0001%&do=1s.cut.A-L")));
     assert!(promised(&off, ONE).is_err());
 }
 
@@ -128,7 +127,7 @@ fn only_the_ratio_of_clock_rates_matters() {
         // Offsets do not matter, even when the ratio of the rates is exactly at the limit.
         ("skew=-20%&offset=-10s&do=0.clock.L.9s,100%~1s.cut.A-L", true),
     ] {
-        let trace = run(&cut_off(&format!("{setting}&{clocks}")));
+        let trace = run(&with_minimal_delay(&format!("{setting}&{clocks}")));
         assert_eq!(promised(&trace, ONE).is_ok(), safe, "{clocks}");
         if safe {
             assert_no_violations(&trace);

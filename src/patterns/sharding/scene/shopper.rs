@@ -1,6 +1,6 @@
-//! Draws the shoppers: either Ana, whose phone shows her cart and a status such as "Cart is empty",
-//! or a crowd ("Mia's fans"), whose speech bubble complains once a queue grows long. The pattern's
-//! picture for the home page is here too.
+//! Draws the shoppers: either Ana or a crowd such as "Mia's fans". Ana's phone shows her cart and a
+//! status such as "Cart is empty". The crowd complains in a speech bubble once a queue grows long.
+//! The pattern's picture for the home page is here too.
 
 use super::{CACHE, View, fitting_label};
 use crate::draw::things::{self, Mood, Outfit, Tail};
@@ -26,7 +26,7 @@ pub(super) struct ShopperRequest<'s> {
 #[derive(Copy, Clone)]
 pub(super) enum Outcome<'s> {
     Pending,
-    /// Node `by` answered with `items`. `missing` is an item that should be in the cart but is not.
+    /// A node has answered. `missing` is an item that should be in the cart but is not.
     Shown {
         by: NodeId,
         items: &'s Items,

@@ -104,8 +104,9 @@ fn the_closed_forms_have_the_known_values() {
 #[test]
 fn the_hot_share_on_a_ring_meets_its_closed_form() {
     let query = "vnodes=1&carts=20&traffic=10&hot=20%";
-    // Five of the 20 requests are for the hot cart. Each of the other 15 goes to the hot cart's
-    // node with probability 1/2. So that node gets (5 + 7.5) / 20 = 62.5% of the requests.
+    // Two seconds of traffic make 20 requests. `hot=20%` sends 4 of them to the hot cart. The rest
+    // visit the carts in turn, which adds a fifth. On this ring, any other cart is on the hot
+    // cart's node with probability 1/2. So that node gets (5 + 15 / 2) / 20 = 62.5%.
     assert_eq!(predicted::<Sharding>(query, "hot_node_percent"), Some(62.5));
     let mean = mean::<Sharding>(query, "hot_node_percent", 200);
     assert!((mean - 62.5).abs() < 4.0, "{mean}");

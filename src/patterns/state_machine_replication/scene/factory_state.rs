@@ -1,6 +1,6 @@
-//! The state of the physical factory, for `factory.rs` and `observers.rs` to draw: whether the
-//! machine overheats, its color and the speed of its gears, how often each sensor has sent its
-//! request, and whether the operator's last read was stale.
+//! The state of the physical factory: whether the machine overheats, its color, and the speed of
+//! its gears. Also tracks each sensor's retries, and whether the operator's last read was stale.
+//! `factory.rs` and `observers.rs` draw this state.
 //!
 //! The simulation has no physical machine, only each node's copy of its state. This module derives
 //! the physical machine from the `Note`s that the nodes have reported so far.

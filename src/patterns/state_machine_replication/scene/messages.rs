@@ -35,8 +35,8 @@ pub(super) fn add_messages(
         !content.label.is_empty() && flight.progress != Progress::Arrived
     };
     let has_labeled = all.iter().any(|(content, flight, _)| is_labeled(content, flight));
-    let is_still = ctx.shot.has_cue(cue::STEPS_DOWN) || ctx.shot.has_cue(cue::OVERWRITTEN);
-    if is_still || (ctx.shot.has_cue(GUIDED) && has_labeled) {
+    let hides_dots = ctx.shot.has_cue(cue::STEPS_DOWN) || ctx.shot.has_cue(cue::OVERWRITTEN);
+    if hides_dots || (ctx.shot.has_cue(GUIDED) && has_labeled) {
         all.retain(|(content, ..)| !content.label.is_empty());
     }
     for (content, flight, sent) in all {
@@ -227,9 +227,9 @@ fn append_content(
     CapsuleContent { cells, ..CapsuleContent::new(names::kind(sent.message), tile).colored(color) }
 }
 
-/// Returns the capsule for a successful AppendEntries response. `counts` names the entries whose
-/// copies are being counted in the scene's table of logs. The capsule gets a label only if it
-/// reports a new copy of such an entry.
+/// Returns the capsule for a successful AppendEntries response. It gets a label only if it reports
+/// a new copy of an entry in `counts`. The scene's table of logs shows how many copies those
+/// entries have.
 fn accepted_content(
     ctx: &SceneContext<'_>,
     counts: &[ReplicaCount],

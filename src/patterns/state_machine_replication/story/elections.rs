@@ -146,14 +146,14 @@ fn rejected(now: &Now<'_>) -> Option<String> {
 }
 
 /// Returns the leader that has just stepped down, its term and the reason. Candidates emit
-/// `StepsDown` too, and are ignored here. A leader differs from them in that it also stops its
-/// heartbeat timer.
+/// `StepsDown` too, but only a leader also stops its heartbeat timer.
 fn former_leader(now: &Now<'_>) -> Option<(NodeId, u32, Why)> {
-    let ends = Effect::Disarm(Timer::Heartbeat);
+    let stops_heartbeat = Effect::Disarm(Timer::Heartbeat);
     let effects = &now.step.applied.effects;
     now.notes().find_map(|(who, note)| match note {
         Note::StepsDown { term, why } => {
-            let led = effects.iter().any(|(node, effect)| *node == who && *effect == ends);
+            let led =
+                effects.iter().any(|(node, effect)| *node == who && *effect == stops_heartbeat);
             led.then_some((who, *term, *why))
         }
         _ => None,

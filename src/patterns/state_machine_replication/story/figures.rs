@@ -27,7 +27,7 @@ const F: NodeId = NodeId(5);
 const G: NodeId = NodeId(6);
 
 /// The terms of the logs (a) to (f) of Figure 7.
-const LOGS: [(NodeId, &[u32]); 6] = [
+const FIGURE_7_LOGS: [(NodeId, &[u32]); 6] = [
     (A, &[1, 1, 1, 4, 4, 5, 5, 6, 6]),
     (B, &[1, 1, 1, 4]),
     (C, &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6]),
@@ -165,13 +165,14 @@ fn left_behind(now: &Now<'_>, who: NodeId, term: u32) -> Option<String> {
 
 fn figure_7(now: &Now<'_>) -> bool {
     let leads = |(who, note): (NodeId, &Note)| (who, note) == (G, &Note::Leads { term: 8 });
-    now.notes().any(leads) && LOGS.iter().all(|(id, terms)| disks_have_terms(now, &[*id], terms))
+    now.notes().any(leads)
+        && FIGURE_7_LOGS.iter().all(|(id, terms)| disks_have_terms(now, &[*id], terms))
 }
 
-/// If this step makes the follower `LOGS[at]` match the log of the new leader, Node G, describes
-/// how its log was repaired.
+/// Describes how this step repaired a follower's log to match the new leader, Node G. `at` is the
+/// follower's index in `FIGURE_7_LOGS`. Returns `None` for any other step.
 fn repaired(now: &Now<'_>, at: usize) -> Option<String> {
-    let (id, terms) = LOGS[at];
+    let (id, terms) = FIGURE_7_LOGS[at];
     let log = &server(now, id)?.log;
     if !led_last(now, G, 8) || log.term(11) != Some(8) {
         return None;

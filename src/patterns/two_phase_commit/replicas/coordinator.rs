@@ -66,9 +66,9 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Commits. Unless the `ByMajority` rule is off, a majority has accepted COMMIT by now, so any
-    /// node that takes over will find it. The COMMIT record therefore needs no fsync: it only saves
-    /// asking the backups again.
+    /// Commits without an fsync, because the COMMIT record only saves asking the backups again.
+    /// With the `ByMajority` rule on, a majority has already accepted COMMIT. Any node that takes
+    /// over will find it there.
     fn commit_chosen(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
         coordinator.log.write(Record::Commit { tx });
         self.send_decision(coordinator, tx, Decision::Commit, io);

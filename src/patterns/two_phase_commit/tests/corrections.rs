@@ -11,8 +11,8 @@ use crate::patterns::two_phase_commit::guarantees::AGREEMENT;
 use crate::patterns::two_phase_commit::record::Decision;
 use crate::run::digest::{DigestMatch, compare};
 
-/// A run with five coordinators, which agree on the decision with Paxos. A majority of them (the
-/// first coordinator, Node 5 and Node 6) accepts COMMIT.
+/// A run with five coordinators, which agree on the decision with Paxos. A majority accepts COMMIT:
+/// the first coordinator, Node 5 and Node 6.
 ///
 /// Node 6 has a slow disk, so it accepts ballot 2 before it sends its promise for ballot 1. That
 /// promise used to omit the accepted COMMIT. Node 3 therefore proposed ABORT, and a later ballot

@@ -61,7 +61,8 @@ fn claim_13_compensation_does_not_wait_for_a_crashed_node() {
     assert_eq!(balances(&trace), ["$2,500", "$2,500"]);
     let (decision, why) = (Decision::Abort, Why::NoAnswer(N2));
     assert!(has_note(query, &Note::Verdict { tx: T1, decision, why }));
-    // The step times out 300 ms after the credit was sent at 45 ms. Node 2 restarts at 1 s.
+    // The credit is sent at 45 ms and times out 300 ms later. The fsync of ABORT takes another 10
+    // ms. Node 2 restarts at 1 s.
     assert_eq!(time_of(&trace, "decides-abort"), 355_000);
     assert_eq!(time_of(&trace, "compensates"), 465_000);
     assert!(time_of(&trace, "cancels-step") > 1_000_000);

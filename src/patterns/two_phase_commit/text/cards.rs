@@ -134,16 +134,16 @@ pub fn votes(received: usize, total: usize) -> String {
     format!("{received} of {total} votes")
 }
 
-fn at(record: Option<u32>) -> String {
+fn record_suffix(record: Option<u32>) -> String {
     record.map_or(String::new(), |number| format!(" (record {number})"))
 }
 
 pub fn forcing(decision: Decision, record: Option<u32>) -> String {
-    format!("{decision} is being forced{}", at(record))
+    format!("{decision} is being forced{}", record_suffix(record))
 }
 
 pub fn sending(decision: Decision, record: Option<u32>) -> String {
-    format!("{decision} is being told{}", at(record))
+    format!("{decision} is being told{}", record_suffix(record))
 }
 
 /// Describes a log record and whether a crash would lose it.

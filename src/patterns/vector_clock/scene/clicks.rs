@@ -24,8 +24,7 @@ pub(super) struct Click<'s> {
     pub(super) server: NodeId,
     /// The entry of the version vector in which the server counted the click.
     pub(super) slot: Slot,
-    /// The 1-based number of this click within `slot`, which is the slot's count right after the
-    /// click.
+    /// The value of that entry right after the click: 1 for the first click in it, and so on.
     pub(super) ordinal: u64,
     pub(super) is_like: bool,
 }

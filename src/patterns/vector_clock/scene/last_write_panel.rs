@@ -1,9 +1,9 @@
-//! Draws the first chapter's inset (the scene's explanatory panel), titled "The later write wins".
-//! The inset marks each server's most recent write as kept or overwritten. It also compares the
-//! number of likes that users gave with the number that the phones show.
+//! Draws the explanatory panel titled "The later write wins". It marks each server's latest write
+//! as kept or overwritten. It also compares the likes that users gave with those that the phones
+//! show.
 //!
-//! The panel appears in chapters that hide the version vectors (`cue::NO_CLOCKS`) and merge by
-//! last-writer-wins.
+//! The first chapter shows this panel. That chapter merges by last-writer-wins, and hides the
+//! version vectors with `cue::NO_CLOCKS`.
 
 use super::cells::{caption, divider, fit_number};
 use super::clicks::{Click, heart};
@@ -34,7 +34,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
     for id in ctx.lesson.ids().take(2) {
         let row = frame.part(0.0, top + pitch * f64::from(id.0), frame.width, pitch);
         if let Some(click) = ctx.clicks.iter().rfind(|click| click.server == id) {
-            item = item.children(write(ctx, click, row, merger));
+            item = item.children(write_row(ctx, click, row, merger));
         }
     }
     let ink = if is_wrong { Color::Bad } else { Color::Ink };
@@ -70,7 +70,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
 
 /// Returns the row of one write: its server, time, heart and outcome. `merger` is the server that
 /// last compared two copies, if any has.
-fn write(
+fn write_row(
     ctx: &SceneContext<'_>,
     click: &Click<'_>,
     row: Rect,

@@ -91,10 +91,9 @@ fn a_violation_names_the_users_in_each_set() {
     assert!(message.contains("(user B)") && message.contains("(user C)"), "{message}");
 }
 
-/// A slot is a server's entry in the vector. It is retired when that server loses its disk and
-/// switches to a new one. No server's count for a retired slot may exceed the number of likes and
-/// unlikes that the owner counted there. Correct servers never produce such a count, so the test
-/// forges a message that has one.
+/// A server that loses its disk retires its slot in the vector. No server may hold a higher count
+/// for that slot than its owner ever reached. Correct servers never do, so the test forges a
+/// message.
 #[test]
 fn an_inflated_count_for_a_retired_slot_is_a_violation() {
     let params = [("disk".to_string(), "lost".to_string())];
@@ -150,7 +149,7 @@ fn a_like_on_a_lost_disk_is_lost_at_the_crash() {
     assert_eq!(lost, Some(RecordKind::Lost), "it reaches nobody");
 }
 
-/// After losing its disk, a server switches to a new slot (vector entry) without any fsync. The
+/// After losing its disk, a server switches to a new slot in the vector without any fsync. The
 /// texts must explain how a real server can do that: it picks a random name for the slot.
 #[test]
 fn the_text_explains_how_a_new_slot_is_named() {

@@ -10,8 +10,8 @@ use crate::patterns::kit::words::pluralize;
 /// Maximum number of crates in one pile.
 const CAPACITY: u64 = 20;
 
-/// Returns the number of items per crate. It is the smallest round number (1, 2, 5, 10, 20 and so
-/// on) for which one pile can hold each of `amounts`, and also 1.5 times the opening stock.
+/// Returns the smallest round number of items per crate that lets every amount fit into one pile. A
+/// pile must also hold 1.5 times the opening stock. Round numbers are 1, 2, 5, 10, 20 and so on.
 pub(super) fn items_per_crate(opening: i64, amounts: impl Iterator<Item = i64>) -> i64 {
     let most = amounts.chain([opening * 3 / 2]).map(i64::unsigned_abs).max().unwrap_or(0);
     let mut units = (0..18).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_i64.pow(power)));
@@ -30,8 +30,8 @@ pub(super) struct Pile {
 }
 
 impl Pile {
-    /// Draws a pile for the amount `items`. Crates beyond the amount `existing` are dashed red
-    /// outlines. A partly full crate is drawn shorter.
+    /// Draws a pile. `items` is the recorded stock, and `existing` is the real stock. The excess is
+    /// drawn as dashed red outlines. A partly full crate is drawn shorter.
     pub fn item(&self, items: i64, existing: i64) -> Item {
         let in_crates = |items: i64| (items as f64 / self.unit as f64).min(CAPACITY as f64);
         let (all, real) = (in_crates(items), in_crates(existing.clamp(0, items.max(0))));

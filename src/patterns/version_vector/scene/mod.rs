@@ -87,8 +87,7 @@ struct WarehouseState<'s> {
     /// The stock in its record, or `None` while its siblings are unresolved.
     shown: Option<i64>,
     accuracy: Accuracy,
-    /// The latest write that the warehouse made itself, as opposed to one requested by a clerk (a
-    /// client).
+    /// The warehouse's latest own write. Writes that a clerk requested do not count.
     write: Option<&'s StoredWrite>,
 }
 
@@ -169,10 +168,9 @@ impl<'s> SceneContext<'s> {
                 _ if shot.has_cue(cue::UNRESOLVED) && actor == Some(id) => None,
                 shows => shows.agreed(),
             };
-            // Judge a stock only once it is final. A record counts as final if it holds the same
-            // versions as some warehouse that has seen every write. Waiting until this warehouse
-            // has itself seen every write would not work, because a write that was overwritten
-            // elsewhere never arrives.
+            // Judge a stock only once it is final: its versions match those of a warehouse that has
+            // seen every write. This warehouse itself may never see them all, because a write that
+            // was overwritten elsewhere never arrives.
             let accuracy = match shown {
                 Some(..0) => Accuracy::Wrong,
                 Some(stock) if informed.contains(&it.record.dots()) => {

@@ -278,7 +278,7 @@ fn a_rejected_command_is_not_reported_as_done() {
 }
 
 /// With `number-once` off, a warehouse resets its write counter in a crash. Its next write then
-/// reuses the id (dot) `A.1`. The other warehouse mistakes the new write for the old `A.1`.
+/// reuses the id `A.1`, so the other warehouse mistakes it for the old write.
 #[test]
 fn a_reused_write_number_hides_a_write() {
     let query = "warehouses=2&skip=all&do=10ms.receive.A.20~20ms.sync.A~40ms.crash.A~\

@@ -15,8 +15,8 @@ fn checker<L: Lesson>(query: &str, commands: Vec<(NodeId, L::Command)>) -> Check
     Checker { states_max: 8_000, ..Checker::new(L::new(&values), commands) }
 }
 
-/// Asserts that equivalent states have equivalent successors. Two states are equivalent (have the
-/// same canonical form) if swapping interchangeable nodes turns one into the other.
+/// Asserts that equivalent states have equivalent successors. Two states are equivalent if swapping
+/// interchangeable nodes turns one into the other.
 ///
 /// The assertion fails if a handler treats one of those nodes specially, or if the swap overlooks a
 /// node id that is stored in the state.

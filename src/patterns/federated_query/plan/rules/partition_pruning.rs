@@ -15,8 +15,8 @@ use crate::patterns::federated_query::relation::{
 };
 use std::cmp::Ordering;
 
-/// Returns whether the range proves that `condition` is not TRUE for any row. `label` is the label
-/// under which `condition` refers to the range's column.
+/// Whether the range proves that no row satisfies `condition`. The condition refers to the range's
+/// column as `label`.
 pub(in super::super) fn excludes(condition: &Expr, label: &Name, range: &Range) -> bool {
     let is_column = |expr: &Expr| matches!(expr, Expr::Column(other) if other == label);
     match condition {

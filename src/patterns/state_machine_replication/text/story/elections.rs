@@ -116,7 +116,8 @@ pub enum RefusalReason {
     /// The voter's log is more up to date than the candidate's. The text adds that such refusals
     /// protect committed entries.
     LogBehind,
-    /// Like `LogBehind`, but without that claim, because a rule that it depends on is off.
+    /// Like `LogBehind`, but a rule is off, so the text does not promise that committed entries are
+    /// safe.
     LogBehindOnly,
     /// The voter has lost its log to disk damage, and that log was more up to date than the
     /// candidate's.

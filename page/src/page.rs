@@ -1,6 +1,6 @@
-//! A pattern's page, assembled from regions that `static/scene.css` sizes, places and hides. It
-//! tracks the open panel, whether the whole algorithm or only the running handler is shown, and the
-//! diagram's size ("Enlarge", "Hide"). Phones also get tabs and the running line of code.
+//! A pattern's page. It tracks the open panel, the diagram's "Enlarge" and "Hide" buttons, and
+//! whether to show the whole algorithm or only the running handler. Phones also get tabs and the
+//! running line of code. `static/scene.css` sizes, places and hides the page's regions.
 //!
 //! On a wide screen, the regions are arranged like this:
 //!

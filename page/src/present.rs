@@ -1,7 +1,6 @@
 //! Presentation mode, for a projector, with its buttons and keys (Page Up, Page Down, D). The
-//! scene's text has a minimum size, and the story's text shrinks to fit. Other sizes and the layout
-//! are in `static/scene.css`. For small windows and patterns without a scene, they are in
-//! `static/style.css`.
+//! scene's text has a minimum size, and the story's text shrinks to fit. The layout is in
+//! `static/scene.css`. Small windows and patterns without a scene use `static/style.css`.
 //!
 //! The title is at the top, the scene takes the full width, and the story's text is below it.
 //!
@@ -28,7 +27,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// Text scale factors. The first at which the text fits is used.
-const SIZES: [&str; 4] = ["1", ".92", ".84", ".76"];
+const TEXT_SCALES: [&str; 4] = ["1", ".92", ".84", ".76"];
 
 /// Minimum font size in the scene, in CSS pixels.
 const SCENE_TEXT_PX: f64 = 20.0;
@@ -185,13 +184,13 @@ fn use_clicker(before: Option<Link>, send: &Callback<Action>) {
     use_keys(handler);
 }
 
-/// Picks the largest of `SIZES` at which the story's text fits. If none fits, sets `data-tall`,
-/// which lets the text's area grow.
+/// Picks the largest scale at which the story's text fits. If none fits, sets `data-tall`, which
+/// lets the text's area grow.
 fn fit_text(story_area: &NodeRef) {
     let Some(story_area) = story_area.cast::<Element>() else { return };
     let Ok(Some(current_part)) = story_area.query_selector(".telling") else { return };
     let _ = story_area.remove_attribute("data-tall");
-    for size in SIZES {
+    for size in TEXT_SCALES {
         let _ = story_area.set_attribute("style", &format!("--words:{size}"));
         if current_part.scroll_height() <= current_part.client_height() {
             return;

@@ -1,5 +1,5 @@
-//! Ready-made objects that the scenes of several patterns share. The padlock and the inset (a panel
-//! with a title) are here. People, servers and the others are in `things/`.
+//! Ready-made objects that the scenes of several patterns share. This file has the padlock and the
+//! inset, a panel with a title. People, servers, speech bubbles and chips are in `things/`.
 
 mod bubble;
 mod chip_and_record;
@@ -17,8 +17,8 @@ pub use chip_and_record::{CHIP_HEIGHT, Storage, chip, chip_width, record, record
 pub use person::{Mood, Outfit, person};
 pub use server::{TITLE_HEIGHT, outage, server};
 
-/// Returns an empty titled panel, for a side calculation that shows the pattern's idea with the
-/// run's values. The border is thin if `border` is [`Color::Edge`], and thick otherwise.
+/// Returns an empty panel with a title, for an explanation or a worked example. The border is thin
+/// if `border` is [`Color::Edge`], and thick otherwise.
 pub fn inset(key: &str, frame: Rect, title: &str, border: Color) -> Item {
     let width = if border == Color::Edge { 1.0 } else { 2.0 };
     Item::new(key, frame)

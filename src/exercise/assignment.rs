@@ -64,9 +64,10 @@ pub fn student_of(id: &str) -> Option<&str> {
     id.split_once('.')?.1.strip_prefix(STUDENT)
 }
 
-/// Whether the exercise `name` is marked as practice only. Such an exercise is unfit for grading,
-/// because one solution fits too many of its variants (`tests/docs/copying.rs` sets the limit).
-/// `text` is the content of the pattern's `exercises.txt`.
+/// Whether the exercise `name` is marked as practice only. `text` is the pattern's `exercises.txt`.
+///
+/// Such an exercise is unfit for grading, because one solution fits too many of its variants.
+/// `tests/docs/copying.rs` sets the limit.
 #[doc(hidden)]
 pub fn is_practice_only(text: &str, name: &str) -> bool {
     practice_reason(text, name).is_some()
@@ -103,7 +104,7 @@ pub(super) fn named(pattern: &str, text: &str, id: &str) -> Option<Exercise> {
     let section = Section::find(text, base_name(id))?;
     let variants = Variants::of(&section);
     if is_assignment(id) {
-        // Allow no interventions (`may`): there is nothing to solve until the student is known.
+        // Allow no interventions: there is nothing to solve until the student is known.
         let exercise = section.exercise(pattern, None);
         let (id, task) = (id.to_string(), ASSIGNED_TASK.to_string());
         let exercise = Exercise { id, task, may: Vec::new(), least: None, ..exercise };

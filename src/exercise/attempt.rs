@@ -35,8 +35,8 @@ impl Attempt {
         self.missing.is_none()
     }
 
-    /// Checks the extra conditions of `exercise`, if its goals are reached. These are the lines
-    /// that start with `need` in the exercise's definition.
+    /// Checks the `need` lines of the exercise's definition. They are extra conditions, checked
+    /// only once the goals are reached.
     fn check_conditions(self, exercise: &Exercise, trace: &Trace) -> Attempt {
         if !self.is_solved() {
             return self;

@@ -17,9 +17,8 @@ impl Exercise {
             run.skips.clone_from(&link.skips);
         }
         run.acts.clone_from(&link.acts);
-        // If the link was made outside the exercise, its `do=` list also contains the interventions
-        // that the exercise provides (`given`). Remove them from that list, so that they are not
-        // applied twice.
+        // Do not apply the exercise's own interventions twice. A link made outside the exercise has
+        // them in its `do=` list.
         if link.exercise.is_none() && link.given.is_empty() {
             for given in &self.start.given {
                 if let Some(at) = run.acts.iter().position(|intervention| intervention == given) {
@@ -27,8 +26,8 @@ impl Exercise {
                 }
             }
         }
-        // A built-in exercise is defined by its id. Its `goal` only records which parts of that
-        // definition `link` has changed, if any.
+        // A built-in exercise needs only its id. The `goal` field is reused to record which parts
+        // of its definition the link has altered.
         let (exercise, goal, may, task) = if self.is_custom() {
             (None, link.goal.clone(), link.may.clone(), link.task.clone())
         } else {

@@ -1,5 +1,5 @@
-//! Parses a pattern's `exercises.txt`, which declares its built-in exercises and their numbered
-//! practice variants ("Another one like this"), and gives each variant its seed.
+//! Parses a pattern's `exercises.txt`, which declares its built-in exercises. Also builds the
+//! numbered practice variants for "Another one like this", and chooses their seeds.
 
 use super::condition::Condition;
 use super::{Exercise, Par, assignment};

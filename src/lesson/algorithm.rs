@@ -44,9 +44,8 @@ use std::fmt::Write;
 #[doc(hidden)]
 pub use crate::compat::renamed::lesson_algorithm::*;
 
-/// A marker bit, not a real line, for pseudocode that lists the same line in two handlers. If a
-/// step reports this marker along with that line, the second occurrence is highlighted instead of
-/// the first. The marker has no id, so exports never show it.
+/// A marker bit for pseudocode that lists the same line in two handlers. A step reports it to
+/// highlight the second occurrence instead of the first. It has no id, so exports never show it.
 pub(crate) const SECOND_OCCURRENCE: Lines = Lines::at(63);
 /// A marker bit for a pseudocode line that is never highlighted. Two kinds of lines have it (see
 /// `algorithm/pseudocode.rs`). A line tagged `~id` is switched off together with the line `id`. A
@@ -115,9 +114,8 @@ pub enum Row {
 /// A line of the listing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// The bit by which the protocol refers to the line. A line without an id can be tagged with
-    /// the id of another line, its owner. It then has the owner's bit, possibly with a marker bit
-    /// added. See [`Algorithm::owner`].
+    /// The bit by which the protocol refers to the line. A line without an id can share the bit of
+    /// its [owner](Algorithm::owner). `SECOND_OCCURRENCE` or `NEVER_HIGHLIGHTED` may be set too.
     pub line: Lines,
     /// The stable id used in links and exports. Empty if the line has none.
     pub id: &'static str,
@@ -269,9 +267,8 @@ impl Algorithm {
         self.all_lines().find(is_second).filter(|_| reached.meets(SECOND_OCCURRENCE)).or(Some(line))
     }
 
-    /// Returns the current line of a step. `reached` holds the lines that the step reached. Lines
-    /// that are switched off are ignored, and minor lines count only if no other line ran. The
-    /// current line is the last remaining one, in the order of `lines`.
+    /// Returns a step's current line: the last one in `reached`, in the order of `Self::lines`.
+    /// Lines that are switched off are ignored. Minor lines count only if no other line ran.
     pub fn current_line(&self, reached: Lines) -> Option<&Line> {
         let ran = reached.without(self.off);
         let major = ran.without(self.asides);
@@ -307,7 +304,7 @@ impl Algorithm {
     }
 }
 
-/// The lines of a listing to highlight, because the given steps ran them.
+/// The lines of a listing to highlight for one or more steps.
 #[derive(Copy, Clone, Debug)]
 #[doc(hidden)]
 pub struct Highlights {

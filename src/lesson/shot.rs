@@ -1,5 +1,5 @@
-//! `Shot`, the input from which a pattern draws a scene: the state of a finished run at one event,
-//! in the pattern's own types. It lists the messages to show, each as moving, held, waiting at a
+//! A `Shot` is the input from which a pattern draws a scene. It holds a run's state at one event,
+//! in the pattern's own types. It also lists the messages to show: moving, held, waiting at a
 //! paused node, arrived or lost.
 
 use super::direction::Direction;

@@ -1,6 +1,6 @@
-//! Saves an imported log as JSON, as a table (CSV) with a column for each field, or in the format
-//! of the log viewer ShiViz. Exports to CSV and ShiViz limit the file size and the number of hosts,
-//! because they write a vector clock for every event.
+//! Saves an imported log as JSON, as a CSV table, or for the log viewer ShiViz. The table has a
+//! column for each field. CSV and ShiViz exports write a vector clock for every event, so they
+//! limit the file size and the number of hosts.
 //!
 //! An export holds one `Execution`, which is one run of the logged system. For CSV and ShiViz, the
 //! vector clocks are recomputed, because other tools require clocks that count from 1.

@@ -1,6 +1,7 @@
-//! The limits on an imported log: its size, and its numbers of events, executions (recorded runs),
-//! hosts and field names. Also has the error for a file that is too large, and the maximum number
-//! of hosts for showing vector clocks. The limit on the length of an event's text is in `entry.rs`.
+//! The limits on an imported log: file size, events, executions, hosts and field names. Also has
+//! the error for a file that is too large. Vector clocks are hidden if there are too many hosts.
+//!
+//! An execution is one recorded run within a log. `entry.rs` limits the length of an event's text.
 
 /// Maximum size of a log, in bytes.
 pub const BYTES_MAX: u64 = 20 * 1024 * 1024;
@@ -10,8 +11,7 @@ pub const EVENTS_MAX: usize = 50_000;
 pub const HOSTS_MAX: usize = 10_000;
 /// Maximum number of distinct field names. Further fields are left out.
 pub(super) const FIELDS_MAX: usize = 200;
-/// Maximum number of hosts for which vector clocks are shown beside the events. With more hosts, no
-/// clocks are shown.
+/// Maximum number of hosts for which vector clocks are shown beside the events.
 pub const CLOCKS_MAX: usize = 64;
 /// Maximum number of executions in one log. Later ones are left out.
 pub(super) const EXECUTIONS_MAX: usize = 1_000;

@@ -120,8 +120,8 @@ fn report(lesson: &dyn AnyLesson, check: &Check, checked: Checked) -> String {
     lines.join("\n")
 }
 
-/// Finds one of the pattern's checks by its 1-based number, or a rule's check by the id of the
-/// rule's pseudocode line.
+/// Finds a check. `name` is either its number, counted from 1, or the id of a rule that has a
+/// check.
 fn find(lesson: &dyn AnyLesson, name: &str) -> Option<Check> {
     let declared = name.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
     let declared = declared.and_then(|at| lesson.checks().get(at)).copied();

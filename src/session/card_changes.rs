@@ -5,8 +5,8 @@ use super::Session;
 use crate::lesson::inspect;
 use crate::sim::time::NodeId;
 
-/// A change that one step made to a node's card. If both values are `None`, it only names a row
-/// that changed.
+/// A change that one step made to a node's card. Both values are `None` if a row is reported as
+/// changed without details.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     /// The name of the row, cell or mark that changed. A mark points to a position in a row of

@@ -26,9 +26,9 @@ impl Session {
         Some(values.get(param.name))
     }
 
-    /// Returns the initial value of a number field in a command's form. Normally this is the
-    /// field's default, `usual`. In a built-in exercise it is the field's minimum, `least`, because
-    /// the default may give away the answer.
+    /// Returns the initial value of a number field in a command's form. That is normally `usual`. A
+    /// built-in exercise uses the minimum instead, because the usual value may give away the
+    /// answer.
     pub fn suggested_number(&self, least: i64, usual: i64) -> i64 {
         if self.progress_key().is_some() { least } else { usual }
     }

@@ -15,9 +15,9 @@ impl Session {
             let attempt = session.attempt()?;
             attempt.spent.refused.into_iter().next()
         };
-        // A custom exercise takes its starting settings from its own link. The exercise of `next`
-        // would therefore treat a changed setting as its starting value and not notice the change.
-        // So check `next` against this session's exercise instead.
+        // Check a custom exercise against its definition before the change. It takes its starting
+        // settings from its own link, so `next` would mistake a changed setting for a starting
+        // value.
         let custom_refusal = || {
             let exercise = self.exercise.as_ref().filter(|it| it.is_custom())?;
             let (params, commands) = (&next.declared.params, &next.declared.commands);

@@ -210,8 +210,8 @@ mod tests {
     fn a_new_question_does_not_hide_an_earlier_verdict() {
         let catalog = catalog();
         for link in ["vector-clock?at=3", "two-phase-commit?at=4", "quorum?at=11"] {
-            // `seed=1` is the default, so it does not change the run. It only keeps the link from
-            // matching a chapter, whose parts would replace the ones tested here.
+            // Add `seed=1` so that the link matches no chapter. A chapter's parts would replace the
+            // ones tested here. The run stays the same, because 1 is the default seed.
             let session = open(&catalog, &format!("{link}&seed=1"));
             assert!(session.question().is_some(), "{link}: nothing is asked");
             let mut session = answered(&catalog, session);

@@ -1,7 +1,7 @@
-//! A survey (**Many runs**, or a sweep) measures a pattern over many seeds. This file limits the
-//! number of runs, picks the values of a varied setting, splits the seeds among workers, and finds
-//! broken guarantees and typical runs. The number of runs that the page asks for is in
-//! `page/src/panels/survey/mod.rs`.
+//! A survey measures a pattern over many seeds, for **Many runs** and for sweeps. This file limits
+//! the number of runs, picks the values of a varied setting, and splits the seeds among workers. It
+//! finds broken guarantees and typical runs in the results. `page/src/panels/survey/mod.rs` sets
+//! how many runs the page asks for.
 //!
 //! A survey is a Monte Carlo study, whose results are compared with the values that theory
 //! predicts.
@@ -119,8 +119,8 @@ pub struct Sample {
 }
 
 impl Survey {
-    /// Creates a survey of `link` with seeds 1 to `runs`, for several values of the parameter
-    /// `vary`: every available choice, or up to nine numbers or durations.
+    /// Creates a survey of `link` with seeds 1 to `runs`. If `vary` names a parameter, the survey
+    /// tries all its available choices, or up to nine numbers or durations.
     pub fn new(lesson: &dyn AnyLesson, link: &Link, vary: Option<&str>, runs: u32) -> Survey {
         let params = lesson.params();
         let (values, _) = params.resolve(&link.params);

@@ -1,6 +1,6 @@
-//! Reads the parts of a link that change the view but not the run (`at=`, `select=`, `with=`, …),
-//! and warns about invalid ones and about an unknown exercise. Also toggles the logical clocks, and
-//! places the cut of **Check a snapshot**.
+//! Reads the parts of a link that change only the view, such as `at=`, `select=` and `with=`. Warns
+//! about invalid values and unknown exercises. Also toggles the logical clocks, and places the cut
+//! of **Check a snapshot**.
 //!
 //! The cut is a line that divides the events into past and future. `selection.rs` changes the
 //! selection, and `playback.rs` moves the cursor.

@@ -1,6 +1,6 @@
-//! The chart below the space-time diagram, with a tooltip for the values under the pointer, and
-//! thresholds that the user moves by dragging or with the keyboard. `src/view/chart/time_series.rs`
-//! draws the curves.
+//! The chart below the space-time diagram. A tooltip shows the values under the pointer. The user
+//! can move thresholds by dragging or with the keyboard. `src/view/chart/time_series.rs` draws the
+//! curves.
 //!
 //! The chart shares the diagram's time axis.
 
@@ -93,7 +93,7 @@ impl Render<'_> {
         YAxis::new(self.trace(), self.view)
     }
 
-    /// A slider handle for a threshold. Empty unless dragging the threshold edits a parameter.
+    /// A slider handle for a threshold. Empty if no setting controls the threshold.
     fn handle(&self, level: &Level) -> Html {
         let declared = &self.props.drawing.session.declared;
         let Some(param) = level.param.and_then(|name| declared.params.get(name)) else {

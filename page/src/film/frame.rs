@@ -38,8 +38,8 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url
 
 /// Maximum zoom of the nodes' cards, which the stage shows if the pattern has no scene that fits.
 const CARD_ZOOM_MAX: f64 = 1.6;
-/// In a run with at most `FEW_NODES` nodes, the cards grow with the stage. If the stage is wider
-/// than `BASE_WIDTH` pixels, their zoom is at least the stage's width divided by `BASE_WIDTH`.
+/// With at most this many nodes, the cards grow in proportion to the stage once it is wider than
+/// `BASE_WIDTH` pixels.
 const FEW_NODES: usize = 8;
 const BASE_WIDTH: f64 = 700.0;
 /// Zoom of a diagram that has at most `LANES` lanes.

@@ -44,8 +44,8 @@ pub fn comparison_lists(send: &Callback<Msg>, comparison: &Option<Comparison<'_>
 }
 
 impl LogViewer {
-    /// Shows the execution at `place` (log index, execution index) in a pane, or closes the pane if
-    /// `place` is `None`. Then updates the comparison.
+    /// Shows an execution in a pane, and updates the comparison. `place` holds the indexes of the
+    /// log and the execution. `None` closes the pane.
     pub(super) fn set_pane(&mut self, pane: usize, place: Option<(usize, usize)>) {
         let shown = place.and_then(|place| Some(Pane::new(place, self.execution(place)?)));
         match (shown, pane < self.panes.len()) {
@@ -100,14 +100,14 @@ impl LogViewer {
         };
         let select = |pane: usize, label: &'static str, test: &'static str| {
             let chosen = self.panes.get(pane).map(|pane| pane.place);
-            let beside = self.panes.first().map(|pane| pane.place).filter(|_| pane > 0);
+            let already_shown = self.panes.first().map(|pane| pane.place).filter(|_| pane > 0);
             let all: Vec<(usize, usize)> = places().collect();
             // A browser keeps the option that the user picked, even if `selected` changes. The key
             // forces a new element whenever the chosen execution or the number of logs changes.
             let key = format!("{chosen:?} {}", self.logs.len());
             // An execution cannot be compared with itself.
             let options = all.clone().into_iter().enumerate();
-            let options = options.filter(|(_, place)| Some(*place) != beside);
+            let options = options.filter(|(_, place)| Some(*place) != already_shown);
             let onchange = ctx.link().callback(move |event: Event| {
                 let select: HtmlSelectElement = event.target_unchecked_into();
                 let place = select.value().parse::<usize>().ok();

@@ -15,11 +15,11 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// Half the width of the dial.
-const HALF: f64 = 54.0;
+const DIAL_RADIUS: f64 = 54.0;
 /// Radii of the ring's knob, the clock's hand and the hand for true time.
-const RING: f64 = 46.0;
-const HAND: f64 = 29.0;
-const TRUE_HAND: f64 = 34.0;
+const RING_RADIUS: f64 = 46.0;
+const HAND_LENGTH: f64 = 29.0;
+const TRUE_HAND_LENGTH: f64 = 34.0;
 /// Radius beyond which a drag grabs the ring instead of the hand.
 const RING_INNER: f64 = 39.0;
 /// Time after the last key press until the previewed setting is applied, in ms.
@@ -66,15 +66,17 @@ pub fn ClockDial(props: &Props) -> Html {
     let debounce = use_mut_ref(|| None::<Timeout>);
     let pointer_position = {
         let root = root.clone();
-        move |event: &PointerEvent| crate::widgets::gesture::position_of(event, &root, 2.0 * HALF)
+        move |event: &PointerEvent| {
+            crate::widgets::gesture::position_of(event, &root, 2.0 * DIAL_RADIUS)
+        }
     };
-    let from_middle = |at: Point| Point::new(at.x - HALF, at.y - HALF);
+    let from_middle = |at: Point| Point::new(at.x - DIAL_RADIUS, at.y - DIAL_RADIUS);
     let onpointerdown = {
         let (root, drag, pointer_position) = (root.clone(), drag.clone(), pointer_position.clone());
         Callback::from(move |event: PointerEvent| {
             let at = from_middle(pointer_position(&event));
             let radius = at.distance(Point::default());
-            if event.button() != 0 || radius > HALF {
+            if event.button() != 0 || radius > DIAL_RADIUS {
                 return;
             }
             let part = if radius > RING_INNER { Part::Ring } else { Part::Hand };
@@ -128,39 +130,42 @@ pub fn ClockDial(props: &Props) -> Html {
     let (offset, rate) = props.preview;
     let reading = LocalTime(props.raw_time.0.saturating_add(offset));
     let (hand, true_angle) = (props.dial.angle(reading), props.dial.angle(props.now));
-    let [hand_end, true_end] = [point_at(hand, HAND), point_at(true_angle, TRUE_HAND)];
-    let knob = point_at(rate_angle(rate), RING);
+    let [hand_end, true_end] =
+        [point_at(hand, HAND_LENGTH), point_at(true_angle, TRUE_HAND_LENGTH)];
+    let knob = point_at(rate_angle(rate), RING_RADIUS);
     let percent = f64::from(rate) / 10_000.0;
-    let view_box = format!("{} {} {} {}", -HALF, -HALF, 2.0 * HALF, 2.0 * HALF);
+    let view_box =
+        format!("{} {} {} {}", -DIAL_RADIUS, -DIAL_RADIUS, 2.0 * DIAL_RADIUS, 2.0 * DIAL_RADIUS);
     html! {
         <svg ref={root} class="clock-dial" viewBox={view_box} role="group" data-test="dial"
             aria-label={format!("Clock of {}", props.name)}
             {onpointerdown} {onpointermove} {onpointerup} {onpointercancel}>
-            <path class="dial-ring" d={arc(RING, rate_angle(100_000), rate_angle(10_000_000))} />
-            <path class="dial-rate" d={arc(RING, 0.0, rate_angle(rate))} />
+            <path class="dial-ring"
+                d={arc(RING_RADIUS, rate_angle(100_000), rate_angle(10_000_000))} />
+            <path class="dial-rate" d={arc(RING_RADIUS, 0.0, rate_angle(rate))} />
             <circle class="dial-face" r="36" />
             <path class="dial-marks" d={marks()} />
             if offset != 0 {
                 <path class="dial-off"
                     d={arc(20.0, true_angle, true_angle + rotation(true_angle, hand))} />
             }
-            <line class="dial-true" x2={svg(true_end.x)} y2={svg(true_end.y)} />
+            <line class="dial-true" x2={coord(true_end.x)} y2={coord(true_end.y)} />
             <g class="dial-hand" role="slider" tabindex="0" aria-label="Offset"
                 data-test="dial-hand" aria-valuenow={(offset / 1_000).to_string()}
                 aria-valuetext={format_offset(offset)} onkeydown={key(Part::Hand)}>
                 <title>{ format!("Turn the hand to set the clock; once round is {}",
                     props.dial.turn()) }</title>
-                <line x2={svg(hand_end.x)} y2={svg(hand_end.y)} />
-                <circle class="hold" cx={svg(hand_end.x)} cy={svg(hand_end.y)} r="12" />
-                <circle class="knob" cx={svg(hand_end.x)} cy={svg(hand_end.y)} r="5" />
+                <line x2={coord(hand_end.x)} y2={coord(hand_end.y)} />
+                <circle class="hold" cx={coord(hand_end.x)} cy={coord(hand_end.y)} r="12" />
+                <circle class="knob" cx={coord(hand_end.x)} cy={coord(hand_end.y)} r="5" />
             </g>
             <g class="dial-knob" role="slider" tabindex="0" aria-label="Speed"
                 data-test="dial-ring" aria-valuemin="10" aria-valuemax="1000"
                 aria-valuenow={percent.to_string()} aria-valuetext={format!("{percent}%")}
                 onkeydown={key(Part::Ring)}>
                 <title>{ "Turn the ring to make the clock faster or slower" }</title>
-                <circle class="hold" cx={svg(knob.x)} cy={svg(knob.y)} r="12" />
-                <circle class="knob" cx={svg(knob.x)} cy={svg(knob.y)} r="6" />
+                <circle class="hold" cx={coord(knob.x)} cy={coord(knob.y)} r="12" />
+                <circle class="knob" cx={coord(knob.x)} cy={coord(knob.y)} r="6" />
             </g>
         </svg>
     }
@@ -199,7 +204,7 @@ pub fn format_offset(offset_us: i64) -> String {
     }
 }
 
-fn svg(x: f64) -> AttrValue {
+fn coord(x: f64) -> AttrValue {
     AttrValue::from(number(x))
 }
 

@@ -1,6 +1,7 @@
 //! The stage, which shows the nodes and messages as a scene or as a ring of cards. A click selects,
-//! a second click deselects, and a Shift-click compares two nodes. This file sets the scene's
-//! minimum text size, the ring's maximum zoom, and the stage size below which the ring is compact.
+//! a second click deselects, and a Shift-click compares two nodes. Also sets the scene's minimum
+//! text size and the ring's maximum zoom. On a small stage, the ring is compact.
+//!
 //! `partition_gesture.rs` handles drags.
 
 mod animation;

@@ -29,13 +29,12 @@ const BITS_MARGIN: f64 = 5.0;
 /// The probability of a choice is estimated from its frequency in the class, and from a prior that
 /// depends on its origin. The prior weighs as much as this many students.
 const PRIOR_STUDENTS: f64 = 4.0;
-/// Limits the number of comparisons. For each of its features (see `Class`), a [`Group`] is
-/// compared only with the first and the last `NEIGHBORS` earlier groups that have that feature.
+/// Limits the number of comparisons. Each feature has a list of the groups seen with it so far. A
+/// new group is compared with only this many from each end of that list.
 const NEIGHBORS: usize = 3;
-/// Threshold for an obvious solution, which students can share without suspicion. A solution is
-/// obvious if it is common and contains no arbitrary number (`Origin::Arbitrary`). Common means
-/// that at least `OBVIOUS_MIN` students hand it in, and that they make up at least 1/`OBVIOUS_MIN`
-/// of the class.
+/// Threshold for an obvious solution, which students can share without suspicion. At least 5
+/// students and 1/5 of the class must hand it in. It must also contain no arbitrary number
+/// (`Origin::Arbitrary`).
 const OBVIOUS_MIN: usize = 5;
 
 /// The reason that a hand-in is flagged.
@@ -153,9 +152,9 @@ impl<'c> Class<'c> {
 
     /// Whether the groups share at least three quarters of their features.
     ///
-    /// If the group with fewer features solves the exercise, three quarters of its features are
-    /// enough. That way, padding a copy with extra interventions does not hide it. Otherwise, it
-    /// takes three quarters of the other group's features.
+    /// The share is normally measured against the solution with more features. If the one with
+    /// fewer features solves the exercise, it is used instead. That way, padding a copy with extra
+    /// interventions does not hide it.
     fn is_alike(&self, one: &Group, other: &Group) -> bool {
         let shared = one.features.iter().filter(|it| other.features.binary_search(it).is_ok());
         let is_smaller = one.features.len() < other.features.len();

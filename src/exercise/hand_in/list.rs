@@ -1,6 +1,6 @@
-//! Parses a class list (one or more CSV exports, pasted lines, or a mix) into rows with a student's
-//! name and links, and picks the columns that the gradebook keeps. The length of a name, the number
-//! of columns and the number of lines before the header are limited.
+//! Parses a class list into rows, each with a student's name and links. The list can mix CSV
+//! exports and pasted lines. Also picks the columns that the gradebook keeps. Limits the length of
+//! a name, the number of columns and the number of lines before the header.
 
 use super::header::{DELIMITERS, Header, id_rank, is_name_heading};
 use super::links::{self, LINKS_MAX};

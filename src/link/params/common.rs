@@ -1,6 +1,6 @@
-//! The settings that most patterns share, with their ranges and defaults: the seed, message delay
-//! and its distribution, loss, duplication, and rules that are switched off or broken. Their labels
-//! are in `text.rs`.
+//! The settings that most patterns share, with their ranges and defaults. They cover the seed,
+//! message delay, latency distribution, loss, duplication, switched-off rules and deliberate
+//! mistakes. Their labels are in `text.rs`.
 
 use super::{Group, Kind, Param, Params, Value, Values, text};
 use crate::lesson::phrase::phrase_by_id;

@@ -42,18 +42,19 @@ impl EdgeFinder<'_> {
         }
     }
 
-    /// Whether entry `at` is wrong in claiming to have seen event number `count` of host `other`.
-    /// The entry that follows `at` in its lane claims less: its count for `other` is `lower`.
+    /// Whether a count in the clock of entry `at` is too high. That clock has `count` for host
+    /// `other`, but the next clock in the same lane has only `lower`.
     fn is_outlier(&mut self, at: u32, (other, count): (u32, u64), lower: u64) -> bool {
-        // The next clock may simply omit `other`, which gives a `lower` of 0. It is evidence
-        // against `count` only if it states a lower count explicitly.
-        let is_denied = lower > 0;
-        let Ok(index) = self.counts[other as usize].binary_search(&count) else { return is_denied };
+        // A count of 0 is no evidence, because the next clock may simply omit that host.
+        let is_contradicted = lower > 0;
+        let Ok(index) = self.counts[other as usize].binary_search(&count) else {
+            return is_contradicted;
+        };
         let theirs = &self.clocks[self.lanes[other as usize][index] as usize];
         let (host, ours) = (self.hosts.of_entry[at as usize], &self.clocks[at as usize]);
         // The claim is impossible if the claimed event has itself already seen entry `at`.
         let comes_later = count_of(theirs, host) >= count_of(ours, host).max(1);
-        if comes_later || !is_denied || self.work > WORK_MAX {
+        if comes_later || !is_contradicted || self.work > WORK_MAX {
             return comes_later;
         }
         self.work += theirs.len();

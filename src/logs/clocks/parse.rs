@@ -6,8 +6,8 @@ use serde_json::Value;
 /// Parses `{"a": 1, "b": 2}`, `{'a': 1}`, `a:1 b:2`, `a=1; b=2`, `map[a:1]` or `[1, 2]`. Returns
 /// (host, count) pairs. A plain list gives empty host names.
 pub(in crate::logs) fn parse_clock(text: &str) -> Option<Vec<(String, u64)>> {
-    // Like ShiViz, retry with `\"` unescaped, because TLC (the TLA+ model checker) prints a clock
-    // as a quoted string.
+    // The TLA+ model checker prints a clock as a quoted string. So retry with `\"` unescaped, as
+    // ShiViz does.
     let json = serde_json::from_str(text).ok().filter(Value::is_object).or_else(|| {
         let unescaped = text.contains("\\\"").then(|| text.replace("\\\"", "\""))?;
         serde_json::from_str(unescaped.trim_matches('"')).ok()

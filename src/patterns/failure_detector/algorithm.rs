@@ -1,6 +1,6 @@
-//! The rules that a learner can switch off, and the ids of the pseudocode lines. Besides `off`, the
-//! `mistake` setting and values such as `k=0` can switch off a rule. The pseudocode itself is in
-//! `pseudocode.rs`.
+//! The failure detector's rules that a learner can switch off, and the ids of its pseudocode lines.
+//! A link switches off a rule with `off=`, with `mistake=`, or with a setting such as `k=0`. The
+//! pseudocode itself is in `pseudocode.rs`.
 //!
 //! Each rule names the guarantee that it protects, and a run in which that guarantee breaks without
 //! the rule.

@@ -1,6 +1,6 @@
 //! The chart of each service's suspicion level φ over time, with its threshold lines and axis
-//! limit, and the accompanying plot of the gaps between heartbeats. The curve inside the scene is
-//! drawn by `scene/curve.rs`.
+//! limit. A second plot shows the gaps between heartbeats. `scene/curve.rs` draws the curve inside
+//! the scene.
 
 use super::gaps::Gaps;
 use super::message::{FIRST, MONITOR, Message, name};
@@ -60,8 +60,8 @@ fn scale(detector: &FailureDetector) -> f64 {
     }
 }
 
-/// Returns the service that chart line `line` shows, the monitor's detector state for it, and the
-/// time for which it has been silent on the monitor's clock.
+/// Returns a chart line's service, the monitor's state for that service, and how long it has been
+/// silent. The silence is measured on the monitor's clock.
 fn line_state(world: &Cluster, line: usize, now: Time) -> Option<(NodeId, &Watch, Span)> {
     let service = NodeId(FIRST + u16::try_from(line).ok()?);
     let slot = world.slot(MONITOR);
@@ -89,7 +89,7 @@ pub(super) fn sample(
     Some(level).filter(|level| level.is_finite()).or(Some(f64::from(u16::MAX)))
 }
 
-/// Returns the chart line that gets a tick mark if `event` is the arrival of a heartbeat.
+/// If `event` is the arrival of a heartbeat, returns the chart line that gets a tick mark.
 pub(super) fn tick(event: &Event<FailureDetector>) -> Option<usize> {
     match event {
         Event::Deliver { from, message: Message::Heartbeat { .. }, .. } => {

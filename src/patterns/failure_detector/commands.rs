@@ -1,6 +1,6 @@
-//! The commands that a user can give to a service or to the monitor, such as slowing a connection
-//! or pausing for garbage collection, with the range and default length of that pause. SWIM's
-//! commands are parsed here too. The labels are in `text/events.rs`.
+//! The commands that a user can give to a service or the monitor, such as slowing a connection.
+//! Sets the range and default length of a garbage collection pause. SWIM's commands are parsed here
+//! too. The labels are in `text/events.rs`.
 
 use super::message::{Command, LinkQuality};
 use super::{Detector, FailureDetector, swim, text};

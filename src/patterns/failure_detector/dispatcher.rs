@@ -36,9 +36,9 @@ impl FailureDetector {
         Span(self.start.0 + self.heartbeat.0 * 2 + self.delay.0 * 10)
     }
 
-    /// Opens an incident for `service`, whose instance `life` is suspected, and sends the orders
-    /// for the configured action. Does nothing if the action is only to alert, or if the service is
-    /// already being replaced.
+    /// Opens an incident for a suspected service, and sends the orders for the configured action.
+    /// `life` is the suspected instance's number. Does nothing if the action is only to alert, or
+    /// if the service is already being replaced.
     pub(super) fn on_suspicion(
         &self,
         monitor: &mut Monitor,

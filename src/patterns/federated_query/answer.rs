@@ -1,8 +1,8 @@
-//! A query's result, built from the rows of its sub-queries. It reports its age, the sources that
-//! are missing or stale (older than the freshness bound), and whether all its prices are from the
-//! same moment.
+//! A federated query's result, built from the rows of its sub-queries. It reports its age, any
+//! missing or stale sources, and whether all its prices are from the same moment. A source is stale
+//! if its data is older than the freshness bound.
 //!
-//! A result also holds the provenance of its rows: a record of where the rows came from.
+//! A result also records its provenance: where its rows came from.
 
 use super::algorithm::Line;
 use super::engine::{Reply, RunningQuery, Stage, SubQueryRun};
@@ -39,9 +39,9 @@ pub struct Read {
 pub enum Consistency {
     /// All prices were current at one common moment.
     Consistent,
-    /// There is no moment at which all prices are known to have been current. Holds the skew. For
-    /// example, one price is known to be current only until 100 ms (`Read::as_of`), and another
-    /// became current at 130 ms (`Read::since`). The skew is then 30 ms.
+    /// There is no moment at which all prices are known to have been current. Holds the skew. If
+    /// one price was last known to be current at 100 ms and another appeared at 130 ms, the skew is
+    /// 30 ms.
     Skewed(Span),
 }
 

@@ -1,6 +1,6 @@
-//! The nodes of a run, with their ids and their codes in links (such as `FB1`): a portfolio
-//! manager, the query engine, and each data source's primary and replicas. The nodes' display names
-//! are in `text/mod.rs`, and the sources' names are in `data.rs`.
+//! The nodes of a federated query run: a portfolio manager, the query engine, and each data
+//! source's primary and replicas. Assigns their ids and their codes in links, such as `FB1`. The
+//! nodes' display names are in `text/mod.rs`, and the sources' names are in `data.rs`.
 
 use super::algorithm::{Line, switched_off};
 use super::engine::Engine;
@@ -96,8 +96,8 @@ impl Federation {
         self.all_sources().filter(|source| self.has_table(*source, "positions")).collect()
     }
 
-    /// Returns a source's code: `P` (or `PA`, `PB`, … if there are several) for portfolios, `FA`
-    /// and `FB` for feeds, and `R` (risk) for Analytics.
+    /// Returns a source's code in links. A single portfolio is `P`, and several are `PA`, `PB` and
+    /// so on. Feeds are `FA` and `FB`. Analytics is `R`, for risk.
     pub(super) fn code(&self, source: u8) -> String {
         let index_in = |all: &[u8]| all.iter().position(|it| *it == source).map(|at| at as u16);
         let portfolios = self.portfolios();

@@ -1,5 +1,5 @@
-//! The experiments, such as the retry storm, with their titles, hints and topics, plus the
-//! parameter sweeps of **Many runs** and the defaults of **Measure**.
+//! The idempotency experiments, such as the retry storm, with their titles, hints and topics. Also
+//! has the parameter sweeps of **Many runs** and the defaults of **Measure**.
 //!
 //! An experiment is a prepared run that demonstrates a claim, or shows what breaks when one rule is
 //! switched off.

@@ -10,8 +10,8 @@ use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::{find_note, part};
 use crate::sim::{Event, Fault};
 
-/// The ids and titles of the story parts. The third field is a hint for runs in which the part does
-/// not occur. It is empty, so such runs do not list the part. The narration is in `parts`.
+/// The ids and titles of the story parts. Their narration is in `parts`. The hints are empty, so
+/// that the page does not list parts that never occurred.
 pub(super) const PARTS: &[Phrase] = &[
     phrase("pay", "Ana pays $40", ""),
     phrase("busy", "The service is full", ""),

@@ -1,7 +1,6 @@
-//! The story's three chapters, with their text, questions and runs: stale reads, sessions that
-//! prevent them, and a failover that loses a saved change. Also picks the colors of words in the
-//! story, the suggested experiments, and the settings shown above the scene, with labels for their
-//! values.
+//! The three leader-follower chapters: stale reads, sessions that prevent them, and a failover that
+//! loses a saved change. Each has its text, questions and run. Also picks the colors of words, the
+//! suggested experiments, and the settings and value labels above the scene.
 //!
 //! The number passed to `Part::new` is the event at which that part is shown. To list the events of
 //! a chapter's run, use `patternscope LINK`.

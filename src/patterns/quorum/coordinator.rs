@@ -86,8 +86,8 @@ impl Quorum {
 
     /// Creates a version of the record that holds `value` and supersedes `base`.
     ///
-    /// Whatever the clocks read, the version is newer than every version that this coordinator
-    /// holds and, unless the `NumberOnce` rule is off, every version that it has issued.
+    /// The version is newer than any that this coordinator holds, whatever the clocks read. With
+    /// the `NumberOnce` rule, it is also newer than any that the coordinator has issued.
     ///
     /// With timestamps from accurate clocks, it is also newer than every write confirmed earlier,
     /// even though no other replica was queried.
@@ -318,8 +318,8 @@ impl Quorum {
         newest
     }
 
-    /// Handles an acknowledgment on behalf of the replica `owner`. Its sender, `last`, is that
-    /// replica itself or, in a sloppy quorum, a fallback node that holds a hint for it.
+    /// Counts an acknowledgment for the replica `owner`. `last` is the sender. In a sloppy quorum,
+    /// that can be a fallback node that holds a hint for `owner`.
     pub(super) fn on_ack(
         &self,
         clinic: &mut Clinic,

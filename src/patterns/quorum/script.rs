@@ -1,6 +1,6 @@
-//! The scripted requests and faults of each workload: the story, the probe (writes followed by one
-//! read) and the busy doctors. This sets their timing, the allergies that are written, and which
-//! clinics are slow or crash.
+//! The scripted requests and faults of the quorum workloads: the story, the probe and the busy
+//! doctors. Sets their timing, the allergies that doctors write, and which clinics are slow or
+//! crash.
 
 use super::message::{Command, Message, Note, OpKind};
 use super::story::{A, Now};
@@ -34,8 +34,8 @@ fn read(at: NodeId) -> Intervention<Quorum> {
     Intervention::Command(at, Command::Read)
 }
 
-/// The default scenario. One clinic crashes (if N ≥ 3) and another is slow (if N ≥ 5). A doctor
-/// writes. Once her write has succeeded or failed, the crashed clinic restarts and the other
+/// The default scenario. A doctor writes. With N ≥ 3, one clinic has crashed. With N ≥ 5, another
+/// is slow. Once the write has succeeded or failed, the crashed clinic restarts and the other
 /// doctors read.
 fn scenario(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     let n = quorum.n;
@@ -91,9 +91,9 @@ fn probe(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     cues
 }
 
-/// The busy workload. Each doctor alternates between writes and reads. With d as the mean message
-/// delay, she makes a request every 4d. Doctor k works at clinic k (modulo N), and makes each
-/// request d later than doctor k − 1.
+/// The busy workload. Each doctor alternates between writes and reads, with one request every four
+/// mean message delays. The doctors start one delay apart, and are assigned to the clinics
+/// round-robin.
 fn busy(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     const TURNS: u64 = 6;
     let mut cues = Vec::new();

@@ -1,6 +1,6 @@
-//! The prediction questions for runs that are not one of the story's chapters. Decides when each is
-//! asked and which answer is correct. The correct answer depends on the run, so this file also
-//! links to runs that make each of the other options correct.
+//! The prediction questions for quorum runs outside the chapters. Decides when each is asked and
+//! which answer is correct. Also lists example runs whose correct answer differs from the default
+//! run's.
 //!
 //! Each question has two functions. One is the precondition for asking it. The other returns the
 //! correct answer once the run has revealed it, as an index into the options in `text/story.rs`.

@@ -1,5 +1,6 @@
-//! The prepared runs (experiments) and series of runs (sweeps), with their links, titles, hints and
-//! topics. The defaults for **Compare settings** and **Many runs** are here too.
+//! The sharding experiments and sweeps, with their links, titles, hints and topics. An experiment
+//! is a prepared run, and a sweep measures many runs while varying one setting. The defaults for
+//! **Compare settings** and **Many runs** are here too.
 
 use crate::lesson::{Phrase, Plot, Preset, Setting, Spacing, Study, Sweep, phrase};
 use crate::patterns::kit::tables::Experiments;

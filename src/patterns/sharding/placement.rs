@@ -1,6 +1,6 @@
-//! Decides which node owns a cart, by hash mod N or by consistent hashing. The hash function, the
-//! maximum number of carts and the nodes' names are here, as are the story's fixed hashes, Ana's
-//! cart and the hot (most requested) cart.
+//! Decides which node owns a cart, by hash mod N or by consistent hashing. Defines the hash
+//! function, the maximum number of carts and the nodes' names. Also sets the story's fixed hashes,
+//! and picks Ana's cart and the hot cart, which gets the most requests.
 //!
 //! Consistent hashing arranges the hashes in a ring, on which each node has several points (virtual
 //! nodes). A cart belongs to the node with the next point clockwise from the cart's hash.

@@ -1,5 +1,5 @@
-//! The metrics of a run, and the values that theory predicts for split votes, election time and
-//! commit latency, with the settings under which each prediction applies.
+//! The metrics of a Raft run, and theoretical predictions for split votes, election time and commit
+//! latency. Each prediction applies only under certain settings.
 //!
 //! `experiments.rs` has the sweeps, which compare measured and predicted values over many seeds.
 //!
@@ -97,7 +97,7 @@ pub fn split_vote(nodes: u32, alive: u32, latency: f64) -> f64 {
 
 /// Returns the probability that a round trip takes at most `t`, where `t` is in units of the mean
 /// one-way delay.
-fn round_trip(distribution: Latency, t: f64) -> f64 {
+fn round_trip_cdf(distribution: Latency, t: f64) -> f64 {
     match distribution {
         Latency::Constant => f64::from(u8::from(t >= 2.0)),
         // The sum of two uniform draws from 0.5 to 1.5.
@@ -121,7 +121,7 @@ pub fn quorum_round_trip(nodes: u32, latency: Latency) -> f64 {
     }
     const END: f64 = 40.0;
     const STEPS: u32 = 4_000;
-    let survival = |t: f64| 1.0 - at_least(needed, nodes - 1, round_trip(latency, t));
+    let survival = |t: f64| 1.0 - at_least(needed, nodes - 1, round_trip_cdf(latency, t));
     if latency == Latency::Constant {
         return 2.0;
     }
@@ -175,14 +175,13 @@ fn elections(raft: &Raft) -> Vec<Theory> {
         return Vec::new();
     }
     let split = split_vote(nodes, alive, request_latency / range);
-    // `timer_offset` is the mean time from the crash until the election timers start. It can be
-    // negative, because the last heartbeat left before the crash. `first_timeout` is the mean time
-    // from then until the first of the `alive` nodes times out. `win_time` is how long a candidate
-    // then needs to win: two delays and two fsyncs.
+    // The mean election time has four parts. `timer_offset` runs from the crash until the election
+    // timers start. It can be negative, because the last heartbeat left before the crash.
+    // `first_timeout` runs until the first timer expires. `win_time` is two delays and two fsyncs.
+    // `split_time` is the time lost to split votes.
     //
-    // `split_time` is the time lost to split votes. It assumes that the next timeouts start roughly
-    // when the candidates campaigned. That approximation is too coarse when split votes are
-    // frequent, so no election time is predicted then.
+    // After a split vote, the model restarts the timers roughly when the candidates campaigned.
+    // That is too coarse if split votes are frequent, so no election time is predicted then.
     let first_timeout = raft.election.as_ms() + range / f64::from(alive + 1);
     let win_time = 2.0 * request_latency;
     let timer_offset = raft.delay.as_ms() - raft.heartbeat.as_ms() / 2.0;

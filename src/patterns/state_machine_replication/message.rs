@@ -1,6 +1,6 @@
-//! Raft's messages, timers, commands and notes, with each message's size in bytes, whether it is
-//! drawn as a request, an answer or a question, and each note's stable id. The text that learners
-//! see is in `text/events.rs` and `text/names.rs`.
+//! Raft's messages, timers, commands and notes. Sets each message's size in bytes, and whether it
+//! is drawn as a request, an answer or a question. Gives each note a stable id. The text that
+//! learners see is in `text/events.rs` and `text/names.rs`.
 
 use super::log::{Entry, Position};
 use super::machine::{Action, Machine, Occurrence, Request, Status, Transition, View};
@@ -32,9 +32,11 @@ pub enum Item {
     Unreadable(NodeId),
 }
 
-/// A message. Where `round` is a number, it is the leader's heartbeat round. Responses echo it, so
+/// A Raft message.
+///
+/// In `Append` and `Install`, `round` numbers the leader's heartbeat round. Responses echo it, so
 /// the leader knows which nodes still followed it after that round began. In `Vote` and `Voted`,
-/// `round` instead tells PreVote from a real vote.
+/// `round` distinguishes PreVote from a real vote.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
     /// RequestVote or PreVote.

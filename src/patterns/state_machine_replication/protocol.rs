@@ -1,6 +1,6 @@
 //! Connects Raft's nodes to the simulator: boots each node and passes it its inputs. Sets which
-//! node a client asks first, who subscribes to the event stream at the start, and which messages
-//! and timers are background activity that does not keep a run going.
+//! node a client asks first, and who initially subscribes to the event stream. Marks routine
+//! messages and timers as background activity, so that a run can end despite them.
 //!
 //! `cast.rs` lists the nodes of a run.
 //!

@@ -1,5 +1,5 @@
-//! The state of each kind of node: servers with their roles and disks, clients, the event stream
-//! and its subscribers.
+//! The state of each kind of node in a Raft run: servers, clients, the event stream and its
+//! subscribers. A server's state includes its role and its disk.
 
 use super::lease::Lease;
 use super::log::{Log, Position};
@@ -148,8 +148,8 @@ pub struct LeaderState {
     pub reads: Vec<PendingRead>,
     /// Each client's last request in the log, whether this leader appended or inherited it.
     pub taken: SortedMap<NodeId, Request>,
-    /// The 1-based number of the next transition (change of the factory machine's status) that the
-    /// event stream expects, or `None` until the stream has responded to this leader.
+    /// The number of the next machine status change that the event stream expects, counted from 1.
+    /// `None` until the stream has responded to this leader.
     pub published: Option<u32>,
     /// Pending membership changes.
     pub changes: HashIfSet<Changes>,
@@ -254,8 +254,8 @@ pub struct Operators {
     pub subscriber: Subscriber,
 }
 
-/// The event stream, a node that forwards the factory machine's status changes and reports of lost
-/// logs to subscribers. All of its state is durable.
+/// The event stream, a node that notifies subscribers when the factory machine's status changes or
+/// a log is lost. All of its state is durable.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stream {
     /// Every event, oldest first. Event numbers start at 1.

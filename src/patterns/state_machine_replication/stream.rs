@@ -2,8 +2,8 @@
 //! operators. It accepts subscriptions, drops duplicates, and resends each event until it is
 //! acknowledged. The leader's side of publishing is in `service.rs`.
 //!
-//! An event is either a transition (a change of the factory machine's status) or a node's report
-//! that its log is unreadable.
+//! There are two kinds of event. A transition is a change of the factory machine's status. A report
+//! says that a node's log is unreadable.
 //!
 //! Leaders publish the transitions with sequence numbers. The stream can therefore store each
 //! transition once and in order, even when the leader changes. The stream sends one event at a time

@@ -1,5 +1,5 @@
-//! Measures, for the metrics, how long the cluster has no leader and how long each commit takes.
-//! Also decides which elections count as split votes.
+//! Measures how long a Raft cluster has no leader and how long each commit takes. Also decides
+//! which elections count as split votes in the metrics.
 
 use super::message::Note;
 use super::rules::Round;
@@ -92,9 +92,8 @@ impl Timings {
         }
     }
 
-    /// Returns the outcome of one election: the one that immediately follows the run's first loss
-    /// of a leader. If no leader was ever lost, returns the outcome of the initial election. `term`
-    /// is the highest term of any node.
+    /// Returns the outcome of the first election after a leader is lost. If none was ever lost,
+    /// uses the initial election. `term` is the highest term of any node.
     ///
     /// If there is no winner yet but `term` has passed the election's term, the election counts as
     /// split. Returning `None` would drop such runs from the statistics and undercount split votes.

@@ -1,8 +1,8 @@
-//! The commands that a user can give (`transfer`, `share`, `audit` and `collect`): which protocols
-//! offer them, the amount's range and default, and how the amount is split among the accounts.
-//! `share` pays from one account to all others, and `collect` does the reverse. Labels are in
-//! `text/commands.rs`. The accounts that a command's form preselects are chosen in
-//! `page/src/stage/command_form.rs`.
+//! The user's commands: `transfer`, `share`, `audit` and `collect`. Decides which protocols offer
+//! them, and sets the amount's range and default. `share` splits a payment from one account among
+//! all others, and `collect` does the reverse.
+//!
+//! Labels are in `text/commands.rs`. `page/src/stage/command_form.rs` preselects the accounts.
 
 use super::message::Command;
 use super::record::{Changes, Task};

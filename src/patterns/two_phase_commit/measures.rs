@@ -103,16 +103,16 @@ fn durations(
 /// Delays are uniform between 0.5 and 1.5 times the mean, so a round-trip time has a triangular
 /// distribution between 1 and 3. If F is its CDF, the expected maximum is 3 − ∫ Fⁿ over that range.
 pub(super) fn expected_max_round_trip(n: u32) -> f64 {
-    // Integrate each half separately, with u running from 0 to 1. For a time t up to 2, u = t − 1
-    // and F = u²/2 (`rising`). Above 2, u = 3 − t and F = 1 − u²/2 (`falling`), whose n-th power is
-    // expanded with the binomial theorem.
+    // Split the integral at a round-trip time of 2. Let u be the distance from the nearer end of
+    // the range. The lower half, `rising`, has F = u²/2. The upper half, `falling`, has F = 1 −
+    // u²/2 and is expanded with the binomial theorem.
     let mut power = 1.0;
     let mut falling = 0.0;
-    let mut choose = 1.0;
+    let mut binomial = 1.0;
     for k in 0..=n {
-        falling += choose * power / f64::from(2 * k + 1);
+        falling += binomial * power / f64::from(2 * k + 1);
         power *= -0.5;
-        choose *= f64::from(n - k) / f64::from(k + 1);
+        binomial *= f64::from(n - k) / f64::from(k + 1);
     }
     let rising = power.abs() * 2.0 / f64::from(2 * n + 1);
     3.0 - rising - falling
@@ -143,9 +143,8 @@ pub(super) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
     let n = f64::from(n);
     let (messages, forced, commit) = match lesson.variant {
         Variant::None => (2.0 * n, n, None),
-        // Each of the `recipients` (the nodes that receive money) gets two requests, credit and
-        // release, and forces two records. Steps run sequentially, so the latency uses the mean
-        // delay, not the maximum.
+        // A node that receives money gets two requests, credit and release, and forces two records.
+        // Steps run sequentially, so the latency uses the mean delay, not the maximum.
         Variant::Saga => {
             let recipients = (n - 1.0).min(lesson.amount as f64);
             let commit = n * (2.0 * delay + force) + 2.0 * force;

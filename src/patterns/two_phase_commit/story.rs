@@ -1,6 +1,6 @@
-//! The story that narrates a run outside the chapters. This file lists each protocol's story parts,
-//! and picks the events that get a custom caption. For the questions that parts ask, it lists runs
-//! in which the correct answer differs from the usual one. The wording is in the `text` module.
+//! Narrates a two-phase commit run outside the chapters. Lists the story parts of each protocol
+//! variant, and picks the events that get a custom caption. Also lists example runs for the
+//! possible answers to the story's questions. The wording is in the `text` module.
 //!
 //! Each part is a function that examines the current step, and returns its narration if it applies.
 //! Parts depend only on the run's events, so they can narrate any run. Most of them are in the
@@ -107,9 +107,8 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
     all.into_iter().filter_map(|(can_occur, part)| can_occur.then_some(part)).collect()
 }
 
-/// Runs that make other options of the story's questions correct, because the answer depends on the
-/// run. Each gives the story part that asks, the index of the correct option, and a link that opens
-/// at the question.
+/// The right answer to a story question depends on the run. Each entry is an example: the part that
+/// asks, the index of the right option, and a link that opens at the question.
 pub(super) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("order", 1, "protocol=none&at=1"),
     when("order", 2, "protocol=none&amount=3000&at=1"),
@@ -178,7 +177,7 @@ fn tx_history<'m>(now: &Now<'m>, tx: Tx) -> Option<&'m TxHistory> {
     now.world.history().transaction(tx)
 }
 
-/// Returns the participants that have voted yes and do not know the decision.
+/// Returns the participants that have prepared a transaction and do not know the decision.
 fn in_doubt(now: &Now) -> Vec<NodeId> {
     let is_waiting = |id: &NodeId| {
         bank_state(now.protocol, now.world, *id).held.values().any(PreparedTx::is_in_doubt)

@@ -13,8 +13,8 @@ use crate::sim::{NodeId, Property, World};
 
 /// No entry of a version vector ever decreases, except when a server loses its disk.
 pub const GROWS: &str = "grows";
-/// Only an entry's owner increments it: no server has a higher count in the entry than its owner. A
-/// larger count is therefore always a newer one.
+/// Each vector entry is incremented only by the server that owns it, so no other server can be
+/// ahead in that entry. A larger count is therefore always a newer one.
 pub const OWNER: &str = "owner";
 /// No like is counted twice: no server shows more likes than users have given.
 pub const NO_MORE: &str = "no_more";

@@ -25,7 +25,7 @@ pub(super) fn script(lesson: &VectorClocks) -> Vec<Cue<VectorClocks>> {
     cues
 }
 
-/// Whether `to` has just received a copy from `from`.
+/// Whether the server `to` has just received a copy of the post from the server `from`.
 fn has_just_received(now: &Now, from: NodeId, to: NodeId) -> bool {
     compared(now).is_some_and(|(node, comparison)| node == to && comparison.from == from)
 }

@@ -1,5 +1,5 @@
-//! A server's state, and how it handles likes, unlikes and restarts and advances its vector clock.
-//! `protocol.rs` passes the inputs to these handlers.
+//! A server's state, and its handlers for likes, unlikes and restarts. Also advances the server's
+//! vector clock. `protocol.rs` passes the inputs to these handlers.
 //!
 //! A server counts a like immediately and without coordination, in its own entry of the post's
 //! version vector.

@@ -1,6 +1,6 @@
-//! The lines of pseudocode that the learner or a setting can switch off (the rules), each with the
-//! guarantee that it protects and a run that breaks without it. Also lists the minor lines, which
-//! the page avoids highlighting. The text of the lines is in `pseudocode.rs`.
+//! The version vector rules: lines of pseudocode that the learner or a setting can switch off. Each
+//! rule names the guarantee that it protects, and a run that breaks without it. Also lists the
+//! minor lines, which the page avoids highlighting. The text of the lines is in `pseudocode.rs`.
 //!
 //! The settings choose a versioning scheme and a way to resolve conflicts. Each of these choices
 //! has its own lines. If a line does not apply under the current settings, the listing leaves it
@@ -87,9 +87,8 @@ const CLERK_LINES: Lines = line_set([Line::OnLook, Line::OnBook, Line::BookOnce]
 
 /// Returns the line that resolves conflicting versions, given that the lines in `off` are disabled.
 ///
-/// Disabling `MovementsOnce` replaces that line with code that sums the versions' stocks, whatever
-/// the `resolve` setting is. The replacement keeps the id `MovementsOnce`, so that is the result
-/// even though the line is off.
+/// Returns `MovementsOnce` whenever that line is off, whatever the `resolve` setting is. Its id
+/// then stands for the replacement code, which sums the versions' stocks.
 fn resolution(lesson: &VersionVectors, off: Lines) -> Line {
     match lesson.resolve {
         _ if off.meets(Line::MovementsOnce.into()) => Line::MovementsOnce,

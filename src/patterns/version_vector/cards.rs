@@ -1,7 +1,6 @@
-//! The state of a warehouse or a clerk (a client), prepared for display: its card in **Inspect**,
-//! its badge, and the diagram's bar for conflicting versions. A warehouse's stock is colored as
-//! right or wrong by comparing it with the true stock. The labels of the rows are in
-//! `text/cards.rs`.
+//! Displays the state of warehouses and their clients, the clerks. Builds each node's badge and its
+//! card in **Inspect**, and the diagram's bar for conflicting versions. The color of a stock shows
+//! whether it matches the true stock. The row labels are in `text/cards.rs`.
 
 use super::algorithm::Line;
 use super::clerk::{Clerk, Reading};
@@ -35,8 +34,7 @@ fn tone(lesson: &VersionVectors, world: &World<VersionVectors>, node: NodeId) ->
     }
 }
 
-/// Returns a short label for a record: its vector or, under last-writer-wins, the id (dot) of the
-/// write that it holds.
+/// Returns a record's vector as a short label. Under last-writer-wins, returns the id of its write.
 fn short_label(record: &Record) -> String {
     match &record.kind {
         Kind::Newest(_) => record.dots().first().map_or("–".to_string(), |dot| dotted(*dot)),
@@ -135,14 +133,14 @@ fn warehouse_card(
     Card { line, tone, rows, cells: vector_cells, picture, ..Card::default() }
 }
 
-/// Returns the row for one version of a record (`total` is its number of versions). If there are
-/// several versions and each has its own vector, the row also shows that vector as cells.
-fn version_row(record: &Record, version: &Version, total: usize) -> Row {
+/// Returns the row for one version of a record. If there are several versions and each has its own
+/// vector, the row also shows that vector as cells.
+fn version_row(record: &Record, version: &Version, version_count: usize) -> Row {
     let tag = record.tag(version.dot);
     let row =
         Row::durable(&words::version_name(version.dot), words::version(version, tag.as_ref()));
     match tag {
-        Some(Tag::Vector(vector)) if total > 1 => {
+        Some(Tag::Vector(vector)) if version_count > 1 => {
             let mut cells = cells(&vector, version.dot.who, Durability::Durable);
             let stock = Cell::new(words::STOCK, number(version.value.stock));
             cells.push(Cell { keep: Durability::Durable, ..stock });
@@ -152,9 +150,8 @@ fn version_row(record: &Record, version: &Version, total: usize) -> Row {
     }
 }
 
-/// Returns the movements (deliveries and shipments) that a warehouse has seen but that are missing
-/// from its stock. The versioning scheme or the resolution rule has dropped them. The result is
-/// empty while siblings are unresolved.
+/// Returns the deliveries and shipments that a warehouse has seen but left out of its stock. The
+/// versioning scheme or the resolution rule dropped them. Empty while siblings are unresolved.
 fn uncounted(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,

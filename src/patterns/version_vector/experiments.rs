@@ -1,6 +1,6 @@
-//! Defines the experiments (prepared runs) as links, and the defaults of **Compare settings** and
-//! **Many runs**. Also defines the sweeps, which plot metrics over the values of one setting, with
-//! many seeds for each value. The wording is in `text/experiments.rs`.
+//! The version vector experiments, each a link to a prepared run. Also has the sweeps, and the
+//! defaults of **Compare settings** and **Many runs**. A sweep plots metrics over the values of one
+//! setting. The wording is in `text/experiments.rs`.
 
 use super::text;
 use crate::lesson::phrase::phrase_by_id;

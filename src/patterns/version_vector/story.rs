@@ -1,6 +1,6 @@
-//! The logic that narrates any run other than a chapter's: when each story part appears, the right
-//! answer to each question, and the cause that is given for a lost write. The default run is
-//! scheduled in `script.rs`, and the text is in `text/story.rs`.
+//! Narrates version vector runs outside the chapters. Decides when each story part appears, which
+//! answer to a question is right, and why a write was lost. The default run is scheduled in
+//! `script.rs`, and the text is in `text/story.rs`.
 //!
 //! In the default story, two warehouses write concurrently. Some parts of the story ask the learner
 //! to predict what happens next.
@@ -128,8 +128,8 @@ fn have_diverged(now: &Now, a: NodeId, b: NodeId) -> bool {
     seen_a.iter().any(|dot| !seen_b.contains(dot)) && seen_b.iter().any(|dot| !seen_a.contains(dot))
 }
 
-/// Returns this step's comparison of a received record with the local one, if each has a write that
-/// the other lacks. That is judged by the run's history, not by the vectors, which may be wrong.
+/// Returns this step's comparison if the received and local records are truly concurrent. Judges by
+/// the run's history, because the vectors may be wrong.
 fn concurrent_comparison<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
     let history = now.world.history();
     compared(now).filter(|(_, it)| {
@@ -329,9 +329,10 @@ fn blind(now: &Now) -> Option<String> {
 }
 
 fn stock(now: &Now) -> Option<String> {
-    let beside = stored_write(now).filter(|(_, it)| it.held.dots.len() > 1).map(|(node, _)| node);
+    let wrote_sibling =
+        stored_write(now).filter(|(_, it)| it.held.dots.len() > 1).map(|(node, _)| node);
     let conflicted = compared(now).filter(|(_, it)| it.is_conflict()).map(|(node, _)| node);
-    let node = conflicted.or(beside)?;
+    let node = conflicted.or(wrote_sibling)?;
     let (lesson, record) = (now.protocol, &warehouse_at(now, node).record);
     let versions = record.versions();
     let how = if !lesson.is_enabled(Line::MovementsOnce) {
@@ -439,9 +440,8 @@ fn two_clerks(now: &Now) -> Option<String> {
     same_reading(now).map(|reading| text::two_clerks(&reading.versions))
 }
 
-/// Returns the answer index for the question of which of two writes survives. The later write is
-/// the clerk's write that was just stored. The earlier write went through the same warehouse, and
-/// the clerk had not read it.
+/// Answers the question of which of two writes survives, as an option index. Applies when a
+/// warehouse stores a clerk's write, and the clerk had not read an earlier write made there.
 fn which_write_stays(now: &Now) -> Option<usize> {
     const BOTH: usize = 0;
     const THE_LATER: usize = 1;
@@ -495,9 +495,9 @@ fn oversold(now: &Now) -> Option<String> {
     if now.world.history().true_stock(now.protocol.opening) >= 0 {
         return None;
     }
-    // The text may claim that each shipment was checked against the record only if `check-stock` is
-    // on and the settings rule out blind writes. A blind write has read nothing, so it is checked
-    // only against the opening stock.
+    // The text may say that every shipment was checked against the record. That is false for a
+    // blind write, which is checked only against the opening stock. Clerks, kept siblings and a
+    // disabled `SayWhatYouRead` can each cause blind writes.
     let VersionVectors { resolve, clerks, .. } = now.protocol;
     let was_checked = *clerks == 0
         && *resolve != Resolve::KeepSiblings

@@ -54,7 +54,7 @@ pub fn from_increments<K: Ord + Copy>(increments: impl IntoIterator<Item = K>) -
     vector
 }
 
-/// A policy for pruning (removing old entries from) a vector, with the four thresholds of Riak's
+/// A policy for removing old entries from a vector. It has the four thresholds of Riak's
 /// `vclock:prune`. Dynamo limits only the number of entries (DeCandia and others 2007).
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Pruning {
@@ -134,12 +134,10 @@ pub fn join(siblings: &[Sibling]) -> VectorClock {
     all
 }
 
-/// Stores a write. `version.dot` identifies it, as the warehouse that coordinates it and that
-/// warehouse's count of writes.
+/// Stores a write, replacing every sibling that it descends from.
 ///
-/// The write's vector is `context` (the vector that its writer had read), with that warehouse's
-/// entry set to that count. The write replaces every sibling whose vector is less than or equal to
-/// the new one.
+/// `context` is the vector that the writer had read. The new vector is `context` with one entry set
+/// from `version.dot`. For example, `[1, 2, 0]` and warehouse A's third write give `[3, 2, 0]`.
 pub fn write(siblings: &mut Vec<Sibling>, version: Version, context: &VectorClock) {
     let Dot { who, count } = version.dot;
     let mut vector = context.clone();

@@ -1,6 +1,6 @@
-//! Collects the events of a run and builds the `Trace`. Finds the event at which the story opens
-//! and, for a node that joins the story late, the event at which it first appears. Keeps a limited
-//! list of warnings: invalid or too many interventions, and invalid `skip=` values.
+//! Collects the events of a run and builds the `Trace`. Finds the event at which the story opens,
+//! and the event at which each node first appears. Warns about invalid interventions, too many
+//! interventions and invalid `skip=` values. The number of warnings is limited.
 //!
 //! This is the half of the recorder that does not depend on the pattern's types.
 
@@ -209,8 +209,8 @@ impl TraceBuilder {
         }
     }
 
-    /// Updates the badge of `node` (the short text that sums up its state), and returns the badge
-    /// if its text changed.
+    /// Updates a node's badge, the short summary of its state. Returns the badge if its text
+    /// changed.
     fn update_badge(
         &mut self,
         node: NodeId,
@@ -278,9 +278,8 @@ impl TraceBuilder {
 
 /// Returns, for each node, the first event at which the story needs that node.
 ///
-/// The result is event 0 if `joins_later` is false for the node. Otherwise it is the first event
-/// after the start that involves the node: the event happens at the node or sends it a message. If
-/// there is no such event, the result is `u32::MAX`.
+/// Most nodes are needed from event 0. A node that joins later is needed once it takes a step or is
+/// sent a message. If that never happens, its entry is `u32::MAX`.
 fn entrances(joins_later: &[bool], records: &[Record], messages: &[Message]) -> Vec<u32> {
     let mut all: Vec<u32> =
         joins_later.iter().map(|joins_later| if *joins_later { u32::MAX } else { 0 }).collect();

@@ -1,6 +1,6 @@
 //! Schedules a run's commands and faults: those in the link, and those in the story's script. A
-//! script line either has a fixed time or waits for a trigger. `skip=` leaves out a line by its
-//! number, or `all` of them.
+//! script line either has a fixed time or waits for a trigger. `skip=3` leaves out line 3, and
+//! `skip=all` the whole script.
 
 use super::Recorder;
 use crate::lesson::Lesson;

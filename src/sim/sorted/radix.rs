@@ -1,5 +1,5 @@
-//! Radix sort for integers. It sorts the samples from surveys (measurements over many runs) and
-//! from theoretical models. There can be hundreds of thousands of samples.
+//! Radix sort for integers. Used for the samples from **Many runs** and from theoretical models,
+//! which can number in the hundreds of thousands.
 
 /// Number of bits per digit.
 const DIGIT_BITS: u32 = 11;

@@ -92,9 +92,9 @@ impl<P: Protocol> World<P> {
 }
 
 impl<P: Protocol> NodeSlot<P> {
-    /// Subtracts the sends in `effects` from `fuse`, the number of messages that the node may still
-    /// send before it crashes (`Fault::CrashAfter`). Returns true if the node crashes, in which
-    /// case `effects` is truncated at the point of the crash.
+    /// Counts down to a `Fault::CrashAfter`. `fuse` is the number of messages that the node may
+    /// still send. If the sends in `effects` use it up, drops the effects after the crash and
+    /// returns true.
     pub(super) fn count_down_fuse(&mut self, effects: &mut Vec<(NodeId, Effect<P>)>) -> bool {
         let Some(left) = self.fuse else { return false };
         let mut sent = 0;

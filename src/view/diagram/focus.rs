@@ -1,6 +1,6 @@
-//! Highlighting in the space-time diagram: the selected and the hovered item, the items related to
-//! them, the causal chain between two compared events, and the messages that cross a cut ("Check a
-//! snapshot").
+//! Decides what the space-time diagram highlights: selected and hovered items, and those related to
+//! them. Comparing two events highlights the causal chain between them. "Check a snapshot"
+//! highlights the messages that cross its cut.
 //!
 //! A message is related to the events in which it is sent and arrives or is lost. An event is
 //! related to its node's lane and to its message.

@@ -1,7 +1,5 @@
-//! Draws the previous run (the ghost) in the space-time diagram, as thin gray lines behind the
-//! current run. It shows only the events and messages that the current run lacks, up to a limit.
-//!
-//! In this file, "the other run" is the ghost.
+//! Draws the ghost in the space-time diagram: the previous run, as thin gray lines behind the
+//! current one. It shows only the events and messages that the current run lacks, up to a limit.
 
 use super::fold;
 use super::layout::Plot;
@@ -13,16 +11,16 @@ use crate::view::shapes::{Group, Point, Shape};
 use crate::view::svg::path::PathData;
 use crate::view::symbols;
 
-/// Maximum number of arrows drawn for the other run. The first ones are kept.
+/// Maximum number of arrows drawn for the ghost. The first ones are kept.
 const ARROWS_MAX: usize = 600;
-/// Maximum number of events drawn for the other run.
+/// Maximum number of events drawn for the ghost.
 const EVENTS_MAX: usize = 2_000;
-/// Maximum number of candidates with the same timestamp to check when looking for a ghost's event
-/// or message in the current run.
+/// Limits the search for a ghost's event or message in the current run. At most this many
+/// candidates with the same timestamp are checked.
 const CANDIDATES_MAX: usize = 64;
 const HEAD_LENGTH: f64 = 6.0;
 
-/// Draws the other run's differences, or returns `None` if none are visible.
+/// Draws the ghost where it differs from the current run. Returns `None` if nothing is visible.
 pub fn ghost(plot: &Plot<'_>, ghost: &Ghost) -> Option<Group> {
     let other = &*ghost.trace;
     let mut shapes = Vec::new();
@@ -45,7 +43,7 @@ pub fn ghost(plot: &Plot<'_>, ghost: &Ghost) -> Option<Group> {
     })
 }
 
-/// Returns the x-coordinate of an event of the other run on the current run's axis.
+/// Returns the x-coordinate of the ghost's event `at` on the current run's axis.
 fn x_event(plot: &Plot<'_>, other: &Trace, at: u32) -> f64 {
     match plot.options.axis {
         Axis::Time => plot.scale.x(other.record(at).time.0 as f64),
@@ -53,15 +51,15 @@ fn x_event(plot: &Plot<'_>, other: &Trace, at: u32) -> f64 {
     }
 }
 
-/// Returns the range of the other run's events that may be visible.
+/// Returns the range of the ghost's events that may be visible.
 fn visible(plot: &Plot<'_>, ghost: &Ghost) -> std::ops::Range<u32> {
     let (other, scale) = (&*ghost.trace, &plot.scale);
     let from = ghost.from.max(scale.events_until(other, scale.value(scale.left) - 1.0));
     from..scale.events_until(other, scale.value(scale.right)).max(from)
 }
 
-/// Returns two paths for the messages that only the other run has: their arrows, and the crosses at
-/// those that are lost.
+/// Draws the messages that only the ghost has. Returns one path for their arrows, and one for the
+/// crosses that mark losses.
 fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (PathData, PathData) {
     let (other, scale) = (&*ghost.trace, &plot.scale);
     let (mut arrows, mut losses) = (PathData::default(), PathData::default());
@@ -115,7 +113,7 @@ fn head(before: Point, tip: Point) -> PathData {
     PathData::through(&[side(2.5), tip, side(-2.5)])
 }
 
-/// Returns a path with a short vertical tick for each event that only the other run has.
+/// Returns a path with a short vertical tick for each event that only the ghost has.
 fn marks(plot: &Plot<'_>, ghost: &Ghost) -> PathData {
     let other = &*ghost.trace;
     let mut last: Vec<i64> = vec![i64::MIN; plot.trace.cast.len()];

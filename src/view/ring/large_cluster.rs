@@ -33,9 +33,8 @@ impl Stage<'_> {
         }
     }
 
-    /// Returns the nodes of a large cluster that get a name label: the current event's node, the
-    /// selected, compared and hovered nodes, and the nodes of a selected or hovered event or
-    /// message.
+    /// Returns the nodes of a large cluster that get a name label. These are the current event's
+    /// node, the compared node, and the nodes involved in whatever is selected or hovered.
     fn named_nodes(&self) -> Vec<NodeId> {
         let mut named_nodes: Vec<NodeId> =
             self.focus().into_iter().chain(self.options.compared).collect();

@@ -53,7 +53,8 @@ pub struct TopologyOptions {
     pub hovered: Option<Target>,
     /// The node that the selected node is compared with.
     pub compared: Option<NodeId>,
-    /// Whether to show at most each node's code and badge, or discs if even those do not fit.
+    /// Whether to reduce each node to its code and badge. If even those do not fit, nodes are
+    /// discs.
     pub compact: bool,
     /// Whether to include the nodes that the story does not need yet.
     pub whole: bool,
@@ -208,9 +209,10 @@ pub fn sides_of_line(
     b: Point,
 ) -> (Vec<NodeId>, Vec<NodeId>) {
     let centers = ring(trace, &with_valid_size(options)).centers;
-    let turn = |at: Point| (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x);
+    let cross_product = |at: Point| (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x);
     // The y-axis points down, so a positive cross product is a right turn.
-    let sides = (0..).map(NodeId).zip(centers).partition(|(_, center)| turn(*center) <= 0.0);
+    let sides =
+        (0..).map(NodeId).zip(centers).partition(|(_, center)| cross_product(*center) <= 0.0);
     let ids = |some: Vec<(NodeId, Point)>| some.into_iter().map(|(id, _)| id).collect();
     let (left, right): (Vec<_>, Vec<_>) = sides;
     (ids(left), ids(right))

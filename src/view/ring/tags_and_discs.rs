@@ -1,6 +1,6 @@
-//! Draws a node in the ring view when there is no room for its full card. There are two smaller
-//! forms. A tag is a small box with the node's code (its short name) and its badge (its state in
-//! brief). A disc is a circle that shows at most the code.
+//! Draws a node in the ring view as a tag or a disc, when its full card does not fit. A tag is a
+//! small box with the node's short code and a badge that sums up its state. A disc is a circle that
+//! shows at most the code.
 //!
 //! A full card shows labeled values in boxes called cells. With `options.compact`, a tag draws
 //! these cells without text, to show whether each value is durable. Log entries are the exception:

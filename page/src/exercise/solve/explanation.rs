@@ -1,6 +1,6 @@
-//! The explanation of a solved exercise: why a guarantee broke ("See where it breaks"), and whether
-//! a shorter solution is known. It offers "Can it be done with N?" and "Next". If the learner
-//! opened a link that already held the solution, it says that this does not count as progress.
+//! Explains a solved exercise: why a guarantee broke, and whether a shorter solution is known.
+//! Offers "See where it breaks", "Can it be done with N?" and "Next". Tells the learner that a
+//! solution that came with the link does not count as progress.
 
 use super::hints::par;
 use super::{exercises_source, siblings};

@@ -39,8 +39,8 @@ impl PartialEq for Props {
     }
 }
 
-/// The statistics of one point of a plot, and the URL of a run whose result is close to the mean. A
-/// point's runs are kept in a `SurveyRow`. `None` if none of them has reported the plot's metric.
+/// The statistics of one plotted point, and the URL of a run close to its mean. `None` if no run
+/// for that point has reported the metric.
 type RowStats = Option<(Summary, String)>;
 
 /// Summarizes every row of every series, indexed by series and then by row. This sorts all samples,

@@ -1,5 +1,5 @@
-//! The worksheet builder's "Start from" panel, which replaces the draft with a built-in ("ready")
-//! worksheet, one from a file or a link, or an empty one.
+//! The worksheet builder's "Start from" panel, which replaces the draft. The user can open a file,
+//! a link or a built-in "ready" worksheet, or start empty.
 
 use crate::browser::read_file;
 use crate::worksheet::controls::{sentence, text_field};

@@ -1,6 +1,6 @@
-//! The bell curve in the scene's inset (detail panel), which shows what gaps the monitor expects
-//! between one service's heartbeats. It has a dot for each recent gap, lines at the current silence
-//! and at the threshold, and a magnifying lens for a tail that is too thin to see.
+//! Draws the bell curve of the gaps that the monitor expects between a service's heartbeats. It
+//! appears in the scene's inset, with a dot for each recent gap. Lines mark the threshold and the
+//! time since the last heartbeat. A magnifying lens shows the tail if it is too thin to see.
 //!
 //! The *silence* is the time since the last heartbeat. The *tail* is the area under the curve to
 //! the right of the silence: the probability that a gap is at least that long.
@@ -140,7 +140,8 @@ pub(super) fn curve(fleet: &Fleet<'_>, view: &MonitorView<'_>, space: Rect) -> I
     let detector = fleet.detector;
     let frame = space.part(0.0, 16.0, space.width, space.height - 34.0);
     let plot = Plot::new(detector, view, frame);
-    let (cut, color) = (plot.on_axis(view.silence.0 as f64), view.alarm().unwrap_or(Color::Answer));
+    let (silence_point, color) =
+        (plot.on_axis(view.silence.0 as f64), view.alarm().unwrap_or(Color::Answer));
     let clamp_x = |x: f64, wording: &str, right: f64| {
         let half = text::width(wording, MIN_SIZE) / 2.0;
         x.min(right - half).max(space.x + half)
@@ -148,11 +149,15 @@ pub(super) fn curve(fleet: &Fleet<'_>, view: &MonitorView<'_>, space: Rect) -> I
     let has_lens = view.suspicion >= LENS_PHI;
     let wording = format!("silent {}", seconds(view.silence));
     let right_edge = space.right() - if has_lens { 2.0 * LENS_RADIUS + 2.0 } else { 0.0 };
-    let silence =
-        label(Point::new(clamp_x(cut.x, &wording, right_edge), space.y + 7.0), wording, color);
+    let silence = label(
+        Point::new(clamp_x(silence_point.x, &wording, right_edge), space.y + 7.0),
+        wording,
+        color,
+    );
     let wording = format!("{} at {}", fleet.action(), seconds(plot.limit));
     let x = clamp_x(plot.on_axis(plot.limit.0 as f64).x + 20.0, &wording, space.right());
-    let limit = Item::of_text("limit", label(Point::new(x, cut.y + 11.0), wording, Color::Bad));
+    let limit =
+        Item::of_text("limit", label(Point::new(x, silence_point.y + 11.0), wording, Color::Bad));
     let below = plot.on_axis(detector.heartbeat.0 as f64).offset(0.0, 11.0);
     let period = caption(below, detector.heartbeat.to_string()).anchor(Anchor::Middle);
     let period = Item::of_text("period", period);
@@ -172,7 +177,7 @@ pub(super) fn curve(fleet: &Fleet<'_>, view: &MonitorView<'_>, space: Rect) -> I
         .children(has_room.then_some(period))
         .children(scale)
         .children(newest_gap(fleet, view, &plot))
-        .children(has_lens.then(|| lens(space, cut, color)))
+        .children(has_lens.then(|| lens(space, silence_point, color)))
 }
 
 /// Returns a label for the newest gap if the chapter requests it with the `WIDENED` or `OUTAGE`
@@ -192,14 +197,14 @@ fn newest_gap(fleet: &Fleet<'_>, view: &MonitorView<'_>, plot: &Plot) -> Option<
     Some(Item::of_text("newest", text.anchor(anchor)).shape(mark).backdrop())
 }
 
-/// Returns the magnifying lens: a fixed, enlarged drawing of a tail, connected by a line to `cut`,
-/// the position of the current silence on the axis.
-fn lens(frame: Rect, cut: Point, color: Color) -> Item {
+/// Draws the magnifying lens, with a line to the current silence on the axis. The tail inside the
+/// lens is a fixed drawing.
+fn lens(frame: Rect, silence_point: Point, color: Color) -> Item {
     let center = frame.at(frame.width - LENS_RADIUS, LENS_RADIUS);
     let part = |d: &'static str| Shape::path(center, d);
     Item::new("lens", Rect::around(center, 2.0 * LENS_RADIUS, 2.0 * LENS_RADIUS))
         .shapes([
-            Shape::line(&[cut.offset(4.0, -2.0), center]).stroke(Color::Soft, 1.2),
+            Shape::line(&[silence_point.offset(4.0, -2.0), center]).stroke(Color::Soft, 1.2),
             Shape::circle(center, LENS_RADIUS).stroke(Color::Soft, 1.5),
             part("M-11-3Q-2 10 20 11v2h-31z").solid(color),
             part("M-18-16Q-15-9-11-3-2 10 20 11M-21 13h42").stroke(Color::Request, 1.5),

@@ -1,6 +1,6 @@
-//! The positions of the services and their monitor, and the paths (tracks) of their messages. Each
-//! layout (`Room`) has a maximum number of services. With many services, the inset (detail panel)
-//! loses its plot.
+//! The positions of the services and their monitor, and the tracks that their messages follow. Each
+//! scene size fits a maximum number of services. With many services, the inset below the monitor is
+//! too small for its plot.
 //!
 //! Requests and heartbeats move from left to right, with one row for each service. In the narrow
 //! layout they move downward, with one column for each service.
@@ -9,8 +9,7 @@ use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::failure_detector::message::{FIRST, GATEWAY, MONITOR, ORCHESTRATOR, STANDBY};
 use crate::sim::NodeId;
 
-/// The height of a brief inset. With many services, the inset (the detail panel below the monitor)
-/// shrinks to a title and a concluding sentence, without its plot.
+/// The height of a brief inset, which has a title and one sentence but no plot.
 pub(super) const BRIEF_HEIGHT: f64 = 56.0;
 /// The height that the explanation panel, below the gateway, needs for its title and three lines.
 const EXPLANATION_HEIGHT: f64 = 85.0;
@@ -36,8 +35,8 @@ struct Rows {
     /// The y of the monitor's top edge. It is also used as the outer margin.
     top: f64,
     first_y: f64,
-    /// The limits within which a full-height inset still fits: (maximum y of the lowest row,
-    /// maximum number of rows).
+    /// The maximum y of the last row and the maximum number of rows that leave room for a
+    /// full-height inset.
     full: (f64, u16),
     /// Like `full`, but for a brief inset, whose height is `BRIEF_HEIGHT`.
     brief: (f64, u16),
@@ -91,11 +90,11 @@ impl Layout {
         let last_y = rows.first_y + gaps * pitch;
         let height = (pitch * 0.8).max(16.0);
         let (right, bottom) = (room.area().width - rows.top, room.area().height - rows.top);
-        let blade =
+        let row_rect =
             |x: f64, width: f64, y: f64, height: f64| Rect::new(x, y - height / 2.0, width, height);
         let (service_x, service_width) = rows.service;
         let below = if is_brief { 28.0 } else { rows.max_pitch + 6.0 };
-        let standby = blade(service_x, service_width, last_y + below, height.max(22.0));
+        let standby = row_rect(service_x, service_width, last_y + below, height.max(22.0));
         let monitor_bottom = last_y + (pitch / 2.0 + 3.0).max(14.0);
         let monitor_width = right - rows.monitor_x;
         let inset_y =
@@ -110,11 +109,11 @@ impl Layout {
             pitch,
             gateway: Rect::new(rows.gateway.0, gateway_top, rows.gateway.1, gateway_height),
             standby,
-            orchestrator: blade(orchestrator_x, ORCHESTRATOR_WIDTH, bottom - 16.0, 30.0),
+            orchestrator: row_rect(orchestrator_x, ORCHESTRATOR_WIDTH, bottom - 16.0, 30.0),
             monitor: Rect::new(rows.monitor_x, rows.top, monitor_width, monitor_bottom - rows.top),
             inset,
             on_call: Rect::new(right - 54.0, inset_y, 54.0, inset.height.min(140.0)),
-            first_service: blade(service_x, service_width, rows.first_y, height),
+            first_service: row_rect(service_x, service_width, rows.first_y, height),
         })
     }
 
@@ -164,7 +163,7 @@ impl Layout {
         let Layout { monitor, gateway, orchestrator, standby, .. } = *self;
         let (hub, at) = (gateway.center().x, Point::new);
         let is_brief = self.inset.height <= BRIEF_HEIGHT;
-        let beside = at(orchestrator.right(), orchestrator.center().y);
+        let orchestrator_edge = at(orchestrator.right(), orchestrator.center().y);
         match (from, to) {
             (MONITOR, GATEWAY) => {
                 let y = monitor.y + 16.0;
@@ -175,8 +174,10 @@ impl Layout {
                 let start = at(monitor.x, monitor.bottom() - 8.0);
                 let (x, track) = (monitor.x - 80.0, Track::from(start));
                 if is_brief {
-                    let bend = (start.offset(-30.0, 0.0), at(start.x - 10.0, beside.y));
-                    return track.curve_to(bend.0, bend.1, at(x, beside.y)).line_to(beside);
+                    let bend = (start.offset(-30.0, 0.0), at(start.x - 10.0, orchestrator_edge.y));
+                    return track
+                        .curve_to(bend.0, bend.1, at(x, orchestrator_edge.y))
+                        .line_to(orchestrator_edge);
                 }
                 track
                     .curve_to(at(x + 24.0, start.y), at(x, start.y + 20.0), at(x, start.y + 52.0))
@@ -190,9 +191,9 @@ impl Layout {
                 let service = self.service(to);
                 let end = at(service.right(), service.center().y + 5.0);
                 let x = end.x + 44.0;
-                let (low, high) = (at(x, beside.y), at(x, end.y));
+                let (low, high) = (at(x, orchestrator_edge.y), at(x, end.y));
                 let start = if is_brief {
-                    let along = Track::from(beside).line_to(low.offset(-20.0, 0.0));
+                    let along = Track::from(orchestrator_edge).line_to(low.offset(-20.0, 0.0));
                     along.curve_to(low, low, low.offset(0.0, -20.0))
                 } else {
                     Track::from(at(x, orchestrator.y))

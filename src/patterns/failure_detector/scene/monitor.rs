@@ -21,8 +21,7 @@ use crate::sim::Span;
 const PHI_MAX: f64 = 17.0;
 /// The text that stands for a value of φ that is too large to show.
 const PHI_OFF_SCALE: &str = "φ > 99";
-/// For a detector that uses a timeout instead of φ: the position of the timeout's mark, as a
-/// fraction of the gauge's length.
+/// The position of a timeout's mark on a gauge, as a fraction of the gauge's length.
 const TIMEOUT_FRACTION: f64 = 0.8;
 /// The distance that a heart slides in one heartbeat interval. The first value applies if each
 /// service has a row. The second is for the narrow layout, in which each has a column.
@@ -169,8 +168,8 @@ fn row_monitor(fleet: &Fleet<'_>) -> Item {
     let Fleet { layout, detector, .. } = fleet;
     let frame = layout.monitor;
     let periods_shown: u32 = if layout.room == Room::Wide { 3 } else { 2 };
-    let (now_x, lane) = (frame.x + 18.0, PERIOD_LENGTH.0 * f64::from(periods_shown));
-    let gauge_x = now_x + lane + 28.0;
+    let (now_x, timeline_length) = (frame.x + 18.0, PERIOD_LENGTH.0 * f64::from(periods_shown));
+    let gauge_x = now_x + timeline_length + 28.0;
     let gauge_width = frame.right() - 58.0 - gauge_x;
     let along = |share: f64| GAUGE_THICKNESS + share * (gauge_width - GAUGE_THICKNESS);
     let mut item =
@@ -179,14 +178,14 @@ fn row_monitor(fleet: &Fleet<'_>) -> Item {
         let Some(view) = &row.view else { continue };
         let now = Point::new(now_x, layout.service(row.id).center().y);
         let bounds = Rect::around(Point::new(frame.center().x, now.y), frame.width, layout.pitch);
-        let line = Shape::line(&[now.offset(-8.0, 0.0), now.offset(lane + 8.0, 0.0)]);
+        let line = Shape::line(&[now.offset(-8.0, 0.0), now.offset(timeline_length + 8.0, 0.0)]);
         let track = Rect::new(gauge_x, now.y - GAUGE_THICKNESS / 2.0, gauge_width, GAUGE_THICKNESS);
         let filled = Rect { width: along(gauge_fraction(detector, view.suspicion)), ..track };
         let end = Point::new(frame.right() - 8.0, now.y);
         let row = Item::new(row.key("row"), bounds)
             .shape(line.stroke(Color::WALL, 2.0))
             .children(view.alarm().map(|color| band(bounds.grown(-1.0), color)))
-            .children(silence(fleet, view, now, lane))
+            .children(silence(fleet, view, now, timeline_length))
             .children(hearts(
                 fleet,
                 view,
@@ -229,12 +228,17 @@ fn row_monitor(fleet: &Fleet<'_>) -> Item {
     item
 }
 
-/// Returns the box that marks the current silence on the timeline, between `now` and the newest
-/// heart. Returns `None` until the silence has raised an alarm. `lane` is the length of the
-/// timeline.
-fn silence(fleet: &Fleet<'_>, view: &MonitorView<'_>, now: Point, lane: f64) -> Option<Item> {
+/// Returns the box that marks a silence once it has raised an alarm. The box reaches from the
+/// timeline's start, `now`, to the newest heart.
+fn silence(
+    fleet: &Fleet<'_>,
+    view: &MonitorView<'_>,
+    now: Point,
+    timeline_length: f64,
+) -> Option<Item> {
     let color = view.alarm()?;
-    let width = (periods(fleet, view.silence) * PERIOD_LENGTH.0 - 3.0).clamp(4.0, lane + 16.0);
+    let width =
+        (periods(fleet, view.silence) * PERIOD_LENGTH.0 - 3.0).clamp(4.0, timeline_length + 16.0);
     let height = (fleet.layout.pitch - 2.0).min(22.0);
     let frame = Rect::new(now.x - 8.0, now.y - height / 2.0, width, height);
     let text = (width >= 50.0).then(|| label(frame.center(), seconds(view.silence), color));

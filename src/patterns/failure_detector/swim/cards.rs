@@ -1,6 +1,6 @@
-//! A SWIM member's card, badge and diagram bars. The card shows the membership list (shortened in a
-//! large group), the updates that are waiting to be gossiped, and the outstanding probe. The
-//! wording is in `text/cards.rs`.
+//! A SWIM member's card, badge and diagram bars. The card shows the membership list, the updates to
+//! gossip, and the outstanding probe. In a large group, the list is shortened. The wording is in
+//! `text/cards.rs`.
 
 use super::Order;
 use super::gossip::retransmit_limit;

@@ -24,7 +24,7 @@ pub const SUICIDE: &str = "suicide";
 pub const FORWARD: &str = "forward";
 /// A member refutes a suspicion as soon as it learns of it.
 pub const REFUTES: &str = "refutes";
-/// A member never reuses an instance number, which counts its fresh starts, such as restarts.
+/// A member never reuses an instance number. Each fresh start, such as a restart, gets a new one.
 pub const LIVES: &str = "lives";
 /// No member is declared dead before its suspicion timeout has expired.
 pub const TIME: &str = "time";

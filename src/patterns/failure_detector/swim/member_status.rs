@@ -1,5 +1,5 @@
-//! A SWIM member's status in another member's list (alive, suspect, dead or left), and which of two
-//! conflicting updates to that status wins.
+//! An entry in a SWIM membership list: alive, suspect, dead or left. Decides which of two
+//! conflicting updates wins.
 //!
 //! Each update describes one member and carries that member's *incarnation number*. The member
 //! increments the number to refute a suspicion. After it restarts or is declared dead, it continues

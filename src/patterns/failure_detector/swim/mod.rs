@@ -1,6 +1,6 @@
-//! SWIM, a failure detector without a central monitor: the members of a group probe (ping) each
-//! other, and piggyback membership updates on the probes. So that they have time to detect a crash,
-//! this file sets how long a run continues after the last intervention.
+//! SWIM, a failure detector without a central monitor. The members of a group probe each other with
+//! pings, and piggyback membership updates on them. This file also sets how long a run continues
+//! after the last intervention.
 //!
 //! Each update about a member carries a version number, called that member's *incarnation*. For
 //! example, this is what happens when member M8, in incarnation 0, stops answering:

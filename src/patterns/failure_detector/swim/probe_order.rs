@@ -1,10 +1,9 @@
 //! The round-robin order in which a SWIM member probes the others: each one once per round,
 //! reshuffled for every round. With `probe=random`, `probe.rs` picks the target instead.
 //!
-//! Let n be the number of members, including the prober. Two consecutive probes of the same member
-//! are at most 2(n − 1) − 1 periods apart. The worst case is a member that comes first in one round
-//! and last in the next. Below, that member is C. There are four targets, A to D, so n is 5 and the
-//! probes of C are 7 periods apart:
+//! In a group of n members, two probes of the same target are at most 2(n − 1) − 1 periods apart.
+//! The worst case is a target that comes first in one round and last in the next. With a prober and
+//! four targets, that is 7 periods, as for C here:
 //!
 //! ```text
 //! round 1:   C A D B

@@ -75,9 +75,8 @@ fn the_logistic_tail_matches_the_normal_tail_to_three_digits() {
     }
 }
 
-/// From Pekko's test "use good enough cumulative distribution function": φ rises strictly with the
-/// silence, and the cumulative probability also has the expected value when the mean gap is not
-/// zero.
+/// Pekko: "use good enough cumulative distribution function". Checks that φ rises strictly with the
+/// silence. Also checks one value for a nonzero mean gap.
 #[test]
 fn the_logistic_tail_rises() {
     let phi = |silence, mean, sigma| level(Model::Logistic, silence, mean, sigma).expect("a φ");

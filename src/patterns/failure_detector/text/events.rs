@@ -1,6 +1,6 @@
-//! The wording of commands (such as "Slow its connection"), messages, timers and notes, and of the
-//! short labels (flags) that mark events in the diagram. This file covers runs in which a monitor
-//! watches heartbeats. SWIM's wording is in `swim/text/`.
+//! The wording of the heartbeat monitor's messages, timers, notes and commands, such as "Slow its
+//! connection". Also has the flags, which are short labels on events in the diagram. SWIM's wording
+//! is in `swim/text/`.
 
 use super::card;
 use super::story::silent;

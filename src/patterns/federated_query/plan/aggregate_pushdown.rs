@@ -1,6 +1,6 @@
 //! Pushes aggregates, DISTINCT and limits down to the sources, so that they send fewer rows. The
-//! query engine then merges their results, which includes combining averages (the rule
-//! `sum-and-count`) and reapplying a limit (the rule `limit-again`).
+//! query engine then merges their results. The rule `sum-and-count` combines averages, and the rule
+//! `limit-again` reapplies a limit.
 //!
 //! How an aggregate is merged depends on whether a group can be spread over several sources:
 //!
@@ -98,7 +98,7 @@ impl Placer<'_> {
         }))
     }
 
-    /// Estimates the number of bytes that the sources send for `branches`, their sub-queries.
+    /// Estimates the number of bytes that the sources return for these sub-queries.
     fn estimate_bytes(&self, branches: &[Branch]) -> Result<u64, Error> {
         let model = CostModel { catalog: self.catalog, parts: &self.parts };
         let mut all = 0;

@@ -1,5 +1,5 @@
-//! Rows, relations (a schema with its rows) and collections of named tables. The rows of a new
-//! relation are checked for one value of the right type per column.
+//! Rows, relations and collections of named tables. A relation is a schema with its rows. Creating
+//! one checks each row's length and types.
 
 use super::error::Error;
 use super::eval::cast;

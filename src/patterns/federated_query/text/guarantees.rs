@@ -107,8 +107,7 @@ pub mod broken {
     use crate::patterns::kit::words::pluralize;
     use crate::sim::{LocalTime, Span};
 
-    /// A summary of a query result: its number of rows and, if they have one, their total value in
-    /// cents.
+    /// A query result's row count, and its total in cents if it has a `value` column.
     pub type Sum = (u64, Option<i64>);
 
     fn describe_sum((rows, total): Sum) -> String {
@@ -208,8 +207,7 @@ pub mod broken {
     }
 }
 
-// Model checks: each title names the faults and the property that the check examines in every
-// interleaving.
+// Titles of the model checks. Each names the faults, then the property that is checked.
 
 pub const CHECKS: &[Phrase] = &[
     phrase("equal-crashes", "Replicas crash: the result equals that of a single database", ""),

@@ -58,9 +58,8 @@ pub fn engine(centralised: Switch) -> &'static str {
     }
 }
 
-/// Returns the name of node number `replica` of a source that has `nodes` nodes in total. The
-/// primary (number 0) has the name of the source, and replicas are numbered only if there are
-/// several.
+/// Returns the name of one of a source's nodes. Number 0 is the primary, which has the source's
+/// name. Replicas are numbered only if there are several. `nodes` includes the primary.
 pub fn replica(source: &str, replica: u16, nodes: u16) -> String {
     match (replica, nodes) {
         (0, _) => source.to_string(),

@@ -1,5 +1,5 @@
-//! Draws the messages and the tracks along which they move, with headings ("Retry, same key") and
-//! labels ("crash, no reply", "never told"). Identical messages are merged, as in "3 × Charge".
+//! Draws the payment scene's messages and their tracks. Adds labels such as "Retry, same key",
+//! "crash, no reply" and "never told". Identical messages are merged, as in "3 × Charge".
 //!
 //! Ana, the main customer, may try a payment several times. The scene shows her first and her
 //! latest attempt, or only the latest if space is short. Each attempt has a lane: one track for the
@@ -67,12 +67,13 @@ fn add_traffic(view: &View<'_>, scene: &mut Scene, pair: TrackPair, [a, b]: [Nod
         let mut labeled = Vec::new();
         for (flight, sent) in here() {
             let (title, mut content) = (sent.message.title(), capsule_content(sent.message));
-            if is_grouped(flight) {
+            if can_share_capsule(flight) {
                 if labeled.contains(&title) {
                     continue;
                 }
                 labeled.push(title);
-                let same = here().filter(|it| is_grouped(&it.0) && it.1.message.title() == title);
+                let same =
+                    here().filter(|it| can_share_capsule(&it.0) && it.1.message.title() == title);
                 if let count @ 2.. = same.count() {
                     content.label = format!("{count} × {}", content.short);
                 }
@@ -83,7 +84,7 @@ fn add_traffic(view: &View<'_>, scene: &mut Scene, pair: TrackPair, [a, b]: [Nod
 }
 
 /// Returns whether a message may share its capsule with others like it.
-fn is_grouped(flight: &Flight) -> bool {
+fn can_share_capsule(flight: &Flight) -> bool {
     matches!(flight.progress, Progress::Moving(_) | Progress::Waiting)
 }
 
@@ -126,9 +127,9 @@ fn add_exchanges(view: &View<'_>, scene: &mut Scene) {
         }
         let lane = lane_of(flight.id);
         let same = groups.iter_mut().find(|(other_lane, other, message, _)| {
-            (*other_lane, *message) == (lane, sent.message) && is_grouped(other)
+            (*other_lane, *message) == (lane, sent.message) && can_share_capsule(other)
         });
-        match same.filter(|_| is_grouped(&flight)) {
+        match same.filter(|_| can_share_capsule(&flight)) {
             Some((.., count)) => *count += 1,
             None => groups.push((lane, flight, sent.message, 1)),
         }

@@ -38,13 +38,12 @@ pub(super) const UNKNOWNS: &str = "unknowns";
 pub(super) const CHOICES: &str = "choices";
 /// Cue: compare what a crash does to the database and to the memory, in place of the tally.
 pub(super) const STORAGE: &str = "storage";
-/// Cue: compare the responses to a new key and to a key whose request is still running, in place of
-/// the tally.
+/// Cue: compare the responses to a new key and to a key in progress, in place of the tally.
 pub(super) const LOOKUP: &str = "lookup";
 /// Cue: show how the wait grows with each retry, in place of the tally.
 pub(super) const BACKOFF: &str = "backoff";
-/// Cue: show that a transaction covers saving the charge but not telling the warehouse, in place of
-/// the tally.
+/// Cue: show that the message to the warehouse is outside the charge's transaction. Replaces the
+/// tally.
 pub(super) const TWO_WRITES: &str = "two-writes";
 /// Cue: draw a frame around the rows that one transaction saves.
 pub(super) const TRANSACTION: &str = "transaction";

@@ -1,6 +1,6 @@
-//! Draws the connections and the messages, with labels such as "You lead" and colors such as red
-//! for a stale reply. A read that must wait stays in front of its replica. The paths are in
-//! `layout.rs`.
+//! Draws the connections and messages of the leader-follower scene. Chooses each message's label,
+//! such as "You lead", and its color, such as red for a stale reply. A read that cannot be answered
+//! yet is drawn waiting at its replica. The paths are in `layout.rs`.
 
 use super::{CAP_CHOICE, FENCING, View, icons};
 use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene};

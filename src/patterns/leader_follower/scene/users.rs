@@ -1,7 +1,8 @@
-//! Draws the two users, Ana and Ben, in their colors, with their speech bubbles ("But you said it
-//! was saved!") and their phones. A phone shows the delivery address, the session (the latest log
-//! position that the user has seen) and notices such as "Loading". Ben is dimmed while he is idle.
-//! The pattern's picture on the home page is here too.
+//! Draws the users Ana and Ben, with their colors, phones and speech bubbles, such as "But you said
+//! it was saved!" A phone shows the delivery address, the session and notices such as "Loading".
+//! Ben is dimmed while he is idle. Also draws the pattern's picture on the home page.
+//!
+//! A session is the highest log position that the user has written or seen.
 
 use super::icons::{self, coin_width};
 use super::{CAP_CHOICE, SECOND_COPY, View};

@@ -1,7 +1,7 @@
-//! Draws the messages with their short labels, colors and fencing tokens, and the tracks that they
-//! travel on. Hides distracting messages and unused tracks. Highlights the path by which a price
-//! reached a trader, and the path of a late write (one from a former lease holder). The messages'
-//! full names are in `text/names.rs`.
+//! Draws the lease scene's messages with their short labels, colors and fencing tokens, and the
+//! tracks that they travel on. Hides distracting messages and unused tracks. Highlights how a price
+//! reached a trader, and the path of a former holder's late write. The messages' full names are in
+//! `text/names.rs`.
 
 use super::{SceneContext, cue};
 use crate::draw::{CapsuleContent, Color, Progress, Room, Scene};
@@ -38,8 +38,8 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
         if is_decision && sent.sent_by == ctx.shot.event {
             continue;
         }
-        // Messages between nodes and coordinators, whose ids are below the store's, would distract
-        // from a late write.
+        // Messages between nodes and coordinators would distract from a late write. Nodes and
+        // coordinators have lower ids than the store.
         let is_distraction = has_late_write && sent.from.max(sent.to) < ctx.lease.store();
         if is_distraction && ctx.shot.has_cue(cue::ONLY_WRITE) {
             continue;
@@ -68,9 +68,8 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
     }
 }
 
-/// Adds the tracks from each node to the coordinators, the store and the traders. A track to a
-/// trader is drawn only if it is the trader's usual one, is cut, or is listed in `busy` (the pairs
-/// with a message in flight).
+/// Adds the tracks from each node to the coordinators, the store and the traders. `busy` lists the
+/// pairs with a message in flight. A trader gets only its usual track and any cut or busy ones.
 fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene, busy: &[(NodeId, NodeId)]) {
     let (lease, store) = (ctx.lease, ctx.lease.store());
     for node in lease.clients() {

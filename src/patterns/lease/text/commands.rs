@@ -15,7 +15,7 @@ pub(crate) fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
 }
 
-/// Describes a user command. `trader` is the trader's number if the command goes to a trader.
+/// Describes a user command. `trader` is the buyer's number, used only for `Command::Read`.
 pub(crate) fn command_caption(who: NodeId, trader: u16, command: &Command) -> String {
     match command {
         Command::Read(at) => format!(

@@ -1,6 +1,6 @@
-//! The positions and sizes of the scene's elements, the number of columns in the table of logs, and
-//! the paths of messages (tracks), which bend around obstacles. On a phone, the scene fits at most
-//! five nodes and two sensors.
+//! Lays out the Raft scene: positions, sizes and the number of columns in the table of logs.
+//! Messages follow tracks that bend around obstacles. On a phone, the scene fits at most five nodes
+//! and two sensors.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::state_machine_replication::{Raft, Replication};

@@ -111,8 +111,8 @@ fn steps_down(ctx: &SceneContext<'_>, id: NodeId) -> bool {
     led && ctx.leaders().all(|it| it.0 != id)
 }
 
-/// Returns a word to show instead of the role of node `id`, if the current chapter part is about
-/// that node's restart or about its stepping down.
+/// Returns "restarted" or "steps down" if the current chapter part marks node `id` that way. The
+/// tag replaces the node's role.
 pub(super) fn tag(ctx: &SceneContext<'_>, id: NodeId) -> Option<(&'static str, Color)> {
     let restarts = |event: u32| {
         let record = ctx.shot.trace.record(event);

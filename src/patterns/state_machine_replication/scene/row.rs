@@ -1,6 +1,6 @@
-//! Draws one node's row in the table of logs: its snapshot, its entries as tiles (dashed until
-//! committed), and its copy of the machine's state. Chooses which indexes are in view, and when
-//! tiles shrink to show only their term. Entries are named in `../text/names.rs`.
+//! Draws one node's row in Raft's table of logs: its snapshot, its entries and its copy of the
+//! machine's state. Each entry is a tile, dashed until it is committed. Chooses which indexes are
+//! in view, and when tiles shrink to show only their term. Entries are named in `../text/names.rs`.
 
 use super::cue::OVERWRITTEN;
 use super::factory_state::Condition;

@@ -62,14 +62,14 @@ fn read(node: &mut TestNode, sequence: u32) -> Option<u32> {
     index
 }
 
-fn until(node: &TestNode) -> Option<LocalTime> {
+fn lease_expiry(node: &TestNode) -> Option<LocalTime> {
     node.server().lead().expect("it leads").lease.0.until
 }
 
 #[test]
 fn a_lease_expires_at_the_computed_time() {
     let mut node = leader("&election=150ms&drift=10%");
-    assert_eq!((until(&node), read(&mut node, 1)), (None, None), "no majority has answered");
+    assert_eq!((lease_expiry(&node), read(&mut node, 1)), (None, None), "no majority has answered");
     // The read started heartbeat round 1. Round 2 is sent at 10.02 s and acknowledged at 10.06 s.
     node.advance_clock(Span::ms(20));
     node.step(Input::Timer(Timer::Heartbeat));
@@ -77,10 +77,10 @@ fn a_lease_expires_at_the_computed_time() {
     node.receive(B, accepted(1, 2));
     // The lease lasts 135 ms (the election timeout of 150 ms, less 10% for drift), measured from
     // when the heartbeat was sent.
-    assert_eq!(until(&node), Some(LocalTime(10_155_000)));
+    assert_eq!(lease_expiry(&node), Some(LocalTime(10_155_000)));
     node.receive(C, accepted(1, 2));
     node.receive(C, accepted(1, 1));
-    assert_eq!(until(&node), Some(LocalTime(10_155_000)), "later answers change nothing");
+    assert_eq!(lease_expiry(&node), Some(LocalTime(10_155_000)), "later answers change nothing");
     node.advance_clock(Span(94_999));
     assert_eq!(read(&mut node, 2), Some(1));
     node.advance_clock(Span(1));
@@ -126,7 +126,7 @@ fn a_new_leader_reads_nothing_before_it_has_committed_an_entry() {
     // Node B follows the leader but lacks the entry of term 1.
     let (at, hint) = (1, Position::default());
     node.receive(B, Message::Rejected { term: 2, at, hint, round: 1 });
-    assert!(until(&node).is_some());
+    assert!(lease_expiry(&node).is_some());
     assert_eq!(read(&mut node, 1), None);
     node.receive(B, accepted(2, 1));
     assert_eq!(read(&mut node, 2), Some(2));
@@ -279,7 +279,7 @@ struct Scenario {
     drift: u32,
     /// Rate of the slowest clock, in parts per million. The fastest clock is accurate.
     slowest: u32,
-    /// The rule to switch off.
+    /// The id of the rule to switch off, or "none".
     off: &'static str,
 }
 

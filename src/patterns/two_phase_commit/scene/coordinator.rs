@@ -113,9 +113,8 @@ fn has_presumed_abort(ctx: &SceneContext<'_>) -> bool {
     matches!(latest, Some(Message::Abort { tx }) if log.decided(*tx).is_none())
 }
 
-/// Returns a title for the answers that the coordinator is collecting, such as "Votes", and each
-/// participant's answer. An answer is `Some(true)` for a yes or an acknowledgment, `Some(false)`
-/// for a no, and `None` if it has not arrived yet.
+/// Returns a title, such as "Votes", and each participant's answer to the coordinator. `Some(true)`
+/// is a yes or an acknowledgment, `Some(false)` is a no, and `None` has not arrived.
 fn answers(transaction: &Transaction) -> (&'static str, Vec<(NodeId, Option<bool>)>) {
     let has_votes = !transaction.yes.is_empty() || !transaction.no.is_empty();
     let title = match transaction.phase {

@@ -43,7 +43,8 @@ pub(super) fn leaves_doubt(now: &Now) -> bool {
     crashed(now) == Some(COORDINATOR) && !decision_in_flight && !in_doubt(now).is_empty()
 }
 
-/// Answers the question of what the nodes in doubt do while the coordinator is down.
+/// Returns the index of the right option for the question of what nodes in doubt do while the
+/// coordinator is down.
 pub(super) fn in_doubt_answer(now: &Now) -> Option<usize> {
     const ASK: usize = 0;
     const ABORT: usize = 1;

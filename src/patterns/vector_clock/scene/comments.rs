@@ -1,6 +1,5 @@
-//! Draws a server's latest comments in causal order, in two places: beside the phone of that
-//! server's user, and in the inset (the scene's explanatory panel). The inset marks each comment as
-//! "shown", "waiting" or "too early".
+//! Draws a server's latest comments in causal order. They appear beside the user's phone and in the
+//! inset, the scene's explanatory panel. The inset marks each as "shown", "waiting" or "too early".
 //!
 //! A comment is waiting while the server holds it back until an earlier comment arrives. A reply is
 //! too early if it is shown without its parent.
@@ -48,8 +47,7 @@ pub(super) fn summary(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
     (!all.is_empty()).then(|| format!("comments: {shown} shown and {waiting} waiting"))
 }
 
-/// Returns the latest comments of a server as a short list, next to the user's phone that is drawn
-/// with that server.
+/// Draws a short list of a server's latest comments beside its user's phone.
 pub(super) fn beside_phone(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     const PITCH: f64 = 23.0;
     let (area, all) = (ctx.layout.server_layout(id).comments?, comments(ctx, id));

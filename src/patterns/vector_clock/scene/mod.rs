@@ -1,6 +1,6 @@
-//! Assembles the vector clock scene and its description for screen readers. Chooses the explanatory
-//! panel (the inset), the visible connections and ACKs, the colors of servers and hearts, and when
-//! a like count is marked as wrong.
+//! Assembles the vector clock scene and its description for screen readers. Chooses the content of
+//! the inset, the scene's explanatory panel. Decides which connections and ACKs are visible, and
+//! when a like count is marked as wrong. Sets the colors of servers and hearts.
 //!
 //! The scene shows the servers with their version vectors, and the users with their phones. The
 //! inset shows, for example, what each server has seen, or how two copies of the post are compared

@@ -1,6 +1,6 @@
-//! Draws the inset (the scene's explanatory panel) at the end of the third chapter. The inset shows
-//! that overselling is prevented if one warehouse, the leader, handles every order.
-//! `narrow_inset.rs` draws this inset for narrow screens.
+//! Draws the inset that ends the third chapter on version vectors. It shows how to prevent
+//! overselling: one warehouse, the leader, handles every order. `narrow_inset.rs` draws it for
+//! narrow screens.
 
 use super::crate_piles::crate_shapes;
 use super::labels::{arrowhead, caption};

@@ -1,7 +1,8 @@
-//! Tests the pattern's data types without the simulator. A `DvvSet` (dotted version vector set)
-//! must keep the same values as a reference model that stores whole causal histories.
-//! `DvvSet::sync` must be commutative, associative and idempotent. The rules that resolve conflicts
-//! must not depend on the order of the versions.
+//! Tests the version vector data types without the simulator.
+//!
+//! `DvvSet` is a dotted version vector set. It must keep the same values as a reference model that
+//! stores whole causal histories. `DvvSet::sync` must be commutative, associative and idempotent.
+//! Conflict resolution must not depend on the order of the versions.
 
 use crate::patterns::version_vector::Resolve;
 use crate::patterns::version_vector::dvvset::DvvSet;
@@ -14,8 +15,8 @@ use proptest::prelude::{Strategy, prop_oneof};
 use std::cell::Cell;
 use std::collections::BTreeSet;
 
-/// A replica's values in the reference model. Each is a pair: the dot (unique id) of the write that
-/// made the value, and the dots of all the writes that its writer had read.
+/// A replica's values in the reference model. Each pairs a write's id with the ids of all writes
+/// that the writer had read.
 type ModelValues = Vec<(Dot<char>, BTreeSet<Dot<char>>)>;
 
 /// An operation at one replica. Clients and replicas are identified by index.

@@ -1,6 +1,6 @@
 //! Recovers a link from pasted text, such as a sentence, Markdown or a redirect URL. It undoes the
 //! damage done by mail and chat software: wrapped lines, quoted-printable encoding, trailing
-//! punctuation, an encoded `?` or `#`. It also recognizes tracking parameters such as `utm_source`.
+//! punctuation, an encoded `?` or `#`.
 //!
 //! In this example, the link was percent-encoded, HTML-escaped, put in angle brackets and followed
 //! by a period:
@@ -21,30 +21,6 @@ use super::{decode, split};
 
 /// Maximum number of trailing punctuation marks to strip. Each one costs a scan of the whole link.
 const PUNCTUATION_MAX: usize = 8;
-
-/// Tracking parameters that sites append to posted links. The user did not type them, so they are
-/// ignored without a complaint.
-const TRACKING_PARAMS: &[&str] = &[
-    "fbclid",
-    "gclid",
-    "gbraid",
-    "wbraid",
-    "dclid",
-    "msclkid",
-    "yclid",
-    "twclid",
-    "ttclid",
-    "li_fat_id",
-    "igsh",
-    "igshid",
-    "mkt_tok",
-    "ref_src",
-    "ref_url",
-    "_ga",
-    "_gl",
-    "si",
-];
-const TRACKING_PREFIXES: &[&str] = &["utm_", "mc_", "_hs", "hsa_", "pk_", "mtm_", "ga_"];
 
 /// Returns the link in `text`, in the form `pattern?part&part`.
 pub(crate) fn extract_link(text: &str) -> String {
@@ -376,9 +352,4 @@ const EQUALS: &[&str] = &["%3D", "%3d", "%253D", "%253d", "%EF%BC%9D"];
 /// Returns the offset and length of the earliest occurrence of any of `needles` in `text`.
 fn find_earliest(text: &str, needles: &[&str]) -> Option<(usize, usize)> {
     needles.iter().filter_map(|needle| Some((text.find(needle)?, needle.len()))).min()
-}
-
-pub(super) fn is_tracking_param(name: &str) -> bool {
-    let has_prefix = |prefix: &&str| name.starts_with(*prefix);
-    TRACKING_PARAMS.contains(&name) || TRACKING_PREFIXES.iter().any(has_prefix)
 }

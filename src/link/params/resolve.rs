@@ -1,12 +1,41 @@
 //! Turns a link's `name=value` pairs into a value for each of a pattern's settings. It accepts
 //! synonyms (`nodes` for `n`), picks one value if a setting is repeated, and uses the default for
-//! an invalid value. It also complains about unknown settings and about a link that is too long.
+//! an invalid value. It removes tracking parameters such as `utm_source`, and complains about
+//! unknown settings and about a link that is too long.
 
 use super::{Param, Params, Value, Values};
 use crate::link::complaint::Complaint;
-use crate::link::pasted::is_tracking_param;
 use crate::link::spelling::{did_you_mean, find_equivalent, fold};
 use crate::link::{LENGTH_MAX, TOO_LONG};
+
+/// Tracking parameters that sites append to posted links. The user did not type them, so they are
+/// ignored without a complaint.
+const TRACKING_PARAMS: &[&str] = &[
+    "fbclid",
+    "gclid",
+    "gbraid",
+    "wbraid",
+    "dclid",
+    "msclkid",
+    "yclid",
+    "twclid",
+    "ttclid",
+    "li_fat_id",
+    "igsh",
+    "igshid",
+    "mkt_tok",
+    "ref_src",
+    "ref_url",
+    "_ga",
+    "_gl",
+    "si",
+];
+const TRACKING_PREFIXES: &[&str] = &["utm_", "mc_", "_hs", "hsa_", "pk_", "mtm_", "ga_"];
+
+fn is_tracking_param(name: &str) -> bool {
+    let has_prefix = |prefix: &&str| name.starts_with(*prefix);
+    TRACKING_PARAMS.contains(&name) || TRACKING_PREFIXES.iter().any(has_prefix)
+}
 
 /// Groups of synonymous parameter names. A link may use any name in a group, provided that the
 /// pattern declares exactly one of them.

@@ -339,8 +339,8 @@ mod session_progress {
     impl Progress {
         #[doc(hidden)]
         #[deprecated(note = "now called `record_part`")]
-        pub fn came(&mut self, pattern: &str, arg2: (u32, u32), done: bool) {
-            self.record_part(pattern, arg2, done);
+        pub fn came(&mut self, pattern: &str, part_and_total: (u32, u32), done: bool) {
+            self.record_part(pattern, part_and_total, done);
         }
     }
 }

@@ -44,11 +44,11 @@ impl Color {
     pub const WALL: Color = Color::Material("--wall");
     /// Roofs.
     pub const ROOF: Color = Color::Material("--roof");
-    /// Racks, phones and clips.
+    /// Metal objects and neutral surfaces, such as servers, phones and the tracks of progress bars.
     pub const METAL: Color = Color::Material("--metal");
     /// Faces.
     pub const SKIN: Color = Color::Material("--skin");
-    /// Padlocks and the sun.
+    /// Gold or yellow objects, such as keys, padlocks, crowns and helmets.
     pub const GOLD: Color = Color::Material("--gold");
     /// Banknotes and hills.
     pub const BANKNOTE: Color = Color::Material("--banknote");
@@ -72,7 +72,8 @@ impl Color {
         }
     }
 
-    /// Returns a pale background on which text of this color is readable.
+    /// Returns the background color that goes with this color. It is light or dark, depending on
+    /// the theme. Colors without a tint of their own get the panel color.
     pub fn tint(self) -> Color {
         Color::Material(match self {
             Color::Request => "--accent-bg",

@@ -101,9 +101,9 @@ pub(super) fn split_interventions(value: &str) -> Vec<String> {
             all.push(text);
             continue;
         }
-        // Other software has altered the separators in this text. Software that percent-encodes `~`
-        // also writes a space as `+`. So turn each `+` back into a space, unless the list still has
-        // a literal `~`.
+        // This piece still holds several interventions, so another program has altered their
+        // separators. If `value` has no literal `~`, assume that the program percent-encoded it.
+        // Such programs also write a space as `+`, so undo that too.
         let text = if has_literal_tilde { text } else { decode(&one.replace('+', " ")) };
         let mut start = 0;
         for (from, to) in separators {

@@ -28,21 +28,21 @@ pub(super) struct Pairs {
     /// Sends without a receipt.
     pub(super) unreceived: Vec<u32>,
     /// Receipts without a send.
-    unsent: Vec<u32>,
+    receipts_without_send: Vec<u32>,
     /// Events without an arrow, because several pairings are possible.
     ambiguous: Vec<u32>,
     /// Receipts whose text describes a different kind of message than the text of the matching
     /// send.
     mismatched: Vec<u32>,
-    /// Events that have the same ID and text as an event at another host, with no word that says
-    /// which of the two is the send.
+    /// Events without an arrow, because the direction is unknown. Another host logged the same ID
+    /// and text, and neither event says whether it sends or receives.
     identical: Vec<u32>,
     /// Receipts of messages from a host to itself.
     local: Vec<u32>,
     /// Whether the ID or content that is currently being paired occurs in several sends.
     is_reused: bool,
-    /// Number of arrows whose direction is a guess, because one end does not say whether it sends
-    /// or receives.
+    /// Number of arrows whose direction is a guess, because at least one end does not say whether
+    /// it sends or receives.
     undirected: usize,
     /// Number of arrows that are a guess, because several messages have the same key and were
     /// paired in chronological order.
@@ -141,7 +141,7 @@ impl Pairs {
         let sends: Vec<_> = group.iter().filter(|it| it.role == Role::Send).collect();
         let others = || group.iter().filter(|it| it.role == Role::Unknown);
         let Some(first) = sends.first().copied().or_else(|| others().next()) else {
-            return self.unsent.extend(group.iter().map(|it| it.entry));
+            return self.receipts_without_send.extend(group.iter().map(|it| it.entry));
         };
         let has_receipts = group.iter().any(|it| it.role == Role::Receive);
         let wanted = if has_receipts { Role::Receive } else { Role::Unknown };
@@ -174,7 +174,7 @@ impl Pairs {
         let (sends, receipts): (Vec<&Mention<'_>>, Vec<&Mention<'_>>) =
             events.iter().partition(|it| it.role == Role::Send);
         if sends.is_empty() {
-            return self.unsent.extend(receipts.iter().map(|it| it.entry));
+            return self.receipts_without_send.extend(receipts.iter().map(|it| it.entry));
         }
         let is_unambiguous = |receipt: &&Mention<'_>| {
             sends.len() <= SENDS_MAX && sends.iter().filter(|it| it.can_reach(receipt)).count() <= 1
@@ -191,18 +191,26 @@ impl Pairs {
                 is_received[at] = true;
             } else if let Some(at) = sends.iter().position(|it| it.host == receipt.host) {
                 is_received[at] = true;
-                let is_other = receipt.is_ack() || sends[at].differs_from(receipt);
-                if is_other { &mut self.unsent } else { &mut self.local }.push(receipt.entry);
+                let is_different_message = receipt.is_ack() || sends[at].differs_from(receipt);
+                if is_different_message {
+                    &mut self.receipts_without_send
+                } else {
+                    &mut self.local
+                }
+                .push(receipt.entry);
             } else {
-                self.unsent.push(receipt.entry);
+                self.receipts_without_send.push(receipt.entry);
             }
         }
         let lost = sends.iter().zip(is_received).filter(|(_, is_received)| !is_received);
         self.unreceived.extend(lost.map(|(send, _)| send.entry));
     }
 
-    /// Pairs messages that share a key in chronological order, first send to first receipt. The
-    /// events are processed in bursts. A burst ends as soon as it has as many receipts as sends.
+    /// Pairs messages that have the same ID or content by their order. The first send goes with the
+    /// first receipt, the second with the second, and so on.
+    ///
+    /// Events are collected until there are as many receipts as sends. Such a batch is called a
+    /// burst. Each burst is paired separately.
     fn add_in_order(&mut self, events: &[&Mention<'_>]) {
         let (mut sends, mut receipts) = (Vec::<&Mention<'_>>::new(), Vec::<&Mention<'_>>::new());
         // A burst with a single send may be a broadcast, so later receipts can still belong to it.
@@ -274,7 +282,7 @@ impl Pairs {
                 "has the same text at another host and no direction, so it has no arrow",
             ),
             (&mut self.local, TO_ITSELF),
-            (&mut self.unsent, "is received, but the log does not show who sent it"),
+            (&mut self.receipts_without_send, "is received, but the log does not show who sent it"),
             (&mut self.unreceived, "is sent, but never received"),
         ] {
             sort_by_key(events, |at| *at);

@@ -1,5 +1,5 @@
 //! The inspector's entry-by-entry comparison of two nodes' counters, such as version vectors.
-//! Decides which nodes can be compared, and words the result: "every entry ≤, one <: A is behind
+//! Decides which nodes can be compared, and formats the result: "every entry ≤, one <: A is behind
 //! B".
 //!
 //! For example, `[1, 0]` is behind `[1, 1]`, because no entry is greater and one is less. `[1, 0]`

@@ -1,5 +1,6 @@
 //! The tree in the "Plan" panel, which shows a query plan as an indented outline with one operator
-//! per row. This file draws the lines and progress markers, and words the text for screen readers.
+//! per row. This file draws the lines and progress markers, and formats the text for screen
+//! readers.
 //!
 //! Each operator has a marker that shows its progress, drawn as `●` or `○` in this example. The
 //! width of an edge shows how much data passed along that edge. Here, the first child's edge

@@ -38,8 +38,9 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
     // In a chapter the caption omits the violation, because the chapter's own text reveals it,
     // possibly after a question.
     let broken = broken.filter(|_| panel.session.part().is_none());
-    // The notes give away the event's outcome. If several story parts share the event, hide the
-    // notes until the last part, as the scene does.
+    // `record.notes` holds what the nodes reported during this event. These notes give away the
+    // event's outcome. If several story parts share the event, hide the notes until the last part,
+    // as the scene does.
     let notes = if panel.session.has_another_part_here() { &[][..] } else { &record.notes[..] };
     let notes_length = notes.iter().map(|note| note.text.len()).sum::<usize>();
     let tip = tip(&panel.session);

@@ -20,9 +20,9 @@ pub fn scroll_into_view(selector: &str, (above, below): (f64, f64)) {
     }
     let Some(container) = container else { return };
     let (inner, outer) = (element.get_bounding_client_rect(), container.get_bounding_client_rect());
-    let hidden_above = inner.top() - above - outer.top();
+    let room_above = inner.top() - above - outer.top();
     let hidden_below = inner.bottom() + below - outer.bottom();
     // When scrolling down, stop before the element's top would leave the view.
-    let by = if hidden_above < 0.0 { hidden_above } else { hidden_below.clamp(0.0, hidden_above) };
+    let by = if room_above < 0.0 { room_above } else { hidden_below.clamp(0.0, room_above) };
     container.set_scroll_top(container.scroll_top() + by.round() as i32);
 }

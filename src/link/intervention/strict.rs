@@ -1,6 +1,6 @@
-//! Parses interventions in canonical syntax, such as `12ms.crash.A`, and words the errors. Works
+//! Parses interventions in canonical syntax, such as `12ms.crash.A`, and formats the errors. Works
 //! out the connections that a `split` or a `cut` severs. Limits times, clock rates and message
-//! numbers. Also limits the length of a command's text, such as an allergy or a comment.
+//! numbers. Also limits the length of a command's text arguments.
 
 use super::{Arg, ArgKind, ArgSpec, CommandSpec, RawIntervention, Specs};
 use crate::link::actor::Actor;
@@ -54,11 +54,11 @@ pub(super) fn parse_strict(
 /// Splits `12.5ms.crash.E` into its time and the rest. Times beyond one day are rejected.
 pub fn split_time(text: &str) -> Option<(Time, &str)> {
     const DAY_US: u64 = 86_400_000_000;
-    let number = text.find(|c: char| !c.is_ascii_digit() && c != '.')?;
-    let unit = text[number..].find('.').map_or(text.len(), |dot| number + dot);
+    let number_end = text.find(|c: char| !c.is_ascii_digit() && c != '.')?;
+    let unit_end = text[number_end..].find('.').map_or(text.len(), |dot| number_end + dot);
     // The time 0 needs no unit, as in `0.crash.A`.
-    let (time, rest) = match (parse_us(&text[..unit]), text.strip_prefix("0.")) {
-        (Some(us), _) => (us, text.get(unit + 1..)?),
+    let (time, rest) = match (parse_us(&text[..unit_end]), text.strip_prefix("0.")) {
+        (Some(us), _) => (us, text.get(unit_end + 1..)?),
         (None, Some(rest)) => (0, rest),
         (None, None) => return None,
     };
@@ -220,7 +220,8 @@ impl Parser<'_> {
     }
 }
 
-/// Removes the invisible characters and no-break spaces that chat programs insert into text.
+/// Removes invisible characters, and replaces no-break spaces with plain spaces. Chat programs
+/// insert both into text.
 fn clean_text(text: &str) -> String {
     let visible = text.chars().filter(|c| !is_invisible(*c));
     visible.map(|c| if c == '\u{a0}' { ' ' } else { c }).collect()

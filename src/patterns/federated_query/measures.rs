@@ -82,8 +82,8 @@ pub(super) fn theory(it: &Federation) -> Vec<Theory> {
         return Vec::new();
     }
     let (n, m) = (it.relevant_sources().len() as u32, it.work.as_ms());
-    // `legs` counts one-way network delays. The query's round trip has two, and so has each round
-    // of sub-queries.
+    // `legs` is the number of one-way network delays that add to the latency. The query and its
+    // result take two. Parallel sub-queries add two in total. Sequential sub-queries add two each.
     let (mean, legs, source) = match it.execution {
         Execution::Parallel => {
             let harmonic: f64 = (1..=n).map(|k| 1.0 / f64::from(k)).sum();

@@ -105,8 +105,9 @@ pub enum Timer {
 pub enum Command {
     /// To the manager: send the query.
     Ask,
-    /// To the manager: sell a holding at this feed. She picks the most valuable holding that the
-    /// feed has a price for, and expects the price shown in the last result.
+    /// To the manager: sell shares. The node identifies a price feed. Among the holdings in her
+    /// last result that this feed prices, she sells the most valuable one. She expects the price in
+    /// that result.
     Sell(NodeId),
     /// To the primary of a feed: change all prices by this percentage.
     Tick(i32),
@@ -230,11 +231,13 @@ pub(super) fn role(message: &Message) -> MessageRole {
 
 /// Returns the modeled size of a message: a 20-byte header, plus its payload.
 ///
-/// - A time or a price takes 8 bytes.
-/// - A sub-query carries its SQL, including any join keys.
-/// - Rows come with 12 bytes for the version and timestamps.
-/// - A result's provenance takes 16 bytes per sub-query and 4 per row.
-/// - An update to a replica counts as if it carried only the latest change.
+/// - `Ask` has no payload.
+/// - `Query` takes the length of its SQL, including any join keys.
+/// - `Rows` takes the size of its rows, plus 12 bytes.
+/// - `TooOld` and `Sold` take 8 bytes.
+/// - `Answer` takes the size of its rows. Provenance adds 16 bytes per read and 4 per row origin.
+/// - `Replicate` takes 20 bytes, as if it carried only the latest change.
+/// - `Sell` takes the length of its symbol, plus 16 bytes.
 pub(super) fn bytes(message: &Message) -> u64 {
     20 + match message {
         Message::Ask { .. } => 0,

@@ -39,8 +39,8 @@ pub enum Message {
     NewLeader { epoch: u32, leader: NodeId },
 }
 
-/// Whether the leader is sending a log for the first time or resending it. Resends alone do not
-/// keep a run going.
+/// Whether the leader is sending a log for the first time or resending it. Resends count as
+/// background activity, so a run can end while they are still in flight.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Attempt {
     First,

@@ -90,7 +90,8 @@ pub const SHARES: i64 = 100;
 pub enum Why {
     /// The given node holds the lease.
     Held(NodeId),
-    /// The lease has expired, or a newer token has been issued.
+    /// The lease has expired, or a newer token has been issued. Also used for a `Confirm` without a
+    /// matching promise.
     Over,
     /// The coordinator lost its state in a crash and is waiting for any earlier lease to expire.
     Waiting,

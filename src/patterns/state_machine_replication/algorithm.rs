@@ -123,7 +123,7 @@ macro_rules! led_by_c {
 
 const ALERT: &[&str] = &["alert.S1"];
 
-const RULE: Rules = Rules(text::RULES);
+const RULE_TEXTS: Rules = Rules(text::RULES);
 
 /// Number of rules at the start of `ALL_RULES` that apply with or without lease reads. The
 /// remaining rules apply only with lease reads.
@@ -149,23 +149,27 @@ pub(super) static ALL_RULES: [Rule; 19] = [
             IN_ORDER,
             3,
         ),
-        ..RULE.rule("committed-only", IN_ORDER, "skip=all&do=350ms.alert.S1")
+        ..RULE_TEXTS.rule("committed-only", IN_ORDER, "skip=all&do=350ms.alert.S1")
     },
     Rule {
         off: Some(("mistake", "no-sessions")),
         check: shortest(small!("nodes=3&force=off&off=apply-once"), ALERT, duplicate(1), ONCE, 11),
-        ..RULE.rule("apply-once", ONCE, "latency=constant&skip=all&do=320ms.alert.S1~0.drop.C-S1.1")
+        ..RULE_TEXTS.rule(
+            "apply-once",
+            ONCE,
+            "latency=constant&skip=all&do=320ms.alert.S1~0.drop.C-S1.1",
+        )
     },
-    RULE.rule("random-timeout", ELECTED, "skip=all"),
+    RULE_TEXTS.rule("random-timeout", ELECTED, "skip=all"),
     Rule {
         off: Some(("prevote", "off")),
         check: Some(DISRUPTIVE_SERVER),
-        ..RULE.rule("ask-first", NOT_DEPOSED, "skip=all&do=350ms.split.E.A,B,C,D~1.2s.heal")
+        ..RULE_TEXTS.rule("ask-first", NOT_DEPOSED, "skip=all&do=350ms.split.E.A,B,C,D~1.2s.heal")
     },
     Rule {
         off: Some(("mistake", "no-check")),
         check: shortest(small!("nodes=3&force=off&off=compare-logs"), &[], timers(2), COMPLETE, 8),
-        ..RULE.rule(
+        ..RULE_TEXTS.rule(
             "compare-logs",
             COMPLETE,
             led_by_c!(
@@ -177,13 +181,13 @@ pub(super) static ALL_RULES: [Rule; 19] = [
     Rule {
         off: Some(("mistake", "forget-vote")),
         check: shortest(small!("nodes=3&force=off&off=vote-on-disk"), &[], crash(2), ONE_VOTE, 5),
-        ..RULE.rule(
+        ..RULE_TEXTS.rule(
             "vote-on-disk",
             ONE_VOTE,
             "nodes=3&prevote=off&election_most=150ms&skip=all&do=160ms.crash.B~161ms.restart.B",
         )
     },
-    RULE.rule(
+    RULE_TEXTS.rule(
         "entry-before",
         IN_ORDER,
         "latency=constant&skip=all&do=350ms.crash.E~360ms.reading.S1.temperature.71~\
@@ -198,7 +202,7 @@ pub(super) static ALL_RULES: [Rule; 19] = [
             DURABLE,
             11,
         ),
-        ..RULE.rule(
+        ..RULE_TEXTS.rule(
             "cut-on-conflict",
             DURABLE,
             led_by_c!("0.delay.C-B.4.100ms~200ms.alert.S1~220ms.crash.A"),
@@ -213,9 +217,13 @@ pub(super) static ALL_RULES: [Rule; 19] = [
             DURABLE,
             7,
         ),
-        ..RULE.rule("disk-first", DURABLE, led_by_c!("200ms.alert.S1~220ms.crash.A~235ms.crash.B"))
+        ..RULE_TEXTS.rule(
+            "disk-first",
+            DURABLE,
+            led_by_c!("200ms.alert.S1~220ms.crash.A~235ms.crash.B"),
+        )
     },
-    RULE.rule(
+    RULE_TEXTS.rule(
         "empty-entry",
         CAN_COMMIT,
         "latency=constant&skip=all&do=350ms.alert.S1~390ms.crash.C",
@@ -229,7 +237,7 @@ pub(super) static ALL_RULES: [Rule; 19] = [
             COMPLETE,
             25,
         ),
-        ..RULE.rule("own-term", COMPLETE, FIGURE_8_D)
+        ..RULE_TEXTS.rule("own-term", COMPLETE, FIGURE_8_D)
     },
     Rule {
         off: Some(("mistake", "local-read")),
@@ -240,7 +248,7 @@ pub(super) static ALL_RULES: [Rule; 19] = [
             LINEARIZABLE,
             14,
         ),
-        ..RULE.rule(
+        ..RULE_TEXTS.rule(
             "ask-before-read",
             LINEARIZABLE,
             "check_quorum=off&latency=constant&skip=all&do=320ms.read.OP~\
@@ -249,11 +257,11 @@ pub(super) static ALL_RULES: [Rule; 19] = [
     },
     Rule {
         off: Some(("check_quorum", "off")),
-        ..RULE.rule("quorum-check", HEARD, "skip=all&do=350ms.split.C.A,B,D,E")
+        ..RULE_TEXTS.rule("quorum-check", HEARD, "skip=all&do=350ms.split.C.A,B,D,E")
     },
     Rule {
         check: Some(EMPTY_VOTER),
-        ..RULE.rule("copy-first", COPIED, "nodes=4&standby=1&skip=all&do=400ms.add.C.D")
+        ..RULE_TEXTS.rule("copy-first", COPIED, "nodes=4&standby=1&skip=all&do=400ms.add.C.D")
     },
     Rule {
         check: shortest(
@@ -263,7 +271,7 @@ pub(super) static ALL_RULES: [Rule; 19] = [
             COMPLETE,
             18,
         ),
-        ..RULE.rule("commit-first", COMPLETE, TWO_CHANGES)
+        ..RULE_TEXTS.rule("commit-first", COMPLETE, TWO_CHANGES)
     },
     Rule {
         check: shortest(
@@ -273,7 +281,7 @@ pub(super) static ALL_RULES: [Rule; 19] = [
             COMPLETE,
             10,
         ),
-        ..RULE.rule("one-change", COMPLETE, FIGURE_4_3)
+        ..RULE_TEXTS.rule("one-change", COMPLETE, FIGURE_4_3)
     },
     Rule {
         check: shortest(
@@ -283,8 +291,8 @@ pub(super) static ALL_RULES: [Rule; 19] = [
             ALONE,
             16,
         ),
-        ..RULE.rule("wait-after-restart", ALONE, RESTARTED)
+        ..RULE_TEXTS.rule("wait-after-restart", ALONE, RESTARTED)
     },
-    RULE.rule("lease-start", ALONE, LATE_ANSWER),
-    RULE.rule("lease-margin", ALONE, SLOW_LEADER_ALLOWED),
+    RULE_TEXTS.rule("lease-start", ALONE, LATE_ANSWER),
+    RULE_TEXTS.rule("lease-margin", ALONE, SLOW_LEADER_ALLOWED),
 ];

@@ -120,9 +120,9 @@ impl TxHistory {
         self.decisions.get(&who) == Some(&Decision::Abort)
     }
 
-    /// Whether `who` crashed while it was still free to abort. The coordinator is free until it
-    /// decides, and a participant until it votes yes. Such a node may have written an abort to disk
-    /// without reporting it.
+    /// Whether `who` crashed while it could still abort on its own. The coordinator can do so until
+    /// it decides. A participant can do so until it votes yes. The node may have written an abort
+    /// to disk just before the crash, so that abort would be missing from `decisions`.
     fn crashed_while_free_to_abort(&self, who: NodeId) -> bool {
         self.failed.contains(&who)
             && !self.decisions.contains_key(&who)

@@ -2,7 +2,7 @@
 //! unfinished transfers, and normally aborts the undecided ones. A participant rebuilds its balance
 //! and its lock. If it is in doubt, it asks for the decision.
 //!
-//! The coordinator also resends the decisions of those transfers. Some variants recover
+//! The coordinator also resends the decision of each unfinished transfer. Some variants recover
 //! differently:
 //!
 //! - With presumed abort, it resumes only committed transfers.

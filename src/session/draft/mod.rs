@@ -55,7 +55,10 @@ pub struct Draft {
     given: Vec<String>,
     /// The author's run, with its notes, as of the draft's last update from the session.
     run: Link,
-    /// Earlier note lists, kept so that the browser's Back button does not start a new draft.
+    /// The note lists of links that the author has left, by changing the run or restoring a draft.
+    ///
+    /// The browser's Back button can reopen such a link. Its notes must count as known, or it would
+    /// start a new draft.
     left: Recent,
     /// The note lists that the draft recently wrote to the session's link.
     ///

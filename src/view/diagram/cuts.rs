@@ -94,15 +94,15 @@ fn crossings(plot: &Plot<'_>, cut: &Cut) -> Vec<(NodeId, f64)> {
     let trace = plot.trace;
     let nodes = trace.cast.len();
     let mut next: Vec<Option<u32>> = vec![None; nodes];
-    let mut open = nodes;
+    let mut nodes_without_next = nodes;
     let ids = (0..).map(NodeId).take(nodes);
     let first = ids.clone().map(|node| cut.event(node)).min().unwrap_or(0);
     for at in first + 1..=trace.last() {
         let Some(node) = trace.record(at).node else { continue };
         if at > cut.event(node) && next[node.index()].is_none() {
             next[node.index()] = Some(at);
-            open -= 1;
-            if open == 0 {
+            nodes_without_next -= 1;
+            if nodes_without_next == 0 {
                 break;
             }
         }
@@ -121,14 +121,14 @@ fn crossings(plot: &Plot<'_>, cut: &Cut) -> Vec<(NodeId, f64)> {
 /// where it crosses a lane, and is clamped to the visible window.
 fn line(plot: &Plot<'_>, crossings: &[(NodeId, f64)]) -> PathData {
     let clamped = |x: f64| x.clamp(plot.scale.left, plot.scale.right);
-    let up = (plot.gap * VERTICAL_FRACTION).min(9.0);
+    let half_height = (plot.gap * VERTICAL_FRACTION).min(9.0);
     let mut points = Vec::with_capacity(2 * crossings.len() + 2);
     for (row, (node, x)) in crossings.iter().enumerate() {
         let y = plot.lane_y(*node);
         let first = points.is_empty().then_some(RAIL);
         let last = (row + 1 == crossings.len()).then_some(plot.bottom());
-        points.push(Point::new(clamped(*x), first.unwrap_or(y - up)));
-        points.push(Point::new(clamped(*x), last.unwrap_or(y + up)));
+        points.push(Point::new(clamped(*x), first.unwrap_or(y - half_height)));
+        points.push(Point::new(clamped(*x), last.unwrap_or(y + half_height)));
     }
     PathData::through(&points)
 }

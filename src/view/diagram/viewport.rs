@@ -1,6 +1,6 @@
-//! Computes the visible range of the space-time diagram after a zoom or pan, and limits how far the
-//! user can zoom in. `page/src/diagram/viewport.rs` sets the default zoom, and makes the view
-//! follow the playhead.
+//! Computes the visible range of the space-time diagram after a zoom or pan. Also computes the
+//! useful zoom limit, which the caller must apply. `page/src/diagram/viewport.rs` sets the default
+//! zoom, and makes the view follow the playhead.
 //!
 //! The visible part of the x-axis is called the window. A window is a pair `(from, to)`. Each value
 //! is a fraction of the whole axis, from 0 to 1.
@@ -45,8 +45,9 @@ fn fitted(from: f64, width: f64) -> (f64, f64) {
     (from, from + width)
 }
 
-/// Returns the width of the narrowest useful window, as a fraction of the axis. That window holds
-/// about eight events where they are densest. On the time axis, it spans at least 40 µs.
+/// Returns the width of the narrowest useful window, as a fraction of the axis. On the step axis,
+/// that is eight steps. On the time axis, it is the shortest span that holds eight consecutive
+/// events, but at least 40 µs.
 pub fn least_width(trace: &Trace, axis: Axis) -> f64 {
     let length = axis_length(trace, axis);
     let least = match axis {

@@ -176,14 +176,16 @@ fn declared_dead(now: &Now) -> Option<String> {
     })
 }
 
-/// Narrates the step after which all running members know of a death. Usually the last of them has
-/// just learned of it. That member may instead have crashed, paused or left.
+/// Narrates the step after which all running members know of a death. This happens when the last
+/// uninformed member learns of the death. It also happens when that member crashes, pauses or
+/// leaves.
 fn all_know(now: &Now) -> Option<String> {
     let mut dead: Vec<NodeId> = notes(now).filter_map(|(_, note)| marked_dead(note)).collect();
     let leaves =
         |_, note: &Note| matches!(note, Note::Leaves { .. } | Note::Believes).then_some(());
     let pauses = matches!(fault(now), Some(Fault::Pause(_)));
     if pauses || crashed(now).is_some() || find(now, leaves).is_some() {
+        // Read two rosters, because the first member may be the one that was wrongly declared dead.
         let lists = members(now).take(2).flat_map(|(_, member)| member.roster.iter());
         dead.extend(lists.filter(|(_, is)| is.state == State::Dead).map(|(id, _)| *id));
     }

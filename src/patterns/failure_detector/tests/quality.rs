@@ -78,12 +78,13 @@ fn interpolate(points: impl Iterator<Item = (f64, f64)>, at: f64) -> f64 {
     a.1 * (1.0 - share) + b.1 * share
 }
 
-/// Tests two statements about adaptive detectors: "up to 70% fewer false alarms" than a fixed
-/// timeout, and "30 to 40% faster".
+/// Compares adaptive detectors with a fixed timeout. The claims under test are "up to 70% fewer
+/// false alarms" and "30 to 40% faster". The test asserts:
 ///
-/// If the connections differ, φ beats a fixed timeout. At equal speed, it has 80% fewer false
-/// alarms. At equally many false alarms, it is 20% faster. If all connections are alike, one
-/// timeout suits them all, and neither statement holds.
+/// - If the connections differ, φ has over 70% fewer false alarms at equal detection time. At equal
+///   false alarms, its detection time is over 15% shorter.
+/// - For `model=adaptive`, these limits are 40% and 5%.
+/// - If all connections are alike, φ is worse than a fixed timeout on both measures.
 #[test]
 fn claim_5_learning_helps_where_links_differ() {
     let fixed = timeouts(mixed_links);

@@ -1,5 +1,6 @@
-//! The story's titles, captions and prediction questions for runs outside the chapters. Also words
-//! the portfolio manager's query for the story and the **Plan** panel.
+//! The story's titles, captions and prediction questions for runs that do not follow the chapters.
+//! This file also has the text of the portfolio manager's query. The story and the **Plan** panel
+//! show that text.
 //!
 //! The chapters' text is in `../chapters.rs`. The query's title in the scene is in
 //! `../scene/screen.rs`.
@@ -311,8 +312,8 @@ pub enum Parallelism {
     NoRemark,
     /// The sub-queries ran sequentially.
     Sequential,
-    /// The sub-queries ran in parallel. Holds the sum of their latencies, and the latency that the
-    /// whole query would have had if they had run sequentially.
+    /// The sub-queries ran in parallel. The first field is the sum of their latencies. The second
+    /// estimates the latency of the whole query with sequential sub-queries.
     Parallel(Span, Span),
 }
 
@@ -423,9 +424,10 @@ pub fn jump(feed: &str, percent: i32) -> String {
     format!("All prices on {feed} {direction} by {}% at once.", percent.unsigned_abs())
 }
 
-/// Describes prices of `feed` that predate a price jump. `total` holds the result's total and the
-/// total at current prices, in cents. `is_reported` is whether the result reports those prices as
-/// older than the freshness bound.
+/// Returns the caption for a result that uses prices of `feed` from before a price jump.
+///
+/// - `total` is (the result's total, the total at current prices), in cents.
+/// - `is_reported` is true if the result warns that its prices are older than the freshness bound.
 pub fn old_prices(feed: &str, age: Span, total: Option<(i64, i64)>, is_reported: bool) -> String {
     let age = short_duration(age);
     let mut text = format!("The prices from {feed} are {age} old, from before the sudden change.");
@@ -460,8 +462,8 @@ pub const NOTHING_TO_SELL: &str = "\
 The manager has no result that shows a price for shares of this feed, so nothing is sold.";
 
 /// Describes the proceeds of a sale. `expected` and `paid` are the expected and the actual price
-/// per share, in cents. `bound` is a freshness bound that would have prevented the sale at a stale
-/// price, if there is one.
+/// per share, in cents. `bound` is the age of the stale price. The text recommends a freshness
+/// bound below that age. `None` omits this advice.
 pub fn pays(shares: i64, expected: i64, paid: i64, bound: Option<Span>) -> String {
     let loss = (expected - paid) * shares;
     let (expected, paid) = (money(expected), money(paid));

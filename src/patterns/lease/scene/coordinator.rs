@@ -18,16 +18,16 @@ pub(super) struct RecordView {
     pub(super) wordings: Vec<String>,
     color: Color,
     /// Time left until the lease expires, or until the coordinator stops waiting out old leases.
-    left: Option<Span>,
+    time_left: Option<Span>,
 }
 
 pub(super) fn record_view(ctx: &SceneContext<'_>, id: NodeId) -> RecordView {
     let slot = ctx.shot.world.slot(id);
     let now = slot.clock.monotonic(ctx.last_awake(id));
-    let plain = |long: &str, short: &str, color, left| RecordView {
+    let plain = |long: &str, short: &str, color, time_left| RecordView {
         wordings: vec![long.to_string(), short.to_string()],
         color,
-        left,
+        time_left,
     };
     match slot.node.coordinator().map(|it| &it.table) {
         _ if slot.status == Status::Down => plain("Grants nothing", "No grants", Color::Bad, None),
@@ -53,7 +53,7 @@ pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> impl Iterator<Item = 
     let (frame, slot) = (ctx.layout.coordinators[index], ctx.shot.world.slot(id));
     let key = if index == 0 { "coordinator".to_string() } else { format!("coordinator-{index}") };
     let (name, record) = (ctx.shot.trace.name(id), record_view(ctx, id));
-    let share = record.left.map_or(0.0, |left| left.0 as f64 / ctx.lease.lease.0 as f64);
+    let share = record.time_left.map_or(0.0, |span| span.0 as f64 / ctx.lease.lease.0 as f64);
     let item = if frame.height > 80.0 {
         large(things::server(&key, frame, name, Color::Ink, slot.status), &record, share)
     } else {
@@ -96,8 +96,8 @@ fn disk_remark(
 }
 
 fn countdown(rail: Rect, share: f64, color: Color) -> [Shape; 2] {
-    let left = Rect { width: rail.width * share, ..rail };
-    [(rail, Color::METAL), (left, color)]
+    let filled = Rect { width: rail.width * share, ..rail };
+    [(rail, Color::METAL), (filled, color)]
         .map(|(rect, color)| Shape::rect(rect, rail.height / 2.0).solid(color))
 }
 
@@ -106,12 +106,12 @@ fn large(server: Item, record: &RecordView, share: f64) -> Item {
     let top = frame.height / 2.0 + 14.0;
     let label = fitting(&record.wordings, frame.width - 24.0);
     let line = bold(frame.at(14.0, top - 2.0), label, record.color, Anchor::Start);
-    let timer = record.left.map(|left| {
+    let timer = record.time_left.map(|span| {
         let row = frame.part(14.0, top + 4.0, frame.width - 24.0, 18.0);
-        let left = format!("{} left", seconds(left));
+        let time_label = format!("{} left", seconds(span));
         Item::new("countdown", row)
             .shapes(countdown(row.part(0.0, 4.0, row.width - 78.0, 10.0), share, record.color))
-            .shape(bold(row.at(row.width, 14.0), &left, record.color, Anchor::End))
+            .shape(bold(row.at(row.width, 14.0), &time_label, record.color, Anchor::End))
     });
     server.child(Item::of_text(label, line)).children(timer)
 }
@@ -124,7 +124,7 @@ fn small(item: Item, (name, status): (&str, Status), record: &RecordView, share:
     };
     let (note, ink) = match outage {
         Some((word, color, _)) => (word.to_string(), color),
-        None => (record.left.map(seconds).unwrap_or_default(), record.color),
+        None => (record.time_left.map(seconds).unwrap_or_default(), record.color),
     };
     // Put the remaining time (or "crashed" or "paused") on the upper line, beside the name. If it
     // does not fit there, put it on the lower line, beside the record.

@@ -22,8 +22,9 @@ fn part(query: &str, id: &str) -> Option<String> {
     parts.find(|part| part.name == id && part.at.is_some()).map(|part| part.text)
 }
 
-/// A reading that repeats the current value is still a write. The temperature starts at 20, and two
-/// sensors concurrently report 50 and 20. The 20 may take effect last and undo the 50.
+/// A sensor reading writes to the state machine, even if it repeats the current value. The
+/// temperature starts at 20, and two sensors concurrently report 50 and 20. The 20 may take effect
+/// last and undo the 50.
 #[test]
 fn a_reading_that_repeats_the_current_value_is_linearizable() {
     for (first, second) in [(50, 20), (20, 50), (20, 20)] {

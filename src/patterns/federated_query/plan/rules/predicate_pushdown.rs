@@ -64,12 +64,12 @@ impl PredicatePushdown<'_> {
                 filtered(Plan::Limit(input, *window), conditions)
             }
             Plan::Aggregate(input, keys, aggregates) => {
-                let of_keys = |part: &Expr| {
+                let uses_only_group_keys = |part: &Expr| {
                     let columns = part.columns();
                     let key = |label: &Name| keys.iter().any(|key| key.name == *label);
                     !columns.is_empty() && columns.iter().all(key)
                 };
-                let (below, stay) = partition(conditions, of_keys);
+                let (below, stay) = partition(conditions, uses_only_group_keys);
                 let below = below.iter().map(|part| substitute(part, keys)).collect();
                 let input = Rc::new(self.push_down(input, below)?);
                 filtered(Plan::Aggregate(input, keys.clone(), aggregates.clone()), stay)
@@ -119,12 +119,20 @@ impl PredicatePushdown<'_> {
         let (left, right) = (join.left.schema()?, join.right.schema()?);
         let (mut to_left, rest) = partition(conditions, |part| uses_only(part, &left));
         let (mut to_right, on) = partition(rest, |part| uses_only(part, &right));
-        let inferred = self.infer_across_join(&to_left, &on, &left, &right);
-        let back = self.infer_across_join(&to_right, &on, &right, &left);
+        let inferred_for_right = self.infer_across_join(&to_left, &on, &left, &right);
+        let inferred_for_left = self.infer_across_join(&to_right, &on, &right, &left);
         to_right.extend(
-            inferred.into_iter().filter(|part| !to_right.contains(part)).collect::<Vec<_>>(),
+            inferred_for_right
+                .into_iter()
+                .filter(|part| !to_right.contains(part))
+                .collect::<Vec<_>>(),
         );
-        to_left.extend(back.into_iter().filter(|part| !to_left.contains(part)).collect::<Vec<_>>());
+        to_left.extend(
+            inferred_for_left
+                .into_iter()
+                .filter(|part| !to_left.contains(part))
+                .collect::<Vec<_>>(),
+        );
         let (left, right) =
             (self.push_down(&join.left, to_left)?, self.push_down(&join.right, to_right)?);
         let (left, right) = (Rc::new(left), Rc::new(right));

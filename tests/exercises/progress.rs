@@ -76,13 +76,18 @@ fn a_record_is_improved_only_from_an_own_solution() {
     let set = |name, value: &str| Action::SetParam(name, Some(value.to_string()));
     let (start, name) = ("federated-query?exercise=slow-tail", "federated-query.slow-tail");
     let mut progress = Progress::default();
-    let steps = [set("join", "hash"), set("execution", "parallel"), set("hedge", "p95")];
+    let steps = [
+        set("workers", "2"),
+        set("join", "hash"),
+        set("execution", "parallel"),
+        set("hedge", "p95"),
+    ];
     let own = play(&mut progress, start, &steps).address().to_string();
-    let better = format!("{start}&execution=parallel&hedge=p95");
-    play(&mut progress, &better, &[set("join", "hash"), set("join", "bind")]);
+    let better = format!("{start}&execution=parallel&join=hash&hedge=p95");
+    play(&mut progress, &better, &[set("workers", "2"), set("workers", "1")]);
+    assert_eq!(progress.exercise(name), Some(4));
+    play(&mut progress, &own, &[set("workers", "1")]);
     assert_eq!(progress.exercise(name), Some(3));
-    play(&mut progress, &own, &[set("join", "bind")]);
-    assert_eq!(progress.exercise(name), Some(2));
 }
 
 #[test]

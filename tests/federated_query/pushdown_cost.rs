@@ -1,5 +1,5 @@
 //! Tests that pushing work down to the sources costs no more than fetching whole tables, within a
-//! tolerance.
+//! tolerance, and that the planner picks the cheaper join.
 
 use patternscope::lesson::AnyLesson;
 use patternscope::link::Link;
@@ -35,6 +35,18 @@ const QUERIES: [&str; 10] = [
     "crowded",
     "crowded&top=20",
 ];
+
+/// In sequential execution, both joins take the same round trips, and the bind join moves fewer
+/// rows. It loses only if the estimate counts the sub-query for its keys twice.
+#[test]
+fn the_cheapest_sequential_join_is_the_bind_join() {
+    let catalog = catalog();
+    let lesson = catalog.get("federated-query").expect("the pattern");
+    let [cheapest, bind, hash] = ["cheapest", "bind", "hash"]
+        .map(|join| cost(lesson, &format!("execution=sequential&join={join}")));
+    assert!(bind[0] < hash[0] && bind[1] < hash[1], "{bind:?}, {hash:?}");
+    assert!(cheapest[0] < hash[0] && cheapest[1] < hash[1], "{cheapest:?}, {hash:?}");
+}
 
 #[test]
 fn pushdown_never_costs_more_than_whole_tables() {

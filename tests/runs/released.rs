@@ -49,6 +49,14 @@ const CORRECTED: &[(&str, &str)] = &[
          932043us.deliver.M1-M1.1&skip=all",
         "SWIM members measured time on a clock that can be set",
     ),
+    ("/federated-query?execution=sequential", BIND_COST),
+    (
+        "/federated-query?query=sectors&execution=sequential&pushdown=off&join=bind&centralised=on\
+         &workers=3&lag=26.812356s&rows=4665&catalog=stale&service=exponential&work=277.641ms\
+         &timeout=2.511353s&tick=351.047ms&workload=burst&asks=1&delay=244.842ms&loss=2.1%\
+         &dup=17.2%&seed=2376810182323469&skip=all",
+        BIND_COST,
+    ),
     ("/state-machine-replication?loss=20%&seed=3", "the run ended while work could still finish"),
     (
         "/two-phase-commit?protocol=three-phase&participants=3&amount=67842&balance=585791&\
@@ -59,6 +67,7 @@ const CORRECTED: &[(&str, &str)] = &[
     ),
 ];
 
+const BIND_COST: &str = "the cost of a bind join counted the side that supplies its keys twice";
 const MOVED_DEADLINE: &str = "a SWIM member took a deadline that moved into the past for a pause";
 
 /// Prefixes of the links whose runs were corrected between e1bfe16 and 158ba08. These runs may be

@@ -277,6 +277,11 @@ impl Lesson for Federation {
         story::tell(moment)
     }
 
+    /// Earlier releases overestimated the cost of a bind join, and may have chosen another plan.
+    fn is_corrected(&self, _: &story::Now<'_>) -> bool {
+        self.split.plan.parts.iter().any(|part| part.bind.is_some())
+    }
+
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
         Some(text::message_title(self, message))
     }

@@ -275,7 +275,8 @@ impl Placer<'_> {
             bound.push(self.restrict_to_keys(branch.clone(), binding, &keys)?);
         }
         let probed = self.make_parts(bound, schema.clone(), Trial::Yes)?;
-        let cost = self.cost_of(&[keys, probed]);
+        // The cost of the probed side includes the sub-queries that supply its keys.
+        let cost = self.cost_of(&[probed]);
         self.parts.truncate(before);
         cost
     }

@@ -37,10 +37,10 @@ const SOLVED: [(&str, &str); 6] = [
     ),
     (
         "slow-tail",
-        "federated-query?execution=parallel&join=bind&hedge=p95&service=tail&latency=constant\
+        "federated-query?execution=parallel&join=hash&hedge=p95&service=tail&latency=constant\
          &rows=40&workload=probe&asks=100\
          &goal=most.latency_p99_ms.90~most.sub_queries.450~least.answered.100\
-         &may=set.execution:sequential,join,hedge:off,workers",
+         &may=set.execution:sequential,join:bind,hedge:off,workers",
     ),
     (
         "two-clerks",

@@ -311,6 +311,7 @@ fn plus_and_minus_visit_every_round_duration() {
     let page = Page::open("#/quorum?delay=10ms&at=5");
     page.wait_event(5);
     panels::open(&page, "settings");
+    page.click("[data-test^=group-Network] summary");
     for (button, values) in
         [("more", ["20ms", "50ms", "100ms"]), ("less", ["50ms", "20ms", "10ms"])]
     {

@@ -10,6 +10,8 @@ pub mod encoding;
 pub mod kit;
 pub mod lesson;
 pub mod link;
+#[doc(hidden)]
+pub mod live;
 pub mod registry;
 pub mod run;
 mod split;

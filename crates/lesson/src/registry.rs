@@ -81,32 +81,49 @@ const fn strip_prefix<'t>(text: &'t str, prefix: &str) -> Option<&'t str> {
 
 /// Defines `Pattern`, an alias of the pattern's `Lesson` type, and the function `lesson`, which
 /// returns the type-erased pattern. That function is not generic, so the pattern's recorder and
-/// model checker are compiled once, in the pattern's crate.
+/// model checker are compiled once, in the pattern's crate. The optional second argument is the
+/// pattern's free play.
 #[cfg(not(feature = "chunks"))]
 #[macro_export]
 macro_rules! entry_point {
     ($pattern:ty) => {
+        $crate::entry_point!($pattern, $crate::live::Plain);
+    };
+    ($pattern:ty, $play:ty) => {
         pub type Pattern = $pattern;
 
         #[inline(never)]
         pub fn lesson() -> &'static dyn $crate::lesson::AnyLesson {
-            const { &$crate::lesson::Entry::<Pattern>::new() }
+            const {
+                &$crate::lesson::Entry::<Pattern>::with_parts(
+                    <Pattern as $crate::lesson::Lesson>::begin_check,
+                    $crate::run::recorder::derive_live::<Pattern, $play>,
+                    <$play as $crate::live::Play<Pattern>>::SETUP,
+                )
+            }
         }
     };
 }
 
 /// Defines `Pattern` and `lesson` in a build with code splitting. The pattern is a wasm chunk that
-/// is named after its crate, and its model checks are a second one.
+/// is named after its crate, and its model checks and its free play are two more.
 #[cfg(feature = "chunks")]
 #[macro_export]
 macro_rules! entry_point {
     ($pattern:ty) => {
+        $crate::entry_point!($pattern, $crate::live::Plain);
+    };
+    ($pattern:ty, $play:ty) => {
         use $crate::lesson::{AnyLesson, Check, Checking, Entry, Lesson};
 
         pub type Pattern = $pattern;
 
         fn erased() -> &'static dyn AnyLesson {
-            static LESSON: &dyn AnyLesson = &Entry::<Pattern>::with_checker(prove);
+            static LESSON: &dyn AnyLesson = &Entry::<Pattern>::with_parts(
+                prove,
+                play,
+                <$play as $crate::live::Play<Pattern>>::SETUP,
+            );
             LESSON
         }
 
@@ -117,6 +134,11 @@ macro_rules! entry_point {
         $crate::split_point!(
             concat!(env!("CARGO_CRATE_NAME"), "_checks"),
             fn prove(check: &Check) -> Box<dyn Checking> = Pattern::begin_check
+        );
+        $crate::split_point!(
+            concat!(env!("CARGO_CRATE_NAME"), "_live"),
+            fn play(link: &$crate::link::Link, events: u32) -> $crate::run::IncrementalRun
+                = $crate::run::recorder::derive_live::<Pattern, $play>
         );
     };
 }

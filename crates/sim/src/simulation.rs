@@ -6,6 +6,7 @@
 //! or when it reaches a limit. `lookahead.rs` postpones the end while background activity can still
 //! repair a violation. All randomness comes from the seed.
 
+mod continued;
 mod delivery;
 mod event_queue;
 mod lookahead;
@@ -293,13 +294,18 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         self.world.clone().apply(self.protocol, &event, key.0, random);
     }
 
-    fn next(&mut self) -> Result<(Key, Item<P>), End> {
+    fn check_limits(&self) -> Result<(), End> {
         if self.steps >= self.limits.events {
             return Err(End::Events);
         }
         if self.envelopes.len() >= self.limits.messages as usize {
             return Err(End::Messages);
         }
+        Ok(())
+    }
+
+    fn next(&mut self) -> Result<(Key, Item<P>), End> {
+        self.check_limits()?;
         let Some((key, item)) = self.queue.first() else {
             let stuck = |envelope: &Envelope<P>| {
                 matches!(envelope.journey, DeliveryStatus::Held | DeliveryStatus::Waiting)

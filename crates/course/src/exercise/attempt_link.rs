@@ -10,7 +10,8 @@ impl Exercise {
     /// Changes to locked settings are kept, so that they can be reported.
     pub fn run(&self, link: &Link) -> Link {
         let mut run = self.start.clone();
-        for (name, value) in &link.params {
+        // An attempt is a finished run, so it cannot be live.
+        for (name, value) in link.params.iter().filter(|(name, _)| name != crate::live::MODE.0) {
             run = run.with_param(name, Some(value));
         }
         if !link.skips.is_empty() {

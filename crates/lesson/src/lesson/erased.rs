@@ -15,10 +15,12 @@ use super::study::Study;
 use super::sweep::Sweep;
 use crate::check::{Check, Checking};
 use crate::link::Link;
-use crate::link::intervention::CommandSpec;
+use crate::link::intervention::{CommandSpec, split_time};
 use crate::link::params::{Params, Values};
+use crate::live::{self, Plain, Play, Setup};
 use crate::run::IncrementalRun;
 use crate::run::limits::EVENTS_MAX;
+use crate::run::recorder::{MEASURED_S, derive_live};
 use crate::run::trace::Trace;
 use crate::sim::time::NodeId;
 use std::marker::PhantomData;
@@ -119,11 +121,22 @@ pub trait AnyLesson: Sync {
     /// Simulates only the first `events` events of `link`. `events` must be between 1 and
     /// [`EVENTS_MAX`]. Tests use this when many whole runs would take too long.
     fn run_within(&self, link: &Link, events: u32) -> Trace;
+    /// Returns the link with which free play opens.
+    #[doc(hidden)]
+    fn free_play(&self) -> Link {
+        live::opening_link(self.about().name, "skip=all")
+    }
 }
+
+/// A function that starts a live run of at most the given number of events.
+type DeriveLive = fn(&Link, u32) -> IncrementalRun;
 
 /// The adapter that implements [`AnyLesson`] for the lesson `L`.
 pub struct Entry<L> {
     begin_check: fn(&Check) -> Box<dyn Checking>,
+    derive_live: DeriveLive,
+    /// The constants of free play.
+    setup: Setup,
     lesson: PhantomData<fn() -> L>,
 }
 
@@ -136,7 +149,26 @@ impl<L: Lesson> Entry<L> {
     /// Creates an adapter that starts checks with `begin_check`. This lets the page load the model
     /// checker on demand.
     pub const fn with_checker(begin_check: fn(&Check) -> Box<dyn Checking>) -> Entry<L> {
-        Entry { begin_check, lesson: PhantomData }
+        Entry::with_parts(begin_check, derive_live::<L, Plain>, <Plain as Play<L>>::SETUP)
+    }
+
+    /// Creates an adapter with the pattern's own free play, whose code can also load on demand.
+    #[doc(hidden)]
+    pub const fn with_parts(
+        begin_check: fn(&Check) -> Box<dyn Checking>,
+        derive_live: DeriveLive,
+        setup: Setup,
+    ) -> Entry<L> {
+        Entry { begin_check, derive_live, setup, lesson: PhantomData }
+    }
+
+    /// Measures a live run. Without a time in `link`, the run goes on well beyond its last action.
+    fn measure_live(&self, link: &Link) -> Measured {
+        let last = link.acts.iter().filter_map(|text| Some(split_time(text)?.0)).max();
+        let end = last.unwrap_or_default().after(self.setup.screen_ms(MEASURED_S * 1_000));
+        let at = Some(live::shown_time(link).unwrap_or(end).exact().to_string());
+        let Trace { metrics, verdicts, end, .. } = self.run(&Link { at, ..link.clone() });
+        Measured { metrics, verdicts, end }
     }
 }
 
@@ -224,10 +256,16 @@ impl<L: Lesson> AnyLesson for Entry<L> {
     }
 
     fn derive(&self, link: &Link) -> IncrementalRun {
+        if live::is_live(link) {
+            return (self.derive_live)(link, EVENTS_MAX);
+        }
         crate::run::recorder::derive::<L>(link, EVENTS_MAX)
     }
 
     fn measure(&self, link: &Link) -> Measured {
+        if live::is_live(link) {
+            return self.measure_live(link);
+        }
         crate::run::recorder::measure::<L>(link)
     }
 
@@ -237,11 +275,23 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         seeds: (u32, u32),
         on_result: &mut dyn FnMut(u32, Measured) -> bool,
     ) {
+        if live::is_live(link) {
+            let run = |seed: u32| link.clone().with_param("seed", Some(&seed.to_string()));
+            let _ = (seeds.0..=seeds.1).all(|seed| on_result(seed, self.measure_live(&run(seed))));
+            return;
+        }
         crate::run::recorder::measure_each::<L>(link, seeds.0..=seeds.1, on_result);
     }
 
     fn run_within(&self, link: &Link, events: u32) -> Trace {
+        if live::is_live(link) {
+            return (self.derive_live)(link, events).finish();
+        }
         crate::run::recorder::record_within::<L>(link, events)
+    }
+
+    fn free_play(&self) -> Link {
+        live::opening_link(L::about().name, self.setup.query)
     }
 }
 

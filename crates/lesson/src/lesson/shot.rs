@@ -21,6 +21,7 @@ pub struct Shot<'s, P: Protocol> {
     pub before: &'s World<P>,
     /// The whole run. A scene must not give away what happens after the current event.
     pub trace: &'s Trace,
+    pub(crate) now: Time,
     pub(crate) direction: &'s Direction,
     pub(crate) notes: &'s [(u32, NodeId, P::Note)],
     #[doc(hidden)]
@@ -40,9 +41,9 @@ pub struct SentMessage<'s, P: Protocol> {
 }
 
 impl<'s, P: Protocol> Shot<'s, P> {
-    /// Returns the simulated time.
+    /// Returns the simulated time. In free play, it may lie between this event and the next.
     pub fn now(&self) -> Time {
-        self.trace.record(self.event).time
+        self.now
     }
 
     /// Returns whether the current chapter or story part sets this cue, a named flag that changes
@@ -85,7 +86,8 @@ impl<'s, P: Protocol> Shot<'s, P> {
     /// Returns the messages to draw: those in flight, and those that have just arrived or been
     /// lost.
     pub fn flights(&self) -> Vec<(Flight, SentMessage<'s, P>)> {
-        let visible = visible_flights(self.trace, self.event, self.direction).into_iter();
+        let visible =
+            visible_flights(self.trace, (self.event, self.now), self.direction).into_iter();
         // A message that was lost because its receiver was down is shown only while the receiver is
         // still down. Otherwise a restarted node would seem to keep losing messages.
         let visible = visible.filter(|flight| {
@@ -110,7 +112,7 @@ impl<'s, P: Protocol> Shot<'s, P> {
     }
 }
 
-fn visible_flights(trace: &Trace, event: u32, direction: &Direction) -> Vec<Flight> {
+fn visible_flights(trace: &Trace, (event, now): (u32, Time), direction: &Direction) -> Vec<Flight> {
     let losses_after = direction.losses_after.unwrap_or(event.saturating_sub(1));
     let sent = (0..).zip(&trace.letters).take_while(|(_, message)| message.sent_by <= event);
     let flights = sent.filter_map(|(id, message)| {
@@ -118,7 +120,7 @@ fn visible_flights(trace: &Trace, event: u32, direction: &Direction) -> Vec<Flig
             Ending::Arrived(end) if end == event => Progress::Arrived,
             Ending::Lost(end, _) if end <= event && end > losses_after => Progress::Lost,
             Ending::Arrived(end) | Ending::Lost(end, _) if end <= event => return None,
-            _ => flight_progress(trace, message, trace.record(event).time),
+            _ => flight_progress(trace, message, now),
         };
         Some(Flight { id, is_reply: message.look == MessageRole::Answer, progress })
     });

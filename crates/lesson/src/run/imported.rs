@@ -106,12 +106,13 @@ impl ImportedRun {
             opening: 0,
             statements: Statements::default(),
             entrances: vec![0; nodes],
-            stage: Box::new(EmptyStage(nodes)),
+            stage: std::rc::Rc::new(EmptyStage(nodes)),
             cache: Cache::new(self.keepers),
             countdowns: CountdownHistory::new(nodes),
             corrections: Default::default(),
             symbols: Vec::new(),
             imported: Some(imported),
+            live: None,
         }
     }
 }

@@ -18,12 +18,14 @@ use crate::lesson::statement::Statements;
 use crate::lesson::tree::{Detail, OPERATORS_MAX, Tree};
 pub use crate::link::actor::Actor;
 use crate::link::complaint::Complaint;
+use crate::live::LiveRun;
 use crate::sim::fault::MessageName;
 use crate::sim::lines::Lines;
 use crate::sim::simulation::{End, Loss};
 use crate::sim::time::{NodeId, Time};
 use crate::sim::vector::VectorClock;
 use serde::{Deserialize, Serialize};
+use std::rc::Rc;
 
 #[doc(hidden)]
 pub use crate::compat::renamed::run_trace::*;
@@ -302,12 +304,14 @@ pub struct Trace {
     pub(crate) corrections: super::digest::Corrections,
     /// The symbols that the run's badges and flags use.
     pub(crate) symbols: Vec<Symbol>,
-    pub(crate) stage: Box<dyn Stage>,
+    pub(crate) stage: Rc<dyn Stage>,
     pub(crate) cache: Cache,
     pub(crate) countdowns: CountdownHistory,
     pub(crate) statements: Statements,
     /// Extra data for a run that was imported from a log.
     pub(crate) imported: Option<ImportedData>,
+    /// Extra data for a run in free play.
+    pub(crate) live: Option<Box<LiveRun>>,
 }
 
 impl Trace {

@@ -66,7 +66,7 @@ impl<P: Protocol> Simulation<'_, P> {
         if violations == 0 {
             return None;
         }
-        self.clone_for_lookahead().run_until(horizon, |future| {
+        self.fork().run_until(horizon, |future| {
             // A violation that can merely no longer be judged has not been repaired.
             let is_open = |(property, was_violated): &&(Property<P>, bool)| {
                 (property.holds)(protocol, &future.world).is_err()
@@ -106,21 +106,5 @@ impl<P: Protocol> Simulation<'_, P> {
             }
         }
         None
-    }
-
-    fn clone_for_lookahead(&self) -> Self {
-        Simulation {
-            network: self.network.clone(),
-            world: self.world.clone(),
-            queue: self.queue.clone(),
-            timers: self.timers.clone(),
-            envelopes: self.envelopes.clone(),
-            ordinals: self.ordinals.clone(),
-            pending_faults: self.pending_faults.clone(),
-            backlogs: self.backlogs.clone(),
-            node_rngs: self.node_rngs.clone(),
-            draws: self.draws.clone(),
-            ..*self
-        }
     }
 }

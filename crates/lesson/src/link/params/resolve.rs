@@ -143,7 +143,11 @@ impl Params {
             }
             values.set(param.name, value);
         }
-        let mut unknown = typed.iter().zip(&matched).filter(|(_, matched)| matched.is_none());
+        let is_mode = |(name, text): &(String, String)| (&**name, &**text) == crate::live::MODE;
+        let mut unknown = typed
+            .iter()
+            .zip(&matched)
+            .filter(|(pair, matched)| matched.is_none() && !is_mode(pair));
         for ((name, text), _) in unknown.by_ref().filter(|((name, _), _)| !is_tracking_param(name))
         {
             complaints.push(self.unknown_complaint(name, text, complaints.len() < SUGGESTIONS_MAX));

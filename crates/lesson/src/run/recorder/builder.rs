@@ -30,7 +30,9 @@ use crate::sim::sorted::{SortedSet, sort_by_key};
 use crate::sim::time::{NodeId, Time};
 use crate::sim::vector::VectorClock;
 use crate::sim::world::Outcome;
+use std::rc::Rc;
 
+#[derive(Clone)]
 pub(super) struct TraceBuilder {
     pub(super) cast: Vec<Actor>,
     pub(super) records: Vec<Record>,
@@ -247,7 +249,7 @@ impl TraceBuilder {
 
     /// Builds the trace. Marks the events that violated a property, and sorts the story's parts by
     /// event.
-    pub(super) fn build(mut self, details: FinalDetails, stage: Box<dyn Stage>) -> Trace {
+    pub(super) fn build(mut self, details: FinalDetails, stage: Rc<dyn Stage>) -> Trace {
         for (number, verdict) in (0..).zip(&details.verdicts) {
             if let PropertyStatus::Broken(event, _) = verdict.standing {
                 self.records[event as usize].breaks.push(number);
@@ -297,6 +299,7 @@ impl TraceBuilder {
             countdowns: self.countdowns,
             statements: details.statements,
             imported: None,
+            live: None,
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::time::Time;
 
 /// The costs so far, and the causal history needed to count an operation's message delays.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct CostCounter {
     pub(super) costs: Costs,
     /// The time of each event.

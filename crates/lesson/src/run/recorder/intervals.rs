@@ -8,7 +8,7 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::time::{NodeId, Time};
 
 /// The intervals recorded so far. Those without an end are open.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Bars {
     pub(super) all: Vec<Bar>,
     /// Indexes of each node's open intervals, to avoid scanning all intervals.

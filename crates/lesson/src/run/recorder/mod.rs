@@ -20,6 +20,8 @@ mod costs;
 mod topology;
 mod measure;
 mod interventions;
+mod live;
+mod live_cursor;
 mod probe;
 mod replay;
 mod step_summary;
@@ -42,14 +44,18 @@ use describe::{titles, to_message};
 use interventions::{PendingCue, take_triggered};
 use measure::SeedRunner;
 use properties::PropertyMonitor;
-use replay::Replay;
+use std::rc::Rc;
 use step_summary::StepSummary;
 use story::{apply_update, initial_part};
 
+pub(crate) use live::MEASURED_S;
+#[doc(hidden)]
+pub use live::derive_live;
 #[doc(hidden)]
 pub use measure::watch;
 pub use measure::{measure, measure_each};
 pub use probe::{OtherMessages, ProbeEvent, ProbeMessage, run_probe};
+pub(crate) use replay::Replay;
 
 /// The name of the setting that holds the random seed.
 const SEED: &str = "seed";
@@ -107,7 +113,7 @@ async fn record_run<L: Lesson>(link: Link, events: u32, progress: SharedProgress
             .test_excuses(seed, &monitor.suspects, &monitor.excused, &mut monitor.verdicts)
             .await;
     }
-    recorder.finish(simulation, end)
+    recorder.finish_shared(simulation, end).0
 }
 
 /// Creates a simulation that is limited to the given number of events.
@@ -211,7 +217,21 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         self.schedule_triggered(due, &step, simulation);
     }
 
-    fn finish(mut self, simulation: Simulation<'_, L>, end: End) -> Trace {
+    /// Returns an independent copy of a recorder that narrates no story.
+    fn fork(&self) -> Self {
+        Recorder {
+            lesson: self.lesson,
+            builder: self.builder.clone(),
+            monitor: self.monitor.fork(),
+            cost_counter: self.cost_counter.clone(),
+            waiting: self.waiting.clone(),
+            beats: Vec::new(),
+            replay: self.replay.clone(),
+        }
+    }
+
+    /// Returns the trace, and the typed states that it holds.
+    fn finish_shared(mut self, simulation: Simulation<'_, L>, end: End) -> (Trace, Rc<Replay<L>>) {
         let world = simulation.world();
         for part in &mut self.builder.parts {
             // Drop a question that the run never answers: playing on would not reveal anything.
@@ -253,6 +273,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             opens_with_story: self.lesson.opens_with_story(),
             statements: L::statements(),
         };
-        self.builder.build(details, Box::new(self.replay))
+        let replay = Rc::new(self.replay);
+        (self.builder.build(details, replay.clone()), replay)
     }
 }

@@ -43,6 +43,18 @@ impl<'l, L: Lesson> PropertyMonitor<'l, L> {
         }
     }
 
+    /// Returns an independent copy of the monitor.
+    pub(super) fn fork(&self) -> Self {
+        PropertyMonitor {
+            lesson: self.lesson,
+            properties: self.lesson.properties(),
+            verdicts: self.verdicts.clone(),
+            has_deferred: self.has_deferred.clone(),
+            excused: self.excused.clone(),
+            suspects: self.suspects.clone(),
+        }
+    }
+
     /// Prepares the monitor for another run, which starts with the verdicts `initial`.
     pub(super) fn restart(&mut self, initial: &[Verdict]) {
         initial.clone_into(&mut self.verdicts);

@@ -28,8 +28,9 @@ const KEY_FRAME_INTERVAL_MIN: usize = 128;
 const KEY_FRAME_INTERVAL_PER_NODE: usize = 5;
 
 /// The data for replay: key frames, and every event with its time and its random draws.
-pub(super) struct Replay<L: Lesson> {
-    lesson: L,
+#[derive(Clone)]
+pub(crate) struct Replay<L: Lesson> {
+    pub(crate) lesson: L,
     key_frames: Vec<World<L>>,
     log: Vec<(Option<Event<L>>, Time, Vec<u32>)>,
     /// Every note with its event and node. Recorded only if the pattern draws scenes.
@@ -108,10 +109,21 @@ impl<L: Lesson> Replay<L> {
 
     /// Calls `draw` with the `Shot` of event `at`, which has the states before and after that
     /// event.
-    fn with_shot<T>(
+    pub(crate) fn with_shot<T>(
         &self,
         trace: &Trace,
         at: u32,
+        direction: &Direction,
+        draw: impl FnOnce(&Shot<'_, L>) -> T,
+    ) -> T {
+        self.with_shot_at(trace, (at, trace.record(at).time), direction, draw)
+    }
+
+    /// Like `with_shot`, for a time `now` between event `at` and the next one.
+    pub(crate) fn with_shot_at<T>(
+        &self,
+        trace: &Trace,
+        (at, now): (u32, Time),
         direction: &Direction,
         draw: impl FnOnce(&Shot<'_, L>) -> T,
     ) -> T {
@@ -120,7 +132,7 @@ impl<L: Lesson> Replay<L> {
         let before = &self.after(at.saturating_sub(1), World::clone);
         let world = &self.after(at, World::clone);
         let (notes, payloads) = (self.notes.as_slice(), self.payloads.as_slice());
-        draw(&Shot { event: at, world, before, trace, direction, notes, payloads })
+        draw(&Shot { event: at, now, world, before, trace, direction, notes, payloads })
     }
 
     fn with_badge(&self, world: &World<L>, id: NodeId, card: Card) -> Card {

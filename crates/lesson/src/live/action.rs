@@ -1,0 +1,204 @@
+//! The actions of a live run, and the schedule that hands them out in time order.
+//!
+//! An action is interpreted only when it is due. So its role names the node of that moment, and a
+//! run does not depend on when its actions became known.
+
+use super::journal::Source;
+use super::play::Play;
+use crate::lesson::{Lesson, intervention};
+use crate::link::Link;
+use crate::link::intervention::split_time;
+use crate::run::limits::ACTS_MAX;
+use crate::run::trace::Actor;
+use crate::sim::fault::Intervention;
+use crate::sim::sorted::sort_by_key;
+use crate::sim::time::Time;
+use crate::sim::world::{Status, World};
+
+/// A generator that the learner can switch on.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Switch {
+    Traffic,
+    Chaos,
+}
+
+/// An interpreted action.
+pub(crate) enum Action<L: Lesson> {
+    One(Intervention<L>),
+    Repair(Vec<Intervention<L>>),
+    Switch(Switch, bool),
+    /// The action names a role that no node has at this moment.
+    NoTarget(String),
+}
+
+impl<L: Lesson> Action<L> {
+    /// Interprets `text`, which has no time, in the state `world`.
+    pub(crate) fn read<P: Play<L>>(
+        lesson: &L,
+        cast: &[Actor],
+        world: &World<L>,
+        text: &str,
+    ) -> Result<Action<L>, String> {
+        let parse = |text: &str| Ok(intervention::parse(lesson, cast, &format!("0.{text}"))?.1);
+        match text {
+            "traffic.on" | "traffic.off" if P::SETUP.traffic.is_none() => {
+                Err("this pattern has no switch for traffic".to_string())
+            }
+            "traffic.on" | "traffic.off" => {
+                Ok(Action::Switch(Switch::Traffic, text.ends_with('n')))
+            }
+            "chaos.on" | "chaos.off" => Ok(Action::Switch(Switch::Chaos, text.ends_with('n'))),
+            "repair" => {
+                let all = repair_all(cast, world).into_iter().chain(P::repairs(lesson, world));
+                all.map(|text| parse(&text)).collect::<Result<_, String>>().map(Action::Repair)
+            }
+            _ => match with_roles(text, |role| {
+                P::role(lesson, world, role).map(|node| cast[node.index()].code.as_str())
+            }) {
+                Ok(text) => parse(&text).map(Action::One),
+                Err(role) => Ok(Action::NoTarget(role.to_string())),
+            },
+        }
+    }
+}
+
+/// Replaces each `@role` among the nodes that follow the verb. The error is a role without a node.
+/// Later arguments may be free text, in which `@` is an ordinary character.
+fn with_roles<'t, 'c>(
+    text: &'t str,
+    code: impl Fn(&str) -> Option<&'c str>,
+) -> Result<String, &'t str> {
+    let Some((verb, arguments)) = text.split_once('.') else { return Ok(text.to_string()) };
+    let (nodes, rest) = arguments.split_at(arguments.find('.').unwrap_or(arguments.len()));
+    let mut codes = Vec::new();
+    for node in nodes.split(',') {
+        codes.push(match node.strip_prefix('@') {
+            Some(role) => code(role).ok_or(role)?.to_string(),
+            None => node.to_string(),
+        });
+    }
+    Ok(format!("{verb}.{}{rest}", codes.join(",")))
+}
+
+/// Returns the interventions that restart and resume every node, and heal the network.
+pub(crate) fn repair_all<L: Lesson>(cast: &[Actor], world: &World<L>) -> Vec<String> {
+    let nodes = cast.iter().zip(world.slots()).filter_map(|(actor, slot)| match slot.status {
+        Status::Up => None,
+        Status::Down => Some(format!("restart.{}", actor.code)),
+        Status::Paused => Some(format!("resume.{}", actor.code)),
+    });
+    (!world.cuts().is_empty()).then(|| "heal".to_string()).into_iter().chain(nodes).collect()
+}
+
+/// An action of the link: its time, its index in the link, and its whole text.
+type Listed = (Time, u32, String);
+
+/// The actions that are not yet due.
+#[derive(Clone, Default)]
+pub(crate) struct Schedule {
+    /// The link's actions, in time order.
+    listed: Vec<Listed>,
+    /// Number of the link's actions that have been taken.
+    taken: usize,
+    /// The actions that Traffic and Chaos have planned, in time order.
+    generated: Vec<(Time, Source, String)>,
+    /// The next turn of each generator that is on, by `Switch`.
+    turns: [Option<Time>; 2],
+}
+
+/// The next thing to do in a live run.
+pub(crate) enum Due {
+    /// The link's action with this index and this whole text.
+    Listed(u32, String),
+    Generated(Source, String),
+    Turn(Switch),
+}
+
+impl Schedule {
+    /// Replaces the link's actions. Returns false, and changes nothing, if that would change the
+    /// run up to `now`.
+    pub(crate) fn adopt(&mut self, link: &Link, now: Time) -> bool {
+        let timed =
+            |(index, text): (u32, &String)| Some((split_time(text)?.0, index, text.clone()));
+        let mut listed: Vec<Listed> =
+            (0..).zip(&link.acts).take(ACTS_MAX).filter_map(timed).collect();
+        sort_by_key(&mut listed, |(time, index, _)| (*time, *index));
+        let keeps_past = listed.starts_with(&self.listed[..self.taken])
+            && listed.get(self.taken).is_none_or(|(time, ..)| *time >= now);
+        if keeps_past {
+            self.listed = listed;
+        }
+        keeps_past
+    }
+
+    /// Returns the time of the link's last action.
+    pub(crate) fn last_listed(&self) -> Time {
+        self.listed.last().map_or(Time(0), |(time, ..)| *time)
+    }
+
+    pub(crate) fn is_on(&self, switch: Switch) -> bool {
+        self.turns[switch as usize].is_some()
+    }
+
+    /// Sets the next turn of a generator. `None` switches it off.
+    pub(crate) fn set_turn(&mut self, switch: Switch, turn: Option<Time>) {
+        self.turns[switch as usize] = turn;
+    }
+
+    pub(crate) fn generate(&mut self, time: Time, source: Source, text: String) {
+        let index = self.generated.partition_point(|(other, ..)| *other <= time);
+        self.generated.insert(index, (time, source, text));
+    }
+
+    /// Returns the time of the next action or turn.
+    pub(crate) fn next_time(&self) -> Option<Time> {
+        let generated = self.generated.first().map(|(time, ..)| *time);
+        let listed = self.listed.get(self.taken).map(|(time, ..)| *time);
+        self.turns.into_iter().chain([generated, listed]).flatten().min()
+    }
+
+    /// Removes and returns one thing that is due at `time`. The link's actions come last, so they
+    /// apply to the state that the learner sees.
+    pub(crate) fn take(&mut self, time: Time) -> Option<Due> {
+        if self.generated.first().is_some_and(|(due, ..)| *due == time) {
+            let (_, source, text) = self.generated.remove(0);
+            return Some(Due::Generated(source, text));
+        }
+        for switch in [Switch::Traffic, Switch::Chaos] {
+            if self.turns[switch as usize] == Some(time) {
+                return Some(Due::Turn(switch));
+            }
+        }
+        let (_, index, text) = self.listed.get(self.taken).filter(|(due, ..)| *due == time)?;
+        self.taken += 1;
+        Some(Due::Listed(*index, text.clone()))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn roles_are_replaced_only_among_the_target_nodes() {
+        let code = |role: &str| (role == "leader").then_some("C");
+        assert_eq!(with_roles("split.@leader,D", code).as_deref(), Ok("split.C,D"));
+        assert_eq!(with_roles("write.A.@leader", code).as_deref(), Ok("write.A.@leader"));
+        assert_eq!(with_roles("heal", code).as_deref(), Ok("heal"));
+        assert_eq!(with_roles("crash.@holder", code), Err("holder"));
+    }
+
+    #[test]
+    fn a_schedule_adopts_only_links_with_the_same_past() {
+        let link = |acts: &str| Link::parse(&format!("q?do={acts}"));
+        let mut schedule = Schedule::default();
+        assert!(schedule.adopt(&link("1ms.crash.A~9ms.heal"), Time(0)));
+        assert!(schedule.take(Time(1_000)).is_some());
+        let now = Time(5_000);
+        assert!(!schedule.adopt(&link("1ms.crash.B"), now));
+        assert!(!schedule.adopt(&link("1ms.crash.A~4ms.heal"), now));
+        assert_eq!(schedule.next_time(), Some(Time(9_000)));
+        assert!(schedule.adopt(&link("1ms.crash.A~5ms.heal"), now));
+        assert_eq!(schedule.next_time(), Some(now));
+    }
+}

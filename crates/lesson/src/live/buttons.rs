@@ -1,0 +1,84 @@
+//! The buttons of the action bar, and the effects of clicks on the scene.
+
+use crate::kit::words::listed;
+use crate::run::trace::{Actor, Trace};
+use crate::sim::time::NodeId;
+
+/// The look of a button or of a feed entry: its color and its icon.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Style {
+    /// A request that sends or changes something.
+    Request,
+    /// A request that only reads.
+    Read,
+    /// A fault of a node.
+    Crash,
+    /// A pause or a slowdown.
+    Pause,
+    /// A fault of the network.
+    Split,
+    /// A repair.
+    Repair,
+    /// The start of the run, or a switch.
+    Notice,
+    /// Something that went wrong.
+    Incident,
+}
+
+/// A button of the action bar.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Button {
+    /// A stable id.
+    pub id: &'static str,
+    /// The first line.
+    pub label: &'static str,
+    /// The second line: the target, or the reason why there is none.
+    pub detail: String,
+    /// The look.
+    pub style: Style,
+    /// The intervention, without its time. `None` disables the button.
+    pub action: Option<String>,
+}
+
+impl Button {
+    /// Creates a button. Follow this with [`does`](Self::does) or
+    /// [`unavailable`](Self::unavailable).
+    pub fn new(id: &'static str, label: &'static str, style: Style) -> Button {
+        Button { id, label, detail: String::new(), style, action: None }
+    }
+
+    /// Sets the intervention, and the line that names its target.
+    pub fn does(self, action: impl Into<String>, target: impl Into<String>) -> Button {
+        Button { action: Some(action.into()), detail: target.into(), ..self }
+    }
+
+    /// Disables the button, and says why.
+    pub fn unavailable(self, why: impl Into<String>) -> Button {
+        Button { action: None, detail: why.into(), ..self }
+    }
+}
+
+/// The effect of a click on an item of the scene.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Click {
+    /// Makes an intervention at once. The fields are its tooltip and its text.
+    Act(String, String),
+    /// Changes a setting. The fields are the tooltip, the setting's name and its new value.
+    Set(String, &'static str, &'static str),
+    /// Opens the menu of this node.
+    Menu(NodeId),
+}
+
+/// Returns the nodes of one kind, with their ids.
+pub fn nodes_of_kind<'t>(
+    trace: &'t Trace,
+    kind: &'static str,
+) -> impl Iterator<Item = (NodeId, &'t Actor)> {
+    (0..).map(NodeId).zip(&trace.cast).filter(move |(_, actor)| actor.kind == kind)
+}
+
+/// Sets `button` to cut off `nodes` from all others.
+pub fn split_off(button: Button, trace: &Trace, nodes: &[NodeId]) -> Button {
+    let codes: Vec<&str> = nodes.iter().map(|id| trace.cast[id.index()].code.as_str()).collect();
+    button.does(format!("split.{}", codes.join(",")), format!("cut off {}", listed(&codes)))
+}

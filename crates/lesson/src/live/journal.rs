@@ -1,0 +1,238 @@
+//! The journal of a live run: actions, their outcomes, incidents, figures and completed tasks, each
+//! with its event. It only grows, so it can be read for any earlier moment. This file has the feed
+//! and the tasks, and `scoreboard.rs` has the figures.
+
+use super::buttons::Style;
+use super::scoreboard::{Request, Score};
+use crate::sim::time::{Span, Time};
+use std::rc::Rc;
+
+/// The origin of an action.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Source {
+    /// The learner.
+    Learner,
+    /// Traffic, whose requests have no entries in the feed.
+    Traffic,
+    /// Chaos.
+    Chaos,
+}
+
+/// Identifies an entry of the feed.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct EntryId(pub(crate) u32);
+
+/// A line under the title of a feed entry.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// A finished sentence.
+    Told(Rc<str>),
+    /// A state that has lasted since the given time, such as "No leader".
+    Pending(Rc<str>, Time),
+}
+
+#[derive(Clone)]
+struct Entry {
+    /// The last event before the entry, or the event that caused it.
+    event: u32,
+    time: Time,
+    style: Style,
+    title: Rc<str>,
+    /// Each change with its event. `None` ends a pending state without a sentence.
+    changes: Vec<(u32, Option<Outcome>)>,
+}
+
+/// An entry of the feed at one moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FeedItem {
+    /// Its id.
+    pub id: u32,
+    /// Its time.
+    pub time: Time,
+    /// Its look.
+    pub style: Style,
+    /// Its title.
+    pub title: Rc<str>,
+    /// The lines under the title.
+    pub outcomes: Vec<Outcome>,
+    /// For an incident, the number of earlier ones with the same title. They are not listed.
+    pub earlier: usize,
+}
+
+/// The record that a pattern's [observer](super::Play::observe) writes.
+#[derive(Clone, Default)]
+pub struct Journal {
+    entries: Vec<Entry>,
+    /// The event that completed each task.
+    tasks: Vec<Option<u32>>,
+    /// The changes of each figure, with their events.
+    pub(super) scores: Vec<Vec<(u32, Score)>>,
+    pub(super) requests: Vec<(u32, Request)>,
+    /// The changes of the switches: the time, and whether Traffic and Chaos are on from then.
+    pub(crate) switches: Vec<(Time, [bool; 2])>,
+    /// The step that is being observed.
+    pub(super) event: u32,
+    time: Time,
+    action: Option<EntryId>,
+    /// The requests that Traffic should make because of this step, with their delays.
+    pub(crate) follow_ups: Vec<(Span, String)>,
+}
+
+impl Journal {
+    /// The feed's first entry, which greets the learner.
+    pub const GREETING: EntryId = EntryId(0);
+
+    pub(crate) fn new(tasks: usize, scores: usize) -> Journal {
+        Journal { tasks: vec![None; tasks], scores: vec![Vec::new(); scores], ..Journal::default() }
+    }
+
+    /// Moves on to a step. `action` is the entry of the action that the step carries out.
+    pub(crate) fn begin_step(&mut self, event: u32, time: Time, action: Option<EntryId>) {
+        (self.event, self.time, self.action) = (event, time, action);
+    }
+
+    pub(crate) fn set_time(&mut self, time: Time) {
+        self.time = time;
+    }
+
+    pub(crate) fn add(&mut self, time: Time, style: Style, title: &str) -> EntryId {
+        let (event, title) = (self.event, title.into());
+        self.entries.push(Entry { event, time, style, title, changes: Vec::new() });
+        EntryId(self.entries.len() as u32 - 1)
+    }
+
+    pub(crate) fn has_outcome(&self, entry: EntryId) -> bool {
+        !self.entries[entry.0 as usize].outcomes_at(self.event).is_empty()
+    }
+
+    /// Whether an incident was reported for the current step.
+    pub(crate) fn has_incident(&self) -> bool {
+        self.entries.last().is_some_and(|it| it.style == Style::Incident && it.event == self.event)
+    }
+
+    /// Returns the entry of the action that this step carries out. It is `None` for Traffic, and
+    /// for steps of the protocol.
+    pub fn action(&self) -> Option<EntryId> {
+        self.action
+    }
+
+    /// Adds a sentence to `entry`, and ends its pending state.
+    pub fn tell(&mut self, entry: impl Into<Option<EntryId>>, text: &str) {
+        self.change(entry.into(), Some(Outcome::Told(text.into())));
+    }
+
+    /// Shows a running time under `entry` until its next sentence. `state` is followed by the time:
+    /// "No leader" gives "No leader for 115 ms so far".
+    pub fn pend(&mut self, entry: impl Into<Option<EntryId>>, state: &str) {
+        self.change(entry.into(), Some(Outcome::Pending(state.into(), self.time)));
+    }
+
+    /// Ends the pending state of `entry` without a sentence.
+    pub fn settle(&mut self, entry: impl Into<Option<EntryId>>) {
+        self.change(entry.into(), None);
+    }
+
+    fn change(&mut self, entry: Option<EntryId>, change: Option<Outcome>) {
+        if let Some(EntryId(index)) = entry {
+            self.entries[index as usize].changes.push((self.event, change));
+        }
+    }
+
+    /// Adds an entry for something that went wrong. Incidents with the same title are counted.
+    pub fn incident(&mut self, title: &str, reason: &str) {
+        let entry = self.add(self.time, Style::Incident, title);
+        self.tell(entry, reason);
+    }
+
+    /// Completes the task with this index if `is_done`.
+    pub fn task(&mut self, index: usize, is_done: bool) {
+        if is_done {
+            self.tasks[index].get_or_insert(self.event);
+        }
+    }
+
+    /// Lets Traffic make a request after `delay`. Does nothing while Traffic is off.
+    pub fn follow_up(&mut self, delay: Span, action: String) {
+        self.follow_ups.push((delay, action));
+    }
+
+    /// Returns whether each task is complete after `event`.
+    pub fn tasks_at(&self, event: u32) -> Vec<bool> {
+        self.tasks.iter().map(|done| done.is_some_and(|at| at <= event)).collect()
+    }
+
+    /// Returns whether Traffic and Chaos are on at `now`.
+    pub fn switches_at(&self, now: Time) -> [bool; 2] {
+        let past = self.switches.iter().rfind(|(time, _)| *time <= now);
+        past.map_or([false; 2], |(_, switches)| *switches)
+    }
+
+    /// Returns the time and the look of every entry up to `until`, for the timeline.
+    pub fn marks(&self, until: Time) -> impl DoubleEndedIterator<Item = (Time, Style)> {
+        let shown = self.entries.iter().skip(1).filter(move |entry| entry.time <= until);
+        shown.map(|entry| (entry.time, entry.style))
+    }
+
+    /// Returns at most `most` entries of the feed after `event` and at `now`, newest first.
+    pub fn feed_at(&self, event: u32, now: Time, most: usize) -> Vec<FeedItem> {
+        let mut items: Vec<FeedItem> = Vec::new();
+        for (id, entry) in self.entries.iter().enumerate().rev() {
+            if entry.time > now || entry.event > event {
+                continue;
+            }
+            let is_repeat =
+                |item: &&mut FeedItem| entry.style == Style::Incident && item.title == entry.title;
+            if let Some(newest) = items.iter_mut().find(is_repeat) {
+                newest.earlier += 1;
+            } else if items.len() < most {
+                let (time, style, title) = (entry.time, entry.style, entry.title.clone());
+                let outcomes = entry.outcomes_at(event);
+                items.push(FeedItem { id: id as u32, time, style, title, outcomes, earlier: 0 });
+            }
+        }
+        items
+    }
+}
+
+impl Entry {
+    fn outcomes_at(&self, event: u32) -> Vec<Outcome> {
+        let mut outcomes = Vec::new();
+        for (_, change) in self.changes.iter().take_while(|(at, _)| *at <= event) {
+            outcomes.retain(|outcome| matches!(outcome, Outcome::Told(_)));
+            outcomes.extend(change.clone());
+        }
+        outcomes
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_feed_shows_only_what_has_happened() {
+        let mut journal = Journal::new(1, 0);
+        let crash = journal.add(Time(10), Style::Crash, "You crashed Node C.");
+        journal.begin_step(1, Time(10), Some(crash));
+        journal.pend(crash, "No leader");
+        journal.begin_step(2, Time(30), None);
+        journal.tell(crash, "Node A leads.");
+        journal.task(0, true);
+        assert_eq!(journal.feed_at(0, Time(9), 5), []);
+        let outcomes = |event, now| journal.feed_at(event, Time(now), 5).remove(0).outcomes;
+        assert_eq!(outcomes(1, 20), [Outcome::Pending("No leader".into(), Time(10))]);
+        assert_eq!(outcomes(2, 30), [Outcome::Told("Node A leads.".into())]);
+        assert_eq!((journal.tasks_at(1), journal.tasks_at(2)), (vec![false], vec![true]));
+    }
+
+    #[test]
+    fn repeated_incidents_are_counted() {
+        let mut journal = Journal::default();
+        for event in 1..=4 {
+            journal.begin_step(event, Time(event.into()), None);
+            journal.incident("An outdated read.", "The write was late.");
+        }
+        let feed = journal.feed_at(3, Time(3), 5);
+        assert_eq!((feed.len(), feed[0].time, feed[0].earlier), (1, Time(3), 2));
+    }
+}

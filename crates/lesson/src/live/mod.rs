@@ -1,0 +1,54 @@
+//! Free play: a run that follows a clock, and that the learner acts on while it runs.
+//!
+//! A link with `live=on` describes such a run. Its `at` is a time, and its interventions may also
+//! be `repair`, `traffic.on`, `chaos.off`, or name a node by its role, as in `crash.@leader`.
+//!
+//! A pattern declares its part by implementing [`Play`]. While the run is recorded, the pattern
+//! writes a [`Journal`], from which the feed, the scoreboard and the tasks are read for any moment.
+//! Rewinding therefore needs no code of its own. `run/recorder/live.rs` records the run.
+
+mod action;
+mod buttons;
+mod journal;
+mod picture;
+mod play;
+mod run;
+mod scoreboard;
+mod wording;
+
+pub(crate) use action::{Action, Due, Schedule, Switch, repair_all};
+pub use buttons::{Button, Click, Style, nodes_of_kind, split_off};
+pub use journal::{EntryId, FeedItem, Journal, Outcome, Source};
+pub(crate) use picture::Typed;
+pub use play::{Dice, Plain, Play, Setup, fault_and_repair};
+pub(crate) use run::Continue;
+pub use run::{LOOKAHEAD_S, LiveRun};
+pub use scoreboard::{Figure, Request, Score};
+pub use wording::duration;
+pub(crate) use wording::title;
+
+use crate::link::Link;
+use crate::sim::time::{Time, parse_us};
+
+/// The name and the value of the link's part that selects a live run.
+pub const MODE: (&str, &str) = ("live", "on");
+
+/// The cue that a scene gets in a live run.
+pub const CUE: &str = "live";
+
+/// Whether `link` describes a live run.
+pub fn is_live(link: &Link) -> bool {
+    link.param(MODE.0) == Some(MODE.1)
+}
+
+/// Returns the link with which free play of `pattern` opens. `query` is [`Setup::query`].
+pub fn opening_link(pattern: &str, query: &str) -> Link {
+    Link::parse(&format!("{pattern}?{query}")).with_param(MODE.0, Some(MODE.1))
+}
+
+/// Returns the time that a live link shows, if its `at` is a time.
+pub fn shown_time(link: &Link) -> Option<Time> {
+    const DAY_US: u64 = 86_400_000_000;
+    let text = link.at.as_deref().filter(|text| text.ends_with('s'))?;
+    parse_us(text).filter(|us| *us <= DAY_US).map(Time)
+}

@@ -1,0 +1,174 @@
+//! The scene, the buttons and the clicks of a live run at one moment. The pattern provides them
+//! with its own types. This file adds what all patterns share: messages that travel at an even
+//! speed, the labels that repair a node, and **Repair everything**.
+
+use super::buttons::{Button, Click, Style};
+use super::play::Play;
+use super::{CUE, repair_all};
+use crate::draw::text::MIN_SIZE;
+use crate::draw::{Capsule, Color, Form, Item, Progress, Rect, Room, Scene, Shape};
+use crate::lesson::{Direction, Lesson};
+use crate::run::Trace;
+use crate::run::recorder::Replay;
+use crate::sim::sorted::sort_by_key;
+use crate::sim::time::{NodeId, Time};
+use crate::sim::world::Status;
+use std::marker::PhantomData;
+use std::rc::Rc;
+
+/// A lost message stays visible for this many milliseconds on the screen.
+const LOSS_MS: u64 = 900;
+/// Maximum number of messages with a label.
+const LABELED_MAX: usize = 6;
+/// Maximum number of messages that are drawn.
+const DRAWN_MAX: usize = 80;
+/// The start of the key of a label that repairs a node. The node's index follows.
+const REPAIR_KEY: &str = "repair-node-";
+
+/// The type-erased queries on a live run.
+pub(crate) trait Controls {
+    fn scene(&self, trace: &Trace, moment: (u32, Time), room: Room) -> Option<Scene>;
+    fn buttons(&self, trace: &Trace, event: u32) -> Vec<Button>;
+    fn clicks(&self, trace: &Trace, event: u32, scene: &Scene) -> Vec<(String, Click)>;
+}
+
+/// The queries for the pattern `L`, whose free play is `P`.
+pub(crate) struct Typed<L: Lesson, P>(pub(crate) Rc<Replay<L>>, pub(crate) PhantomData<P>);
+
+impl<L: Lesson, P: Play<L>> Controls for Typed<L, P> {
+    fn scene(&self, trace: &Trace, (event, now): (u32, Time), room: Room) -> Option<Scene> {
+        L::storyboard()?;
+        let faded = now.0.checked_sub(P::SETUP.screen_ms(LOSS_MS).0);
+        let losses_after = Some(faded.map_or(0, |time| trace.event_at(Time(time))));
+        let direction = Direction { cues: vec![CUE], losses_after, ..Direction::default() };
+        let mut scene = self.0.with_shot_at(trace, (event, now), &direction, |shot| {
+            self.0.lesson.scene(shot, room)
+        })?;
+        add_repair_labels(&mut scene, &trace.stage().statuses(event));
+        place_messages(&mut scene);
+        Some(scene)
+    }
+
+    fn buttons(&self, trace: &Trace, event: u32) -> Vec<Button> {
+        let lesson = &self.0.lesson;
+        self.0.with_shot(trace, event, &Direction::default(), |shot| {
+            let mut repairs = repair_all(&trace.cast, shot.world);
+            repairs.extend(P::repairs(lesson, shot.world));
+            let mut buttons = P::buttons(lesson, shot);
+            buttons.push(repair_button(trace, &repairs));
+            buttons
+        })
+    }
+
+    fn clicks(&self, trace: &Trace, event: u32, scene: &Scene) -> Vec<(String, Click)> {
+        let statuses = trace.stage().statuses(event);
+        self.0.with_shot(trace, event, &Direction::default(), |shot| {
+            let click = |item: &Item| {
+                let own = || P::click(&self.0.lesson, shot, &item.key);
+                Some((item.key.clone(), repair_click(trace, &statuses, scene, item).or_else(own)?))
+            };
+            scene.items.iter().filter_map(click).collect()
+        })
+    }
+}
+
+fn repair_button(trace: &Trace, repairs: &[String]) -> Button {
+    let button = Button::new("repair", "Repair everything", Style::Repair);
+    let detail = match repairs {
+        [] => return button.unavailable("nothing is broken"),
+        [only] if only == "heal" => "heal the network".to_string(),
+        [only] => match only.split_once('.').and_then(|(verb, to)| Some((verb, trace.node(to)?))) {
+            Some((verb @ ("restart" | "resume"), node)) => format!("{verb} {}", trace.name(node)),
+            _ => "undo 1 fault".to_string(),
+        },
+        all => format!("undo {} faults", all.len()),
+    };
+    button.does("repair", detail)
+}
+
+/// Returns the word that repairs a node with this status.
+fn repair_word(status: Status) -> Option<&'static str> {
+    match status {
+        Status::Up => None,
+        Status::Down => Some("Restart"),
+        Status::Paused => Some("Resume"),
+    }
+}
+
+/// Returns the repair that a click on a stopped node, on its label or on a cut makes.
+fn repair_click(trace: &Trace, statuses: &[Status], scene: &Scene, item: &Item) -> Option<Click> {
+    if item.key.starts_with("cut-") {
+        return Some(Click::Act("Heal the network".to_string(), "heal".to_string()));
+    }
+    let labeled = item.key.strip_prefix(REPAIR_KEY).and_then(|index| index.parse().ok());
+    let mut ids = (0..).map(NodeId).take(statuses.len());
+    let drawn = || ids.find(|id| scene.node(*id).is_some_and(|it| it.key == item.key));
+    let node = labeled.map(NodeId).or_else(drawn)?;
+    let (word, actor) = (repair_word(statuses[node.index()])?, &trace.cast[node.index()]);
+    let action = format!("{}.{}", word.to_ascii_lowercase(), actor.code);
+    Some(Click::Act(format!("{word} {}", actor.name), action))
+}
+
+/// Puts a label beside each stopped node, on the first side that has room.
+fn add_repair_labels(scene: &mut Scene, statuses: &[Status]) {
+    const WIDTH: f64 = 74.0;
+    const HEIGHT: f64 = 26.0;
+    for (node, status) in (0..).map(NodeId).zip(statuses) {
+        let (Some(word), Some(item)) = (repair_word(*status), scene.node(node)) else { continue };
+        let (around, center) = (item.bounds.grown(3.0), item.bounds.center());
+        let (x, y) = (center.x - WIDTH / 2.0, center.y - HEIGHT / 2.0);
+        let corners = [
+            (x, around.bottom()),
+            (x, around.y - HEIGHT),
+            (around.right(), y),
+            (around.x - WIDTH, y),
+        ];
+        let mut places = corners.into_iter().map(|(x, y)| Rect::new(x, y, WIDTH, HEIGHT));
+        let Some(bounds) = places.find(|place| is_free(scene, *place)) else { continue };
+        let outline =
+            Shape::rect(bounds, HEIGHT / 2.0).fill(Color::Panel).stroke(Color::Answer, 1.5);
+        let text = Shape::label(bounds.center(), word, MIN_SIZE).fill(Color::Answer);
+        scene.add(Item::new(format!("{REPAIR_KEY}{}", node.0), bounds).shapes([outline, text]));
+    }
+}
+
+fn is_free(scene: &Scene, bounds: Rect) -> bool {
+    let covers = |item: &Item| !item.is_backdrop && item.bounds.grown(1.0).overlaps(bounds);
+    scene.room.area().contains(bounds) && !scene.items.iter().any(covers)
+}
+
+/// Moves each message as far along its track as its time has run. A message is a dot wherever its
+/// label would cover something.
+fn place_messages(scene: &mut Scene) {
+    let mut capsules = std::mem::take(&mut scene.capsules);
+    capsules.retain(|capsule| capsule.flight.progress != Progress::Arrived);
+    // Older messages choose first, so that a label does not pass from one message to another.
+    sort_by_key(&mut capsules, |capsule| capsule.flight.id);
+    capsules.truncate(DRAWN_MAX);
+    let mut labels: Vec<Rect> = Vec::new();
+    for capsule in &mut capsules {
+        let has_label = capsule.form != Form::Dot && labels.len() < LABELED_MAX;
+        capsule.form = if has_label { label_form(scene, capsule) } else { Form::Dot };
+        capsule.fraction = match capsule.flight.progress {
+            Progress::Moving(elapsed) => elapsed,
+            Progress::Waiting | Progress::Lost => 0.8,
+            Progress::Held | Progress::Arrived => 0.5,
+        };
+        let bounds = capsule.bounds();
+        if !is_free(scene, bounds) || labels.iter().any(|label| label.overlaps(bounds)) {
+            capsule.form = Form::Dot;
+        } else if capsule.form != Form::Dot {
+            labels.push(bounds.grown(1.0));
+        }
+    }
+    scene.capsules = capsules;
+}
+
+/// Returns the longest form that has room along the middle of the track. It does not depend on the
+/// message's position, so the label keeps its text on the way.
+fn label_form(scene: &Scene, capsule: &Capsule) -> Form {
+    let fits = |fraction| {
+        is_free(scene, Capsule { fraction, form: Form::Full, ..capsule.clone() }.bounds())
+    };
+    if fits(0.35) && fits(0.65) { Form::Full } else { Form::Short }
+}

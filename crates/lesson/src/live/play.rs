@@ -1,0 +1,184 @@
+//! The [`Play`] trait, with which a pattern declares its part of free play, and the defaults for a
+//! pattern that declares nothing.
+
+use super::buttons::{Button, Click, Style};
+use super::journal::Journal;
+use crate::lesson::story::Moment;
+use crate::lesson::{ArgKind, CommandSpec, Lesson, Shot};
+use crate::run::recorder::cast;
+use crate::run::trace::Actor;
+use crate::sim::fault::Intervention;
+use crate::sim::random::{Random, Tag, below};
+use crate::sim::time::{NodeId, Span, Time};
+use crate::sim::world::World;
+use rand_pcg::Pcg32;
+
+/// The constants of a pattern's free play. "Seconds" are seconds on the screen.
+#[derive(Copy, Clone, Debug)]
+pub struct Setup {
+    /// The query of the opening link. It switches the pattern on and the story's script off.
+    pub query: &'static str,
+    /// The time at which free play opens. Earlier events set the scene.
+    pub opens_at: Time,
+    /// The screen is this many times slower than simulated time, in tenths: 300 is 30×.
+    pub slowdown_tenths: u64,
+    /// The title of the feed's first entry, such as "The cluster is running."
+    pub greeting: &'static str,
+    /// The seconds between two calls of [`Play::traffic`], and a sentence about that traffic.
+    /// `None` hides the switch.
+    pub traffic: Option<(u64, &'static str)>,
+    /// The tasks of **Try this**.
+    pub tasks: &'static [&'static str],
+    /// The labels of the scoreboard's figures.
+    pub scores: &'static [&'static str],
+    /// The label of the bars that show the latest requests, or "" for no bars.
+    pub requests: &'static str,
+}
+
+impl Setup {
+    /// Returns the simulated time that passes in `ms` milliseconds on the screen.
+    pub const fn screen_ms(&self, ms: u64) -> Span {
+        Span(ms * 10_000 / self.slowdown_tenths)
+    }
+}
+
+/// A pattern's part of free play. The value is the state of its observer, which sees every step.
+///
+/// Interventions are written as in a link, without the time: `crash.C`. `@name` stands for the node
+/// that has this [role](Play::role) when the intervention is due.
+pub trait Play<L: Lesson>: Clone + Default + 'static {
+    /// The pattern's constants.
+    const SETUP: Setup;
+
+    /// Returns the action bar, without **Repair everything**.
+    fn buttons(lesson: &L, shot: &Shot<'_, L>) -> Vec<Button>;
+
+    /// Returns the effect of a click on the scene's top-level item `key`. With `None`, a node or a
+    /// part of one opens its menu.
+    fn click(_lesson: &L, _shot: &Shot<'_, L>, _key: &str) -> Option<Click> {
+        None
+    }
+
+    /// Returns the node that has `role`, such as "leader".
+    fn role(_lesson: &L, _world: &World<L>, _role: &str) -> Option<NodeId> {
+        None
+    }
+
+    /// Returns the commands that undo the pattern's own faults. **Repair everything** adds them to
+    /// restarting, resuming and healing.
+    fn repairs(_lesson: &L, _world: &World<L>) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// Returns the feed's title for an intervention that is about to happen in `world`, without
+    /// its subject: "sent a reading of 71 °C". `None` selects a general title.
+    fn title(_lesson: &L, _world: &World<L>, _intervention: &Intervention<L>) -> Option<String> {
+        None
+    }
+
+    /// Returns the requests that Traffic makes now.
+    fn traffic(&mut self, _lesson: &L, _world: &World<L>, _dice: &mut Dice) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// Returns the next episode of Chaos: interventions with their delays from now.
+    fn chaos(lesson: &L, _world: &World<L>, dice: &mut Dice) -> Vec<(Span, String)> {
+        let cast = cast(lesson);
+        let verb = dice.pick(&["crash", "split"]).copied().unwrap_or_default();
+        let fault = dice.pick(&cast).map(|actor| format!("{verb}.{}", actor.code));
+        fault.map_or_else(Vec::new, |fault| fault_and_repair(&Self::SETUP, fault, dice))
+    }
+
+    /// Records the outcomes, figures and completed tasks of a step.
+    fn observe(&mut self, moment: &Moment<'_, L>, journal: &mut Journal);
+}
+
+/// Returns the usual episode of Chaos: `fault` now, and its repair 8 to 12 seconds later.
+pub fn fault_and_repair(setup: &Setup, fault: String, dice: &mut Dice) -> Vec<(Span, String)> {
+    let node = fault.split('.').nth(1).unwrap_or_default();
+    let repair = match fault.split('.').next() {
+        Some("crash") => format!("restart.{node}"),
+        Some("pause") => format!("resume.{node}"),
+        Some("split" | "cut") => "heal".to_string(),
+        _ => "repair".to_string(),
+    };
+    vec![(Span(0), fault), (setup.screen_ms(dice.between(8_000, 12_000)), repair)]
+}
+
+/// Seeded random choices for Traffic and Chaos.
+pub struct Dice(Pcg32);
+
+impl Dice {
+    /// Returns the dice for turn `turn` of generator `generator`. They depend on nothing else, so
+    /// the learner's actions do not shift them.
+    pub(crate) fn new(seed: u64, generator: u64, turn: u64) -> Dice {
+        Dice(Random::stream(seed, Tag::Test, [u64::MAX, generator, turn]))
+    }
+
+    /// Returns a number from `least` to `most`, both included.
+    pub fn between(&mut self, least: u64, most: u64) -> u64 {
+        least + below(&mut self.0, most - least + 1)
+    }
+
+    /// Returns true once in `times`, on average.
+    pub fn one_in(&mut self, times: u64) -> bool {
+        below(&mut self.0, times) == 0
+    }
+
+    /// Returns one of `all`, or `None` if there is none.
+    pub fn pick<'a, T>(&mut self, all: &'a [T]) -> Option<&'a T> {
+        all.get(below(&mut self.0, all.len().max(1) as u64) as usize)
+    }
+}
+
+/// The free play of a pattern that declares none: a clock, its commands, and faults.
+#[derive(Clone, Default)]
+pub struct Plain;
+
+impl<L: Lesson> Play<L> for Plain {
+    const SETUP: Setup = Setup {
+        query: "skip=all",
+        opens_at: Time(0),
+        slowdown_tenths: 500,
+        greeting: "The nodes are running.",
+        traffic: None,
+        tasks: &[],
+        scores: &[],
+        requests: "",
+    };
+
+    fn buttons(lesson: &L, shot: &Shot<'_, L>) -> Vec<Button> {
+        let running = shot.world.nodes().filter(|(id, _)| shot.world.is_up(*id));
+        let running: Vec<&Actor> = running.map(|(id, _)| &shot.trace.cast[id.index()]).collect();
+        let request = |spec: &CommandSpec| {
+            let button = Button::new(spec.verb, spec.label, Style::Request);
+            match default_command(spec, &running) {
+                Some((text, to)) => button.does(text, &to.name),
+                None => button.unavailable("no node is running"),
+            }
+        };
+        let crash = Button::new("crash", "Crash a node", Style::Crash);
+        let crash = match running.last() {
+            Some(actor) => crash.does(format!("crash.{}", actor.code), &actor.name),
+            None => crash.unavailable("no node is running"),
+        };
+        lesson.commands().iter().take(3).map(request).chain([crash]).collect()
+    }
+
+    fn observe(&mut self, _: &Moment<'_, L>, _: &mut Journal) {}
+}
+
+/// Returns a command with its default arguments, and the first running node that accepts it.
+fn default_command<'a>(spec: &CommandSpec, running: &[&'a Actor]) -> Option<(String, &'a Actor)> {
+    let to = running.iter().find(|actor| actor.kind == spec.to)?;
+    let mut parts = vec![spec.verb.to_string(), to.code.clone()];
+    for arg in spec.args {
+        parts.push(match arg.kind {
+            ArgKind::Word(words) => words.first()?.to_string(),
+            ArgKind::Number(_, _, usual) => usual.to_string(),
+            ArgKind::Node(kind) => running.iter().rfind(|it| it.kind == kind)?.code.clone(),
+            ArgKind::Row(_, sample) => sample.to_string(),
+        });
+    }
+    Some((parts.join("."), to))
+}

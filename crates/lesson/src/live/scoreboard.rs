@@ -1,0 +1,113 @@
+//! The scoreboard's part of the journal: its figures, and the waits of the latest requests. Counts
+//! cover the whole run. Rates, typical values and the bars cover the latest requests.
+
+use super::journal::Journal;
+use super::wording::duration;
+use crate::lesson::inspect::Tone;
+use crate::sim::sorted::sort_by_key;
+use crate::sim::time::{Span, Time};
+
+/// The value of a figure.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Figure {
+    /// Nothing has been measured yet.
+    None,
+    /// A count.
+    Count(u64),
+    /// A duration.
+    Span(Span),
+    /// A duration that grows: its value at the given time, and that time.
+    Running(Span, Time),
+    /// A rate: a part and the whole.
+    Rate(usize, usize),
+    /// Any other text, such as "2 to 5".
+    Text(String),
+}
+
+/// A figure with its tone.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Score {
+    /// The value.
+    pub figure: Figure,
+    /// The tone.
+    pub tone: Tone,
+}
+
+impl Score {
+    /// Returns the figure as text at `now`, and a remark in small print.
+    pub fn text(&self, now: Time) -> (String, String) {
+        let text = match &self.figure {
+            Figure::None | Figure::Rate(_, 0) => "–".to_string(),
+            Figure::Count(count) => count.to_string(),
+            Figure::Span(span) => duration(*span),
+            Figure::Running(span, since) => duration(Span(span.0 + now.since(*since).0)),
+            Figure::Rate(part, whole) => {
+                let percent = (200 * part + whole) / (2 * whole);
+                return (format!("{percent}%"), format!("{part} of {whole}"));
+            }
+            Figure::Text(text) => text.clone(),
+        };
+        (text, String::new())
+    }
+}
+
+/// A finished request.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct Request {
+    /// The time that its client waited.
+    pub wait: Span,
+    /// Whether it went wrong, for example by returning outdated data.
+    pub is_bad: bool,
+}
+
+impl Journal {
+    /// Number of requests that rates, typical values and the bars cover.
+    pub const RECENT: usize = 20;
+
+    /// Sets the figure with this index.
+    pub fn score(&mut self, index: usize, figure: Figure, tone: Tone) {
+        let (score, changes) = (Score { figure, tone }, &mut self.scores[index]);
+        if changes.last().is_none_or(|(_, last)| *last != score) {
+            changes.push((self.event, score));
+        }
+    }
+
+    /// Sets a figure to a count, which has `tone` unless it is zero.
+    pub fn count(&mut self, index: usize, count: u64, tone: Tone) {
+        self.score(index, Figure::Count(count), if count == 0 { Tone::Plain } else { tone });
+    }
+
+    /// Records a finished request, which becomes a bar.
+    pub fn request(&mut self, request: Request) {
+        self.requests.push((self.event, request));
+    }
+
+    /// Returns the median wait of the latest requests.
+    pub fn typical_wait(&self) -> Figure {
+        let mut waits: Vec<Span> = self.requests_at(self.event).map(|it| it.wait).collect();
+        sort_by_key(&mut waits, |wait| *wait);
+        waits.get(waits.len() / 2).map_or(Figure::None, |wait| Figure::Span(*wait))
+    }
+
+    /// Returns the number of the latest requests that went wrong, and the number of all of them.
+    pub fn bad_requests(&self) -> (usize, usize) {
+        let recent = || self.requests_at(self.event);
+        (recent().filter(|request| request.is_bad).count(), recent().count())
+    }
+
+    /// Returns the latest requests after `event`, oldest first.
+    pub fn requests_at(&self, event: u32) -> impl Iterator<Item = Request> {
+        let end = self.requests.partition_point(|(at, _)| *at <= event);
+        self.requests[end.saturating_sub(Journal::RECENT)..end].iter().map(|(_, it)| *it)
+    }
+
+    /// Returns every figure after `event`.
+    pub fn scores_at(&self, event: u32) -> Vec<Score> {
+        let latest = |changes: &Vec<(u32, Score)>| {
+            let past = &changes[..changes.partition_point(|(at, _)| *at <= event)];
+            let none = || Score { figure: Figure::None, tone: Tone::Plain };
+            past.last().map_or_else(none, |(_, score)| score.clone())
+        };
+        self.scores.iter().map(latest).collect()
+    }
+}

@@ -1,0 +1,90 @@
+//! The general wording of the feed: rounded durations, and the titles of interventions that a
+//! pattern does not word itself.
+
+use super::buttons::Style;
+use crate::kit::words::listed;
+use crate::run::trace::Actor;
+use crate::sim::fault::{Fault, Intervention, MessageFault};
+use crate::sim::protocol::Protocol;
+use crate::sim::time::{NodeId, Span};
+
+/// Formats a duration for prose, with at most three digits: "57 ms", "1.05 s", "12.4 s".
+pub fn duration(Span(us): Span) -> String {
+    let rounded = |unit: u64| (us + unit / 2) / unit;
+    match us {
+        1..950 => format!("0.{}\u{a0}ms", rounded(100).max(1)),
+        0..999_500 => format!("{}\u{a0}ms", rounded(1_000)),
+        999_500..9_995_000 => {
+            format!("{}.{:02}\u{a0}s", rounded(10_000) / 100, rounded(10_000) % 100)
+        }
+        9_995_000..99_950_000 => {
+            format!("{}.{}\u{a0}s", rounded(100_000) / 10, rounded(100_000) % 10)
+        }
+        _ => format!("{}\u{a0}s", rounded(1_000_000)),
+    }
+}
+
+/// Returns the look of an intervention, and its title without a subject: "crashed Node C".
+pub(crate) fn title<P: Protocol>(
+    intervention: &Intervention<P>,
+    cast: &[Actor],
+) -> (Style, String) {
+    let name = |node: NodeId| &cast[node.index()].name;
+    match intervention {
+        Intervention::Command(node, command) => {
+            (Style::Request, format!("sent “{command}” to {}", name(*node)))
+        }
+        Intervention::Fault(fault) => fault_title(fault, cast),
+        Intervention::Fate(message, fate) => {
+            let verb = match fate {
+                MessageFault::Drop => "dropped",
+                MessageFault::Duplicate => "duplicated",
+                MessageFault::Hold => "held back",
+                MessageFault::Deliver => "delivered",
+                MessageFault::Delay(_) => "delayed",
+            };
+            let (from, to) = (name(message.from), name(message.to));
+            (Style::Split, format!("{verb} a message from {from} to {to}"))
+        }
+    }
+}
+
+fn fault_title(fault: &Fault, cast: &[Actor]) -> (Style, String) {
+    let name = fault.node().map_or("", |node| &cast[node.index()].name);
+    match fault {
+        Fault::Crash(_) => (Style::Crash, format!("crashed {name}")),
+        Fault::CrashAfter(..) => (Style::Crash, format!("set {name} to crash while it sends")),
+        Fault::Restart(_) => (Style::Repair, format!("restarted {name}")),
+        Fault::Pause(_) => (Style::Pause, format!("paused {name}")),
+        Fault::Resume(_) => (Style::Repair, format!("resumed {name}")),
+        Fault::Heal => (Style::Repair, "healed the network".to_string()),
+        Fault::Clock(..) => (Style::Pause, format!("changed the clock of {name}")),
+        Fault::Disk(..) => (Style::Pause, format!("changed the disk speed of {name}")),
+        Fault::Cut(pairs) => (Style::Split, cut_title(pairs, cast)),
+    }
+}
+
+/// Names the smaller side of a split into two groups.
+fn cut_title(pairs: &[(NodeId, NodeId)], cast: &[Actor]) -> String {
+    let ids = (0..).map(NodeId).take(cast.len());
+    let (far, near): (Vec<NodeId>, Vec<NodeId>) =
+        ids.partition(|node| pairs.contains(&(NodeId(0), *node)));
+    let smaller = if far.len() <= near.len() { &far } else { &near };
+    if pairs.len() != 2 * far.len() * near.len() || !(1..=3).contains(&smaller.len()) {
+        return "split the network".to_string();
+    }
+    let names: Vec<&str> = smaller.iter().map(|node| cast[node.index()].name.as_str()).collect();
+    format!("cut off {}", listed(&names))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn durations_have_at_most_three_digits() {
+        let all = [0, 40, 949, 950, 57_400, 999_600, 1_050_000, 12_440_000, 123_000_000];
+        let texts = all.map(|us| duration(Span(us)).replace('\u{a0}', ""));
+        assert_eq!(texts.join(" "), "0ms 0.1ms 0.9ms 1ms 57ms 1.00s 1.05s 12.4s 123s");
+    }
+}

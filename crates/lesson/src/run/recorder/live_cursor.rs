@@ -1,0 +1,252 @@
+//! Advances a live run: it simulates and records events, carries out the actions of the link, of
+//! Traffic and of Chaos when they are due, and writes their entries in the feed.
+
+use super::Recorder;
+use crate::lesson::Lesson;
+use crate::lesson::story::Moment;
+use crate::lesson::text::{capitalize, describe_intervention};
+use crate::link::Link;
+use crate::link::intervention::split_time;
+use crate::live::{
+    self, Action, Dice, Due, EntryId, Journal, Play, Schedule, Source, Style, Switch,
+};
+use crate::run::incremental::{retry_until_complete, yield_now};
+use crate::run::trace::{self, PropertyStatus};
+use crate::sim::fault::Intervention;
+use crate::sim::simulation::{End, Priority, Simulation, Step};
+use crate::sim::time::{Span, Time};
+use crate::sim::world::{Event, Outcome, Status};
+
+/// The simulator's number for the first intervention in `Cursor::posted`. Lower numbers belong to
+/// the story's script.
+const FIRST_POSTED: u32 = 1 << 24;
+const CHAOS_ON: &str = "A fault now happens about every 20 seconds, and is then repaired.";
+
+/// A live run at one time, with everything needed to go on from there.
+pub(super) struct Cursor<'l, L: Lesson, P> {
+    pub(super) recorder: Recorder<'l, L>,
+    pub(super) simulation: Simulation<'l, L>,
+    pub(super) schedule: Schedule,
+    pub(super) journal: Journal,
+    /// Every event and action up to this time has been recorded.
+    pub(super) now: Time,
+    /// The limit that ended the run.
+    pub(super) limit: Option<End>,
+    observer: P,
+    seed: u64,
+    /// Number of turns that Traffic and Chaos have taken.
+    turns: [u64; 2],
+    /// For each posted intervention, its index in `Trace::acts` and its entry in the feed.
+    posted: Vec<(Option<u32>, Option<EntryId>)>,
+}
+
+impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
+    pub(super) fn new(recorder: Recorder<'l, L>, simulation: Simulation<'l, L>, seed: u64) -> Self {
+        let mut journal = Journal::new(P::SETUP.tasks.len(), P::SETUP.scores.len());
+        journal.add(P::SETUP.opens_at, Style::Notice, P::SETUP.greeting);
+        Cursor {
+            recorder,
+            simulation,
+            schedule: Schedule::default(),
+            journal,
+            now: Time(0),
+            limit: None,
+            observer: P::default(),
+            seed,
+            turns: [0; 2],
+            posted: Vec::new(),
+        }
+    }
+
+    pub(super) fn fork(&self) -> Self {
+        Cursor {
+            recorder: self.recorder.fork(),
+            simulation: self.simulation.fork(),
+            schedule: self.schedule.clone(),
+            journal: self.journal.clone(),
+            observer: self.observer.clone(),
+            posted: self.posted.clone(),
+            ..*self
+        }
+    }
+
+    /// Takes over the actions of `link`. Returns false if they would change the past.
+    pub(super) fn adopt(&mut self, link: &Link) -> bool {
+        self.schedule.adopt(link, self.now)
+    }
+
+    /// Records everything up to `until`, or up to a limit.
+    pub(super) async fn advance(&mut self, until: Time, report: &dyn Fn(Time)) {
+        while self.limit.is_none() {
+            let due = self.schedule.next_time().filter(|time| *time <= until);
+            if self.recorder.lesson.is_slow() {
+                retry_until_complete(|| self.simulation.dry_run()).await;
+            }
+            match (self.simulation.step_until(due.unwrap_or(until)), due) {
+                (Ok(Some(step)), _) => self.record(step).await,
+                (Ok(None), Some(time)) => self.take_action(time),
+                (Ok(None), None) => return self.now = until,
+                (Err(end), _) => self.limit = Some(end),
+            }
+            report(self.now);
+            yield_now().await;
+        }
+    }
+
+    async fn record(&mut self, mut step: Step<L>) {
+        self.now = step.time;
+        let posted = step.act.and_then(|number| number.checked_sub(FIRST_POSTED));
+        let (listed, entry) = posted.map_or((step.act, None), |at| self.posted[at as usize]);
+        step.act = listed;
+        self.journal.begin_step(step.index, step.time, entry);
+        if matches!(step.event, Some(Event::Command { .. })) {
+            // The command may have waited at a paused node.
+            self.journal.settle(entry);
+        }
+        let (world, flights) = (self.simulation.world(), self.simulation.flights());
+        let moment = Moment { protocol: self.recorder.lesson, world, step: &step, flights };
+        self.observer.observe(&moment, &mut self.journal);
+        for (delay, text) in std::mem::take(&mut self.journal.follow_ups) {
+            if self.schedule.is_on(Switch::Traffic) {
+                self.schedule.generate(step.time.after(delay), Source::Traffic, text);
+            }
+        }
+        let (event, outcome) = (step.index, step.applied.outcome);
+        self.recorder.record_step(step, &mut self.simulation).await;
+        self.complete_feed(event, outcome, entry);
+    }
+
+    /// Adds what the pattern's observer left unsaid about an action or a broken guarantee.
+    fn complete_feed(&mut self, event: u32, outcome: Outcome, entry: Option<EntryId>) {
+        if let Some(entry) = entry.filter(|entry| !self.journal.has_outcome(*entry)) {
+            let notes = &self.recorder.builder.records[event as usize].notes;
+            match (outcome, notes.first()) {
+                (Outcome::Void(why) | Outcome::Lost(why), _) => {
+                    self.journal.tell(entry, &format!("It had no effect: {why}."));
+                }
+                (Outcome::Done, Some(note)) => self.journal.tell(entry, &note.text),
+                (Outcome::Done, None) => {}
+            }
+        }
+        for verdict in &self.recorder.monitor.verdicts {
+            if let PropertyStatus::Broken(at, why) = &verdict.standing
+                && *at == event
+                && !self.journal.has_incident()
+            {
+                self.journal.incident(&L::statements().headline(verdict), &capitalize(why));
+            }
+        }
+    }
+
+    fn take_action(&mut self, time: Time) {
+        self.now = time;
+        match self.schedule.take(time) {
+            Some(Due::Turn(switch)) => self.take_turn(switch),
+            Some(Due::Generated(Source::Traffic, _)) if !self.schedule.is_on(Switch::Traffic) => {}
+            // A generated action is invalid if the settings lack its node or command.
+            Some(Due::Generated(source, text)) => drop(self.carry_out(source, None, &text)),
+            Some(Due::Listed(index, whole)) => {
+                let (source, text) =
+                    (trace::Source::Link(index), split_time(&whole).map(|it| it.1));
+                let listed = self.recorder.builder.interventions.len() as u32;
+                match self.carry_out(Source::Learner, Some(listed), text.unwrap_or_default()) {
+                    Ok(text) => {
+                        drop(self.recorder.builder.add_intervention(source, text, Some(time)))
+                    }
+                    Err(why) => self.recorder.builder.add_invalid(source, &whole, why),
+                }
+            }
+            None => {}
+        }
+    }
+
+    fn take_turn(&mut self, switch: Switch) {
+        let (lesson, world) = (self.recorder.lesson, self.simulation.world());
+        let mut dice = Dice::new(self.seed, switch as u64, self.turns[switch as usize]);
+        self.turns[switch as usize] += 1;
+        let (source, gap_ms, actions) = match switch {
+            Switch::Traffic => {
+                let requests = self.observer.traffic(lesson, world, &mut dice);
+                let gap_ms = P::SETUP.traffic.map_or(1, |(seconds, _)| seconds.max(1)) * 1_000;
+                (Source::Traffic, gap_ms, requests.into_iter().map(|it| (Span(0), it)).collect())
+            }
+            Switch::Chaos => {
+                (Source::Chaos, dice.between(15_000, 25_000), P::chaos(lesson, world, &mut dice))
+            }
+        };
+        for (delay, text) in actions {
+            self.schedule.generate(self.now.after(delay), source, text);
+        }
+        self.schedule.set_turn(switch, Some(self.now.after(P::SETUP.screen_ms(gap_ms))));
+    }
+
+    /// Carries out an action, and returns its description for the list of interventions.
+    fn carry_out(&mut self, by: Source, listed: Option<u32>, text: &str) -> Result<String, String> {
+        let (lesson, world) = (self.recorder.lesson, self.simulation.world());
+        let cast = &self.recorder.builder.cast;
+        match Action::read::<P>(lesson, cast, world, text)? {
+            Action::One(intervention) => {
+                let (style, general) = live::title(&intervention, cast);
+                let title = P::title(lesson, world, &intervention).unwrap_or(general);
+                let description = describe_intervention(&intervention, cast);
+                let paused = match &intervention {
+                    Intervention::Command(node, _)
+                        if world.slot(*node).status == Status::Paused =>
+                    {
+                        Some(format!("{} is paused. Waiting", cast[node.index()].name))
+                    }
+                    _ => None,
+                };
+                let entry = self.add_entry(by, style, &title);
+                if let Some(state) = paused {
+                    self.journal.pend(entry, &state);
+                }
+                self.post(intervention, listed, entry);
+                Ok(description)
+            }
+            Action::Repair(all) => {
+                let entry = self.add_entry(by, Style::Repair, "repaired everything");
+                all.into_iter().for_each(|intervention| self.post(intervention, listed, entry));
+                Ok("Everything is repaired".to_string())
+            }
+            Action::Switch(switch, is_on) => Ok(self.set_switch(switch, is_on)),
+            Action::NoTarget(role) => {
+                let entry = self.add_entry(by, Style::Notice, &format!("aimed at the {role}"));
+                self.journal
+                    .tell(entry, &format!("Nothing happened, because there was no {role}."));
+                Ok(format!("There is no {role} to act on"))
+            }
+        }
+    }
+
+    fn set_switch(&mut self, switch: Switch, is_on: bool) -> String {
+        let (name, first_ms, about) = match switch {
+            Switch::Traffic => ("Traffic", 300, P::SETUP.traffic.map_or("", |(_, about)| about)),
+            Switch::Chaos => ("Chaos", 2_000, CHAOS_ON),
+        };
+        let state = if is_on { "on" } else { "off" };
+        let entry =
+            self.add_entry(Source::Learner, Style::Notice, &format!("turned {name} {state}"));
+        self.journal.tell(entry.filter(|_| is_on), about);
+        self.schedule.set_turn(switch, is_on.then(|| self.now.after(P::SETUP.screen_ms(first_ms))));
+        let switches = [Switch::Traffic, Switch::Chaos].map(|it| self.schedule.is_on(it));
+        self.journal.switches.push((self.now, switches));
+        format!("{name} is turned {state}")
+    }
+
+    fn add_entry(&mut self, by: Source, style: Style, title: &str) -> Option<EntryId> {
+        let subject = match by {
+            Source::Learner => "You",
+            Source::Chaos => "Chaos",
+            Source::Traffic => return None,
+        };
+        self.journal.set_time(self.now);
+        Some(self.journal.add(self.now, style, &format!("{subject} {title}.")))
+    }
+
+    fn post(&mut self, intervention: Intervention<L>, listed: Option<u32>, entry: Option<EntryId>) {
+        let number = FIRST_POSTED + self.posted.len() as u32;
+        self.posted.push((listed, entry));
+        self.simulation.post((self.now, Priority::Person), intervention, number, None);
+    }
+}

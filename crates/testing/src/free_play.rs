@@ -1,0 +1,210 @@
+//! Plays a pattern's free play without a page, and checks what every pattern's free play must do.
+//!
+//! A script has one step per line: `press ID` (a button), `click KEY` (an item of the scene),
+//! `set NAME VALUE` or `wait SECONDS` (on the screen). The browser tests play the same scripts.
+
+use crate::draw::{Room, Scene};
+use crate::lesson::AnyLesson;
+use crate::link::Link;
+use crate::live::{Button, Click, LiveRun, Outcome, Style};
+use crate::run::Trace;
+use crate::sim::Time;
+use crate::support::violated_guarantee;
+
+/// A live run and the time on its screen.
+pub struct Game {
+    lesson: &'static dyn AnyLesson,
+    /// The run's link.
+    pub link: Link,
+    /// The run.
+    pub trace: Trace,
+    /// The time on the screen.
+    pub now: Time,
+}
+
+impl Game {
+    /// Opens free play with further settings, such as `r=1&w=1`.
+    pub fn open(lesson: &'static dyn AnyLesson, settings: &str) -> Game {
+        let mut link = lesson.free_play();
+        for (name, value) in Link::parse(&format!("?{settings}")).params {
+            link = link.with_param(&name, Some(&value));
+        }
+        let trace = lesson.run(&link);
+        assert_eq!(trace.complaints, [], "{link}");
+        let now = trace.live().expect("a live run").setup.opens_at;
+        Game { lesson, link, trace, now }
+    }
+
+    /// Returns the run's live data.
+    pub fn live(&self) -> &LiveRun {
+        self.trace.live().expect("a live run")
+    }
+
+    /// Returns the event on the screen.
+    pub fn event(&self) -> u32 {
+        self.trace.event_at(self.now)
+    }
+
+    fn update(&mut self) -> &mut Game {
+        self.link.at = Some(self.now.exact().to_string());
+        self.trace =
+            self.trace.continued(&self.link).unwrap_or_else(|| self.lesson.run(&self.link));
+        assert_eq!(self.trace.complaints, [], "{}", self.link);
+        self
+    }
+
+    /// Lets `seconds` pass on the screen.
+    pub fn wait(&mut self, seconds: f64) -> &mut Game {
+        self.now = self.now.after(self.live().setup.screen_ms((seconds * 1_000.0) as u64));
+        self.update()
+    }
+
+    /// Makes an intervention now.
+    pub fn act(&mut self, action: &str) -> &mut Game {
+        self.link.acts.push(format!("{}.{action}", self.now.exact()));
+        self.update()
+    }
+
+    /// Changes a setting, which replays the run.
+    pub fn set(&mut self, name: &str, value: &str) -> &mut Game {
+        self.link = self.link.clone().with_param(name, Some(value));
+        self.update()
+    }
+
+    /// Returns the action bar.
+    pub fn buttons(&self) -> Vec<Button> {
+        self.trace.live_buttons(self.event())
+    }
+
+    /// Presses an enabled button.
+    #[track_caller]
+    pub fn press(&mut self, id: &str) -> &mut Game {
+        let buttons = self.buttons();
+        let action = buttons.iter().find(|it| it.id == id).and_then(|it| it.action.as_ref());
+        self.act(action.unwrap_or_else(|| panic!("{id} cannot be pressed: {buttons:?}")))
+    }
+
+    /// Clicks an item of the scene that acts or changes a setting.
+    #[track_caller]
+    pub fn click(&mut self, key: &str) -> &mut Game {
+        let clicks = self.clicks(Room::Wide);
+        match clicks.iter().find(|(item, _)| item == key) {
+            Some((_, Click::Act(_, action))) => self.act(action),
+            Some((_, Click::Set(_, name, value))) => self.set(name, value),
+            _ => panic!("a click on {key} does not act: {clicks:?}"),
+        }
+    }
+
+    fn clicks(&self, room: Room) -> Vec<(String, Click)> {
+        let scene = self.scene(room);
+        scene.map_or_else(Vec::new, |scene| self.trace.live_clicks(self.event(), &scene))
+    }
+
+    /// Plays a script.
+    #[track_caller]
+    pub fn play(&mut self, script: &str) -> &mut Game {
+        for line in script.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
+            match line.split(' ').collect::<Vec<_>>()[..] {
+                ["press", id] => self.press(id),
+                ["click", key] => self.click(key),
+                ["set", name, value] => self.set(name, value),
+                ["wait", seconds] => self.wait(seconds.parse().expect("seconds")),
+                _ => panic!("unknown step: {line}"),
+            };
+        }
+        self
+    }
+
+    /// Returns the scene.
+    pub fn scene(&self, room: Room) -> Option<Scene> {
+        self.trace.live_scene(self.event(), self.now, room)
+    }
+
+    /// Returns whether each task is complete.
+    pub fn tasks(&self) -> Vec<bool> {
+        self.live().journal.tasks_at(self.event())
+    }
+
+    /// Returns the text of the scoreboard's figure with this label.
+    #[track_caller]
+    pub fn score(&self, label: &str) -> String {
+        let index = self.live().setup.scores.iter().position(|it| *it == label).expect("a label");
+        self.live().journal.scores_at(self.event())[index].text(self.now).0.replace('\u{a0}', " ")
+    }
+
+    /// Returns each entry of the feed as one line, oldest first.
+    pub fn feed(&self) -> Vec<String> {
+        let feed = self.live().journal.feed_at(self.event(), self.now, usize::MAX);
+        let lines = feed.iter().rev().map(|item| {
+            let outcomes = item.outcomes.iter().map(|outcome| match outcome {
+                Outcome::Told(text) => format!(" / {text}"),
+                Outcome::Pending(state, _) => format!(" / {state} …"),
+            });
+            format!("{}{}", item.title, outcomes.collect::<String>()).replace('\u{a0}', " ")
+        });
+        lines.collect()
+    }
+
+    #[track_caller]
+    fn assert_layout(&self, room: Room) {
+        let problems = self.scene(room).map_or_else(Vec::new, |scene| scene.layout_problems());
+        assert_eq!(problems, [""; 0], "{room:?}: {}", self.link);
+    }
+}
+
+/// Asserts that `script` presses every button and completes every task, that no task is complete
+/// without it, and that its link opens the same run.
+#[track_caller]
+pub fn check_script(lesson: &'static dyn AnyLesson, script: &str) {
+    let mut game = Game::open(lesson, "");
+    for button in game.buttons() {
+        let step = format!("press {}", button.id);
+        assert!(script.lines().any(|line| line == step), "the script lacks “{step}”");
+    }
+    assert!(!Game::open(lesson, "").wait(30.0).tasks().contains(&true), "a task completes itself");
+    assert_eq!(game.play(script).tasks(), [true; 3], "{:#?}", game.feed());
+    let reopened = Game { trace: lesson.run(&game.link), link: game.link.clone(), ..game };
+    assert_eq!((reopened.trace.digest(), reopened.feed()), (game.trace.digest(), game.feed()));
+}
+
+/// Asserts that every enabled button and every click works and gets an entry in the feed, and that
+/// every request has an outcome after a while.
+#[track_caller]
+pub fn check_controls(lesson: &'static dyn AnyLesson, settings: &str) {
+    let first = Game::open(lesson, settings);
+    let buttons = first.buttons().into_iter().filter_map(|button| button.action);
+    let clicks = first.clicks(Room::Wide).into_iter().filter_map(|(_, click)| match click {
+        Click::Act(_, action) => Some(action),
+        Click::Set(..) | Click::Menu(_) => None,
+    });
+    for action in buttons.chain(clicks) {
+        let mut game = Game::open(lesson, settings);
+        game.act(&action).wait(30.0);
+        let feed = game.live().journal.feed_at(game.event(), game.now, usize::MAX);
+        let own = feed.iter().find(|item| item.title.starts_with("You "));
+        let is_told = own.is_some_and(|it| it.style != Style::Notice && !it.outcomes.is_empty());
+        assert!(is_told, "{action} has no outcome: {:#?}", game.feed());
+    }
+}
+
+/// Plays two minutes of Traffic and Chaos with each of `seeds`. Asserts that no promised guarantee
+/// breaks, and that the scene passes the layout check.
+#[track_caller]
+pub fn check_chaos(lesson: &'static dyn AnyLesson, settings: &str, seeds: u64) {
+    for seed in 1..=seeds {
+        let mut game = Game::open(lesson, &format!("{settings}&seed={seed}"));
+        let start = game.now;
+        if game.live().setup.traffic.is_some() {
+            game.act("traffic.on");
+        }
+        let end = game.act("chaos.on").wait(120.0).now;
+        assert_eq!(violated_guarantee(&game.trace), None, "{}", game.link);
+        let is_chaos = |entry: &String| entry.starts_with("Chaos ");
+        assert!(game.feed().iter().any(is_chaos), "Chaos did nothing: {}", game.link);
+        for (sample, room) in (0..12).zip(Room::ALL.into_iter().cycle().skip(seed as usize)) {
+            game.now = Time(start.0 + end.since(start).0 * (7 * sample + seed % 7) / 84);
+            game.link.at = Some(game.now.exact().to_string());
+            game.assert_layout(room);
+        }
+    }
+}

@@ -50,10 +50,10 @@ pub mod guide;
 pub mod native;
 pub mod patterns;
 
-#[doc(hidden)]
-pub use ::lesson::split_point;
 #[doc(inline)]
 pub use ::lesson::{check, choice, draw, encoding, lines, link, run};
+#[doc(hidden)]
+pub use ::lesson::{live, split_point};
 #[doc(inline)]
 pub use course::{exercise, worksheet};
 #[doc(hidden)]

@@ -3,9 +3,11 @@
 //!
 //! This module imports nothing else from the page.
 
+use js_sys::{Array, Reflect};
 use js_sys::{Promise, Uint8Array};
 use patternscope::link::Link;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::CssStyleSheet;
 
 /// Returns the global window. Panics in a worker.
 pub fn window() -> web_sys::Window {
@@ -56,4 +58,14 @@ pub fn read_file(file: &web_sys::File, notify: impl FnOnce(Result<Vec<u8>, Strin
             format!("“{name}” could not be read. It may be a folder, or it may have been moved.")
         }));
     });
+}
+
+/// Adds a chunk's styles to the document as a constructed style sheet. A linked CSS file would be
+/// downloaded on every first visit, and the content security policy forbids a `<style>` element.
+pub fn adopt_styles(css: &str) {
+    let (Ok(sheet), Some(document)) = (CssStyleSheet::new(), window().document()) else { return };
+    let name = "adoptedStyleSheets".into();
+    if let (Ok(()), Ok(adopted)) = (sheet.replace_sync(css), Reflect::get(&document, &name)) {
+        let _ = Reflect::set(&document, &name, &Array::from(&adopted).concat(&Array::of1(&sheet)));
+    }
 }

@@ -1,6 +1,8 @@
 //! Loads chunks, the wasm files into which a release build is split. These are bindings to
 //! `static/boot.js`, which does the fetching.
 
+use patternscope::link::Link;
+use patternscope::live::is_live;
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen(js_namespace = patternscope)]
@@ -20,4 +22,14 @@ pub fn is_loaded(chunk: &str) -> bool {
 /// Loads a chunk if necessary, then calls `notify` with whether it is available.
 pub fn when_loaded(chunk: &str, notify: impl FnOnce(bool) + 'static) {
     if has(chunk) { notify(true) } else { load_chunk(chunk, &Closure::once_into_js(notify)) }
+}
+
+/// The name of the chunk with the page of free play.
+pub const FREE_PLAY: &str = "free-play";
+
+/// Returns the next chunk that must be loaded before the run of `link` can be shown.
+pub fn missing_chunk(link: &Link) -> Option<String> {
+    let live = [format!("{}-live", link.pattern), FREE_PLAY.to_string()];
+    let live = live.into_iter().filter(|_| is_live(link));
+    [link.pattern.clone()].into_iter().chain(live).find(|chunk| !is_loaded(chunk))
 }

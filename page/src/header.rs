@@ -2,13 +2,14 @@
 //! "Experiments", "Exercises" and "Free play", and the buttons for "Present" (the F key), sharing,
 //! help and the theme.
 
-use crate::browser::window;
+use crate::browser::{href, window};
 use crate::help::Help;
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
 use crate::shortcuts::use_keys;
 use crate::theme::ThemeButton;
 use crate::widgets::icon::icon;
+use patternscope::patterns::catalog;
 use patternscope::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -56,20 +57,18 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
 /// The mode tabs.
 fn mode_tabs(panel: &Panel, modes: &Modes) -> Html {
     let session = &panel.session;
-    let (browsing, free) = (modes.browsing, session.story.is_some());
+    let (browsing, free) = (modes.browsing, session.live.is_some());
     let (is_free_play, is_solving) = (free && browsing.is_none(), session.exercise.is_some());
     let is_following = !is_free_play && !is_solving && browsing.is_none();
     let experiments = is_following && session.experiment().is_some();
-    // `on_select` is `Ok` for an action to send, or `Err` for a list to show. It is never an error.
-    let tab = |label: &'static str,
-               test: &'static str,
-               is_current: bool,
-               on_select: Result<Action, ListKind>| {
-        let (send, show) = (panel.send.clone(), modes.browse.clone());
+    let tab = |label: &'static str, test: &'static str, is_current: bool, mode: Mode| {
+        let (panel, show) = (panel.clone(), modes.browse.clone());
         let onclick = move |_: MouseEvent| {
-            show.emit(on_select.as_ref().err().copied());
-            if let Ok(action) = &on_select {
-                send.emit(action.clone());
+            show.emit(if let Mode::List(list) = mode { Some(list) } else { None });
+            match mode {
+                Mode::Story => panel.send.emit(Action::BackToStory),
+                Mode::FreePlay if !free => open_free_play(&panel.session.link.pattern),
+                Mode::FreePlay | Mode::List(_) => {}
             }
         };
         html! {
@@ -79,15 +78,30 @@ fn mode_tabs(panel: &Panel, modes: &Modes) -> Html {
     };
     html! {
         <nav class="modes" aria-label="Ways to learn">
-            { tab("Story", "mode-story", is_following && !experiments,
-                Ok(if session.is_own_run() { Action::Tell } else { Action::BackToStory })) }
+            { tab("Story", "mode-story", is_following && !experiments, Mode::Story) }
             { tab("Experiments", "mode-experiments",
                 experiments || browsing == Some(ListKind::Experiments),
-                Err(ListKind::Experiments)) }
+                Mode::List(ListKind::Experiments)) }
             { tab("Exercises", "mode-exercises", browsing == Some(ListKind::Exercises)
-                || browsing.is_none() && is_solving && !is_free_play, Err(ListKind::Exercises)) }
-            { tab("Free play", "free-play", is_free_play, Ok(Action::Explore)) }
+                || browsing.is_none() && is_solving && !is_free_play,
+                Mode::List(ListKind::Exercises)) }
+            { tab("Free play", "free-play", is_free_play, Mode::FreePlay) }
         </nav>
+    }
+}
+
+/// The destination of a tab.
+#[derive(Copy, Clone)]
+enum Mode {
+    Story,
+    List(ListKind),
+    FreePlay,
+}
+
+/// Opens free play through the address, which loads its code.
+fn open_free_play(pattern: &str) {
+    if let Some(lesson) = catalog().get(pattern) {
+        let _ = window().location().set_hash(&href(&lesson.free_play()));
     }
 }
 

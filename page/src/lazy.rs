@@ -5,8 +5,9 @@
 //! them share one chunk. It is loaded when first needed, unless `static/boot.js` has prefetched it
 //! while the browser was idle.
 
-use crate::chunks::{is_loaded, when_loaded};
+use crate::chunks::{FREE_PLAY, is_loaded, when_loaded};
 use crate::context::AppContext;
+use crate::free_play;
 use crate::logs::save::SaveLogProps;
 use crate::panel::Panel;
 use crate::stage::menu_box::Place;
@@ -93,6 +94,8 @@ pub enum LazyView {
     /// Loads the ring of cards, which is a separate chunk (page/src/stage/ring.rs), and then calls
     /// back.
     Ring(Callback<()>),
+    /// The page of free play, which is a separate chunk (page/src/free_play).
+    FreePlay(Rc<free_play::Props>),
 }
 
 impl LazyView {
@@ -102,6 +105,7 @@ impl LazyView {
             LazyView::Log(_) => imported::NAME,
             LazyView::Worksheet(..) => patternscope::worksheet::NAME,
             LazyView::Ring(_) => RING,
+            LazyView::FreePlay(_) => FREE_PLAY,
             _ => CHUNK,
         }
     }

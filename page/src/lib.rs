@@ -3,7 +3,8 @@
 //!
 //! `app` owns the browser's address and the session (the open run and the user's position in it).
 //! Each region of the page has a folder. `story` and `algorithm` are on the left, `stage` and
-//! `diagram` are in the middle, and `panels` is on the right. All regions share `widgets` and
+//! `diagram` are in the middle, and `panels` is on the right. `free_play` has its own layout.
+//! All regions share `widgets` and
 //! `browser`, and those two modules import no region. `lazy` loads the views that a first visit
 //! does not need.
 //!
@@ -27,6 +28,7 @@ mod diagram;
 mod embedded;
 mod exercise;
 mod film;
+mod free_play;
 mod guide_pages;
 mod header;
 mod help;

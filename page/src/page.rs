@@ -23,6 +23,7 @@ use super::algorithm::Listing;
 use super::deferred_redraw::{Deferred, Region};
 use super::diagram::Diagram;
 use super::embedded::embedded;
+use super::free_play;
 use super::header::{ListKind, Modes, header};
 use super::panel::{Memo, Panel};
 use super::panels::{DefaultView, Panels, Tool};
@@ -36,6 +37,7 @@ use super::widgets::experiment::use_experiment;
 use super::widgets::icon::icon;
 use super::widgets::node_picker::node_lists;
 use crate::lazy::{Lazy, LazyView, lazy};
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The page of a pattern.
@@ -49,14 +51,13 @@ pub fn Page(props: &Props) -> Html {
     let is_editing = use_state(|| false);
     let diagram = use_state(|| "auto");
     // Whether the user chose to see the whole algorithm (`true`) or only the running handler. Until
-    // they choose, the whole algorithm is shown only in free play or while a rule is off.
+    // they choose, the whole algorithm is shown only while a rule is off.
     let chosen_code = use_state(|| None::<bool>);
     let session = &props.session;
     let panel = props.panel();
     // Chapters and exercises show only the running handler even while a rule is off, because they
     // need the left column for their own text.
-    let shows_switches =
-        session.story.is_some() || (session.breaks_a_rule() && session.chapter().is_none());
+    let shows_switches = session.breaks_a_rule() && session.chapter().is_none();
     let is_whole = chosen_code.unwrap_or(shows_switches && session.exercise.is_none());
     let experiment = use_experiment(&session.link);
     {
@@ -110,6 +111,12 @@ pub fn Page(props: &Props) -> Html {
         let presenting = presenting.setter();
         Callback::from(move |()| presenting.set(false))
     };
+    if session.live.is_some() {
+        let list = browsing.map(|list| list_of(list, &panel));
+        let (open, leave) = (open.clone(), presenting.then_some(leave));
+        let props = free_play::Props { run: props, top, list, open, leave };
+        return html! { <Lazy view={LazyView::FreePlay(Rc::new(props))} /> };
+    }
     if *presenting {
         return html! { <Present run={props} {leave} /> };
     }
@@ -163,8 +170,7 @@ pub fn Page(props: &Props) -> Html {
             { top }
             <aside class="left" aria-label={column}>
                 { match *browsing {
-                    Some(ListKind::Experiments) => lazy(LazyView::Experiments, &panel),
-                    Some(ListKind::Exercises) => lazy(LazyView::Exercises, &panel),
+                    Some(list) => list_of(list, &panel),
                     None if *is_editing => html! {
                         <Lazy view={LazyView::Editor(panel.clone(), close_editor)} />
                     },
@@ -189,6 +195,13 @@ pub fn Page(props: &Props) -> Html {
             <nav class="tabs" aria-label="Rooms">{ for tabs.into_iter().flatten().map(tab) }</nav>
             { playback_controls(&panel) }
         </div>
+    }
+}
+
+fn list_of(list: ListKind, panel: &Panel) -> Html {
+    match list {
+        ListKind::Experiments => lazy(LazyView::Experiments, panel),
+        ListKind::Exercises => lazy(LazyView::Exercises, panel),
     }
 }
 

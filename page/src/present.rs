@@ -68,8 +68,8 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
     let (session, panel) = (&run.session, run.panel());
     let page = session.page();
     let is_over = session.cursor == session.trace.last() && !session.playing;
-    // Whether there is a Next button. A story always has one. Free play has none at the last event,
-    // because nothing follows it.
+    // Whether there is a Next button. A story always has one. Other runs have none at the last
+    // event, because nothing follows it.
     let has_next = session.follows() || !is_over;
     use_space(has_next, &run.send);
     use_clicker(session.before_chapter(), &run.send);
@@ -105,10 +105,7 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
     let has_scene = session.storyboard().is_some();
     let class = if has_scene { Some("wide") } else { crowded.then_some("crowded") };
     let text_px = if has_scene { SCENE_TEXT_PX } else { run.text_px };
-    // In free play, the caption of the current event replaces the story text.
-    let is_free = has_scene && session.story.is_some() && session.notes_now().is_empty();
     let title = session.experiment().filter(|_| !session.hides_story()).map(|it| it.title);
-    let title = title.or(is_free.then_some(session.declared.about.title));
     html! {
         <div class={classes!("lecture", class, mechanism_class(session))}
             data-test="lecture" data-view={VIEWS[*view].0}
@@ -116,22 +113,16 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
             <main class="run">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
                 <Stage {text_px} ..run.clone() />
-                if !is_free {
-                    { caption(&panel) }
-                }
+                { caption(&panel) }
                 <Diagram ..run.clone() />
             </main>
             <aside ref={story_area} class="speech" aria-label="Story">
                 if let Some(title) = title {
                     <h2 class="talk-title" data-test="talk-title">{ title }</h2>
-                } else if session.story.is_none() && !session.hides_story() {
+                } else if !session.hides_story() {
                     { progress(&panel, &page) }
                 }
-                if is_free {
-                    <div class="telling">{ caption(&panel) }</div>
-                } else {
-                    { current_part(&panel, &page) }
-                }
+                { current_part(&panel, &page) }
                 <div class="foot">
                     if has_next {
                         { next_button(&panel, "next-stop") }

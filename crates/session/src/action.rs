@@ -74,11 +74,11 @@ pub enum Action {
     ToggleCut,
     /// Show or hide the run from before the last edit, behind the current one.
     Ghost(bool),
-    /// Leave the story and play freely.
+    /// Show the current run without its story.
     Explore,
     /// Return to the story's run, at the point where the user left it.
     BackToStory,
-    /// Leave free play and narrate the current run.
+    /// Narrate the current run again.
     Tell,
     /// Answer the question of the story part with this name.
     Guess(&'static str, Guess),
@@ -114,4 +114,8 @@ pub enum Action {
     Settle,
     /// Open another link of this pattern.
     Open(Box<Link>),
+    /// Move the running clock of free play on to this time.
+    Advance(Time),
+    /// Pause free play at this time, which it has already reached.
+    Seek(Time),
 }

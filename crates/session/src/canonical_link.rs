@@ -48,7 +48,9 @@ pub(super) fn canonical_view(trace: &Trace, mut link: Link) -> Link {
     let is_moment = |text: &str| {
         [END, SETUP].contains(&text) || text.parse::<u32>().is_ok() || split_part(text).is_some()
     };
-    repair(&mut link.at, &is_moment, &event);
+    if trace.live().is_none() {
+        repair(&mut link.at, &is_moment, &event);
+    }
     repair(&mut link.select, &is_target, &target);
     repair(&mut link.with, &is_target, &target);
     repair(&mut link.cut, &|text| Cut::read(trace, text).is_some(), &with_commas);

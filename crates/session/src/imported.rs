@@ -58,6 +58,7 @@ impl Session {
             // A log has no story, so start in free play. `story` holds the link at which the user
             // left the story, so `Some` means free play.
             story: Some(Rc::new(link.clone())),
+            live: None,
             exercise: None,
             refused: None,
             authorship: super::Authorship::Opened,

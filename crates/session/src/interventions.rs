@@ -105,7 +105,7 @@ impl Session {
 
     /// Returns the time that a new intervention would get.
     pub fn act_time(&self) -> Time {
-        self.trace.record(self.cursor).time
+        self.live.map_or(self.trace.record(self.cursor).time, |clock| clock.now)
     }
 
     /// Returns the link with `intervention` appended. The text already includes its time.

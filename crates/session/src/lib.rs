@@ -33,6 +33,7 @@ mod exercise_budget;
 mod exercise_progress;
 mod exercise_setup;
 mod experiments;
+mod free_play;
 mod hint;
 mod interventions;
 pub mod jobs;
@@ -85,6 +86,7 @@ pub use causality::{Agreement, Clocks, Related};
 pub use columns::{Column, Pair};
 pub use crash_points::CrashPoint;
 pub use embed::Embed;
+pub use free_play::LiveClock;
 pub use open::Route;
 pub use playback::SPEEDS;
 pub use rerun::first_difference;
@@ -151,7 +153,9 @@ pub struct Session {
     pub beside: Option<NodeId>,
     /// The cut: a line across the diagram's lanes that selects a global state.
     pub cut: Option<Cut>,
-    /// The link at which the user left the guided story for free play. `None` outside free play.
+    /// The clock of free play. `None` for any other run.
+    pub live: Option<LiveClock>,
+    /// The link at which the user left the guided story to see the run without it.
     pub story: Option<Rc<Link>>,
     /// The exercise that the run belongs to.
     pub exercise: Option<Rc<Exercise>>,
@@ -200,6 +204,7 @@ impl PartialEq for Session {
             && self.compared == other.compared
             && self.beside == other.beside
             && self.cut == other.cut
+            && self.live == other.live
             && self.story == other.story
             && self.refused == other.refused
             && self.link == other.link
@@ -222,8 +227,8 @@ impl Session {
     }
 
     /// Returns a link to this moment of the run, with its digest. It can safely be pasted into
-    /// email and chat.
+    /// email and chat. A live run has no end, and so no digest.
     pub fn share(&self) -> Link {
-        Link { run: Some(digest::for_link(&self.trace)), ..self.address() }
+        Link { run: self.live.is_none().then(|| digest::for_link(&self.trace)), ..self.address() }
     }
 }

@@ -4,7 +4,7 @@
 
 use super::exercise_progress::Authorship;
 use super::pace::Pace;
-use super::{Declarations, Session, canonical_link, experiments, notes};
+use super::{Declarations, LiveClock, Session, canonical_link, experiments, notes};
 use crate::link::{Complaint, Link};
 use crate::page_names::is_page;
 use crate::run::digest;
@@ -46,7 +46,8 @@ impl Session {
         let params = lesson.params();
         let (values, _) = params.resolve(&link.params);
         let mut trace = catalog.run(&link)?;
-        let shared = link.run.as_deref().map(|run| digest::compare(run, &trace));
+        let digest = link.run.as_deref().filter(|_| trace.live().is_none());
+        let shared = digest.map(|run| digest::compare(run, &trace));
         let pace = Pace::of(&trace);
         let commands = lesson.commands(&values);
         let link = canonical_link(&params, &commands, &trace, link);
@@ -76,7 +77,7 @@ impl Session {
             // their outcome is visible at once.
             furthest_seen: if link.acts.is_empty() || is_prepared { 0 } else { trace.last() },
             playing: false,
-            speed: pace.speed(&trace),
+            speed: if trace.live().is_some() { 100 } else { pace.speed(&trace) },
             selected: None,
             hovered: None,
             guesses: SortedMap::new(),
@@ -86,6 +87,7 @@ impl Session {
             compared: None,
             beside: None,
             cut: None,
+            live: trace.live().map(|run| LiveClock::opening(run, &link)),
             story: None,
             exercise,
             refused: None,

@@ -107,7 +107,10 @@ impl Session {
     /// Returns the speed for the run `next`: the user's choice if there is one, or else that run's
     /// default.
     pub(super) fn speed_for(&self, next: &Session) -> u16 {
-        let chosen = self.speed != self.pace.speed(&self.trace);
+        let chosen = match (self.live, next.live) {
+            (None, None) => self.speed != self.pace.speed(&self.trace),
+            (before, after) => before.is_some() && after.is_some(),
+        };
         if chosen { self.speed } else { next.speed }
     }
 

@@ -19,7 +19,8 @@ impl Session {
         self.furthest_seen = self.furthest_seen.max(self.cursor);
         self.link.at = (self.cursor != self.opening()).then(|| self.cursor.to_string());
         self.complaints.retain(|complaint| !complaint.part.starts_with("at="));
-        self
+        let time = self.trace.record(self.cursor).time;
+        self.with_clock(time)
     }
 
     /// Moves past the last event to the story's closing page, with its recap and next steps.

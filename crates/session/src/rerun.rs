@@ -4,6 +4,7 @@
 
 use super::{Action, Authorship, Guess, Session, target_text};
 use crate::link::Link;
+use crate::live;
 use crate::run::Trace;
 use crate::sim::sorted::SortedMap;
 use course::catalog::Catalog;
@@ -18,7 +19,12 @@ impl Session {
         Some(match action {
             Action::SetParam(name, text) => self.with_setting(name, text.as_deref()),
             Action::Switch(line, on) => self.switched(line, *on),
-            Action::AddAct(text) => self.with_intervention(self.intervention(text)),
+            Action::AddAct(text) => match self.live {
+                None => self.with_intervention(self.intervention(text)),
+                Some(clock) if clock.is_rewound() => self.with_live_action(clock, text),
+                // The run is continued, which is quick.
+                Some(_) => return None,
+            },
             Action::SetClock(node, offset_us, rate_ppm) => {
                 self.with_intervention(self.clock_intervention(*node, *offset_us, *rate_ppm))
             }
@@ -32,6 +38,9 @@ impl Session {
             Action::SkipScript => Link { skips: vec!["all".to_string()], ..self.link.clone() },
             Action::Unskip(line) => self.without_skip(*line),
             Action::Reset if self.exercise.is_some() => self.starting_link()?,
+            Action::Reset if self.live.is_some() => {
+                live::opening_link(&self.link.pattern, self.trace.live()?.setup.query)
+            }
             Action::Reset => {
                 let (clocks, embed) = (self.link.clocks.clone(), self.link.embed.clone());
                 Link { clocks, embed, ..Link::of(&self.link.pattern) }
@@ -39,6 +48,7 @@ impl Session {
             Action::BackToStory => match (&self.story, &self.exercise) {
                 (Some(link), _) => (**link).clone(),
                 (None, Some(_)) => self.story_link(),
+                (None, None) if self.live.is_some() => self.story_link(),
                 (None, None) => return None,
             },
             Action::Onward => self.link_after_chapter()?,
@@ -50,7 +60,7 @@ impl Session {
     /// Runs `link`, keeping the current moment and selection.
     pub(super) fn rerun(&self, catalog: &Catalog, link: Link) -> Session {
         let link = Link { run: None, ..link };
-        let select = self.link.select.clone();
+        let (select, keeps_time) = (self.link.select.clone(), link.at.is_some());
         let Some(fresh) = Session::open(catalog, link) else {
             return self.clone();
         };
@@ -60,6 +70,9 @@ impl Session {
         let left_chapter = self.chapter.or(self.left_chapter).filter(|_| fresh.chapter.is_none());
         let authorship = self.authorship_of(&fresh);
         let next = Session { authorship, left_chapter, ..self.carry_over(fresh) };
+        if next.live.is_some() {
+            return if keeps_time { next.with_clock_of(self) } else { next };
+        }
         let differs = next.previous.as_ref().and_then(|(_, differs)| *differs);
         let cursor = match differs {
             Some(first) if self.cursor >= first => {
@@ -114,7 +127,9 @@ impl Session {
             furthest_seen: fresh.furthest_seen.max(known),
             guesses,
             answered,
-            previous: Some((self.trace.clone(), differs)),
+            // Free play has no end, so it is not compared with another run.
+            previous: (self.live.or(fresh.live).is_none()).then(|| (self.trace.clone(), differs)),
+            playing: self.playing && self.live.and(fresh.live).is_some(),
             ghost: self.ghost,
             story: self.story.clone(),
             left_part: self.last_part_link(),
@@ -128,7 +143,8 @@ impl Session {
             let exercise = catalog.exercise(&link).map(Rc::new);
             let is_same = exercise == self.exercise;
             let authorship = if is_same { self.authorship } else { Authorship::Opened };
-            let next = Session { link, exercise, authorship, playing: false, ..self.clone() };
+            let playing = self.playing && self.live.is_some();
+            let next = Session { link, exercise, authorship, playing, ..self.clone() };
             return next.with_view_state();
         }
         let fresh = Session::open(catalog, link);

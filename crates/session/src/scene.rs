@@ -8,7 +8,10 @@ use view::{Sheet, TopologyOptions, stage, svg, topology};
 impl Session {
     /// Returns the scene at this moment, or `None` if the pattern draws none.
     pub fn scene(&self, room: Room) -> Option<Scene> {
-        stage::scene(&self.trace, self.cursor, room, &self.direction())
+        match self.live {
+            Some(clock) => self.trace.live_scene(self.cursor, clock.now, room),
+            None => stage::scene(&self.trace, self.cursor, room, &self.direction()),
+        }
     }
 
     /// Returns the scene at this moment as a standalone SVG file. `css` is the text of

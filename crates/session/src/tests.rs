@@ -1,6 +1,7 @@
 //! Tests of sessions, written as sequences of actions on the quorum pattern.
 
 mod exercises;
+mod free_play;
 mod interaction;
 mod verdicts;
 

@@ -34,11 +34,11 @@ impl Session {
 
     /// Whether the reader is led through the run, by the story or by a teacher's notes in the link.
     fn is_guided(&self) -> bool {
-        let is_in_story = self.story.is_none() && self.exercise.is_none();
+        let is_in_story = self.story.is_none() && self.exercise.is_none() && self.live.is_none();
         is_in_story && self.embed().is_none_or(|part| part == super::Embed::Story)
     }
 
-    /// Whether the user has changed the run since leaving the story for free play.
+    /// Whether the user has changed the run since leaving the story.
     pub fn is_own_run(&self) -> bool {
         let left = self.story.as_ref().filter(|_| self.exercise.is_none());
         left.is_some_and(|left| !left.same_experiment(&self.link))
@@ -101,7 +101,11 @@ impl Session {
 
     /// Returns the last event that the diagram reveals, or `None` for the whole run. A reader who
     /// follows the story sees only as far as they have been, and never past an open question.
+    /// Free play never reveals the future.
     pub fn until(&self) -> Option<u32> {
+        if let Some(clock) = self.live {
+            return Some(self.trace.event_at(clock.present));
+        }
         let seen = if self.has_open_question() { self.cursor } else { self.furthest_seen };
         (self.is_guided() && seen < self.trace.last()).then_some(seen)
     }

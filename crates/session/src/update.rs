@@ -1,6 +1,6 @@
 //! The reducer `Session::update`, which applies an `Action` to a session. Most actions are
 //! delegated to other modules. This file decides what Esc clears first, and whether **Next part**
-//! plays, jumps ahead or ends the story. It also switches between the story and free play.
+//! plays, jumps ahead or ends the story. It also leaves the story and returns to it.
 
 use super::{Action, Session};
 use course::catalog::Catalog;
@@ -12,6 +12,9 @@ impl Session {
     pub fn update(&self, catalog: &Catalog, action: Action) -> Session {
         if self.refused.is_some() && !matches!(action, Action::Hover(_)) {
             return Session { refused: None, ..self.clone() }.update(catalog, action);
+        }
+        if let Some(next) = self.update_live(catalog, &action) {
+            return next;
         }
         // Several story parts can share one event. The first two arms step through them without
         // moving the cursor. `pending_parts` counts those that have not been shown yet.
@@ -94,6 +97,7 @@ impl Session {
                 Some(link) => self.rerun(catalog, link),
                 None => self.clone(),
             },
+            Action::Advance(_) | Action::Seek(_) => self.clone(),
             Action::Settle => Session { previous: None, shared: None, ..self.clone() },
             Action::Open(link) => self.opened(catalog, catalog.normalize(*link)),
         }

@@ -78,7 +78,7 @@ impl Session {
 
     /// Returns the status of `verdict` at the cursor.
     pub fn guarantee_status(&self, verdict: &Verdict) -> GuaranteeStatus {
-        let is_at_end = self.cursor == self.trace.last();
+        let is_at_end = self.cursor == self.trace.last() && self.live.is_none();
         let reached = |event: u32| event <= self.cursor;
         let statements = self.trace.statements();
         let happened =

@@ -37,7 +37,8 @@ impl Session {
             let setup = self.setup();
             self.link.at = (setup != self.cursor).then(|| setup.to_string());
         }
-        if let Some(text) = &self.link.at {
+        self = self.with_opening_clock();
+        if let Some(text) = self.link.at.as_ref().filter(|_| self.live.is_none()) {
             let part = format!("at={text}");
             match text.parse::<u32>() {
                 Ok(at) if at <= last => self.cursor = at,

@@ -13,6 +13,7 @@ use crate::exercise::goals::goals;
 use crate::exercise::list::of_pattern;
 use crate::exercise::solve::Solve;
 use crate::exercise::student_id;
+use crate::free_play;
 use crate::guide_pages::GuidePage;
 use crate::help;
 use crate::lazy::LazyView;
@@ -39,6 +40,7 @@ pub fn render(lazy_view: &LazyView) -> Html {
         LazyView::Log(context) => logs::draw(context),
         LazyView::Worksheet(context, view) => worksheet::draw(context, view),
         LazyView::Ring(notify) => html! { <ring::Loaded notify={notify.clone()} /> },
+        LazyView::FreePlay(props) => free_play::draw(props),
         lazy_view => draw(lazy_view),
     }
 }
@@ -82,7 +84,9 @@ fn render_view(view: &LazyView) -> Html {
         },
         LazyView::Goals(panel) => goals(panel),
         LazyView::SaveLog(log) => html! { <SaveLog ..log.clone() /> },
-        LazyView::Log(_) | LazyView::Worksheet(..) | LazyView::Ring(_) => Html::default(),
+        LazyView::Log(_) | LazyView::Worksheet(..) | LazyView::Ring(_) | LazyView::FreePlay(_) => {
+            Html::default()
+        }
     }
 }
 

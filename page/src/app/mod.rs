@@ -105,6 +105,8 @@ impl Component for App {
             // Ignore actions from the old view while the next link loads, because the address
             // already holds that link.
             Msg::Do(_) if self.loading.is_some() => false,
+            // Free play's clock waits while a changed run is computed.
+            Msg::Do(Action::Advance(_)) if self.pending.is_some() => false,
             Msg::Do(action) => !self.is_ready(ctx, &action) || self.apply(action),
             Msg::NextSlice => self.next_slice(ctx),
             Msg::Computed(link, trace) => self.on_computed(link, *trace),

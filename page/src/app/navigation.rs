@@ -5,7 +5,7 @@
 use crate::app::background_run::derive;
 use crate::app::{App, Msg};
 use crate::browser::hash;
-use crate::chunks::{is_loaded, load_chunk, when_loaded};
+use crate::chunks::{load_chunk, missing_chunk, when_loaded};
 use crate::lazy;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
@@ -31,7 +31,7 @@ pub fn when_ready(on_ready: fn(Catalog)) {
     // loading is done. In that case, start over.
     let finish =
         move |catalog| if hash() == address { on_ready(catalog) } else { when_ready(on_ready) };
-    if is_loaded(&link.pattern) {
+    let Some(chunk) = missing_chunk(&link) else {
         let link = catalog.normalize(link);
         let Some(run) = catalog.get(&link.pattern).map(|lesson| lesson.derive(&link)) else {
             // Pages without a pattern are in `lazy::CHUNK`. Load it before mounting, so that
@@ -42,15 +42,14 @@ pub fn when_ready(on_ready: fn(Catalog)) {
             catalog.keep(&link, trace);
             finish(catalog);
         });
-    }
-    let pattern = link.pattern;
+    };
     // Start over once the pattern has loaded, because the address may have changed meanwhile.
     let notify = move |loaded: bool| {
         if loaded {
             when_ready(on_ready)
         }
     };
-    load_chunk(&pattern, &Closure::once_into_js(notify));
+    load_chunk(&chunk, &Closure::once_into_js(notify));
 }
 
 impl App {
@@ -60,9 +59,17 @@ impl App {
             return false;
         };
         let link = self.catalog.resolve_alias(Link::parse(&text));
+        self.go_to(ctx, link);
+        true
+    }
+
+    /// Shows `link`. Within a pattern, the session carries over.
+    fn go_to(&mut self, ctx: &Context<Self>, link: Link) {
         self.loading = None;
         match &self.route {
-            Route::Lesson(session) if session.link.pattern == link.pattern => {
+            Route::Lesson(session)
+                if session.link.pattern == link.pattern && missing_chunk(&link).is_none() =>
+            {
                 let open = Action::Open(Box::new(self.catalog.normalize(link)));
                 if self.is_ready(ctx, &open) {
                     self.apply(open);
@@ -70,7 +77,6 @@ impl App {
             }
             _ => self.open(ctx, link),
         }
-        true
     }
 
     /// Shows `link`, after loading its pattern if necessary.
@@ -78,7 +84,7 @@ impl App {
         (self.pending, self.loading) = (None, None);
         let link = self.catalog.resolve_alias(link);
         let scope = ctx.link().clone();
-        if is_loaded(&link.pattern) {
+        let Some(chunk) = missing_chunk(&link) else {
             let link = self.catalog.normalize(link);
             let Some(lesson) = self.catalog.get(&link.pattern) else {
                 self.route = Route::open(&self.catalog, link);
@@ -89,17 +95,17 @@ impl App {
             return derive(run, move |trace| {
                 scope.send_message(Msg::Computed(computed, trace.into()))
             });
-        }
+        };
         let pattern = link.pattern.clone();
         let notify = move |loaded: bool| scope.send_message(Msg::Loaded(pattern, loaded));
-        load_chunk(&link.pattern, &Closure::once_into_js(notify));
+        load_chunk(&chunk, &Closure::once_into_js(notify));
         self.loading = Some(Loading { link, has_failed: false });
     }
 
     /// Continues after a pattern has loaded or failed, unless the user has navigated elsewhere.
     pub(super) fn on_loaded(&mut self, ctx: &Context<App>, pattern: &str, loaded: bool) -> bool {
         match self.loading.take_if(|loading| loading.link.pattern == pattern) {
-            Some(Loading { link, .. }) if loaded => self.open(ctx, link),
+            Some(Loading { link, .. }) if loaded => self.go_to(ctx, link),
             Some(Loading { link, .. }) => self.loading = Some(Loading { link, has_failed: true }),
             None => return false,
         }

@@ -22,6 +22,8 @@ pub fn Interventions(panel: &Panel) -> Html {
     sort_by_key(&mut interventions, |planned| {
         (planned.skipped, planned.time.is_none(), planned.time, planned.event)
     });
+    let is_scripted = (interventions.iter())
+        .any(|planned| matches!(planned.source, Source::Script(_)) && !planned.skipped);
     let row = |planned: &PlannedIntervention| match planned.source {
         Source::Link(index) if *edited == Some(index) => html! {
             <Editor key={format!("edit-{index}")} panel={panel.clone()} {index}
@@ -37,6 +39,11 @@ pub fn Interventions(panel: &Panel) -> Html {
             <ul class="acts" data-test="acts">
                 { for interventions.into_iter().map(row) }
             </ul>
+            if is_scripted && session.exercise.is_none() {
+                <button class="button small" data-test="skip-script"
+                    onclick={panel.on(Action::SkipScript)}>
+                    { "Leave out the story's requests and faults" }</button>
+            }
         </>
     }
 }

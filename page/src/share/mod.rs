@@ -167,11 +167,14 @@ fn menu(state: &UseStateHandle<Option<DialogState>>, open_editor: Callback<Mouse
             { field("share-embed", "embed-code", CopyKind::Embed, open) }
             { embed_selector(state, open) }
             { row(state, open, "", EMBED) }
-            <h3>{ "For a course" }</h3>
-            <div class="row">
-                <button class="button small" data-test="prepare" onclick={open_editor}>
-                    { prepare_label }</button>
-            </div>
+            // Notes and exercises need a finished run.
+            if open.session.live.is_none() {
+                <h3>{ "For a course" }</h3>
+                <div class="row">
+                    <button class="button small" data-test="prepare" onclick={open_editor}>
+                        { prepare_label }</button>
+                </div>
+            }
             <h3>{ "Save" }</h3>
             { for rows }
             <Film session={open.session.clone()} />

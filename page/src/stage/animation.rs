@@ -2,10 +2,10 @@
 //! reverse on a step back, and is skipped if the user prefers reduced motion. Its duration is in
 //! `scene.rs`, and its easing in `crates/view/src/stage/motion.rs`.
 
-use super::scene_patch::{Group, Handle, sync};
+use super::scene_patch::{Handle, Layers};
 use crate::browser::window;
 use crate::widgets::player::reduced_motion;
-use patternscope::draw::{Capsule, Item, Scene};
+use patternscope::draw::Scene;
 use patternscope::view::stage::frame;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -40,9 +40,7 @@ pub struct Animation {
     /// The id of the pending animation frame.
     request: Option<i32>,
     root: NodeRef,
-    /// The three layers, back to front: backdrops and message trails, other items, and messages.
-    /// Each is a `<g>` element with the groups that are currently drawn in it.
-    layers: [(NodeRef, Vec<Group>); 3],
+    layers: Layers,
 }
 
 impl Component for Animation {
@@ -100,8 +98,7 @@ impl Component for Animation {
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
-        let layers = self.layers.iter().map(|(layer, _)| html! { <g ref={layer.clone()} /> });
-        html! { <g ref={self.root.clone()}>{ for layers }</g> }
+        html! { <g ref={self.root.clone()}>{ self.layers.view() }</g> }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
@@ -118,18 +115,7 @@ impl Component for Animation {
 impl Animation {
     /// Updates the DOM to match the current frame.
     fn draw(&mut self, ctx: &Context<Self>) {
-        let scene = &self.shown;
-        let trails: Vec<Item> = scene.visible_capsules().map(Capsule::trail).collect();
-        let messages: Vec<Item> = scene.visible_capsules().map(Capsule::item).collect();
-        let (mut backdrops, foreground): (Vec<&Item>, Vec<&Item>) =
-            scene.items.iter().partition(|item| item.is_backdrop);
-        backdrops.extend(&trails);
-        let items = [backdrops, foreground, messages.iter().collect()];
-        for ((layer, groups), items) in self.layers.iter_mut().zip(items) {
-            if let Some(layer) = layer.cast::<Element>() {
-                sync(&layer, groups, &items, &ctx.props().handles);
-            }
-        }
+        self.layers.draw(&self.shown, &ctx.props().handles);
     }
 
     fn finish(&mut self, ctx: &Context<Self>) {

@@ -5,7 +5,7 @@
 //! Clicks go to `mod.rs`, and drags to `partition_gesture.rs`.
 
 use super::animation::Animation;
-use super::scene_patch::Handle;
+use super::scene_patch::{Handle, Handled};
 use crate::widgets::gesture::{Gestures, Phase, use_handlers};
 use patternscope::draw::text::MIN_SIZE;
 use patternscope::draw::{Capsule, Point, Progress, Rect, Scene};
@@ -85,7 +85,8 @@ pub fn SceneView(Props { session, fitted, gestures }: &Props) -> Html {
     }
 }
 
-fn handles(session: &Session, scene: &Scene) -> Rc<[Handle]> {
+/// Returns the classes and tooltips of the nodes and messages in `scene`.
+pub fn handles(session: &Session, scene: &Scene) -> Rc<[Handle]> {
     let (trace, cursor) = (&session.trace, session.cursor);
     let handle = |target: Target, kind: &str, label: String| {
         let mark = match session.emphasis(target) {
@@ -93,7 +94,7 @@ fn handles(session: &Session, scene: &Scene) -> Rc<[Handle]> {
             Some(Emphasis::Hovered) => " hovered",
             None => "",
         };
-        Handle { target, class: format!("{kind}{mark}"), label }
+        Handle { of: Handled::Target(target), class: format!("{kind}{mark}"), label }
     };
     let states = trace.stage().glances(cursor).into_iter().zip(trace.stage().statuses(cursor));
     let nodes = (0..).map(NodeId).zip(states).map(|(node, (card, status))| {

@@ -7,17 +7,27 @@
 
 use crate::widgets::dom;
 use crate::widgets::gesture::encode_target;
-use patternscope::draw::{Item, Rect, Shape, Subject};
+use patternscope::draw::{Capsule, Item, Rect, Scene, Shape, Subject};
 use patternscope::view::stage::{element, opacity_attribute};
 use patternscope::view::{Target, number};
 use web_sys::Element;
+use yew::{Html, NodeRef, html};
 
 type Attributes = Vec<(&'static str, String)>;
 
-/// The CSS classes and the tooltip of a node or message that the user can select.
+/// The item that a handle belongs to.
+#[derive(Clone, PartialEq)]
+pub enum Handled {
+    /// A node or a message, which a click selects.
+    Target(Target),
+    /// The item with this key, on which a click acts. It takes precedence.
+    Key(String),
+}
+
+/// The CSS classes and the tooltip of an item that the user can click.
 #[derive(Clone, PartialEq)]
 pub struct Handle {
-    pub target: Target,
+    pub of: Handled,
     /// Its CSS classes: its kind, its status, and whether it is selected or pointed at.
     pub class: String,
     /// Its tooltip, which is also its name for a screen reader.
@@ -56,7 +66,7 @@ impl Tag {
 
 /// The `<g>` element of an item. It contains, in this order: a tooltip and a halo if the item has a
 /// `Handle`, the item's shapes, and the groups of its children.
-pub struct Group {
+struct Group {
     tag: Tag,
     key: String,
     /// The subject, opacity and handle that were last written to the `<g>`, if any.
@@ -67,8 +77,35 @@ pub struct Group {
     children: Vec<Group>,
 }
 
+/// The three layers of a scene, back to front: backdrops and message trails, other items, and
+/// messages. Each is a `<g>` element with the groups that are currently drawn in it.
+#[derive(Default)]
+pub struct Layers([(NodeRef, Vec<Group>); 3]);
+
+impl Layers {
+    /// The empty layers, which `draw` fills.
+    pub fn view(&self) -> Html {
+        self.0.iter().map(|(layer, _)| html! { <g ref={layer.clone()} /> }).collect()
+    }
+
+    /// Updates the DOM to match `scene`.
+    pub fn draw(&mut self, scene: &Scene, handles: &[Handle]) {
+        let trails: Vec<Item> = scene.visible_capsules().map(Capsule::trail).collect();
+        let messages: Vec<Item> = scene.visible_capsules().map(Capsule::item).collect();
+        let (mut backdrops, foreground): (Vec<&Item>, Vec<&Item>) =
+            scene.items.iter().partition(|item| item.is_backdrop);
+        backdrops.extend(&trails);
+        let items = [backdrops, foreground, messages.iter().collect()];
+        for ((layer, groups), items) in self.0.iter_mut().zip(items) {
+            if let Some(layer) = layer.cast::<Element>() {
+                sync(&layer, groups, &items, handles);
+            }
+        }
+    }
+}
+
 /// Updates the DOM elements in `groups`, which are the last children of `parent`, to match `items`.
-pub fn sync(parent: &Element, groups: &mut Vec<Group>, items: &[&Item], handles: &[Handle]) {
+fn sync(parent: &Element, groups: &mut Vec<Group>, items: &[&Item], handles: &[Handle]) {
     // Remove stale groups first, so that the remaining elements do not have to be moved. Moving an
     // element would take the keyboard focus from it.
     let mut at_same_index = items.iter();
@@ -106,7 +143,10 @@ impl Group {
             Some(Subject::Message(id)) => Some(Target::Letter(id)),
             Some(Subject::PartOf(_)) | None => None,
         };
-        let handle = target.and_then(|target| handles.iter().find(|it| it.target == target));
+        let by_key = |it: &&Handle| matches!(&it.of, Handled::Key(key) if *key == item.key);
+        let by_target =
+            || handles.iter().find(|it| Some(&it.of) == target.map(Handled::Target).as_ref());
+        let handle = handles.iter().find(by_key).or_else(by_target);
         let old =
             self.written.as_ref().map(|(subject, opacity, it)| (*subject, *opacity, it.as_ref()));
         if old != Some((item.subject, item.opacity, handle)) {
@@ -173,7 +213,8 @@ fn group_attributes(item: &Item, handle: Option<&Handle>) -> Attributes {
         Subject::Node(node) | Subject::PartOf(node) => encode_target(Target::Node(node)),
         Subject::Message(id) => encode_target(Target::Letter(id)),
     });
-    let is_button = matches!(item.subject, Some(Subject::Node(_)));
+    let acts = handle.is_some_and(|handle| matches!(handle.of, Handled::Key(_)));
+    let is_button = acts || matches!(item.subject, Some(Subject::Node(_)));
     let all = [
         ("class", handle.map(|handle| handle.class.clone())),
         ("data-key", Some(item.key.clone())),

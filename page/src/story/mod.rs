@@ -1,4 +1,4 @@
-//! The story column, whose sections differ between the story, free play and an exercise. It scrolls
+//! The story column, whose sections differ between the story and an exercise. It scrolls
 //! to each new part, answer, note or notice. The Back and Next buttons are in `step_buttons.rs`.
 
 pub mod about;
@@ -6,9 +6,8 @@ mod chapters;
 pub mod closing;
 mod current_part;
 pub mod experiments;
-mod free_play;
 mod notes;
-mod notices;
+pub mod notices;
 mod paragraph;
 mod progress_bar;
 pub mod question;
@@ -21,7 +20,6 @@ use crate::panel::{Memo, Panel};
 use crate::practice::back_link;
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::scroll::scroll_into_view;
-use free_play::free_play;
 use step_buttons::step_buttons;
 use yew::prelude::*;
 
@@ -35,7 +33,7 @@ pub use try_it_yourself::end;
 /// text.
 const PROGRESS_HEIGHT: f64 = 64.0;
 
-/// The story column. In free play it offers a way back to the story.
+/// The story column.
 #[component]
 pub fn Column(panel: &Panel) -> Html {
     let session = use_deferred(&panel.session, Region::Story);
@@ -76,10 +74,7 @@ fn Story(panel: &Panel) -> Html {
                     <Memo panel={panel.clone()}
                         view={experiments::current_experiment as fn(&Panel) -> Html} />
                 }
-                if session.story.is_some() {
-                    { free_play(panel, &page) }
-                    { notes(panel) }
-                } else if session.exercise.is_some() {
+                if session.exercise.is_some() {
                     { announcement(panel) }
                     { notes(panel) }
                     { lazy(LazyView::Solve, panel) }
@@ -94,7 +89,7 @@ fn Story(panel: &Panel) -> Html {
                     }
                 }
             </div>
-            if session.story.is_none() && session.exercise.is_none() {
+            if session.exercise.is_none() {
                 { step_buttons(panel) }
             }
         </>

@@ -118,7 +118,7 @@ fn divergence(panel: &Panel) -> Option<Html> {
 /// A notice that says why the run ended, unless it simply ran to completion.
 fn end_reason(panel: &Panel) -> Option<Html> {
     let session = &panel.session;
-    if session.cursor < session.trace.last() {
+    if session.cursor < session.trace.last() || session.live.is_some() {
         return None;
     }
     let why = match session.trace.end {

@@ -274,7 +274,7 @@ fn closest_attribute(event: &web_sys::Event, name: &str) -> Option<String> {
     element.get_attribute(name)
 }
 
-fn read_target(event: &web_sys::Event) -> Option<Target> {
+pub fn read_target(event: &web_sys::Event) -> Option<Target> {
     let text = closest_attribute(event, "data-target")?;
     let (kind, number) = text.split_at_checked(1)?;
     let number: u32 = number.parse().ok()?;

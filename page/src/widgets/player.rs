@@ -163,7 +163,9 @@ impl Player {
         let here_us = trace.record(cursor).time.0 as f64;
         let is_same_event = previous_cursor == Some(cursor);
         state.last_position = Some((trace.clone(), cursor));
-        if session.playing && cursor < trace.last() {
+        // Free play has its own clock, except in an embedded run.
+        let is_playing = session.playing && (session.live.is_none() || session.embedded());
+        if is_playing && cursor < trace.last() {
             if is_same_event && state.tween.as_ref().is_some_and(|tween| tween.is_playback) {
                 return;
             }

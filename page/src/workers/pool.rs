@@ -102,9 +102,14 @@ impl Pool {
             None => {
                 // Load the job's code from a timeout, to avoid borrowing the pool twice.
                 // `when_loaded` calls back at once if the code is already loaded.
-                let checks = format!("{}-checks", task.request.pattern());
+                let pattern = task.request.pattern();
+                let (checks, live) = (format!("{pattern}-checks"), format!("{pattern}-live"));
                 let load = move || {
-                    when_loaded(&checks, move |loaded| start_on_main_thread(number, loaded))
+                    when_loaded(&checks, move |has_checks| {
+                        when_loaded(&live, move |has_live| {
+                            start_on_main_thread(number, has_checks && has_live);
+                        });
+                    });
                 };
                 Timeout::new(0, load).forget();
             }

@@ -27,9 +27,9 @@ mod route;
 mod storage;
 mod student;
 
+use crate::browser::adopt_styles;
 use crate::context::AppContext;
 use crate::lazy::{Lazy, LazyView};
-use js_sys::{Array, Reflect};
 use patternscope::link::Link;
 use patternscope::session::Session;
 use patternscope::split_point;
@@ -37,7 +37,6 @@ use patternscope::worksheet::NAME;
 use route::Route;
 use std::rc::Rc;
 use std::sync::Once;
-use web_sys::CssStyleSheet;
 use yew::prelude::*;
 
 /// A view in this chunk.
@@ -53,24 +52,12 @@ split_point!("worksheet", pub fn draw(context: &AppContext, view: &View) -> Html
 
 fn render_view(context: &AppContext, view: &View) -> Html {
     static STYLES: Once = Once::new();
-    STYLES.call_once(adopt_styles);
+    STYLES.call_once(|| adopt_styles(include_str!("style.css")));
     match view {
         View::Page(link) => html! { <Route context={context.clone()} link={link.clone()} /> },
         View::Bar(session) => {
             html! { <bar::Bar context={context.clone()} session={session.clone()} /> }
         }
-    }
-}
-
-/// Adds this chunk's styles to the document as a constructed style sheet. A linked CSS file would
-/// be downloaded on every first visit, and the content security policy forbids a `<style>` element.
-fn adopt_styles() {
-    let (Ok(sheet), Some(document)) = (CssStyleSheet::new(), crate::browser::window().document())
-    else {
-        return;
-    };
-    if sheet.replace_sync(include_str!("style.css")).is_ok() {
-        let _ = Reflect::set(&document, &"adoptedStyleSheets".into(), &Array::of1(&sheet));
     }
 }
 

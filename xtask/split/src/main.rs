@@ -10,6 +10,7 @@
 //! search.wasm         background computations, and code that is shared outside the patterns
 //! <name>.wasm         the remaining code that this split point needs
 //! <name>_checks.wasm  code that only a pattern's model checks need; loaded after <name>.wasm
+//! <name>_live.wasm    code that only a pattern's free play needs; loaded after <name>.wasm
 //! ```
 //!
 //! src/split.rs declares each split point as an import and an export, under names that
@@ -114,10 +115,12 @@ fn target_modules<'n>(users: &[&'n str], patterns: &[&str], is_constant: bool) -
     if modules.len() == patterns.len() {
         return vec![COMMON];
     }
-    // A pattern's model checks are loaded after the pattern itself. So they need no copy of a piece
-    // that is already in the pattern's module.
-    let is_covered =
-        |user: &&str| user.strip_suffix(CHECKS).is_some_and(|it| modules.contains(&it));
+    // A pattern's model checks and its free play are loaded after the pattern itself. So they need
+    // no copy of a piece that is already in the pattern's module.
+    let is_covered = |user: &&str| {
+        let pattern = user.strip_suffix(CHECKS).or(user.strip_suffix(LIVE));
+        pattern.is_some_and(|it| modules.contains(&it))
+    };
     if !others.iter().all(is_covered) {
         modules.push(SEARCH);
     }
@@ -129,6 +132,8 @@ const COMMON: &str = "common";
 
 /// The name suffix of split points that lead to model checks.
 const CHECKS: &str = "_checks";
+/// The name suffix of split points that lead to free play.
+const LIVE: &str = "_live";
 /// The split point for background computations. Its module also holds the code shared outside the
 /// patterns.
 const SEARCH: &str = "search";
@@ -140,6 +145,7 @@ mod tests {
         for (users, is_constant, modules) in [
             (["later", "your_log"], true, "search"),
             (["lease_checks", "lease"], false, "lease"),
+            (["lease_live", "lease"], false, "lease"),
             (["lease_checks", "quorum_checks"], true, "search"),
             (["search", "quorum_checks"], true, "search"),
             (["lease", "quorum"], true, "common"),

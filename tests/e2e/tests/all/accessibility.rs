@@ -5,7 +5,7 @@ use e2e::{ColorScheme, Key, Page};
 use crate::panels;
 
 /// The page states to check.
-const STATES: [(&str, &str); 7] = [
+const STATES: [(&str, &str); 8] = [
     ("home", "#/"),
     ("the start", "#/quorum"),
     ("a question", "#/quorum?at=12"),
@@ -13,6 +13,7 @@ const STATES: [(&str, &str); 7] = [
     ("a node selected", "#/quorum?at=14&select=B"),
     ("a message selected", "#/quorum?at=14&select=A-B.1"),
     ("a wish that cannot be", "#/quorum?n=77&flavour=mint&at=40"),
+    ("free play", "#/raft?workload=idle&live=on&do=400ms.traffic.on~900ms.crash.@leader&at=1s"),
 ];
 const PANELS: [&str; 4] = ["settings", "guarantees", "inspect", "measure"];
 const TABS: [&str; 4] = ["story", "code", "diagram", "more"];

@@ -90,6 +90,15 @@ fn a_pattern_is_loaded_when_it_is_opened() {
 }
 
 #[test]
+fn free_play_is_loaded_when_it_is_opened() {
+    let site = Site::start("free-play");
+    site.visit("#/quorum");
+    site.page.click("[data-test=free-play]");
+    site.page.wait_for("[data-test=press-write]");
+    assert_eq!(site.loaded(), "common free-play quorum quorum-live");
+}
+
+#[test]
 fn a_failed_pattern_load_is_reported_and_retried() {
     let site = Site::start("lost");
     let chunk = site.chunk_path("lease");

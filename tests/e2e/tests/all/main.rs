@@ -14,6 +14,7 @@ mod devices;
 mod scene_modes;
 mod exercises;
 mod film;
+mod free_play;
 mod rendering;
 mod first_paint;
 mod grading;

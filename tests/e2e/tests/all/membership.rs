@@ -32,13 +32,12 @@ fn a_small_stage_says_in_full_that_a_node_is_removed() {
 
 /// With a standby node, the story's script would add that node and remove another one.
 #[test]
-fn free_play_can_do_without_the_script() {
+fn a_run_can_do_without_the_script() {
     let page = Page::open("#/raft?standby=1&do=900ms.add.C.E");
-    page.click("[data-test=free-play]");
+    crate::panels::open(&page, "settings");
     page.click("[data-test=skip-script]");
     page.wait_gone("[data-test=skip-script]");
     page.wait_until("its link", "/add.C.E.*skip=all/.test(location.hash)");
-    page.wait_for("[data-test=free]");
     page.assert_no_console_errors();
 }
 

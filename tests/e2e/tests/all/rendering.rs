@@ -5,7 +5,7 @@ use e2e::Page;
 
 use crate::PLAYING;
 
-const BUSY: &str = "#/quorum?workload=busy&clients=5";
+const BUSY: &str = "#/quorum?workload=busy&clients=5&note=no-story";
 
 /// Moves the scrubber to an event.
 fn jump(page: &Page, event: u32) {
@@ -19,8 +19,6 @@ fn jump(page: &Page, event: u32) {
 }
 
 fn play_freely(page: &Page) {
-    page.click("[data-test=free-play]");
-    page.wait_for("[data-test=free]");
     page.click("[data-test=play]");
     page.wait_until("playback", PLAYING);
 }
@@ -66,8 +64,6 @@ fn every_region_follows_while_the_run_plays() {
 #[test]
 fn an_event_touches_only_its_own_shapes_in_a_large_diagram() {
     let page = Page::open_animated(BUSY);
-    page.click("[data-test=free-play]");
-    page.wait_for("[data-test=free]");
     page.press('0');
     jump(&page, 40);
     let elements = page.count("[data-test=diagram] .drawing *");

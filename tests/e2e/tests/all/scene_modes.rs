@@ -85,6 +85,7 @@ fn the_measure_panel_replaces_the_scene_and_a_proof_names_its_settings() {
 fn a_role_of_the_whole_algorithm_is_one_click_away() {
     let page = Page::open_sized("#/two-phase-commit", 1366, 650);
     page.click("[data-test=free-play]");
+    page.click("[data-test=free] [data-test=tab-code]");
     page.click("[data-test=role]:last-child");
     page.wait_until(
         "the last role at the top of the listing",

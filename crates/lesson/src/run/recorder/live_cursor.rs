@@ -151,7 +151,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                 let listed = self.recorder.builder.interventions.len() as u32;
                 match self.carry_out(Source::Learner, Some(listed), text.unwrap_or_default()) {
                     Ok(text) => {
-                        drop(self.recorder.builder.add_intervention(source, text, Some(time)))
+                        self.recorder.builder.add_intervention(source, text, Some(time));
                     }
                     Err(why) => self.recorder.builder.add_invalid(source, &whole, why),
                 }

@@ -1,0 +1,99 @@
+//! Tests of the clock of free play: acting, rewinding, changing a setting and reopening a link.
+
+use crate::link::Link;
+use crate::patterns::catalog;
+use crate::{Action, Session, Time};
+
+fn open(pattern: &str) -> Session {
+    let catalog = catalog();
+    let link = catalog.get(pattern).expect("a known pattern").free_play();
+    apply(&Session::open(&catalog, link).expect("a session"), [Action::TogglePlay])
+}
+
+fn apply(session: &Session, actions: impl IntoIterator<Item = Action>) -> Session {
+    let catalog = catalog();
+    actions.into_iter().fold(session.clone(), |session, action| session.update(&catalog, action))
+}
+
+fn until(ms: u64) -> Action {
+    Action::Advance(Time(ms * 1_000))
+}
+
+fn act(text: &str) -> Action {
+    Action::AddAct(text.to_string())
+}
+
+fn now_ms(session: &Session) -> u64 {
+    session.live.expect("a clock").now.0 / 1_000
+}
+
+#[test]
+fn the_clock_goes_on_when_nothing_happens() {
+    let session = apply(&open("quorum"), [until(60_000)]);
+    assert_eq!((now_ms(&session), session.cursor, session.playing), (60_000, 0, true));
+}
+
+#[test]
+fn an_action_happens_now_and_the_clock_keeps_running() {
+    let session = apply(&open("raft"), [until(980), act("crash.@leader")]);
+    assert_eq!(session.link.acts, ["980ms.crash.@leader"]);
+    assert_eq!((now_ms(&session), session.playing), (980, true));
+    assert_eq!(session.trace.record(session.cursor).text, "Node C crashes.");
+}
+
+#[test]
+fn a_continued_run_equals_the_run_of_its_link() {
+    let played = apply(
+        &open("raft"),
+        [until(400), act("traffic.on"), act("chaos.on"), until(900), act("crash.@leader")],
+    );
+    let played = apply(&played, (10..40).map(|step| until(step * 100)));
+    let opened = Session::open(&catalog(), Link::parse(&played.share().to_string())).unwrap();
+    assert_eq!(opened.complaints().count(), 0);
+    assert_eq!((opened.live, opened.cursor), (played.live, played.cursor));
+    let chain = |session: &Session| session.trace.record(session.cursor).chain;
+    assert_eq!(chain(&opened), chain(&played));
+}
+
+#[test]
+fn acting_after_a_rewind_discards_the_later_actions() {
+    let played = apply(&open("raft"), [until(500), act("crash.A"), until(900), act("crash.B")]);
+    let rewound = apply(&played, [until(2_000), Action::Seek(Time(700_000))]);
+    assert!(rewound.live.unwrap().is_rewound() && !rewound.playing);
+    assert_eq!(now_ms(&apply(&rewound, [Action::End])), 2_000);
+    let acted = apply(&rewound, [act("pause.D")]);
+    assert_eq!(acted.link.acts, ["500ms.crash.A", "700ms.pause.D"]);
+    assert!(!acted.live.unwrap().is_rewound());
+}
+
+#[test]
+fn a_changed_setting_keeps_the_time_and_the_actions() {
+    let played = apply(&open("quorum"), [until(100), act("traffic.on"), until(1_000)]);
+    let changed = apply(&played, [Action::SetParam("w", Some("1".to_string()))]);
+    assert_eq!((changed.live, changed.playing), (played.live, true));
+    assert_eq!(changed.link.acts, played.link.acts);
+    assert_ne!(changed.trace.digest(), played.trace.digest());
+}
+
+#[test]
+fn the_clock_stops_at_the_event_limit() {
+    let link = Link::parse("raft?workload=idle&heartbeat=10ms&live=on&at=3600s");
+    let session = apply(&Session::open(&catalog(), link).unwrap(), [Action::TogglePlay]);
+    assert!(session.is_full() && !session.playing && now_ms(&session) < 3_600_000);
+}
+
+#[test]
+fn bad_parts_of_a_live_link_get_complaints() {
+    let link = Link::parse("quorum?live=on&do=soon.crash.A~5ms.crash.Z~6ms.traffic.up&at=soon");
+    let session = Session::open(&catalog(), link.clone()).unwrap();
+    assert_eq!(session.complaints().count(), 4);
+    assert_eq!(session.link.acts, link.acts);
+}
+
+#[test]
+fn the_way_back_leads_to_the_part_of_the_story_that_was_left() {
+    let story = Session::open(&catalog(), Link::parse("quorum?at=19")).unwrap();
+    let live = apply(&story, [Action::Open(Box::new(open("quorum").link))]);
+    let back = apply(&live, [Action::TogglePlay, until(50), act("crash.A"), Action::BackToStory]);
+    assert_eq!((&back.link, back.live, back.playing), (&story.link, None, false));
+}

@@ -1,0 +1,50 @@
+//! The buttons under the scene, and the switches for Traffic and Chaos.
+
+use super::icons::{glyph, tone};
+use crate::panel::Panel;
+use patternscope::live::Button;
+use patternscope::session::Action;
+use yew::prelude::*;
+
+/// The action bar.
+pub fn action_bar(panel: &Panel) -> Html {
+    let session = &panel.session;
+    let Some(run) = session.trace.live() else { return html! {} };
+    let [traffic, chaos] = run.journal.switches_at(session.act_time());
+    let buttons = session.trace.live_buttons(session.cursor);
+    let class = classes!("live-bar", (buttons.len() > 4).then_some("five"));
+    html! {
+        <div {class} role="group" aria-label="Actions" data-test="actions">
+            { for buttons.into_iter().map(|it| button(panel, it)) }
+            <div class="live-switches">
+                if run.setup.traffic.is_some() {
+                    { switch(panel, ("traffic", "Traffic"), traffic) }
+                }
+                { switch(panel, ("chaos", "Chaos"), chaos) }
+            </div>
+        </div>
+    }
+}
+
+/// A button without a target keeps the keyboard focus, so it is not `disabled`.
+fn button(panel: &Panel, Button { id, label, detail, style, action }: Button) -> Html {
+    let action = action.filter(|_| !panel.session.is_full());
+    html! {
+        <button class={classes!("live-action", tone(style))} data-test={format!("press-{id}")}
+            aria-disabled={action.is_none().to_string()}
+            onclick={action.map(|text| panel.on(Action::AddAct(text)))}>
+            { glyph(style) }<span><b>{ label }</b><small>{ detail }</small></span>
+        </button>
+    }
+}
+
+fn switch(panel: &Panel, (id, label): (&'static str, &'static str), is_on: bool) -> Html {
+    let action = Action::AddAct(format!("{id}.{}", if is_on { "off" } else { "on" }));
+    html! {
+        <label>
+            <input type="checkbox" role="switch" class="switch" data-test={id} checked={is_on}
+                disabled={panel.session.is_full()} onclick={panel.on(action)} />
+            { label }
+        </label>
+    }
+}

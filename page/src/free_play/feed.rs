@@ -1,0 +1,135 @@
+//! The tab "What happened": the tasks of **Try this**, and the feed with its newest entry on top.
+//! A screen reader is told only the outcomes of the learner's latest action.
+
+use super::icons::{glyph, tone};
+use crate::browser::href;
+use crate::panel::Panel;
+use crate::story::notices::notices;
+use crate::text::prose;
+use crate::widgets::icon::icon;
+use patternscope::live::{FeedItem, LiveRun, Outcome, duration};
+use patternscope::session::{Action, Session, Span, Time};
+use yew::prelude::*;
+
+/// Maximum number of entries in the feed.
+const ENTRIES_MAX: usize = 30;
+const HINT: &str =
+    "Press a button under the scene, or click anything in it. What you do appears here.";
+
+/// The tasks and the feed.
+pub fn feed(panel: &Panel) -> Html {
+    let session = &panel.session;
+    let Some(run) = session.trace.live() else { return html! {} };
+    let (items, now) = (items(session, ENTRIES_MAX), session.act_time());
+    let own = items.iter().find(|item| item.title.starts_with("You "));
+    let announced = own.and_then(|item| {
+        let told = item.outcomes.iter().filter_map(|outcome| match outcome {
+            Outcome::Told(text) => Some(text),
+            Outcome::Pending(..) => None,
+        });
+        [&item.title].into_iter().chain(told).next_back().cloned()
+    });
+    let is_fresh = items.len() <= 1;
+    let entry = |item: FeedItem| {
+        // Only a running time needs the clock, so the other entries are not rendered again.
+        let is_pending = item.outcomes.iter().any(|it| matches!(it, Outcome::Pending(..)));
+        let (key, now) = (item.id, if is_pending { now } else { item.time });
+        html! { <Entry {key} {item} {now} send={panel.send.clone()} /> }
+    };
+    html! {
+        <div class="live-room" data-test="story">
+            { notices(panel) }
+            if session.is_full() {
+                <p class="notice info" role="status" data-test="full">
+                    <span>{ "This run has reached the lab's limit, so its clock has stopped. " }
+                        <a href={href(&session.start_over())}>{ "Start over" }</a></span>
+                </p>
+            }
+            { tasks(run, session.cursor) }
+            <ol class="live-feed" data-test="feed">{ for items.into_iter().map(entry) }</ol>
+            if is_fresh {
+                <p class="live-hint">{ HINT }</p>
+            }
+            <p class="hidden" role="status">{ announced.as_deref() }</p>
+        </div>
+    }
+}
+
+/// The feed's newest entry as a heading.
+pub fn headline(session: &Session) -> Html {
+    let Some(item) = items(session, 1).pop() else { return html! {} };
+    html! {
+        <div class="live-headline">
+            <h1>{ &*item.title }</h1>
+            { for item.outcomes.last().map(|it| outcome(it, session.act_time())) }
+        </div>
+    }
+}
+
+fn items(session: &Session, most: usize) -> Vec<FeedItem> {
+    let feed = |run: &LiveRun| run.journal.feed_at(session.cursor, session.act_time(), most);
+    session.trace.live().map_or_else(Vec::new, feed)
+}
+
+fn tasks(run: &LiveRun, event: u32) -> Html {
+    let done = run.journal.tasks_at(event);
+    if done.is_empty() {
+        return html! {};
+    }
+    let count = format!("{} of {}", done.iter().filter(|it| **it).count(), done.len());
+    let task = |(title, is_done): (&&'static str, &bool)| {
+        html! {
+            <li class={is_done.then_some("done")}>
+                <i>if *is_done { { icon("check") }<span class="hidden">{ "Done:" }</span> }</i>
+                { *title }
+            </li>
+        }
+    };
+    html! {
+        <section class="live-tasks" data-test="tasks">
+            <h2>{ "Try this" }<span>{ count }</span></h2>
+            <ul>{ for run.setup.tasks.iter().zip(&done).map(task) }</ul>
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct EntryProps {
+    item: FeedItem,
+    now: Time,
+    send: Callback<Action>,
+}
+
+/// An entry of the feed. A click rewinds to it.
+#[component]
+fn Entry(EntryProps { item, now, send }: &EntryProps) -> Html {
+    let time = item.time;
+    let earlier = match item.earlier {
+        0 => None,
+        1 => Some("This happened once before.".to_string()),
+        times => Some(format!("This happened {times} times before.")),
+    };
+    html! {
+        <li class={tone(item.style)}>
+            <i>{ glyph(item.style) }</i>
+            <b>{ &*item.title }</b>
+            <button title="Rewind to this moment" onclick={send.reform(move |_| Action::Seek(time))}>
+                <span class="when">{ duration(Span(time.0)) }</span>
+                <span class="rewind">{ "Rewind" }</span>
+            </button>
+            <div>
+                { for item.outcomes.iter().map(|it| outcome(it, *now)) }
+                { for earlier.map(|text| html! { <p class="soft">{ text }</p> }) }
+            </div>
+        </li>
+    }
+}
+
+fn outcome(outcome: &Outcome, now: Time) -> Html {
+    match outcome {
+        Outcome::Told(text) => html! { <p>{ prose(text) }</p> },
+        Outcome::Pending(state, since) => html! {
+            <p class="pending">{ format!("{state} for {} so far", duration(now.since(*since))) }</p>
+        },
+    }
+}

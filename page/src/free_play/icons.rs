@@ -1,0 +1,38 @@
+//! The icon and the color of each kind of action, on the 16 × 16 grid of the page's other icons.
+
+use patternscope::live::Style;
+use yew::prelude::*;
+
+/// The icon of `style`.
+pub fn glyph(style: Style) -> Html {
+    let (class, d) = match style {
+        Style::Request => ("icon", "M2.5 8h11M9 3.5L13.5 8 9 12.5"),
+        Style::Read => ("icon", "M1.5 8Q8 -.5 14.5 8Q8 16.5 1.5 8zM8 6.2a1.8 1.8 0 1 0 .01 0z"),
+        Style::Crash => ("icon filled", "M9.2 1.8L3.8 9h3.6l-.8 5.2L12.2 7H8.5z"),
+        Style::Pause => ("icon", "M5.5 3.5v9M10.5 3.5v9"),
+        Style::Split => ("icon", "M9 1.8L6.6 5.6l2.8 4.6L7 14.2M1.5 8H4M12 8h2.5"),
+        Style::Repair => (
+            "icon",
+            "M13.6 4.6A3.4 3.4 0 0 1 9 8.7l-4.6 4.7a1.3 1.3 0 0 1-1.8-1.8L7.3 7a3.4 3.4 0 0 1 \
+                      4.1-4.6L9.6 4.3l2.1 2.1z",
+        ),
+        Style::Notice => ("icon filled", "M5.5 4v8L12 8z"),
+        Style::Incident => ("icon", "M8 3.5v5.5M8 12.4v.1"),
+    };
+    html! {
+        <svg {class} viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
+            <path {d} />
+        </svg>
+    }
+}
+
+/// Returns the CSS class that colors `style`.
+pub fn tone(style: Style) -> &'static str {
+    match style {
+        Style::Request | Style::Read => "is-request",
+        Style::Crash | Style::Pause | Style::Split => "is-fault",
+        Style::Repair => "is-repair",
+        Style::Notice => "is-notice",
+        Style::Incident => "is-incident",
+    }
+}

@@ -1,0 +1,176 @@
+//! The animation loop of free play. It moves the clock and draws the scene for every frame. At an
+//! event, the scene's items change over a moment instead of jumping.
+//!
+//! The clock waits while a menu or a dialog is open, while the user types in a panel, and while the
+//! tab is hidden.
+
+use super::clock::Clock;
+use crate::browser::window;
+use crate::deferred_redraw;
+use crate::stage::scene_patch::{Handle, Layers};
+use crate::widgets::player::reduced_motion;
+use patternscope::draw::Scene;
+use patternscope::session::{Action, Session};
+use patternscope::view::stage::frame;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use yew::prelude::*;
+
+/// Duration of the change of items at an event, in ms.
+const CHANGE_MS: f64 = 260.0;
+/// The session learns the time at least this often, in ms.
+const REPORT_MS: f64 = 200.0;
+/// A frame counts for at most this long, in ms. So no time passes while the tab is hidden.
+const FRAME_MAX_MS: f64 = 100.0;
+/// The elements that hold the clock while they are present.
+const HOLDING: &str = "dialog[open], .opened .text:focus, .live .picked";
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub session: Rc<Session>,
+    pub send: Callback<Action>,
+    pub clock: Rc<Clock>,
+    /// The scene at the session's time, if there is one.
+    pub scene: Option<Rc<Scene>>,
+    pub handles: Rc<[Handle]>,
+    /// Whether the page holds the clock.
+    pub holds: bool,
+    /// Reports whether the running clock is held, for any reason.
+    pub set_held: Callback<bool>,
+}
+
+/// A component that draws the items of the scene. It must be placed inside an `<svg>`.
+pub struct Motion {
+    layers: Layers,
+    shown: Option<Scene>,
+    /// The picture before the latest event, and the time since that event in ms.
+    change: Option<(Scene, f64)>,
+    last_frame_ms: Option<f64>,
+    since_report_ms: f64,
+    is_held: bool,
+    on_frame: Closure<dyn FnMut(f64)>,
+    /// The id of the pending animation frame.
+    request: Option<i32>,
+}
+
+impl Component for Motion {
+    /// The time of an animation frame, in ms.
+    type Message = f64;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Motion {
+        let link = ctx.link().clone();
+        ctx.props().clock.follow(&ctx.props().session);
+        Motion {
+            layers: Layers::default(),
+            shown: None,
+            change: None,
+            last_frame_ms: None,
+            since_report_ms: 0.0,
+            is_held: false,
+            on_frame: Closure::new(move |now_ms: f64| link.send_message(now_ms)),
+            request: None,
+        }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+        let Props { session, clock, .. } = ctx.props();
+        clock.follow(session);
+        let state = |session: &Session| session.trace.record(session.cursor).chain;
+        if state(session) != state(&old.session) && !reduced_motion() {
+            self.change =
+                self.shown.take().map(|shown| (Scene { capsules: Vec::new(), ..shown }, 0.0));
+        }
+        self.draw(ctx, ctx.props().scene.as_deref().cloned());
+        self.request_frame();
+        false
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, now_ms: f64) -> bool {
+        let Props { session, send, clock, scene, holds, set_held, .. } = ctx.props();
+        self.request = None;
+        let last_ms = self.last_frame_ms.replace(now_ms).unwrap_or(now_ms);
+        let elapsed_ms = (now_ms - last_ms).clamp(0.0, FRAME_MAX_MS);
+        if let Some((_, age_ms)) = &mut self.change {
+            *age_ms += elapsed_ms;
+        }
+        let is_held = session.playing && (*holds || is_present(HOLDING));
+        if std::mem::replace(&mut self.is_held, is_held) != is_held {
+            set_held.emit(is_held);
+        }
+        if !session.playing || is_held {
+            if self.change.is_some() {
+                self.draw(ctx, scene.as_deref().cloned());
+            }
+            deferred_redraw::flush();
+        } else if self.tick(session, clock, elapsed_ms) {
+            // The new session brings its own scene.
+            clock.report(send);
+            deferred_redraw::skip_frame();
+        } else {
+            let room = scene.as_ref().map(|scene| scene.room);
+            let (trace, event) = (&session.trace, session.cursor);
+            self.draw(ctx, room.and_then(|room| trace.live_scene(event, clock.now(), room)));
+            deferred_redraw::redraw_next();
+        }
+        if session.playing || self.change.is_some() {
+            self.request_frame();
+        } else {
+            self.last_frame_ms = None;
+        }
+        false
+    }
+
+    fn view(&self, _: &Context<Self>) -> Html {
+        self.layers.view()
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        self.draw(ctx, ctx.props().scene.as_deref().cloned());
+        self.request_frame();
+    }
+
+    fn destroy(&mut self, _: &Context<Self>) {
+        if let Some(request) = self.request {
+            let _ = window().cancel_animation_frame(request);
+        }
+    }
+}
+
+impl Motion {
+    /// Moves the clock, and returns whether the session should learn the time now.
+    fn tick(&mut self, session: &Session, clock: &Clock, elapsed_ms: f64) -> bool {
+        clock.advance(session, elapsed_ms);
+        self.since_report_ms += elapsed_ms;
+        let has_event = session.trace.event_at(clock.rounded()) > session.cursor;
+        let is_due = has_event || self.since_report_ms >= REPORT_MS;
+        if is_due {
+            self.since_report_ms = 0.0;
+        }
+        is_due
+    }
+
+    fn draw(&mut self, ctx: &Context<Self>, scene: Option<Scene>) {
+        self.change.take_if(|(_, age_ms)| *age_ms >= CHANGE_MS || scene.is_none());
+        let Some(mut scene) = scene else { return };
+        if let Some((from, age_ms)) = &self.change {
+            let capsules = std::mem::take(&mut scene.capsules);
+            // Start one frame in, so that a click shows its effect at once.
+            scene = Scene { capsules, ..frame(from, &scene, (age_ms + 16.0) / CHANGE_MS) };
+        }
+        self.layers.draw(&scene, &ctx.props().handles);
+        self.shown = Some(scene);
+    }
+
+    fn request_frame(&mut self) {
+        if self.request.is_none() {
+            let callback = self.on_frame.as_ref().unchecked_ref();
+            self.request = window().request_animation_frame(callback).ok();
+        }
+    }
+}
+
+fn is_present(css: &str) -> bool {
+    window().document().is_some_and(|it| it.query_selector(css).is_ok_and(|found| found.is_some()))
+}

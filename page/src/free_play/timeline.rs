@@ -1,0 +1,112 @@
+//! The bar at the bottom of free play: pause, the clock's state and speed, and a timeline that
+//! rewinds the run and marks the feed's entries.
+
+use super::icons::{glyph, tone};
+use crate::panel::Panel;
+use crate::widgets::icon::icon;
+use patternscope::live::{LiveRun, Style, duration};
+use patternscope::session::{Action, LiveClock, SPEEDS, Span, Time};
+use patternscope::view::number;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+/// Maximum number of marks. The newest are kept.
+const MARKS_MAX: usize = 24;
+/// Number of positions on the timeline.
+const STEPS: u64 = 1_000;
+
+/// The bar. `is_held` tells whether the running clock is waiting for the user.
+pub fn timeline(panel: &Panel, is_held: bool, shows_diagram: &UseStateHandle<bool>) -> Html {
+    let session = &panel.session;
+    let (Some(run), Some(clock)) = (session.trace.live(), session.live) else { return html! {} };
+    let (play, icon_name) = if session.playing { ("Pause", "pause") } else { ("Play", "play") };
+    let (state, color) = match (session.playing, is_held) {
+        (false, _) => ("Paused", "soft"),
+        (true, true) => ("Held", "tone-warn"),
+        (true, false) => ("Live", "tone-good"),
+    };
+    let back_to_live = {
+        let (send, is_playing) = (panel.send.clone(), session.playing);
+        move |_: MouseEvent| {
+            send.emit(Action::End);
+            if !is_playing {
+                send.emit(Action::TogglePlay);
+            }
+        }
+    };
+    let (toggle, is_shown) = (shows_diagram.setter(), **shows_diagram);
+    html! {
+        <footer class="live-timeline" aria-label="Transport">
+            <button class={classes!("round", (!session.playing).then_some("big"))} aria-label={play}
+                title={play} data-test="play" onclick={panel.on(Action::TogglePlay)}>
+                { icon(icon_name) }</button>
+            if clock.is_rewound() {
+                <button class="button small" data-test="back-to-live" onclick={back_to_live}>
+                    { "Back to live" }</button>
+            } else {
+                <span class={classes!("live-state", color)} data-test="state">{ state }</span>
+            }
+            <Speed slowdown_tenths={run.setup.slowdown_tenths} percent={session.speed}
+                send={panel.send.clone()} />
+            { scrubber(panel, run, clock) }
+            <span class="live-time mono" data-test="time" data-us={clock.now.0.to_string()}>
+                { duration(Span(clock.now.0)) }</span>
+            <button class="button small live-diagram" data-test="diagram-shown"
+                onclick={move |_: MouseEvent| toggle.set(!is_shown)}>
+                { if is_shown { "Hide diagram" } else { "Show diagram" } }</button>
+        </footer>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SpeedProps {
+    slowdown_tenths: u64,
+    percent: u16,
+    send: Callback<Action>,
+}
+
+#[component]
+fn Speed(SpeedProps { slowdown_tenths, percent, send }: &SpeedProps) -> Html {
+    let onchange = send.reform(|event: Event| {
+        let select: HtmlSelectElement = event.target_unchecked_into();
+        Action::Speed(select.value().parse().unwrap_or(100))
+    });
+    let option = |speed: u16| {
+        let slowdown = *slowdown_tenths as f64 * 10.0 / f64::from(speed);
+        let text = match slowdown {
+            ..0.95 => format!("{}× faster", number(1.0 / slowdown)),
+            ..1.05 => "Real time".to_string(),
+            _ => format!("{}× slower", number(slowdown)),
+        };
+        html! { <option value={speed.to_string()} selected={speed == *percent}>{ text }</option> }
+    };
+    html! {
+        <select class="live-speed" aria-label="Speed" data-test="speed" {onchange}>
+            { for SPEEDS.into_iter().map(option) }
+        </select>
+    }
+}
+
+fn scrubber(panel: &Panel, run: &LiveRun, clock: LiveClock) -> Html {
+    let start = run.setup.opens_at.min(clock.now);
+    let length = clock.present.since(start).0;
+    let step_of = |time: Time| (time.since(start).0 * STEPS).checked_div(length).unwrap_or(STEPS);
+    let oninput = panel.send.reform(move |event: InputEvent| {
+        let step: u64 =
+            event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or(0);
+        Action::Seek(Time(start.0 + length * step / STEPS))
+    });
+    let percent = |time: Time| number(step_of(time) as f64 * 100.0 / STEPS as f64);
+    let mark = |(time, style): (Time, Style)| {
+        html! { <i class={tone(style)} style={format!("left:{}%", percent(time))}>{ glyph(style) }</i> }
+    };
+    let marks = run.journal.marks(clock.present).rev().take(MARKS_MAX);
+    html! {
+        <div class="scrub">
+            <input type="range" style={format!("--done:{}%", percent(clock.now))} min="0" step="5"
+                max={STEPS.to_string()} value={step_of(clock.now).to_string()} {oninput}
+                aria-label="Time" aria-valuetext={duration(Span(clock.now.0))} data-test="scrub" />
+            <div class="live-marks" aria-hidden="true">{ for marks.map(mark) }</div>
+        </div>
+    }
+}

@@ -1,0 +1,171 @@
+//! Tests free play: its clock, action bar, clicks, menus, feed and links.
+
+use e2e::{Key, Page};
+
+use crate::{PLAYING, panels, patterns};
+
+const FEED: &str = "[data-test=feed]";
+const TIME: &str = "[data-test=time]";
+
+/// Opens the free play of `pattern` from its story. Its clock is paused.
+fn open(pattern: &str) -> Page {
+    let page = Page::open(&format!("#/{pattern}"));
+    enter(&page);
+    page
+}
+
+fn enter(page: &Page) {
+    page.click("[data-test=free-play]");
+    page.wait_for("[data-test=free] .scene [data-key]");
+}
+
+/// Lets `seconds` pass on the screen at once, by moving the link's time.
+fn wait(page: &Page, seconds: f64) {
+    page.exec(&format!(
+        "const slowdown = parseFloat(document.querySelector('[data-test=speed]')
+           .selectedOptions[0].text);
+         const now = Number(document.querySelector('{TIME}').dataset.us);
+         window.goal = String(now + Math.floor({seconds} * 1e6 / slowdown));
+         location.hash = location.hash.replace(/&at=[^&]*/, '') + `&at=${{goal}}us`;"
+    ));
+    page.wait_until("the later time", &format!("document.querySelector('{TIME}').dataset.us == goal"));
+}
+
+/// Performs `step`, and waits until the address has changed.
+fn change(page: &Page, step: impl Fn()) {
+    page.exec("window.before = location.hash");
+    step();
+    page.wait_until("a new address", "location.hash != before");
+}
+
+/// Plays a line of a pattern's script, whose format `testing::free_play` describes.
+fn play(page: &Page, line: &str) {
+    match line.split(' ').collect::<Vec<_>>()[..] {
+        ["press", id] => change(page, || page.click(&format!("[data-test=press-{id}]"))),
+        ["click", key] => change(page, || page.click(&format!(".acts[data-key='{key}']"))),
+        ["wait", seconds] => wait(page, seconds.parse().expect("seconds")),
+        ["set", name, value] => {
+            let link = format!("location.hash.replace(/\\b{name}=[^&]*&/, '')");
+            page.exec(&format!("location.hash = {link}.replace('?', '?{name}={value}&')"));
+            page.wait_gone("[data-test=coming]");
+        }
+        _ => panic!("unknown step: {line}"),
+    }
+}
+
+#[test]
+fn every_pattern_completes_its_tasks_and_reopens_its_link() {
+    let page = Page::open("#/");
+    for pattern in patterns() {
+        let folder = format!("{}/../../crates/patterns", env!("CARGO_MANIFEST_DIR"));
+        let file = format!("{folder}/{}/tests/free_play.txt", pattern.replace('-', "_"));
+        // A new pattern need not declare its free play.
+        let Ok(script) = std::fs::read_to_string(file) else { continue };
+        page.visit(&format!("#/{pattern}"));
+        enter(&page);
+        let steps = script.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+        steps.for_each(|line| play(&page, line));
+        page.wait_text("[data-test=tasks]", "3 of 3");
+        let state = || [FEED, TIME, "[data-test=scoreboard]"].map(|css| page.text(css));
+        let before = state();
+        page.reload();
+        page.wait_for(FEED);
+        assert_eq!(state(), before, "{pattern}");
+        page.assert_no_console_errors();
+    }
+}
+
+#[test]
+fn three_clicks_from_the_home_page_crash_the_leader_and_a_new_one_appears() {
+    let page = Page::open_animated("#/");
+    page.click("[data-test=catalog] a[href*='state-machine-replication']");
+    enter(&page);
+    page.click("[data-test=press-crash]");
+    page.wait_text(FEED, "You crashed Node");
+    page.wait_until("the clock still running", PLAYING);
+    page.exec(
+        "const speed = document.querySelector('[data-test=speed]');
+         speed.value = 800;
+         speed.dispatchEvent(new Event('change', { bubbles: true }));",
+    );
+    page.wait_text("[data-test=tasks]", "1 of 3");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_menu_holds_the_clock_and_closes_on_choosing() {
+    let page = Page::open_animated("#/quorum");
+    enter(&page);
+    page.click("[data-test=stage] [data-target=n1]");
+    page.wait_text("[data-test=state]", "Held");
+    let frames = "return (async () => {
+        const before = document.querySelector('[data-test=time]').dataset.us;
+        for (let frame = 0; frame < 30; frame += 1) await new Promise(requestAnimationFrame);
+        return document.querySelector('[data-test=time]').dataset.us == before;
+      })()";
+    assert_eq!(page.exec(frames), true, "the clock moves");
+    assert_eq!(page.text("[data-test=selected] .line"), "Crash");
+    page.click("[data-test=selected] [data-test=crash]");
+    page.wait_gone("[data-test=selected]");
+    page.wait_text("[data-test=state]", "Live");
+    page.click("[data-test=stage] .node.down");
+    page.wait_text(FEED, "You restarted Clinic");
+}
+
+#[test]
+fn a_message_in_flight_can_be_dropped() {
+    let page = open("raft");
+    page.click("[data-test=press-reading]");
+    wait(&page, 0.3);
+    page.click("[data-test=stage] .letter");
+    page.click("[data-test=selected] [data-test=drop]");
+    page.wait_text(FEED, "You dropped a message");
+}
+
+#[test]
+fn acting_after_a_rewind_discards_later_actions_and_undo_restores_them() {
+    let page = open("quorum");
+    for step in ["press write", "wait 5", "press split", "wait 5"] {
+        play(&page, step);
+    }
+    page.click("[data-test=feed] li:nth-last-child(2) button");
+    page.wait_for("[data-test=back-to-live]");
+    play(&page, "press crash");
+    assert!(page.link().contains("crash") && !page.link().contains("split"), "{}", page.link());
+    page.click("[data-test=undo]");
+    page.wait_until("the split again", "/split/.test(location.hash) && !/crash/.test(location.hash)");
+    page.click("[data-test=start-over]");
+    page.wait_count("[data-test=feed] li", 1);
+}
+
+#[test]
+fn with_reduced_motion_the_clock_waits_for_play() {
+    let page = open("lease");
+    page.wait_text("[data-test=state]", "Paused");
+    page.press(Key::Space);
+    page.wait_text("[data-test=state]", "Live");
+}
+
+#[test]
+fn panels_leave_the_scene_alone() {
+    let page = open("quorum");
+    let scene = page.rect("[data-test=stage] .scene");
+    for panel in ["settings", "guarantees", "inspect"] {
+        panels::open(&page, panel);
+        assert_eq!(page.rect("[data-test=stage] .scene"), scene, "{panel}");
+    }
+}
+
+#[test]
+fn every_action_is_in_view_in_every_window() {
+    let page = open("quorum");
+    for (width, height) in [(1366, 650), (1024, 768), (820, 1100), (750, 340), (390, 750)] {
+        page.set_viewport(width, height);
+        page.wait_until(
+            &format!("every control at {width} × {height}"),
+            "[...document.querySelectorAll('.live-action, .live-switches input, [data-test=play]')]
+               .every((one) => { const { x, y, width, height } = one.getBoundingClientRect();
+                 return one.contains(document.elementFromPoint(x + width / 2, y + height / 2)) })",
+        );
+    }
+}

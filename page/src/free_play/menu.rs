@@ -54,7 +54,7 @@ pub fn menu(panel: &Panel, target: Target, fitted: &Fitted, inspect: &Callback<(
         let verb = text.split('.').next().unwrap_or_default().to_string();
         let onclick = choose.reform(move |_: MouseEvent| Action::AddAct(text.clone()));
         html! {
-            <button class={classes!("line", tone(style))} data-test={verb} {onclick}>
+            <button class={classes!("live-choice", tone(style))} data-test={verb} {onclick}>
                 { glyph(style) }{ label }</button>
         }
     };
@@ -62,7 +62,7 @@ pub fn menu(panel: &Panel, target: Target, fitted: &Fitted, inspect: &Callback<(
         <Frame key={format!("{target:?}")} left={left_edge(fitted, target)}>
             <strong>{ title }</strong>
             { for choices.into_iter().map(line) }
-            <button class="line" data-test="show-state" onclick={inspect.reform(|_: MouseEvent| ())}>
+            <button class="live-choice" data-test="show-state" onclick={inspect.reform(|_: MouseEvent| ())}>
                 { glyph(Style::Read) }{ "Inspect" }</button>
             { forms }
             <button class="button square small bare close" aria-label="Close the menu" title="Esc"
@@ -151,7 +151,7 @@ fn forms(session: &Rc<Session>, node: NodeId, send: &Callback<Action>) -> Html {
     let summary = if commands.is_empty() { "Clock and disk" } else { "Commands, clock, disk" };
     html! {
         <details class="more" data-test="more">
-            <summary class="line">{ icon("plus") }{ summary }</summary>
+            <summary class="live-choice">{ icon("plus") }{ summary }</summary>
             <div class="forms">
                 { for commands.into_iter().map(|spec| html! {
                     <Command key={spec.verb} spec={*spec} fields={Fields::All}

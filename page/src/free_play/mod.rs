@@ -101,7 +101,7 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
     let (session, panel) = (&run.session, run.panel());
     let room = if open.is_some() { "more" } else { *tab };
     let room = if list.is_some() { "list" } else { room };
-    let class = classes!("lab", "live", leave.is_some().then_some("presenting"));
+    let class = classes!("lab", "free", leave.is_some().then_some("presenting"));
     html! {
         <div {class} data-test="free" data-room={room} style={lanes_style(session)}
             data-panel={open.map(|open| open.label_and_id().1)}>

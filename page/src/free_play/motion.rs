@@ -24,7 +24,7 @@ const REPORT_MS: f64 = 200.0;
 /// A frame counts for at most this long, in ms. So no time passes while the tab is hidden.
 const FRAME_MAX_MS: f64 = 100.0;
 /// The elements that hold the clock while they are present.
-const HOLDING: &str = "dialog[open], .opened .text:focus, .live .picked";
+const HOLDING: &str = "dialog[open], .opened .text:focus, .free .picked";
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

@@ -12,7 +12,7 @@ use crate::widgets::icon::icon;
 use patternscope::lesson::CommandSpec;
 use patternscope::run::trace::{Actor, Message};
 use patternscope::session::target_text::message_name;
-use patternscope::session::{Action, NodeId, Session, Status};
+use patternscope::session::{Action, NodeId, Session, Status, Time};
 use patternscope::view::Target;
 use patternscope::view::ring::overlay::Side;
 use yew::prelude::*;
@@ -200,10 +200,9 @@ pub fn message_buttons(panel: &Panel, at: u32, message: &Message) -> Html {
     }
     let button = |label: &'static str, verb: &'static str| {
         let text = format!("{verb}.{name}");
-        let action = if is_in_flight {
-            Action::AddAct(text)
-        } else {
-            Action::Insert(format!("{}.{text}", message.sent.exact()))
+        let action = match fault_time(session, message).filter(|_| verb != "deliver") {
+            Some(time) => Action::Insert(format!("{}.{text}", time.exact())),
+            None => Action::AddAct(text),
         };
         // Dropping or delivering a message closes its menu.
         let (send, closes_menu) = (panel.send.clone(), matches!(verb, "drop" | "deliver"));
@@ -235,4 +234,20 @@ pub fn message_buttons(panel: &Panel, at: u32, message: &Message) -> Html {
             }
         </>
     }
+}
+
+/// Returns the time at which a fault reaches `message`, or `None` if the current time does.
+///
+/// Interventions come after all events of their time. So a fault for a message that arrives at this
+/// very time must come a microsecond earlier.
+fn fault_time(session: &Session, message: &Message) -> Option<Time> {
+    let (trace, now) = (&session.trace, session.act_time());
+    let mut in_flight = trace.in_flight(session.cursor);
+    let time = if in_flight.any(|(_, other)| std::ptr::eq(other, message)) {
+        Some(now).filter(|now| trace.end_time(message) == Some(*now) && message.held.is_none())?
+    } else {
+        message.sent
+    };
+    let is_too_late = trace.end_time(message) == Some(time);
+    Some(Time(time.0.saturating_sub(u64::from(is_too_late))))
 }

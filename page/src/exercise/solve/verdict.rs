@@ -1,6 +1,6 @@
 //! An exercise's verdict after the first attempt, such as "Solved with 2 interventions" or "Not
-//! solved", and the prompt "Play on to see it happen." The reason for a failure comes from
-//! `crates/course/src/exercise/attempt.rs`.
+//! solved", and the prompt "Play on to see it happen." An attempt with interventions left is only
+//! "Not finished". The reason for a failure comes from `crates/course/src/exercise/attempt.rs`.
 
 use super::interventions;
 use crate::text::{capitalize, prose};
@@ -25,7 +25,8 @@ pub(super) fn verdict(
         Some(_) if own.is_empty() && used == 0 => html! {},
         Some(why) => html! {
             <p class="pinned open" data-test="unsolved">
-                <b>{ "Not solved. " }</b>{ prose(&capitalize(why)) }{ "." }</p>
+                <b>{ if session.is_budget_spent() { "Not solved. " } else { "Not finished. " } }</b>
+                { prose(&capitalize(why)) }{ "." }</p>
         },
     }
 }

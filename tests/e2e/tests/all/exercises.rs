@@ -270,3 +270,13 @@ fn an_intervention_without_a_limit_turns_the_link_into_a_hand_in() {
     page.visit(&format!("{exercise}&do=5ms.read.A"));
     page.wait_text("[data-test=hand-in]", "Copy hand-in");
 }
+
+#[test]
+fn a_message_that_is_about_to_arrive_can_be_dropped() {
+    let page = open("#/sharding?exercise=lost-item&at=11&select=D-C.1");
+    page.click("[data-test=letter-drop]");
+    page.wait_text("[data-test=unsolved]", "Not finished");
+    page.click("[data-test=last]");
+    let after = page.text("[data-test=position]");
+    assert!(!after.contains("/ 17"), "the handoff is not repeated: {after}");
+}

@@ -104,7 +104,7 @@ fn a_menu_holds_the_clock_and_closes_on_choosing() {
         return document.querySelector('[data-test=time]').dataset.us == before;
       })()";
     assert_eq!(page.exec(frames), true, "the clock moves");
-    assert_eq!(page.text("[data-test=selected] .line"), "Crash");
+    assert_eq!(page.text("[data-test=selected] .live-choice"), "Crash");
     page.click("[data-test=selected] [data-test=crash]");
     page.wait_gone("[data-test=selected]");
     page.wait_text("[data-test=state]", "Live");

@@ -7,7 +7,8 @@
 //!        │        │        └─ benches/peers, built natively
 //!        └────────┴─ benches/engine: built natively, and as a page for the browser
 //!
-//! bench --only <group>...    weight, first-visit or page; needs only the page in dist/ or E2E_DIST
+//! bench --only <group>...    weight, first-visit, page or free-play; needs only the page in dist/
+//!                            or E2E_DIST
 //! ```
 //!
 //! `cargo xtask bench` builds all four inputs and runs the first form.
@@ -16,6 +17,7 @@ mod cores;
 mod engine;
 mod samples;
 mod first_visit;
+mod free_play;
 mod logs;
 mod memory;
 mod page;
@@ -47,10 +49,11 @@ enum Group {
     DownloadSize,
     FirstVisit,
     Page,
+    FreePlay,
 }
 
-const GROUPS: [(&str, Group); 3] =
-    [("weight", Group::DownloadSize), ("first-visit", Group::FirstVisit), ("page", Group::Page)];
+const GROUPS: [(&str, Group); 4] =
+    [("weight", Group::DownloadSize), ("first-visit", Group::FirstVisit), ("page", Group::Page), ("free-play", Group::FreePlay)];
 
 impl Group {
     fn measure(self, table: &Table, minutes: f64) {
@@ -62,6 +65,7 @@ impl Group {
             }
             Group::FirstVisit => first_visit::measure(table),
             Group::Page => page::measure(table, minutes),
+            Group::FreePlay => free_play::measure(table),
         }
     }
 }
@@ -93,6 +97,7 @@ fn measure() -> Result<(), String> {
             table.measure("two cores / one", || cores::measure(command, &natively));
             Group::FirstVisit.measure(&table, minutes);
             Group::Page.measure(&table, minutes);
+            Group::FreePlay.measure(&table, minutes);
         }
         _ => return Err("Run `cargo xtask bench`, or pass `--only` and groups.".to_owned()),
     }

@@ -14,7 +14,7 @@ const LINK: &str = "#/quorum?workload=busy&clients=5";
 /// Maximum warm-up time, after which all long-lived memory is allocated. The warm-up is a tenth of
 /// the total time if that is shorter.
 const WARM_UP: Duration = Duration::from_secs(30);
-const MB: f64 = 1_000_000.0;
+pub const MB: f64 = 1_000_000.0;
 
 /// Returns the playback duration in minutes: BENCH_MINUTES, or 5 by default.
 pub fn minutes() -> Result<f64, String> {
@@ -76,7 +76,7 @@ pub fn measure_ten_minutes(page: &Page) -> Result<Vec<Row>, String> {
 
 /// Collects garbage, then returns the bytes used by the JS heap and by the WebAssembly memory,
 /// which never shrinks.
-fn used_bytes(page: &Page) -> (f64, Option<f64>) {
+pub fn used_bytes(page: &Page) -> (f64, Option<f64>) {
     page.exec("watch.frames = []");
     page.cdp("HeapProfiler.collectGarbage", json!({}));
     let scripts = page.cdp("Runtime.getHeapUsage", json!({}));

@@ -56,7 +56,7 @@ pub fn measure(table: &Table, minutes: f64) {
     table.measure("memory over ten minutes", || memory::measure_ten_minutes(page));
 }
 
-fn start() -> Result<Page, String> {
+pub fn start() -> Result<Page, String> {
     let page = Page::start()?;
     page.set_viewport(1440, 900);
     page.cdp("Network.enable", json!({}));
@@ -203,18 +203,18 @@ fn long_link() -> String {
     format!("#/quorum?skip=all&do={}", interventions.join("~"))
 }
 
-fn percentile_95(samples: &[f64]) -> f64 {
+pub fn percentile_95(samples: &[f64]) -> f64 {
     let mut sorted = samples.to_vec();
     sorted.sort_by(f64::total_cmp);
     sorted.get(sorted.len() * 95 / 100).copied().unwrap_or(f64::NAN)
 }
 
 /// Returns the share of frames at 60 Hz that were missed, given the times between frames.
-fn percent_missed(gaps: &[f64]) -> f64 {
+pub fn percent_missed(gaps: &[f64]) -> f64 {
     let due: f64 = gaps.iter().map(|gap| (2.0 * gap / TWO_FRAMES).round().max(1.0)).sum();
     100.0 * (due - gaps.len() as f64) / due
 }
 
-fn numbers(value: &Value) -> Vec<f64> {
+pub fn numbers(value: &Value) -> Vec<f64> {
     value.as_array().into_iter().flatten().filter_map(Value::as_f64).collect()
 }

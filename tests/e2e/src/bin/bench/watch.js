@@ -68,6 +68,19 @@ window.watch = (() => {
   // A task queued from an animation frame callback runs after that frame is painted.
   const painted = () => new Promise((done) => request(() => setTimeout(done)));
 
+  // Clicks a button `times` times. Returns the time until each result is painted.
+  watch.press = async (name, times) => {
+    const spent = [];
+    for (let time = 0; time < times; time += 1) {
+      const begin = performance.now();
+      find(name).click();
+      await painted();
+      spent.push(performance.now() - begin);
+      await new Promise((done) => setTimeout(done, 200));
+    }
+    return spent;
+  };
+
   const drawing = () => document.querySelector("[data-test=diagram] .drawing");
   const turnWheel = (options) => {
     const { left, top, width, height } = drawing().getBoundingClientRect();

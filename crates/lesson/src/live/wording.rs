@@ -32,7 +32,7 @@ pub(crate) fn title<P: Protocol>(
     let name = |node: NodeId| &cast[node.index()].name;
     match intervention {
         Intervention::Command(node, command) => {
-            (Style::Request, format!("sent “{command}” to {}", name(*node)))
+            (Style::Request, format!("gave {} a command: {command}", name(*node)))
         }
         Intervention::Fault(fault) => fault_title(fault, cast),
         Intervention::Fate(message, fate) => {

@@ -118,6 +118,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
 
     /// Adds what the pattern's observer left unsaid about an action or a broken guarantee.
     fn complete_feed(&mut self, event: u32, outcome: Outcome, entry: Option<EntryId>) {
+        let is_explained = self.journal.has_told();
         if let Some(entry) = entry.filter(|entry| !self.journal.has_outcome(*entry)) {
             let notes = &self.recorder.builder.records[event as usize].notes;
             match (outcome, notes.first()) {
@@ -131,9 +132,11 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         for verdict in &self.recorder.monitor.verdicts {
             if let PropertyStatus::Broken(at, why) = &verdict.standing
                 && *at == event
-                && !self.journal.has_incident()
+                && !is_explained
             {
-                self.journal.incident(&L::statements().headline(verdict), &capitalize(why));
+                let sentence = |text: &str| format!("{}.", capitalize(text.trim_end_matches('.')));
+                let headline = L::statements().headline(verdict);
+                return self.journal.incident(&sentence(&headline), &sentence(why));
             }
         }
     }

@@ -37,6 +37,7 @@
 //! | Judging a run | `history`, `guarantees`, `linearizability`, `measures`, `verdicts` |
 //! | Judging all runs | `model_checks`, `symmetry`, `predictions` |
 //! | Teaching | `about`, `chapters`, `script`, `story`, `story_questions`, `experiments` |
+//! | Free play | `free_play` |
 //! | Display | `scene`, `cards`, `pseudocode`, `text`, `guide` |
 
 use ::lesson::*;
@@ -50,6 +51,7 @@ mod compat;
 pub mod coordinator;
 mod experiments;
 mod fingerprint;
+mod free_play;
 pub mod guarantees;
 #[doc(hidden)]
 pub mod guide;

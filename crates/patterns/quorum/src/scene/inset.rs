@@ -13,7 +13,7 @@ use super::{READ, SceneContext, WRITE, repair};
 use crate::Quorum;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
-use crate::message::Message;
+use crate::message::{Message, OpKind};
 use crate::record::{Copy, letter};
 use crate::sim::NodeId;
 
@@ -126,6 +126,10 @@ fn overlaps(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     else {
         return Vec::new();
     };
+    // In free play, the read is often older than the write, so their overlap means nothing.
+    if ctx.shot.has_cue(crate::live::CUE) && ctx.requests.active() == OpKind::Write {
+        return Vec::new();
+    }
     let frame = |id: NodeId| {
         let top =
             if rows.len() == 2 { ctx.layout.clinic(id) } else { ctx.layout.cell(id, write_row) };

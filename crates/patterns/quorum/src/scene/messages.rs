@@ -79,8 +79,7 @@ fn obsolete_label(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Cap
 fn is_obsolete(ctx: &SceneContext<'_>, delivery: Flight, message: &Message) -> bool {
     let active = ctx.requests.latest(ctx.requests.active());
     let is_open = |op: &OpId| {
-        let mut entries = ctx.shot.world.history().entries();
-        entries.any(|(id, entry)| id == *op && entry.ended.is_none())
+        ctx.shot.world.history().entries.get(op).is_some_and(|entry| entry.ended.is_none())
     };
     let is_irrelevant = match message {
         Message::Ack { op, .. } | Message::Has { op, .. } => !is_open(op),
@@ -100,8 +99,8 @@ fn track(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Track {
         is_shown(side) && ctx.requests.latest(side).is_some_and(|request| request.op.at == node)
     };
     let shown_kind = |op: &OpId| {
-        let entry = ctx.shot.world.history().entries().find(|(id, _)| id == op);
-        entry.map(|(_, entry)| entry.ask).filter(|side| is_coordinated_by(*side, op.at))
+        let entry = ctx.shot.world.history().entries.get(op);
+        entry.map(|entry| entry.ask).filter(|side| is_coordinated_by(*side, op.at))
     };
     let write = ctx.requests.write.as_ref().filter(|_| !is_shown(OpKind::Write));
     let track = match sent.message {

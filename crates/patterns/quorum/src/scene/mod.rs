@@ -11,6 +11,7 @@
 mod clinic;
 mod concurrent_writes;
 mod coordinator;
+mod crack;
 pub(super) mod cue;
 mod doctor;
 mod inset;
@@ -95,6 +96,9 @@ pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Opti
     );
     scene.items.extend(ctx.nodes().map(|id| clinic::clinic(&ctx, id)));
     scene.items.extend(inset::items(&ctx));
+    if shot.has_cue(crate::live::CUE) {
+        scene.items.extend(crack::items(&ctx));
+    }
     scene.items.extend(shot.has_cue(SETUP).then(|| rules_panel::rules(&ctx)));
     scene.summary = ctx.summary();
     scene.verdict = (!shot.has_cue(NO_QUORUMS)).then(|| status_line::verdict(lesson));

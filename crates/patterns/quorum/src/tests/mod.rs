@@ -6,6 +6,7 @@ mod sentences;
 mod algorithm;
 mod captions;
 mod checker;
+mod free_play;
 mod hints;
 mod last_write;
 mod story;

@@ -1,0 +1,308 @@
+//! Free play: the doctors' buttons and clicks, Traffic and Chaos, and the observer that writes the
+//! feed and the scoreboard. The sentences of the feed are in `text/feed.rs`.
+
+use super::Quorum;
+use super::message::{Command, Note, OpKind};
+use super::record::{Copy, Version, clinic, letter};
+use super::text::feed;
+use crate::lesson::{Moment, Shot, Tone};
+use crate::live::{
+    Button, Click, Dice, EntryId, Figure, Journal, Play, Request, Setup, Style, fault_and_repair,
+    split_off,
+};
+use crate::sim::{
+    Event, Fault, Intervention, NodeId, OpId, Outcome, SortedMap, Span, Status, Time, World,
+};
+
+/// The allergies that Doctor 1 records, in turn.
+const ALLERGIES: [&str; 7] = ["penicillin", "latex", "aspirin", "pollen", "iodine", "soy", "sulfa"];
+const READ: &str = "read.@reader";
+
+const TASK_TWO_DOWN: usize = 0;
+const TASK_OUTDATED: usize = 1;
+const TASK_FAILED_WRITE: usize = 2;
+
+/// The observer of a live run.
+#[derive(Clone, Default)]
+pub(crate) struct FreePlay {
+    /// The unfinished requests, with their entries in the feed. Traffic's requests have none.
+    open: SortedMap<OpId, Option<EntryId>>,
+    /// The version of the write that was sent last.
+    latest_write: Option<Version>,
+    answered: u64,
+    failed: u64,
+}
+
+impl Play<Quorum> for FreePlay {
+    const SETUP: Setup = Setup {
+        query: "workload=empty&delay=20ms&latency=exponential&timeout=200ms",
+        opens_at: Time(0),
+        slowdown_tenths: 500,
+        greeting: "The clinics are open.",
+        traffic: Some((
+            7,
+            "Doctor 1 keeps recording allergies, and Doctor 2 reads after each one.",
+        )),
+        tasks: &[
+            "Read the chart with two clinics down",
+            "Show a doctor an outdated chart",
+            "Make a write fail",
+        ],
+        scores: &["Reads answered", "Outdated", "Failed requests", "Typical read"],
+        requests: "Wait for each read",
+    };
+
+    fn buttons(quorum: &Quorum, shot: &Shot<'_, Quorum>) -> Vec<Button> {
+        let world = shot.world;
+        let request = |button: Button, kind, action: String| match workplace(quorum, world, kind) {
+            Some(node) => button.does(action, format!("at {}", clinic(node))),
+            None => button.unavailable("no clinic runs"),
+        };
+        let write = Button::new("write", "Record an allergy", Style::Request);
+        let read = Button::new("read", "Read the chart", Style::Read);
+        let crash = Button::new("crash", "Crash a clinic", Style::Crash);
+        let split = Button::new("split", "Split the network", Style::Split);
+        vec![
+            request(write, OpKind::Write, next_write(world)),
+            request(read, OpKind::Read, READ.to_string()),
+            match next_to_crash(quorum, world) {
+                Some(node) => crash.does("crash.@next", clinic(node)),
+                None => crash.unavailable("no clinic runs"),
+            },
+            match minority(quorum).collect::<Vec<_>>() {
+                _ if quorum.n == 1 => split.unavailable("only one clinic"),
+                _ if !world.cuts().is_empty() => split.unavailable("already split"),
+                nodes => split_off(split, shot.trace, &nodes),
+            },
+        ]
+    }
+
+    fn click(_: &Quorum, shot: &Shot<'_, Quorum>, key: &str) -> Option<Click> {
+        // The narrow layout has one coordinator box, which shows the latest request.
+        let shows_read = || {
+            let begun = shot.world.history().entries().map(|(_, it)| (it.began, it.ask));
+            begun.max().is_some_and(|(_, kind)| kind == OpKind::Read)
+        };
+        if key.starts_with("reader") || (key == "seat" && shows_read()) {
+            Some(Click::Act("Read the chart".to_string(), READ.to_string()))
+        } else if key.starts_with("writer") || key == "seat" {
+            Some(Click::Act("Record an allergy".to_string(), next_write(shot.world)))
+        } else {
+            None
+        }
+    }
+
+    fn role(quorum: &Quorum, world: &World<Quorum>, role: &str) -> Option<NodeId> {
+        let running = match role {
+            "writer" => workplace(quorum, world, OpKind::Write),
+            "reader" => workplace(quorum, world, OpKind::Read),
+            "next" => next_to_crash(quorum, world),
+            _ => return None,
+        };
+        // With no clinic running, the action goes to Clinic A and the feed says why it fails.
+        running.or(Some(NodeId(0)))
+    }
+
+    fn title(_: &Quorum, _: &World<Quorum>, intervention: &Intervention<Quorum>) -> Option<String> {
+        let Intervention::Command(node, command) = intervention else { return None };
+        Some(match command {
+            Command::Write(value) => format!("recorded an allergy to {value}"),
+            Command::Read => format!("read the chart at {}", clinic(*node)),
+        })
+    }
+
+    fn traffic(&mut self, _: &Quorum, world: &World<Quorum>, _: &mut Dice) -> Vec<String> {
+        vec![next_write(world)]
+    }
+
+    fn chaos(quorum: &Quorum, world: &World<Quorum>, dice: &mut Dice) -> Vec<(Span, String)> {
+        let mut running: Vec<NodeId> = quorum.replicas().filter(|id| world.is_up(*id)).collect();
+        let is_split = running.len() > 1 && world.cuts().is_empty() && dice.one_in(3);
+        let most = minority(quorum).len() as u64;
+        let count = if is_split { most } else { dice.between(1, most.min(2)) };
+        let mut codes = Vec::new();
+        for _ in 0..count.min(running.len() as u64) {
+            let index = dice.between(0, running.len() as u64 - 1) as usize;
+            codes.push(letter(running.swap_remove(index).0).to_string());
+        }
+        if is_split {
+            return fault_and_repair(&Self::SETUP, format!("split.{}", codes.join(",")), dice);
+        }
+        let crash = |code| fault_and_repair(&Self::SETUP, format!("crash.{code}"), dice);
+        codes.iter().flat_map(crash).collect()
+    }
+
+    fn observe(&mut self, moment: &Moment<'_, Quorum>, journal: &mut Journal) {
+        let (quorum, step) = (moment.protocol, moment.step);
+        match (&step.event, step.applied.outcome) {
+            (Some(Event::Start), _) => journal.tell(Journal::GREETING, &feed::greeting(quorum)),
+            (Some(Event::Fault(fault)), Outcome::Done) => {
+                journal.tell(journal.action(), &fault_outcome(moment, fault));
+            }
+            (Some(Event::Command { node, .. }), Outcome::Lost(_)) => {
+                self.fail(journal.action(), &feed::not_running(*node), journal);
+            }
+            (_, Outcome::Done | Outcome::Lost(_)) if step.fate.is_some() => {
+                journal.tell(journal.action(), &feed::sizes(quorum));
+            }
+            _ => {}
+        }
+        for (_, note) in moment.notes() {
+            self.on_note(moment, note, journal);
+        }
+        let is_lost = |op: &OpId| moment.world.slot(op.at).status == Status::Down;
+        for op in self.open.keys().copied().filter(is_lost).collect::<Vec<_>>() {
+            let entry = self.open.remove(&op).flatten();
+            let kind = moment.world.history().entries[&op].ask;
+            self.fail(entry, &feed::interrupted(op.at, kind), journal);
+        }
+        journal.count(0, self.answered, Tone::Plain);
+        journal.count(2, self.failed, Tone::Warn);
+        if step.index == 0 {
+            score_reads(journal);
+        }
+    }
+}
+
+impl FreePlay {
+    fn on_note(&mut self, moment: &Moment<'_, Quorum>, note: &Note, journal: &mut Journal) {
+        let requests = &moment.world.history().entries;
+        let wait = |op: &OpId| moment.step.time.since(requests[op].began_at);
+        match note {
+            Note::Reading { op, .. } | Note::Asking { op, .. } => self.begin(*op, journal),
+            Note::Writing { op, version, .. } => {
+                self.latest_write = Some(*version);
+                self.begin(*op, journal);
+            }
+            Note::Saved { op, needs, .. } => {
+                let entry = self.finish(*op, OpKind::Write, journal);
+                journal.tell(entry, &feed::saved(*needs, wait(op)));
+            }
+            Note::Answered { op, copy, heard, .. } => {
+                let is_bad = self.on_answer(moment, *op, (copy, heard), journal);
+                journal.request(Request { wait: wait(op), is_bad });
+                score_reads(journal);
+            }
+            Note::Refused { op, ask, had, needs, sent } => {
+                let entry = self.finish(*op, *ask, journal);
+                let reason = match (ask, sent) {
+                    (OpKind::Write, true) => feed::unconfirmed(*had, *needs),
+                    _ => feed::timed_out(*ask, *had, *needs),
+                };
+                self.fail(entry, &reason, journal);
+                journal.task(TASK_FAILED_WRITE, *ask == OpKind::Write);
+            }
+            _ => {}
+        }
+    }
+
+    /// Opens a request. A write that first asks for the newest version is reported twice.
+    fn begin(&mut self, op: OpId, journal: &mut Journal) {
+        if !self.open.contains_key(&op) {
+            self.open.insert(op, journal.action());
+            journal.pend(journal.action(), "Waiting for a quorum");
+        }
+    }
+
+    /// Closes a request and returns its entry. Traffic reads as soon as its own write has ended.
+    fn finish(&mut self, op: OpId, kind: OpKind, journal: &mut Journal) -> Option<EntryId> {
+        let entry = self.open.remove(&op).flatten();
+        if entry.is_none() && kind == OpKind::Write {
+            journal.follow_up(Span(0), READ.to_string());
+        }
+        entry
+    }
+
+    fn fail(&mut self, entry: Option<EntryId>, reason: &str, journal: &mut Journal) {
+        self.failed += 1;
+        match entry {
+            Some(entry) => journal.tell(entry, reason),
+            None => journal.incident("A doctor’s request failed.", reason),
+        }
+    }
+
+    /// Reports an answered read, and returns whether it is stale.
+    fn on_answer(
+        &mut self,
+        moment: &Moment<'_, Quorum>,
+        op: OpId,
+        (copy, heard): (&Copy, &[(NodeId, Copy)]),
+        journal: &mut Journal,
+    ) -> bool {
+        let (quorum, history) = (moment.protocol, moment.world.history());
+        let (entry, read) = (self.finish(op, OpKind::Read, journal), &history.entries[&op]);
+        let missed = history.missed(copy, read.began, quorum.conflict).pop();
+        if let Some(write) = missed.and_then(|version| history.write_of(version)) {
+            let reason = feed::outdated(quorum, copy, write, heard);
+            match entry {
+                Some(entry) => journal.tell(entry, &reason),
+                None => journal.incident("Doctor 2 read an outdated chart.", &reason),
+            }
+        } else if entry.is_some() {
+            let unseen = self.latest_write.filter(|it| !copy.covers(*it, quorum.conflict));
+            let unseen = unseen.and_then(|it| history.write_of(it)).filter(|it| !it.precedes(read));
+            let wait = moment.step.time.since(read.began_at);
+            journal.tell(entry, &feed::answered(copy, wait, unseen));
+        }
+        let down = quorum.replicas().filter(|id| moment.world.slot(*id).status == Status::Down);
+        journal.task(TASK_TWO_DOWN, down.count() >= 2);
+        journal.task(TASK_OUTDATED, missed.is_some());
+        self.answered += 1;
+        missed.is_some()
+    }
+}
+
+/// Sets the two figures that cover the latest reads.
+fn score_reads(journal: &mut Journal) {
+    let (stale, all) = journal.bad_requests();
+    let tone = match (stale, all) {
+        (_, 0) => Tone::Plain,
+        (0, _) => Tone::Good,
+        _ => Tone::Bad,
+    };
+    journal.score(1, Figure::Rate(stale, all), tone);
+    journal.score(3, journal.typical_wait(), Tone::Plain);
+}
+
+fn fault_outcome(moment: &Moment<'_, Quorum>, fault: &Fault) -> String {
+    let (quorum, world) = (moment.protocol, moment.world);
+    let reachable = |kind| {
+        let Some(from) = workplace(quorum, world, kind) else { return 0 };
+        let answers =
+            |to: &NodeId| world.is_up(*to) && world.reaches(from, *to) && world.reaches(*to, from);
+        quorum.replicas().filter(answers).count() as u16
+    };
+    match fault {
+        Fault::Restart(node) | Fault::Resume(node) => feed::running_again(quorum, world, *node),
+        Fault::Heal => "Every connection works again.".to_string(),
+        _ => feed::reach(quorum, reachable(OpKind::Write), reachable(OpKind::Read)),
+    }
+}
+
+/// Returns the clinics that **Split the network** cuts off: the last ones, fewer than half if
+/// possible. Doctor 2 works at the first of them.
+fn minority(quorum: &Quorum) -> impl ExactSizeIterator<Item = NodeId> + use<> {
+    (quorum.n - ((quorum.n - 1) / 2).max(1)..quorum.n).map(NodeId)
+}
+
+/// Returns the usual clinic of the doctor who makes requests of this kind.
+fn home(quorum: &Quorum, kind: OpKind) -> NodeId {
+    minority(quorum).next().filter(|_| kind == OpKind::Read).unwrap_or(NodeId(0))
+}
+
+/// Returns a doctor's usual clinic, or else the next one that is running.
+fn workplace(quorum: &Quorum, world: &World<Quorum>, kind: OpKind) -> Option<NodeId> {
+    let first = home(quorum, kind).0;
+    (0..quorum.n).map(|step| NodeId((first + step) % quorum.n)).find(|id| world.is_up(*id))
+}
+
+/// Returns the first running clinic. The doctors' usual clinics come last.
+fn next_to_crash(quorum: &Quorum, world: &World<Quorum>) -> Option<NodeId> {
+    let homes = [OpKind::Read, OpKind::Write].map(|kind| home(quorum, kind));
+    quorum.replicas().filter(|id| !homes.contains(id)).chain(homes).find(|id| world.is_up(*id))
+}
+
+fn next_write(world: &World<Quorum>) -> String {
+    let writes = world.history().entries().filter(|(_, it)| it.ask == OpKind::Write).count();
+    format!("write.@writer.{}", ALLERGIES[writes % ALLERGIES.len()])
+}

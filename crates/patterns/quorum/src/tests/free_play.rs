@@ -1,0 +1,66 @@
+//! Tests of free play: its script, its controls, Chaos, and the figures of its scoreboard.
+
+use crate::guide::lesson;
+use crate::live::Figure;
+use testing::free_play::{Game, check_chaos, check_controls, check_script};
+use testing::metric;
+
+#[test]
+fn the_script_completes_every_task() {
+    check_script(lesson(), include_str!("../../tests/free_play.txt"));
+}
+
+#[test]
+fn every_control_has_an_outcome() {
+    for settings in ["", "n=1", "n=9&handoff=sloppy", "n=2&write_back=on&conflict=siblings"] {
+        check_controls(lesson(), settings);
+    }
+}
+
+#[test]
+fn chaos_breaks_no_guarantee() {
+    check_chaos(lesson(), "", effort::by_level(2, 12, 200));
+}
+
+/// Returns the scoreboard's outdated reads after two minutes of Traffic, once they are known to
+/// agree with the run's metrics. That is too short for a read to drop out of the rate.
+fn outdated_reads(settings: &str) -> usize {
+    let mut game = Game::open(lesson(), settings);
+    game.act("traffic.on").wait(120.0);
+    // The metrics cover the whole trace, which runs ahead of the screen.
+    let scores = game.live().journal.scores_at(u32::MAX);
+    let Figure::Rate(outdated, reads) = scores[1].figure else { panic!("{scores:?}") };
+    assert!(reads >= 15, "only {reads} reads with {settings}");
+    assert_eq!(scores[0].figure, Figure::Count(reads as u64));
+    assert_eq!(metric(&game.trace, "reads"), Some(reads as f64));
+    assert_eq!(metric(&game.trace, "stale_reads"), Some(outdated as f64));
+    outdated
+}
+
+#[test]
+fn traffic_reads_outdated_charts_with_quorums_of_one() {
+    assert!(outdated_reads("r=1&w=1") > 0);
+}
+
+#[test]
+fn traffic_reads_no_outdated_chart_when_quorums_overlap() {
+    for settings in ["r=3&w=3", "r=1&w=5", "r=4&w=2"] {
+        assert_eq!(outdated_reads(settings), 0, "{settings}");
+    }
+}
+
+#[test]
+fn a_crash_of_its_coordinator_ends_a_request() {
+    let mut game = Game::open(lesson(), "");
+    game.press("write").act("crash.A").wait(1.0);
+    assert_eq!(game.score("Failed requests"), "1");
+    assert!(!game.feed().iter().any(|entry| entry.ends_with('…')), "{:#?}", game.feed());
+}
+
+#[test]
+fn a_split_can_be_healed_in_the_scene_before_any_request() {
+    let mut game = Game::open(lesson(), "");
+    let can_split = |game: &Game| game.buttons()[3].action.is_some();
+    assert!(!can_split(game.press("split")));
+    assert!(can_split(game.click("cut-label")));
+}

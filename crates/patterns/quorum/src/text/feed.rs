@@ -1,0 +1,125 @@
+//! The sentences of free play's feed: the outcomes of requests, and the effects of faults on the
+//! doctors. `../free_play.rs` decides when each one is shown.
+
+use super::names::{read_result, version_label};
+use crate::guarantees::required_versions;
+use crate::history::Entry;
+use crate::kit::words::{listed, pluralize};
+use crate::live::duration;
+use crate::message::OpKind;
+use crate::record::{Copy, clinic, letter};
+use crate::sim::{NodeId, Span, World};
+use crate::{Handoff, Quorum};
+
+fn replies(count: u16) -> String {
+    if count == 1 { "1 reply".to_string() } else { format!("{count} replies") }
+}
+
+/// Names a write as in “latex” (v3).
+fn written(write: &Entry) -> String {
+    let version = write.version.map(|version| format!(" ({})", version_label(version)));
+    format!("“{}”{}", write.value, version.unwrap_or_default())
+}
+
+pub(crate) fn greeting(quorum: &Quorum) -> String {
+    format!("The patient’s chart is kept at {}. {}", pluralize(quorum.n, "clinic"), sizes(quorum))
+}
+
+pub(crate) fn sizes(quorum: &Quorum) -> String {
+    let (acks, replies) =
+        (pluralize(quorum.acks_needed(), "ACK"), replies(quorum.replies_needed()));
+    format!("A write waits for {acks}, and a read for {replies}.")
+}
+
+pub(crate) fn saved(acks: u16, wait: Span) -> String {
+    match acks {
+        0 => "Reported as saved at once, without waiting for an ACK.".to_string(),
+        _ => format!("Saved after {}, with {}.", duration(wait), pluralize(acks, "ACK")),
+    }
+}
+
+/// Describes a read that is not stale. `unseen` is an unconfirmed write that the read lacks.
+pub(crate) fn answered(copy: &Copy, wait: Span, unseen: Option<&Entry>) -> String {
+    let shown = format!("After {}, the chart shows {}.", duration(wait), read_result(copy));
+    match unseen.map(written) {
+        Some(write) => {
+            format!("{shown} That is allowed, because {write} was not saved when the read began.")
+        }
+        None => format!("{shown} No saved write is missing."),
+    }
+}
+
+/// Describes a read that returned `copy` from the replies `heard`, and so missed a confirmed write.
+pub(crate) fn outdated(
+    quorum: &Quorum,
+    copy: &Copy,
+    missed: &Entry,
+    heard: &[(NodeId, Copy)],
+) -> String {
+    let shown =
+        format!("The chart shows {}, although {} was saved.", read_result(copy), written(missed));
+    let covers = |copy: &Copy| missed.version.is_some_and(|it| copy.covers(it, quorum.conflict));
+    if heard.iter().any(|(_, reply)| covers(reply)) {
+        return shown;
+    }
+    let letters: Vec<String> = heard.iter().map(|(node, _)| letter(node.0).to_string()).collect();
+    let noun = if letters.len() == 1 { "Clinic" } else { "Clinics" };
+    format!("{shown} {noun} {} replied first, and did not have that write.", listed(&letters))
+}
+
+/// Describes a write that timed out after it was sent to the replicas.
+pub(crate) fn unconfirmed(had: u16, needs: u16) -> String {
+    format!(
+        "The write timed out with {had} of {}. It is not confirmed, but it may still take effect.",
+        pluralize(needs, "ACK")
+    )
+}
+
+pub(crate) fn timed_out(kind: OpKind, had: u16, needs: u16) -> String {
+    let (request, result) = match kind {
+        OpKind::Read => ("read", "the chart does not open"),
+        OpKind::Write => ("write", "nothing was stored"),
+    };
+    format!("The {request} timed out with {had} of {}, so {result}.", replies(needs))
+}
+
+pub(crate) fn interrupted(coordinator: NodeId, kind: OpKind) -> String {
+    let result = match kind {
+        OpKind::Read => "the chart does not open",
+        OpKind::Write => "the write’s outcome is unknown",
+    };
+    format!("{} crashed before it answered, so {result}.", clinic(coordinator))
+}
+
+pub(crate) fn not_running(coordinator: NodeId) -> String {
+    format!("{} is not running, so the request is lost.", clinic(coordinator))
+}
+
+/// Says whether each doctor can reach enough clinics for a quorum.
+pub(crate) fn reach(quorum: &Quorum, from_writer: u16, from_reader: u16) -> String {
+    // With write-back, every request has a read phase and a write phase.
+    let (w, r) = (quorum.acks_needed(), quorum.replies_needed());
+    let (w, r) = if quorum.write_back { (w.max(r), w.max(r)) } else { (w, r) };
+    let sentence = |doctor: u16, reached: u16, request: &str, needs: u16| {
+        let start = format!("Doctor {doctor} reaches {}", pluralize(reached, "clinic"));
+        if reached >= needs.max(1) {
+            format!("{start}, enough for a {request}.")
+        } else {
+            format!("{start}, but a {request} needs {}.", needs.max(1))
+        }
+    };
+    let has_fallback = quorum.handoff == Handoff::Sloppy && (1..w).contains(&from_writer);
+    let fallback = if has_fallback { " Fallback nodes may stand in." } else { "" };
+    let writer = sentence(1, from_writer, "write", w);
+    format!("{writer}{fallback} {}", sentence(2, from_reader, "read", r))
+}
+
+pub(crate) fn running_again(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> String {
+    let copy = &world.node(node).copy;
+    let is_current = required_versions(quorum, world).all(|it| copy.covers(it, quorum.conflict));
+    if is_current || !quorum.is_replica(node) {
+        format!("{} is running again.", clinic(node))
+    } else {
+        format!("{} is running again, but its copy is stale.", clinic(node))
+    }
+}

@@ -43,9 +43,9 @@
 //! | Consensus | `election`, `leader`, `follower`, `membership`, `disk`, `recovery` |
 //! | Serving clients | `client`, `service`, `read_index`, `lease`, `stream` |
 //! | Recording a run | `history`, `calls`, `deliveries`, `timings` |
-//! | Judging a run | `guarantees`, `model_checks`, `measures`, `verdicts` |
+//! | Judging a run | `guarantees`, `model_checks`, `measures`, `verdicts`, `leadership` |
 //! | Prepared runs | `script`, `experiments`, `paper`, `lease_runs` |
-//! | Teaching | `about`, `chapters`, `story`, `cards`, `scene`, `text`, `guide` |
+//! | Teaching | `about`, `chapters`, `story`, `cards`, `scene`, `text`, `guide`, `free_play` |
 //! | Old links | `fingerprint`, `corrections` |
 
 use ::lesson::*;
@@ -69,6 +69,7 @@ mod election;
 mod experiments;
 mod fingerprint;
 mod follower;
+mod free_play;
 #[doc(hidden)]
 pub mod guarantees;
 #[doc(hidden)]
@@ -76,6 +77,7 @@ pub mod guide;
 #[doc(hidden)]
 pub mod history;
 mod leader;
+mod leadership;
 #[doc(hidden)]
 pub mod lease;
 mod lease_runs;

@@ -15,6 +15,9 @@ use crate::state::{Role, Server};
 use crate::text::{self, letter, names};
 use crate::voters::Voters;
 
+/// The time for which free play, whose clock does not stop at an event, reports a truncation.
+const TRUNCATION_SHOWN: Span = Span::ms(60);
+
 /// A leader's count of the copies of one entry.
 pub(super) struct ReplicaCount {
     pub leader: NodeId,
@@ -103,11 +106,13 @@ pub(super) fn lease_left(ctx: &SceneContext<'_>, id: NodeId, server: &Server) ->
     server.lead()?.lease.0.left(ctx.shot.world.slot(id).clock.monotonic(ctx.shot.now()))
 }
 
-/// Returns the log truncations at the current instant, each as (node, index of the first removed
+/// Returns the log truncations that have just happened, each as (node, index of the first removed
 /// entry, removed entries).
 pub(super) fn truncations<'s>(ctx: &SceneContext<'s>) -> Vec<(NodeId, u32, &'s [Entry])> {
     let recent = ctx.shot.notes().iter().rev();
-    let recent = recent.take_while(|it| ctx.shot.trace.record(it.0).time == ctx.shot.now());
+    let shown_for = if ctx.is_live() { TRUNCATION_SHOWN } else { Span(0) };
+    let recent =
+        recent.take_while(|it| ctx.shot.now().since(ctx.shot.trace.record(it.0).time) <= shown_for);
     let cuts = recent.filter_map(|(_, who, note)| match note {
         Note::Cut { from, entries } => Some((*who, *from, entries.as_slice())),
         _ => None,
@@ -240,8 +245,10 @@ fn membership(ctx: &SceneContext<'_>) -> Option<StatusLine> {
 
 fn failures(ctx: &SceneContext<'_>) -> Option<StatusLine> {
     let working = ctx.voters.iter().filter(|id| ctx.is_working(*id)).count();
-    let (wording, style) = if working >= ctx.voters.majority() {
+    let (wording, style) = if ctx.raft.has_majority(ctx.shot.world) {
         ("nodes up: a majority", GOOD)
+    } else if working >= ctx.voters.majority() {
+        ("nodes up, but split", BAD)
     } else {
         ("nodes up: no majority", BAD)
     };

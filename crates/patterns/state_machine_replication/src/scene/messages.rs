@@ -76,6 +76,10 @@ fn is_relevant(ctx: &SceneContext<'_>, flight: Flight, sent: &SentMessage<'_, Ra
             && ctx.leaders().any(|it| it.0 == sent.to);
         return !is_late_vote;
     }
+    if ctx.is_live() {
+        // Free play lets every lost message fade after the same time.
+        return true;
+    }
     let trace = ctx.shot.trace;
     let lost = trace.end_time(&trace.letters[flight.id as usize]);
     let age = lost.map_or(Span(0), |lost| ctx.shot.now().since(lost));

@@ -97,6 +97,10 @@ impl<'s> SceneContext<'s> {
         self.raft.replication == Replication::Raft
     }
 
+    fn is_live(&self) -> bool {
+        self.shot.has_cue(crate::live::CUE)
+    }
+
     fn is_down(&self, id: NodeId) -> bool {
         self.shot.status(id) == Status::Down
     }
@@ -108,7 +112,7 @@ impl<'s> SceneContext<'s> {
 
     /// Returns the nodes that have not crashed and consider themselves leaders.
     fn leaders(&self) -> impl Iterator<Item = (NodeId, &'s Server)> {
-        self.servers().filter(|(id, server)| server.lead().is_some() && !self.is_down(*id))
+        self.raft.leaders(self.shot.world)
     }
 
     /// Returns the log of a node. A crashed node has only the one on its disk.

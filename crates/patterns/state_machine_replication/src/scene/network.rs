@@ -4,7 +4,7 @@
 
 use super::footer_lines::ReplicaCount;
 use super::{BACKGROUND, SceneContext, cue, observers};
-use crate::draw::{Color, Dash, Item, Point, Rect, Scene, Shape, Sign, Track, things};
+use crate::draw::{Color, Dash, Item, Point, Rect, Room, Scene, Shape, Sign, Track, things};
 use crate::kit::words::pluralize;
 use crate::message::Note;
 use crate::sim::NodeId;
@@ -93,7 +93,9 @@ impl PartitionLine {
         let corners = [(left, 16.0), (right, floor), (left, floor), (right, 16.0)];
         for side in [true, false] {
             let is_here = |id: &NodeId| self.is_left(ctx.layout.nodes[id.index()]) == side;
-            let count = ctx.voters.iter().filter(is_here).count();
+            let members = || ctx.voters.iter().filter(is_here);
+            // A stopped node cannot vote or store entries, so it does not count toward a majority.
+            let count = members().filter(|id| self.is_past || ctx.is_working(*id)).count();
             let (name, color) = match 2 * count {
                 _ if count >= ctx.voters.majority() => ("majority", Color::Answer),
                 double if double == ctx.voters.count() => ("half", Color::Warn),
@@ -103,6 +105,7 @@ impl PartitionLine {
             let detail = match (self.is_past, count >= ctx.voters.majority()) {
                 (true, true) => "commits".to_string(),
                 (true, false) => "waits".to_string(),
+                (false, _) if count < members().count() => format!("{count} up"),
                 (false, _) => {
                     pluralize(count as u64, if has_non_voters { "voter" } else { "node" })
                 }
@@ -117,6 +120,18 @@ impl PartitionLine {
             let found = positions.filter(|at| self.is_left(*at) == side).map(chip).find(is_free);
             scene.items.extend(found);
         }
+    }
+
+    /// Puts a label on the line, at the first free place. A click on it heals the network.
+    fn add_heal_label(&self, scene: &mut Scene) {
+        let [a, b] = self.ends;
+        let chip =
+            |share| things::chip("cut-heal", a.toward(b, share), "Heal", Color::Answer, None);
+        let is_free = |chip: &Item| {
+            !scene.items.iter().any(|it| !it.is_backdrop && it.bounds.overlaps(chip.bounds))
+        };
+        let found = [1.0, 0.0, 0.8, 0.2, 0.5].into_iter().map(chip).find(is_free);
+        scene.items.extend(found);
     }
 }
 
@@ -177,6 +192,9 @@ pub(super) fn add_tracks(
         scene.items.insert(0, partition.item(ctx));
         if !ctx.layout.is_narrow() {
             partition.add_labels(ctx, scene);
+        }
+        if ctx.is_live() && ctx.layout.room != Room::Presenting {
+            partition.add_heal_label(scene);
         }
     }
 }

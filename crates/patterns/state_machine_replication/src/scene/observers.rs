@@ -12,7 +12,7 @@ use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
 use crate::message::Item as Event;
 use crate::sim::NodeId;
-use crate::state::{Node, Subscription};
+use crate::state::{Node, Server, Subscription};
 use crate::text::names;
 
 const HELMET: &str = "M-16-42c0-17 32-17 32 0h3v3h-38v-3z";
@@ -20,10 +20,24 @@ const CYLINDER: &str = "M-18-12c0-10 36-10 36 0v24c0 10-36 10-36 0zM-18-12c0 10 
 
 /// Returns whether an observer is drawn. Outside the story's chapters, all observers are drawn.
 /// Chapters hide them, with one exception: the chapter without replication shows an observer once
-/// it has sent a request.
+/// it has sent a request. Free play shows them once they have something to do.
 pub(super) fn is_shown(ctx: &SceneContext<'_>, id: NodeId) -> bool {
+    if ctx.is_live() {
+        return is_in_use(ctx, id);
+    }
     !ctx.shot.has_cue(GUIDED)
         || (!ctx.is_replicated() && ctx.factory.last_request[id.index()].is_some())
+}
+
+fn is_in_use(ctx: &SceneContext<'_>, id: NodeId) -> bool {
+    let (raft, world) = (ctx.raft, ctx.shot.world);
+    let has_changed = |it: &Server| !it.machine.transitions.is_empty() || it.disk.reports > 0;
+    // Leases and disagreeing nodes show only in the answers that the operator gets.
+    let invites_reads = raft.uses_leases() || !ctx.is_replicated();
+    !world.is_up(id)
+        || ctx.factory.last_request[id.index()].is_some()
+        || (id == raft.operators() && invites_reads)
+        || (ctx.is_replicated() && ctx.servers().any(|(_, server)| has_changed(server)))
 }
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
@@ -36,7 +50,9 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let enter = |(id, item): (NodeId, Item)| {
         if is_shown(ctx, id) { item } else { Item::new(item.key, item.bounds).backdrop() }.node(id)
     };
-    all.into_iter().map(enter).chain(speech(ctx)).collect()
+    // A placeholder would take clicks in free play.
+    let is_kept = |(id, _): &(NodeId, Item)| !ctx.is_live() || is_shown(ctx, *id);
+    all.into_iter().filter(is_kept).map(enter).chain(speech(ctx)).collect()
 }
 
 fn event_color(event: Event) -> Color {

@@ -4,6 +4,7 @@ mod algorithm;
 mod captions;
 mod checker;
 mod claims;
+mod free_play;
 mod handlers;
 mod harness;
 mod lease;

@@ -18,7 +18,7 @@ impl Cluster {
     }
 
     /// Formats a count: "3 of 5 nodes", "the only voter", "no node".
-    pub(super) fn of(self, count: usize) -> String {
+    pub(crate) fn of(self, count: usize) -> String {
         let Cluster { size, noun } = self;
         match (count, size) {
             (0, _) => format!("no {noun}"),

@@ -151,7 +151,7 @@ pub fn letters(voters: Voters) -> String {
 }
 
 /// Lists the voters: "Nodes A, B and D".
-pub(super) fn nodes(voters: Voters) -> String {
+pub(crate) fn nodes(voters: Voters) -> String {
     let letters: Vec<String> = voters.iter().map(|id| letter(id).to_string()).collect();
     match letters.as_slice() {
         [one] => format!("Node {one}"),

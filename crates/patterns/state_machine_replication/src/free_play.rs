@@ -1,0 +1,262 @@
+//! Raft's free play: its buttons, clicks, Traffic, Chaos, tasks and scoreboard.
+//!
+//! `free_play/requests.rs` follows each request to its answer, and `free_play/watches.rs` follows
+//! each other action to its outcome.
+
+mod requests;
+mod watches;
+
+use crate::lesson::{Moment, Shot, Tone};
+use crate::live::{
+    Button, Click, Dice, Figure, Journal, Play, Setup, Style, fault_and_repair, split_off,
+};
+use crate::machine::{self, Action};
+use crate::message::Command;
+use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
+use crate::state::{Health, Role, Server};
+use crate::text::{self, letter, names};
+use crate::voters::Change;
+use crate::{Raft, Replication};
+use requests::Requests;
+use watches::Watches;
+
+/// Traffic skips a sensor that has this many requests queued, so that a backlog clears quickly.
+const QUEUE_MAX: usize = 2;
+
+/// The observer of a live run.
+#[derive(Clone, Default)]
+pub(crate) struct FreePlay {
+    requests: Requests,
+    watches: Watches,
+    /// Number of turns that Traffic has taken.
+    turns: u32,
+    /// The total length of the finished periods without a leader that can commit.
+    leaderless: Span,
+    /// The start of the current such period.
+    leaderless_since: Option<Time>,
+}
+
+impl Play<Raft> for FreePlay {
+    const SETUP: Setup = Setup {
+        query: "workload=idle&delay=20ms&latency=constant&heartbeat=60ms",
+        opens_at: Time(356_000),
+        slowdown_tenths: 300,
+        greeting: "The cluster is running.",
+        traffic: Some((4, "The sensors now take turns to send a reading every 4 seconds.")),
+        tasks: &[
+            "Make the nodes elect a new leader",
+            "Get two leaders at the same time",
+            "Stop the cluster from committing",
+        ],
+        scores: &["Answered", "Waiting", "Typical wait", "Without a leader"],
+        requests: "Wait for each request",
+    };
+
+    fn buttons(raft: &Raft, shot: &Shot<'_, Raft>) -> Vec<Button> {
+        let send = Button::new("reading", "Send a reading", Style::Request);
+        let send = match running_sensor(raft, shot.world) {
+            Some(number) => send.does(reading(shot.world, number), format!("from Sensor {number}")),
+            None => send.unavailable("no sensor is up"),
+        };
+        vec![send, crash_button(raft, shot.world), split_button(raft, shot)]
+    }
+
+    fn click(raft: &Raft, shot: &Shot<'_, Raft>, key: &str) -> Option<Click> {
+        let world = shot.world;
+        let act = |tooltip: &str, action: String| Some(Click::Act(tooltip.to_string(), action));
+        if let Some(number) = key.strip_prefix("sensor-") {
+            return act(text::SEND_READING, reading(world, number.parse().ok()?));
+        }
+        match key {
+            "crack" => act("Heal the network", "heal".to_string()),
+            "machine" if is_shut_down(raft, world) => act(text::RESET, "reset.OP".to_string()),
+            "machine" => {
+                act("Overheat the machine", format!("alert.S{}", running_sensor(raft, world)?))
+            }
+            _ => {
+                let code = key.strip_prefix("node-")?;
+                let id = shot.trace.node(code).filter(|id| !raft.latest_voters(world).has(*id))?;
+                raft.newest_leader(world)?;
+                act(&format!("Make {} a voter", text::node(id)), format!("add.@leader.{code}"))
+            }
+        }
+    }
+
+    fn role(raft: &Raft, world: &World<Raft>, role: &str) -> Option<NodeId> {
+        let leader = raft.newest_leader(world)?;
+        match role {
+            "leader" => Some(leader),
+            "neighbor" => neighbor(raft, world, leader),
+            _ => None,
+        }
+    }
+
+    fn repairs(raft: &Raft, world: &World<Raft>) -> Vec<String> {
+        // A running node notices a damaged disk only at its next start.
+        let needs_disk = |id: &NodeId| {
+            world.node(*id).server().is_some_and(|server| {
+                server.disk.health == Health::Damaged
+                    && (server.role == Role::Halted || world.slot(*id).status == Status::Down)
+            })
+        };
+        raft.servers().filter(needs_disk).map(|id| format!("repair.{}", letter(id))).collect()
+    }
+
+    fn title(raft: &Raft, world: &World<Raft>, action: &Intervention<Raft>) -> Option<String> {
+        let leads = |id: NodeId| raft.newest_leader(world) == Some(id);
+        match action {
+            Intervention::Command(node, command) => Some(command_title(*node, *command)),
+            Intervention::Fault(Fault::Crash(id)) if leads(*id) => {
+                Some(format!("crashed {}, the leader", text::node(*id)))
+            }
+            Intervention::Fault(Fault::Pause(id)) if leads(*id) => {
+                Some(format!("paused {}, the leader", text::node(*id)))
+            }
+            Intervention::Fault(_) | Intervention::Fate(..) => None,
+        }
+    }
+
+    fn traffic(&mut self, raft: &Raft, world: &World<Raft>, _: &mut Dice) -> Vec<String> {
+        let number = (self.turns % u32::from(raft.sensors)) as u16 + 1;
+        self.turns += 1;
+        let id = raft.sensor(number);
+        let has_room = world.node(id).client().is_some_and(|it| it.queue.len() < QUEUE_MAX);
+        Vec::from_iter((has_room && world.is_up(id)).then(|| reading(world, number)))
+    }
+
+    fn chaos(raft: &Raft, world: &World<Raft>, dice: &mut Dice) -> Vec<(Span, String)> {
+        let running: Vec<NodeId> = raft.servers().filter(|id| world.is_up(*id)).collect();
+        let leader = raft.newest_leader(world).filter(|id| world.is_up(*id) && dice.one_in(2));
+        let Some(target) = leader.or_else(|| dice.pick(&running).copied()) else {
+            return Vec::new();
+        };
+        let code = letter(target);
+        let fault = match dice.between(0, 3) {
+            // Without replication a sensor never retries, so a lost request would block it forever.
+            _ if raft.replication == Replication::None => format!("pause.{code}"),
+            0 => format!("pause.{code}"),
+            1 if world.cuts().is_empty() => match neighbor(raft, world, target) {
+                Some(other) if has_room_for_two(raft, world) => {
+                    format!("split.{code},{}", letter(other))
+                }
+                _ => format!("split.{code}"),
+            },
+            _ => format!("crash.{code}"),
+        };
+        fault_and_repair(&Self::SETUP, fault, dice)
+    }
+
+    fn observe(&mut self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
+        let (raft, world) = (moment.protocol, moment.world);
+        self.requests.observe(moment, journal);
+        self.watches.observe(moment, journal);
+        journal.count(0, self.requests.answered, Tone::Plain);
+        journal.count(1, self.requests.waiting() as u64, Tone::Warn);
+        if raft.replication == Replication::None {
+            return;
+        }
+        let is_leaderless = raft.working_leader(world).is_none();
+        self.time_leaderless(moment, journal);
+        journal.task(0, world.history().leaders.len() > 1);
+        journal.task(1, raft.leaders(world).filter(|(id, _)| world.is_up(*id)).count() > 1);
+        journal.task(2, is_leaderless && self.requests.waiting() > 0 && !raft.has_majority(world));
+    }
+}
+
+impl FreePlay {
+    /// Updates the time without a leader that can commit. The first election does not count.
+    fn time_leaderless(&mut self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
+        let (world, now) = (moment.world, moment.step.time);
+        if !world.history().leaders.is_empty() && moment.protocol.working_leader(world).is_none() {
+            let since = *self.leaderless_since.get_or_insert(now);
+            return journal.score(3, Figure::Running(self.leaderless, since), Tone::Warn);
+        }
+        if let Some(since) = self.leaderless_since.take() {
+            self.leaderless.0 += now.since(since).0;
+        }
+        journal.score(3, Figure::Span(self.leaderless), Tone::Plain);
+    }
+}
+
+/// Returns the number of the first sensor that is running.
+fn running_sensor(raft: &Raft, world: &World<Raft>) -> Option<u16> {
+    (1..=raft.sensors).find(|number| world.is_up(raft.sensor(*number)))
+}
+
+/// Returns the next reading of a sensor. Consecutive readings differ, so that they can be told
+/// apart in the logs, and none is high enough to slow the machine.
+fn reading(world: &World<Raft>, sensor: u16) -> String {
+    let clients = world.nodes().filter_map(|(_, node)| node.client());
+    let sent: usize = clients.map(|it| it.sequence as usize + it.queue.len()).sum();
+    format!("reading.S{sensor}.temperature.{}", 70 + (1 + 3 * sent) % 10)
+}
+
+/// Whether the machine is shut down. With replication, the node that is furthest ahead decides.
+fn is_shut_down(raft: &Raft, world: &World<Raft>) -> bool {
+    let mut servers = raft.servers().filter_map(|id| world.node(id).server());
+    let is_off = |it: &Server| it.machine.view.status == machine::Status::ShutDown;
+    match raft.replication {
+        Replication::Raft => servers.max_by_key(|it| it.applied).is_some_and(is_off),
+        Replication::None => servers.any(is_off),
+    }
+}
+
+/// Returns the next voter clockwise from `id` in the scene's ring.
+fn neighbor(raft: &Raft, world: &World<Raft>, id: NodeId) -> Option<NodeId> {
+    let others = || raft.latest_voters(world).iter().filter(|other| *other != id);
+    others().filter(|other| *other < id).max().or_else(|| others().max())
+}
+
+/// Whether a majority remains when two voters are cut off.
+fn has_room_for_two(raft: &Raft, world: &World<Raft>) -> bool {
+    let voters = raft.latest_voters(world);
+    voters.count() >= voters.majority() + 2
+}
+
+fn crash_button(raft: &Raft, world: &World<Raft>) -> Button {
+    if raft.replication == Replication::None {
+        let button = Button::new("crash", "Crash a node", Style::Crash);
+        return match raft.servers().find(|id| world.is_up(*id)) {
+            Some(id) => button.does(format!("crash.{}", letter(id)), text::node(id)),
+            None => button.unavailable("no node is running"),
+        };
+    }
+    let button = Button::new("crash", "Crash the leader", Style::Crash);
+    match raft.newest_leader(world) {
+        Some(id) => button.does("crash.@leader", text::node(id)),
+        None => button.unavailable("no leader now"),
+    }
+}
+
+/// Returns the button that cuts off the leader, with a neighbor if they are still a minority. The
+/// sensors stay with the other nodes.
+fn split_button(raft: &Raft, shot: &Shot<'_, Raft>) -> Button {
+    let (world, button) = (shot.world, Button::new("split", "Split the network", Style::Split));
+    if !world.cuts().is_empty() {
+        return button.unavailable("already split");
+    }
+    let leader = raft.newest_leader(world);
+    let first = leader.unwrap_or(NodeId(0));
+    let second = neighbor(raft, world, first).filter(|_| has_room_for_two(raft, world));
+    let nodes = second.map_or(vec![first], |second| vec![first.min(second), first.max(second)]);
+    let button = split_off(button, shot.trace, &nodes);
+    let by_role = if second.is_some() { "split.@leader,@neighbor" } else { "split.@leader" };
+    Button { action: leader.map(|_| by_role.to_string()).or(button.action), ..button }
+}
+
+fn command_title(node: NodeId, command: Command) -> String {
+    match command {
+        Command::Ask(ask @ Action::Reading(..)) => {
+            format!("sent a reading of {}", names::request(ask).replace(' ', "\u{a0}"))
+        }
+        Command::Ask(Action::Alert) => "overheated the machine".to_string(),
+        Command::Ask(Action::Reset) => "asked for a reset of the machine".to_string(),
+        Command::Ask(Action::Read) => "read the machine's state".to_string(),
+        Command::Subscribe => "subscribed the operator to the event stream".to_string(),
+        Command::Unsubscribe => "unsubscribed the operator".to_string(),
+        Command::Damage => format!("damaged the disk of {}", text::node(node)),
+        Command::Repair => format!("brought a new disk for {}", text::node(node)),
+        Command::Reconfigure(Change::Add(id)) => format!("asked to add {}", text::node(id)),
+        Command::Reconfigure(Change::Remove(id)) => format!("asked to remove {}", text::node(id)),
+    }
+}

@@ -1,0 +1,62 @@
+//! Tests of free play: its controls, its feed and scoreboard, and the scene's status labels.
+
+use crate::draw::{Item, Room};
+use crate::guide::lesson;
+use testing::free_play::*;
+
+const SCRIPT: &str = include_str!("../../tests/free_play.txt");
+
+#[test]
+fn the_script_completes_every_task() {
+    check_script(lesson(), SCRIPT);
+}
+
+#[test]
+fn every_control_has_an_outcome() {
+    for settings in ["", "nodes=1&sensors=1", "nodes=7&standby=2&reads=lease", "replication=none"] {
+        check_controls(lesson(), settings);
+    }
+}
+
+#[test]
+fn chaos_breaks_no_guarantee() {
+    check_chaos(lesson(), "", effort::by_level(2, 12, 200));
+}
+
+#[test]
+fn nothing_stays_pending_after_a_repair() {
+    let mut game = Game::open(lesson(), "");
+    assert_eq!(game.score("Without a leader"), "0 ms");
+    let feed = game.play(SCRIPT).feed();
+    assert!(feed.iter().all(|entry| entry.contains(" / ") && !entry.contains('…')), "{feed:#?}");
+    assert_eq!([game.score("Answered"), game.score("Waiting")], ["2", "0"]);
+    assert_eq!(testing::metric(&game.trace, "answered"), Some(2.0));
+}
+
+#[test]
+fn a_crashed_sensor_gives_up_its_requests() {
+    let mut game = Game::open(lesson(), "");
+    assert_eq!(game.press("reading").press("reading").score("Waiting"), "2");
+    assert_eq!(game.act("crash.S1").score("Waiting"), "0");
+    assert!(game.feed().iter().all(|entry| !entry.contains('…')), "{:#?}", game.feed());
+}
+
+fn texts(items: &[Item]) -> Vec<String> {
+    let of_item = |item: &Item| {
+        let own = item.shapes.iter().filter_map(|it| Some(it.as_text()?.content.to_string()));
+        own.chain(texts(&item.children)).collect::<Vec<_>>()
+    };
+    items.iter().flat_map(of_item).collect()
+}
+
+#[test]
+fn no_label_claims_a_majority_that_the_status_line_denies() {
+    let claims = |text: &String| text.starts_with("majority") || text.ends_with("a majority");
+    for (fault, has_majority) in [("crash.B", true), ("crash.A", false), ("pause.D", false)] {
+        let mut game = Game::open(lesson(), "");
+        let scene = game.act("split.B,C").act(fault).wait(25.0).scene(Room::Wide).expect("a scene");
+        let (verdict, _) = scene.verdict.clone().expect("a verdict");
+        assert_eq!(verdict.starts_with("No majority"), !has_majority, "{fault}");
+        assert_eq!(texts(&scene.items).iter().any(claims), has_majority, "{fault}");
+    }
+}

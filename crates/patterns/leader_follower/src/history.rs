@@ -102,6 +102,18 @@ impl History {
         }
     }
 
+    /// Returns `page` without any lost save that the address on the page has since replaced. Every
+    /// later page lacks a lost save, so free play would otherwise call all of them outdated.
+    pub(super) fn without_replaced_losses(&self, page: &PageLoad) -> PageLoad {
+        let shown = self.origin(page.reply.position);
+        let newer = |save: &Option<Reply>| save.clone().filter(|it| it.position > shown);
+        PageLoad {
+            missed: newer(&page.missed),
+            missed_own: newer(&page.missed_own),
+            ..page.clone()
+        }
+    }
+
     pub(super) fn last_page(&self, user: NodeId) -> Option<&PageLoad> {
         self.pages.iter().rfind(|page| page.reply.user == user)
     }

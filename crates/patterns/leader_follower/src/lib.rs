@@ -33,6 +33,7 @@
 //! | Engine | `protocol`, a file for each role (`user`, `replica`, `manager`), `algorithm` |
 //! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
 //! | Teaching | `about`, `chapters`, `script`, `story`, `experiments` |
+//! | Free play | `free_play`, `feed` |
 //! | Display | `scene`, `cards`, `pseudocode`, `guide` |
 
 use ::lesson::*;
@@ -44,7 +45,9 @@ mod cards;
 mod cast;
 mod chapters;
 mod experiments;
+mod feed;
 mod fingerprint;
+mod free_play;
 mod guarantees;
 #[doc(hidden)]
 pub mod guide;

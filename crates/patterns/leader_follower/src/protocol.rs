@@ -33,6 +33,14 @@ pub(super) fn replicas(world: &Cluster) -> impl Iterator<Item = (NodeId, &Replic
     })
 }
 
+/// Returns the app of the user `id`.
+pub(super) fn user(world: &Cluster, id: NodeId) -> &User {
+    match world.node(id) {
+        Node::User(user) => user,
+        Node::Replica(_) | Node::Manager(_) => unreachable!("only users have an app"),
+    }
+}
+
 /// Returns the leader with the highest epoch, even if it has since crashed or stepped down.
 pub(super) fn newest_leader(world: &Cluster) -> (NodeId, &Replica) {
     let leader = world.history().promoted.unwrap_or(FIRST_LEADER);

@@ -9,11 +9,12 @@ use crate::cast::{USERS, letter, name};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
 use crate::kit::words::{listed, pluralize};
+use crate::live::duration;
 use crate::message::Message;
 use crate::note::Note;
 use crate::protocol::replicas;
 use crate::replica::Replica;
-use crate::sim::{NodeId, Status};
+use crate::sim::{NodeId, Span, Status};
 
 /// A fact about the run, and a chip (a small label) that names its consequence.
 struct Finding {
@@ -150,8 +151,8 @@ fn lag(view: &View<'_>) -> Finding {
     };
     let latest = view.shot.notes().iter().rfind(|(_, node, _)| USERS.contains(node));
     let has_loaded = matches!(latest, Some((.., Note::Shown { .. })));
-    let page = world.history().pages.last().filter(|_| has_loaded);
-    if page.is_some_and(|page| page.went_back_from.is_some()) {
+    let page = world.history().pages.last().filter(|_| has_loaded).map(|it| view.judged(it));
+    if page.as_ref().is_some_and(|page| page.went_back_from.is_some()) {
         return Finding::new(fact, ("back in time", Color::Bad, Sign::Cross));
     }
     if page.is_some_and(|page| page.missed.is_some()) {
@@ -170,7 +171,8 @@ fn lag_text(view: &View<'_>, replica: &Replica) -> String {
     });
     let age =
         appended.map(|(event, ..)| view.shot.now().since(view.shot.trace.record(*event).time));
-    age.filter(|age| age.0 > 0).map_or_else(String::new, |age| format!("{age} "))
+    let text = |age: Span| if view.is_live() { duration(age) } else { age.to_string() };
+    age.filter(|age| age.0 > 0).map_or_else(String::new, |age| text(age) + " ")
 }
 
 pub(super) fn inset(view: &View<'_>) -> Item {

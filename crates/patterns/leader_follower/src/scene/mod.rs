@@ -18,7 +18,7 @@ mod what_if;
 
 use super::LeaderFollower;
 use super::cast::{USERS, name};
-use super::history::Reply;
+use super::history::{PageLoad, Reply};
 use super::protocol::{Node, newest_leader, replicas};
 use super::replica::Replica;
 use crate::draw::{Room, Scene, things};
@@ -74,6 +74,16 @@ pub(super) fn draw(config: &LeaderFollower, shot: &Shot<'_, LeaderFollower>, roo
 }
 
 impl<'s> View<'s> {
+    fn is_live(&self) -> bool {
+        self.shot.has_cue(crate::live::CUE)
+    }
+
+    /// Returns `page` as the scene judges it. Free play moves on from a loss after the next save.
+    fn judged(&self, page: &PageLoad) -> PageLoad {
+        let history = self.shot.world.history();
+        if self.is_live() { history.without_replaced_losses(page) } else { page.clone() }
+    }
+
     fn shows_positions(&self) -> bool {
         !self.shot.has_cue(NO_POSITIONS)
     }
@@ -87,9 +97,13 @@ impl<'s> View<'s> {
     }
 
     /// Returns the latest saved change that the newest leader lacks, unless a cue still hides the
-    /// loss.
+    /// loss. Free play shows a loss only until the next save.
     fn lost_save(&self) -> Option<&'s Reply> {
-        let lost = self.shot.world.history().missing_from(self.leader().1.end).last();
+        let (history, end) = (self.shot.world.history(), self.leader().1.end);
+        if self.is_live() {
+            return history.saves.last().filter(|save| !history.includes(end, save.position));
+        }
+        let lost = history.missing_from(end).last();
         lost.filter(|_| self.shows_losses())
     }
 

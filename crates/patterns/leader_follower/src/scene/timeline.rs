@@ -1,17 +1,18 @@
 //! Draws the chart in the panel "Each node over time". Each replica has a bar that shows which
 //! delivery addresses it stored and when it was down. Marks show the latest save, failover and
-//! reload (a shopper's read). The time axis grows with the run.
+//! reload (a shopper's read). The time axis grows with the run. In free play, it scrolls instead.
 
 use super::{View, icons};
 use crate::address::Address;
 use crate::cast::{index, letter};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
+use crate::live::duration;
 use crate::message::Message;
 use crate::note::Note;
 use crate::run::trace::StretchKind;
 use crate::sim::sorted::sort_by_key;
-use crate::sim::{NodeId, Span};
+use crate::sim::{NodeId, Span, Time};
 
 /// The initial length of the time axis. It doubles whenever the run outgrows it.
 const FIRST_HORIZON: Span = Span::ms(800);
@@ -24,6 +25,8 @@ const SEGMENT_MIN: f64 = 2.0;
 struct Chart<'v> {
     view: &'v View<'v>,
     area: Rect,
+    /// The time at the end of the lead-in.
+    start: Time,
     horizon: Span,
 }
 
@@ -38,11 +41,17 @@ struct Mark {
 /// Returns the chart, with a row of labels above its bars and the time axis below them.
 pub(super) fn timeline(view: &View<'_>, frame: Rect) -> Item {
     let mut horizon = FIRST_HORIZON;
-    while horizon.0 < view.shot.now().0 {
+    let now = view.shot.now();
+    while horizon.0 < now.0 && !view.is_live() {
         horizon = horizon.times(2);
     }
+    let start = Time(now.0.saturating_sub(horizon.0));
+    let (first, last) = match start {
+        Time(0) => ("0".to_string(), horizon.to_string()),
+        _ => (format!("{} ago", duration(horizon)), "now".to_string()),
+    };
     let area = frame.part(22.0, 30.0, frame.width - 24.0, frame.height - 52.0);
-    let chart = Chart { view, area, horizon };
+    let chart = Chart { view, area, start, horizon };
     let tick = |x: f64, text: String, anchor| {
         Shape::text(area.at(x, area.height + 17.0), text, MIN_SIZE).anchor(anchor).fill(Color::Soft)
     };
@@ -52,13 +61,14 @@ pub(super) fn timeline(view: &View<'_>, frame: Rect) -> Item {
     };
     Item::new("timeline", frame)
         .shape(Shape::line(&axis).stroke(Color::Edge, 1.5))
-        .shape(tick(LEAD_IN, "0".to_string(), Anchor::Middle))
-        .shape(tick(area.width, horizon.to_string(), Anchor::End))
+        .shape(tick(LEAD_IN, first, Anchor::Middle))
+        .shape(tick(area.width, last, Anchor::End))
         .shapes(view.config.replicas().map(name))
-        .children(chart.bars_and_marks(frame, marks(view)))
+        .children(chart.bars_and_marks(frame, marks(view, start)))
 }
 
-fn marks(view: &View<'_>) -> Vec<Mark> {
+/// Returns the marks from the time `start` on.
+fn marks(view: &View<'_>, start: Time) -> Vec<Mark> {
     let shot = view.shot;
     let latest =
         |predicate: fn(&Note) -> bool| shot.notes().iter().rfind(|(.., note)| predicate(note));
@@ -79,14 +89,20 @@ fn marks(view: &View<'_>) -> Vec<Mark> {
         replica: Some(sent.to),
     });
     let mut marks: Vec<Mark> = [saved, failover, reload].into_iter().flatten().collect();
+    marks.retain(|mark| shot.trace.record(mark.event).time >= start);
     sort_by_key(&mut marks, |mark| mark.event);
     marks
 }
 
 impl Chart<'_> {
     fn x(&self, event: u32) -> f64 {
-        let time = self.view.shot.trace.record(event).time;
-        self.area.x + LEAD_IN + (self.area.width - LEAD_IN) * time.0 as f64 / self.horizon.0 as f64
+        self.x_at(self.view.shot.trace.record(event).time)
+    }
+
+    /// Returns the position of `time`. It is left of the chart if that time has scrolled out.
+    fn x_at(&self, time: Time) -> f64 {
+        let elapsed = time.0 as f64 - self.start.0 as f64;
+        self.area.x + LEAD_IN + (self.area.width - LEAD_IN) * elapsed / self.horizon.0 as f64
     }
 
     fn row(&self, id: NodeId) -> Rect {
@@ -127,7 +143,8 @@ impl Chart<'_> {
         let ends = changes.iter().skip(1).map(|(event, _)| *event).chain([self.view.shot.event]);
         let (mut left, mut segments) = (row.x, Vec::new());
         for (number, ((_, address), end)) in changes.iter().zip(ends).enumerate() {
-            let width = self.x(end) - left;
+            let is_last = number + 1 == changes.len();
+            let width = if is_last { self.x_at(self.view.shot.now()) } else { self.x(end) } - left;
             if width < SEGMENT_MIN && end < self.view.shot.event {
                 continue;
             }

@@ -57,11 +57,12 @@ fn notes<'s>(view: &View<'s>, id: NodeId) -> impl Iterator<Item = &'s Note> {
 }
 
 /// Returns the page that the user has just loaded, unless they have done something else since.
-fn page<'s>(view: &View<'s>, id: NodeId) -> Option<&'s PageLoad> {
+fn page(view: &View<'_>, id: NodeId) -> Option<PageLoad> {
     let is_showing = matches!(notes(view, id).next(), Some(Note::Shown { .. }));
     // With `CAP_CHOICE`, the scene asks what a cut-off leader should do with a future save. The
     // last reload is irrelevant to that, so hide it.
-    view.shot.world.history().last_page(id).filter(|_| is_showing && !view.shot.has_cue(CAP_CHOICE))
+    let page = view.shot.world.history().last_page(id);
+    page.filter(|_| is_showing && !view.shot.has_cue(CAP_CHOICE)).map(|page| view.judged(page))
 }
 
 fn is_wrong(page: &PageLoad) -> bool {
@@ -75,7 +76,7 @@ fn screen<'s>(view: &View<'s>, id: NodeId, user: &'s User) -> Screen<'s> {
         Screen::Notice("Loading", Color::Warn, Sign::Wait)
     } else if matches!(notes(view, id).next(), Some(Note::ReloadTimedOut)) {
         Screen::Notice("No answer", Color::Bad, Sign::Cross)
-    } else if page(view, id).is_some_and(is_wrong) {
+    } else if page(view, id).as_ref().is_some_and(is_wrong) {
         Screen::WrongAddress(&user.address)
     } else {
         Screen::Address(&user.address)
@@ -119,7 +120,7 @@ fn latest_save(view: &View<'_>, id: NodeId, user: &User) -> Option<(String, Colo
 
 /// Returns the user's reaction to their latest request.
 fn speech(view: &View<'_>, id: NodeId) -> Option<(String, Mood)> {
-    let street = |address| icons::label(address, NAME_WIDTH);
+    let street = |address: &Address| icons::label(address, NAME_WIDTH);
     Some(match notes(view, id).next()? {
         _ if view.shot.has_cue(SECOND_COPY) => ("I needed a second copy!".to_string(), Mood::Sad),
         _ if view.shot.has_cue(CAP_CHOICE) => ("Can I still save?".to_string(), Mood::Plain),
@@ -130,7 +131,7 @@ fn speech(view: &View<'_>, id: NodeId) -> Option<(String, Mood)> {
         }
         Note::Reloading { .. } => ("Show my address.".to_string(), Mood::Plain),
         Note::SaveTimedOut { .. } => ("Was it saved or not?".to_string(), Mood::Sad),
-        Note::Shown { .. } => match page(view, id)? {
+        Note::Shown { .. } => match &page(view, id)? {
             PageLoad { missed_own: Some(save), .. } if view.lost_save() == Some(save) => {
                 ("But you said it was saved!".to_string(), Mood::Sad)
             }
@@ -145,6 +146,7 @@ fn speech(view: &View<'_>, id: NodeId) -> Option<(String, Mood)> {
                 (format!("Loaded in {}.", reply.latency), mood)
             }
         },
+        Note::KeepsNewer { .. } if view.is_live() => return None,
         _ => ("The page does not load.".to_string(), Mood::Sad),
     })
 }

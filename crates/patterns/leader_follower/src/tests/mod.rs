@@ -5,6 +5,7 @@ mod sentences;
 mod chapters;
 mod experiments;
 mod faults;
+mod free_play;
 mod late_messages;
 mod rules;
 mod scenes;

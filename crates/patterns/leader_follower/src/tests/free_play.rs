@@ -1,0 +1,71 @@
+//! Tests of free play: its script, its controls, Chaos, and recovery after a failover.
+
+use crate::draw::Room;
+use crate::guide::lesson;
+use crate::live::Figure;
+use testing::free_play::{Game, check_chaos, check_controls, check_script};
+use testing::metric;
+
+const SCRIPT: &str = include_str!("../../tests/free_play.txt");
+
+#[test]
+fn the_script_completes_every_task() {
+    check_script(lesson(), SCRIPT);
+}
+
+#[test]
+fn every_control_has_an_outcome() {
+    for settings in ["", "nodes=2&reads=leader", "nodes=5&replication=sync&reads=any"] {
+        check_controls(lesson(), settings);
+    }
+}
+
+#[test]
+fn chaos_breaks_no_guarantee() {
+    for settings in ["", "nodes=5&replication=semi"] {
+        check_chaos(lesson(), settings, effort::by_level(2, 12, 200));
+    }
+}
+
+#[test]
+fn the_scoreboard_agrees_with_the_metrics() {
+    let mut game = Game::open(lesson(), "");
+    game.play(SCRIPT).act("traffic.on").act("chaos.on").wait(120.0);
+    // The metrics cover the whole trace, which runs ahead of the screen.
+    let scores = game.live().journal.scores_at(u32::MAX);
+    for (index, name, least) in [(0, "saved", 8), (2, "lost_writes", 1)] {
+        let count = metric(&game.trace, name).expect("a count") as u64;
+        assert!(count >= least, "{name} is {count}");
+        assert_eq!(scores[index].figure, Figure::Count(count), "{name}");
+    }
+}
+
+#[test]
+fn a_repair_lets_ana_save_again_after_she_missed_a_failover() {
+    let mut game = Game::open(lesson(), "");
+    game.play(SCRIPT).press("save").wait(12.0);
+    assert_eq!(game.score("Saved"), "3");
+    assert_eq!(game.buttons().last().and_then(|repair| repair.action.clone()), None);
+}
+
+#[test]
+fn a_lost_change_makes_reloads_outdated_only_until_the_next_save() {
+    let mut game = Game::open(lesson(), "");
+    let is_outdated = |game: &mut Game| {
+        game.wait(12.0).click("phone-Ana").wait(3.0);
+        let reload = game.live().journal.requests_at(game.event()).last().expect("a reload");
+        let summary = game.scene(Room::Wide).expect("a scene").summary;
+        assert_eq!(summary.contains("outdated"), reload.is_bad, "{summary}");
+        reload.is_bad
+    };
+    assert!(is_outdated(game.play(SCRIPT)));
+    assert!(!is_outdated(game.press("save")));
+}
+
+#[test]
+fn nothing_stays_pending_once_it_cannot_finish() {
+    let mut game = Game::open(lesson(), "");
+    game.press("reload").press("reload").press("save").act("crash.Ana");
+    game.act("crash.B").act("crash.C").press("failover").wait(12.0);
+    assert!(!game.feed().iter().any(|entry| entry.ends_with('…')), "{:#?}", game.feed());
+}

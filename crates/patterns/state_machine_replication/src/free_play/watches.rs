@@ -56,7 +56,7 @@ impl Watches {
         }
         self.follow_changes(moment, journal);
         for watch in std::mem::take(&mut self.open) {
-            // “Repair everything” takes several steps, so its result is judged after the last one.
+            // A repair may take several steps, so its result is judged after the last one.
             let is_early =
                 matches!(watch.goal, Goal::CatchUp(_)) && journal.action() == Some(watch.entry);
             match watch.result(moment).filter(|_| !is_early) {

@@ -74,8 +74,6 @@ pub struct Journal {
     pub(super) event: u32,
     time: Time,
     action: Option<EntryId>,
-    /// The last step at which the feed got a sentence.
-    last_told: Option<u32>,
     /// The requests that Traffic should make because of this step, with their delays.
     pub(crate) follow_ups: Vec<(Span, String)>,
 }
@@ -107,9 +105,9 @@ impl Journal {
         !self.entries[entry.0 as usize].outcomes_at(self.event).is_empty()
     }
 
-    /// Whether the feed has got a sentence at the current step.
-    pub(crate) fn has_told(&self) -> bool {
-        self.last_told == Some(self.event)
+    /// Whether an incident was reported for the current step.
+    pub(crate) fn has_incident(&self) -> bool {
+        self.entries.last().is_some_and(|it| it.style == Style::Incident && it.event == self.event)
     }
 
     /// Returns the entry of the action that this step carries out. It is `None` for Traffic, and
@@ -136,9 +134,6 @@ impl Journal {
 
     fn change(&mut self, entry: Option<EntryId>, change: Option<Outcome>) {
         if let Some(EntryId(index)) = entry {
-            if matches!(change, Some(Outcome::Told(_))) {
-                self.last_told = Some(self.event);
-            }
             self.entries[index as usize].changes.push((self.event, change));
         }
     }

@@ -161,6 +161,8 @@ fn place_messages(scene: &mut Scene) {
             labels.push(bounds.grown(1.0));
         }
     }
+    // Dots pass under the labels.
+    sort_by_key(&mut capsules, |capsule| capsule.form != Form::Dot);
     scene.capsules = capsules;
 }
 

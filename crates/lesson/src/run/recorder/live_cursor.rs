@@ -118,7 +118,6 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
 
     /// Adds what the pattern's observer left unsaid about an action or a broken guarantee.
     fn complete_feed(&mut self, event: u32, outcome: Outcome, entry: Option<EntryId>) {
-        let is_explained = self.journal.has_told();
         if let Some(entry) = entry.filter(|entry| !self.journal.has_outcome(*entry)) {
             let notes = &self.recorder.builder.records[event as usize].notes;
             match (outcome, notes.first()) {
@@ -132,7 +131,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         for verdict in &self.recorder.monitor.verdicts {
             if let PropertyStatus::Broken(at, why) = &verdict.standing
                 && *at == event
-                && !is_explained
+                && !self.journal.has_incident()
             {
                 let sentence = |text: &str| format!("{}.", capitalize(text.trim_end_matches('.')));
                 let headline = L::statements().headline(verdict);

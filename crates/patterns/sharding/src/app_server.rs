@@ -10,11 +10,9 @@
 use super::algorithm::Line;
 use super::message::{Command, Message, Note, Origin, Request, Timer};
 use super::placement::{COORDINATOR, Key, Map, NodeSet};
-use super::protocol::RESEND_AFTER;
 use super::{Io, Sharding};
 use crate::sim::{Input, SortedMap, Span};
 
-const TIMEOUT: Span = Span::seconds(2);
 /// How long the `traffic` setting keeps generating requests.
 const TRAFFIC_SECONDS: u32 = 2;
 
@@ -107,9 +105,9 @@ impl AppServer {
         let request = Request { id: self.last_request_id, key, item, origin };
         let to = store.hashing.owner(self.map.nodes, key);
         self.open.insert(request.id, request.clone());
-        io.arm(Timer::GiveUp(request.id), TIMEOUT);
+        io.arm(Timer::GiveUp(request.id), store.settings.timeout);
         if self.silent.contains(to) {
-            io.arm(Timer::FetchMap(request.id), RESEND_AFTER);
+            io.arm(Timer::FetchMap(request.id), store.settings.fetch_interval());
         }
         io.note(Note::Asked { request: request.clone(), to });
         io.send(to, Message::Ask { request, version: self.map.version });
@@ -121,7 +119,7 @@ impl AppServer {
         let Some(owner) = owner.filter(|owner| self.silent.contains(*owner)) else { return };
         io.line(Line::FetchMap);
         io.note(Note::DoubtsMap(owner));
-        io.arm(Timer::FetchMap(id), RESEND_AFTER);
+        io.arm(Timer::FetchMap(id), store.settings.fetch_interval());
         io.send(COORDINATOR, Message::GetMap);
     }
 

@@ -1,5 +1,5 @@
 //! The coordinator, which adds and removes storage nodes one at a time. It rejects an invalid
-//! change, such as removing the last node, and says why. Its resend interval is in `protocol.rs`.
+//! change, such as removing the last node, and says why.
 //!
 //! For each change, it publishes a new version of the map that assigns carts to nodes. The change
 //! is finished once every node of the old and the new map has reported `Done`.

@@ -54,7 +54,7 @@ fn one_owner(store: &Sharding, world: &World<Sharding>) -> Finding {
     Ok(())
 }
 
-fn fresh(store: &Sharding, world: &World<Sharding>) -> Finding {
+pub(super) fn fresh(store: &Sharding, world: &World<Sharding>) -> Finding {
     let Some(view) = &world.history().last_view else { return Ok(()) };
     let first = store.hashing.is_initial_cart(view.key).then_some(BOOK);
     let mut expected = first.into_iter().chain(view.expected.iter().map(String::as_str));

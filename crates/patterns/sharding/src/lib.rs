@@ -30,6 +30,7 @@ mod commands;
 mod coordinator;
 mod experiments;
 mod fingerprint;
+mod free_play;
 mod guarantees;
 #[doc(hidden)]
 pub mod guide;

@@ -1,6 +1,5 @@
 //! Connects the sharding nodes to the simulator: creates and names them, and dispatches their
-//! inputs. One node is a spare that can join later. Also sets the interval for resending shard maps
-//! and cart handoffs.
+//! inputs. One node is a spare that can join later.
 //!
 //! A move of carts is blocked while a node that takes part is down, paused or cut off. The run then
 //! ends, and the unfinished move does not count as a violation.
@@ -22,8 +21,6 @@ use crate::sim::{
 pub(super) const APP_KIND: &str = "app server";
 pub(super) const COORDINATOR_KIND: &str = "coordinator";
 pub(super) const SHARD_KIND: &str = "node";
-
-pub(super) const RESEND_AFTER: Span = Span::ms(500);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
@@ -80,7 +77,7 @@ impl Sharding {
 
     pub(super) fn arm_resend(&self, io: &mut Io<'_>) {
         if self.is_on(Line::Resend) {
-            io.arm(Timer::Resend, RESEND_AFTER);
+            io.arm(Timer::Resend, self.settings.resend);
         }
     }
 }
@@ -153,9 +150,9 @@ impl Protocol for Sharding {
     /// can overlap and might never finish, so the run ends after a larger, fixed number of resends.
     fn rests(&self, world: &World<Self>) -> Option<Span> {
         if guarantees::is_blocked(world) {
-            Some(RESEND_AFTER.times(3))
+            Some(self.settings.resend.times(3))
         } else {
-            (!self.is_on(Line::OneAtATime)).then(|| RESEND_AFTER.times(40))
+            (!self.is_on(Line::OneAtATime)).then(|| self.settings.resend.times(40))
         }
     }
 

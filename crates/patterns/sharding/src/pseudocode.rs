@@ -22,10 +22,10 @@ on Moved(m) or NewMap(m):                   # on-moved
   if m.version > map.version: map = m       # update-map
   if Moved: route the request again         # route-again
 
-after 2 s without a reply:
+after {timeout} without a reply:
   show \"No answer\"                          # give-up
 
-if that node is slow again, every 500 ms:
+if that node is slow again, every FETCH:
   send GetMap to the coordinator            # fetch-map
   on a new owner, route the request again   # +fetch-map
 
@@ -72,12 +72,13 @@ when expected and outgoing are empty:
   send Done(map.version)                    # done
 
 ## Coordinator and nodes
-after 500 ms without Done or Ack:
+after {resend} without Done or Ack:
   send NewMap or Handoff again              # resend
 ";
 
 pub(super) fn algorithm(settings: &Settings) -> Algorithm {
-    let mut code = Pseudocode::<Line>::parse(LISTING, &RULES, settings.off);
+    let listing = LISTING.replace("FETCH", &settings.fetch_interval().exact().to_string());
+    let mut code = Pseudocode::<Line>::parse(&listing, &RULES, settings.off);
     if settings.placement == Placement::Mod {
         code.reword(Line::Owner, "return nodes[hash(key) mod nodes.size]");
     }

@@ -7,7 +7,7 @@ use super::placement::KEY_MAX;
 use crate::kit::settings::settings;
 use crate::lesson::algorithm::off;
 use crate::lesson::{Choice, Group, Latency, Param, Params, Phrase, Value, Values, choice, phrase};
-use crate::sim::Lines;
+use crate::sim::{Lines, Span};
 
 choice! {
     /// The function that maps a hash to a node.
@@ -55,6 +55,10 @@ settings! {
         hot: u32 = hot_param(), |it: &Values| if has_traffic(it) { it.count("hot") } else { 0 };
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
         off: Lines = Param::off(algorithm::RULE_OPTIONS), |it| off::<Line>(&algorithm::RULES, it);
+        /// How long the app server waits for a reply.
+        timeout: Span = timeout_param(), |it: &Values| it.span("timeout");
+        /// The interval at which an unacknowledged map or handoff is sent again.
+        resend: Span = resend_param(), |it: &Values| it.span("resend");
     }
 }
 
@@ -70,6 +74,12 @@ impl Settings {
         let vnodes = if has_ring(values) { parsed.vnodes } else { 0 };
         Settings { vnodes, hashes: effective_hashes(values, parsed.hashes), ..parsed }
     }
+
+    /// Returns the interval at which the app server asks for the map while it waits for a silent
+    /// node. It is well below the timeout, or the request would end before the first attempt.
+    pub(super) fn fetch_interval(&self) -> Span {
+        self.resend.min(Span(self.timeout.0 / 4))
+    }
 }
 
 fn hot_param() -> Param {
@@ -79,6 +89,24 @@ fn hot_param() -> Param {
         .range(|_| (0, 100))
         .default(|_| Value::Number(0))
         .when(has_traffic)
+}
+
+fn timeout_param() -> Param {
+    Param::span("timeout", "Timeout")
+        .about("How long the app server waits for a reply before it gives up")
+        .group(Group::More)
+        .range(|_| (100_000, 5_000_000))
+        .default(|_| Value::Span(Span::seconds(2)))
+}
+
+/// The minimum exceeds the mean round trip of a handoff. With less, a blocked move would always
+/// have a message in flight, and its run would never come to rest.
+fn resend_param() -> Param {
+    Param::span("resend", "Resend after")
+        .about("How long a sender waits before it repeats an unacknowledged map or handoff")
+        .group(Group::More)
+        .range(|_| (150_000, 2_000_000))
+        .default(|_| Value::Span(Span::ms(500)))
 }
 
 fn has_ring(values: &Values) -> bool {

@@ -1,6 +1,5 @@
 //! A storage node, which serves the carts that it owns and redirects requests for the others. Its
-//! limit of requests per second is set here. `protocol.rs` sets the interval at which it resends
-//! carts to their new owner.
+//! limit of requests per second is set here.
 //!
 //! When a new map gives a cart to another node, the old owner sends it there (a handoff) and keeps
 //! a copy until the new owner acknowledges it. The new owner holds requests for the cart until the

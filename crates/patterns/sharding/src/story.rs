@@ -141,7 +141,9 @@ fn no_answer(now: &Now<'_>) -> Option<String> {
         } else {
             format!("Its stale map names {}, but the new owner is {}.", name(asked), name(owner))
         };
-        let key = request.key;
-        Some(format!("The app server has waited 2\u{a0}s for cart {key}, so it gives up. {reason}"))
+        let (key, timeout) = (request.key, now.protocol.settings.timeout);
+        Some(format!(
+            "The app server has waited {timeout} for cart {key}, so it gives up. {reason}"
+        ))
     })
 }

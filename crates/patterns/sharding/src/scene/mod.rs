@@ -28,7 +28,7 @@ use crate::sim::NodeId;
 use layout::Layout;
 use shopper::ShopperRequest;
 
-pub(super) use shopper::poster;
+pub(super) use shopper::{cart_on_phone, poster};
 
 /// Cue: hide labels that mention the shard map or moving carts. The story introduces both later.
 pub(super) const NO_MOVE: &str = "no-move";
@@ -77,7 +77,33 @@ pub(super) fn draw(store: &Sharding, shot: &Shot<'_, Sharding>, room: Room) -> S
     scene.add(inset);
     scene.summary = view.summary(&conclusion);
     scene.verdict = (!shot.has_cue(NO_MOVE)).then(|| status_line::verdict(store, shot.world));
+    if shot.has_cue(crate::live::CUE) {
+        scene.verdict = Some(status_line::live_verdict(store, shot.world));
+        scene.items = scene.items.into_iter().flat_map(with_clickable_parts).collect();
+    }
     scene
+}
+
+/// Returns `item`, followed by its carts and ring points as items of their own, because only
+/// top-level items get clicks. Cart 63 on Node C gets the key `cart-63-in-node-C`.
+///
+/// Only backdrops may overlap, and they are drawn behind all other items. So `item` becomes a
+/// backdrop too, and an empty item keeps labels out of its area.
+fn with_clickable_parts(mut item: Item) -> Vec<Item> {
+    const CLICKABLE: [&str; 4] = ["cart-", "tag-", "row-", "point-"];
+    let is_clickable = |child: &Item| CLICKABLE.iter().any(|it| child.key.starts_with(it));
+    if item.key != "inset" && !item.key.starts_with("node-") {
+        return vec![item];
+    }
+    let (parts, rest): (Vec<Item>, Vec<Item>) =
+        std::mem::take(&mut item.children).into_iter().partition(is_clickable);
+    let lift = |part: Item| {
+        let (key, opacity) = (format!("{}-in-{}", part.key, item.key), part.opacity * item.opacity);
+        Item { key, opacity, ..part }.backdrop()
+    };
+    let parts: Vec<Item> = parts.into_iter().map(lift).collect();
+    let area = Item::new(format!("area-{}", item.key), item.bounds);
+    [area, item.children(rest).backdrop()].into_iter().chain(parts).collect()
 }
 
 fn color(node: NodeId) -> Color {

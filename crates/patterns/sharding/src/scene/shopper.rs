@@ -9,7 +9,7 @@ use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Track};
 use crate::kit::words::capitalize;
 use crate::lesson::{Shot, pluralize};
 use crate::message::{BOOK, Items, Note, Origin, Request, contents};
-use crate::placement::APP;
+use crate::placement::{APP, Key};
 use crate::protocol::{app, shards};
 use crate::sim::{NodeId, Status};
 
@@ -35,16 +35,43 @@ pub(super) enum Outcome<'s> {
     NoAnswer,
 }
 
+/// Returns Ana's latest request, and the index of its note. In free play, only the learner's
+/// requests are hers. Those of Traffic come from other shoppers.
+fn latest_request<'s>(shot: &Shot<'s, Sharding>) -> Option<(usize, &'s Request)> {
+    let is_live = shot.has_cue(crate::live::CUE);
+    find_request(shot, |event| !is_live || is_by_learner(shot, event))
+}
+
+/// Returns the cart that Ana's phone shows in free play.
+pub(crate) fn cart_on_phone(store: &Sharding, shot: &Shot<'_, Sharding>) -> Key {
+    let latest = find_request(shot, |event| is_by_learner(shot, event));
+    latest.map_or(store.hashing.ana_cart, |(_, request)| request.key)
+}
+
+fn is_by_learner(shot: &Shot<'_, Sharding>, event: u32) -> bool {
+    shot.trace.record(event).act.is_some()
+}
+
+/// Returns the latest command's request whose event `accepts` allows, and the index of its note.
+fn find_request<'s>(
+    shot: &Shot<'s, Sharding>,
+    accepts: impl Fn(u32) -> bool,
+) -> Option<(usize, &'s Request)> {
+    shot.notes().iter().enumerate().rev().find_map(|(at, (event, _, note))| match note {
+        Note::Asked { request, .. } if request.origin == Origin::Shopper && accepts(*event) => {
+            Some((at, request))
+        }
+        _ => None,
+    })
+}
+
 impl<'s> ShopperRequest<'s> {
     pub(super) fn latest(
         store: &Sharding,
         shot: &Shot<'s, Sharding>,
     ) -> Option<ShopperRequest<'s>> {
         let notes = shot.notes();
-        let (start, request) = notes.iter().enumerate().rev().find_map(|(at, it)| match &it.2 {
-            Note::Asked { request, .. } if request.origin == Origin::Shopper => Some((at, request)),
-            _ => None,
-        })?;
+        let (start, request) = latest_request(shot)?;
         let answers = |notes: &'s [(u32, NodeId, Note)]| {
             notes.iter().filter_map(move |(.., note)| match note {
                 Note::Answered { request: it, by, items } if it.key == request.key => {

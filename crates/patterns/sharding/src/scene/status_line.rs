@@ -3,7 +3,8 @@
 
 use crate::Sharding;
 use crate::draw::Color;
-use crate::protocol::moving_carts;
+use crate::guarantees::is_blocked;
+use crate::protocol::{coordinator, moving_carts};
 use crate::settings::Placement;
 use crate::sim::World;
 
@@ -16,4 +17,17 @@ pub(super) fn verdict(store: &Sharding, world: &World<Sharding>) -> (String, Col
         Placement::Mod => Color::Bad,
     };
     (format!("Adding a node moves {moving} of {all}"), color)
+}
+
+/// Returns the status line of free play, which follows the latest change of the map.
+pub(super) fn live_verdict(store: &Sharding, world: &World<Sharding>) -> (String, Color) {
+    let (map, (forecast, color)) = (coordinator(world).map, verdict(store, world));
+    if map.version == 1 {
+        (forecast, color)
+    } else if is_blocked(world) {
+        ("A fault blocks the move".to_string(), Color::Warn)
+    } else {
+        let (moving, all) = moving_carts(store, world, map);
+        (format!("New owner for {moving} of {all}"), color)
+    }
 }

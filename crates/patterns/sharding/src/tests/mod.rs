@@ -3,6 +3,7 @@
 
 mod sentences;
 mod claims;
+mod free_play;
 mod recovery;
 mod scenes;
 mod sweep_results;

@@ -1,0 +1,167 @@
+//! Free play of sharding: its buttons, clicks, Traffic and Chaos. `free_play/observer.rs` writes
+//! the feed, the scoreboard and the tasks.
+
+mod observer;
+
+use super::Sharding;
+use super::message::{Change, Command};
+use super::placement::{APP, COORDINATOR, Key, NodeSet, letter, name};
+use super::protocol::coordinator;
+use super::scene::cart_on_phone;
+use crate::lesson::{Moment, Shot};
+use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
+use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
+use observer::Observer;
+
+/// The items that shoppers add, in order.
+const ITEMS: [&str; 6] = ["tea", "socks", "lamp", "mug", "pen", "soap"];
+
+/// The pattern's part of free play.
+#[derive(Clone, Default)]
+pub(crate) struct FreePlay {
+    observer: Observer,
+}
+
+impl Play<Sharding> for FreePlay {
+    const SETUP: Setup = Setup {
+        query: "skip=all&latency=constant&timeout=150ms&resend=150ms",
+        opens_at: Time(0),
+        slowdown_tenths: 600,
+        greeting: "The store is open.",
+        traffic: Some((4, "Other shoppers now view a cart or add an item every 4 seconds.")),
+        tasks: &["Add a node", "View a cart while it moves", "Make most carts move"],
+        scores: &["Answered", "Unanswered", "Carts moved", "Carts on the fullest node"],
+        requests: "Wait for each request",
+    };
+
+    fn buttons(store: &Sharding, shot: &Shot<'_, Sharding>) -> Vec<Button> {
+        let (world, key) = (shot.world, cart_on_phone(store, shot));
+        let request = |button: Button, action: String, target: String| {
+            if shot.status(APP) == Status::Down {
+                return button.unavailable("app server is down");
+            }
+            button.does(action, target)
+        };
+        let add = Button::new("add", "Add an item", Style::Request);
+        let view = Button::new("view", "View the cart", Style::Read);
+        let owner = store.hashing.owner(coordinator(world).map.nodes, key);
+        let crash = Button::new("crash", "Crash the cart’s node", Style::Crash);
+        vec![
+            request(add, add_item(world, key), format!("{} to cart {key}", next_item(world, key))),
+            request(view, format!("view.R.{key}"), format!("cart {key}")),
+            resize_button(store, world),
+            if shot.status(owner) == Status::Down {
+                crash.unavailable(format!("{} is down", name(owner)))
+            } else {
+                crash.does(format!("crash.@owner{key}"), name(owner))
+            },
+        ]
+    }
+
+    fn click(store: &Sharding, shot: &Shot<'_, Sharding>, key: &str) -> Option<Click> {
+        let view = |cart: Key| Click::Act(format!("View cart {cart}"), format!("view.R.{cart}"));
+        let mut words = key.split('-');
+        match (words.next()?, words.next()) {
+            ("ana", None) => {
+                let cart = cart_on_phone(store, shot);
+                Some(Click::Act(format!("Add an item to cart {cart}"), add_item(shot.world, cart)))
+            }
+            ("shopper", None) => Some(view(cart_on_phone(store, shot))),
+            ("cart" | "tag" | "row", Some(cart)) => cart.parse().ok().map(view),
+            ("point", Some(node)) => Some(Click::Menu(NodeId(node.parse().ok()?))),
+            ("node", Some(code)) => {
+                let node =
+                    unused_nodes(store, shot.world).find(|it| code.starts_with(letter(*it)))?;
+                Some(Click::Act(format!("Add {}", name(node)), format!("join.K.{code}")))
+            }
+            _ => None,
+        }
+    }
+
+    /// `owner63` is the node that owns cart 63 in the newest map.
+    fn role(store: &Sharding, world: &World<Sharding>, role: &str) -> Option<NodeId> {
+        let key = role.strip_prefix("owner")?.parse().ok()?;
+        Some(store.hashing.owner(coordinator(world).map.nodes, key))
+    }
+
+    fn title(_: &Sharding, _: &World<Sharding>, action: &Intervention<Sharding>) -> Option<String> {
+        Some(match action {
+            Intervention::Command(_, command) => match command {
+                Command::View(key) => format!("viewed cart {key}"),
+                Command::Add(key, item) => format!("added “{item}” to cart {key}"),
+                Command::Change(Change::Join(node)) => format!("added {}", name(*node)),
+                Command::Change(Change::Leave(node)) => format!("removed {}", name(*node)),
+            },
+            Intervention::Fault(Fault::Crash(APP)) => "crashed the app server".to_string(),
+            Intervention::Fault(Fault::Crash(COORDINATOR)) => "crashed the coordinator".to_string(),
+            _ => return None,
+        })
+    }
+
+    fn traffic(
+        &mut self,
+        store: &Sharding,
+        world: &World<Sharding>,
+        dice: &mut Dice,
+    ) -> Vec<String> {
+        let Some(&key) = dice.pick(&store.hashing.carts) else { return Vec::new() };
+        vec![if dice.one_in(4) { add_item(world, key) } else { format!("view.R.{key}") }]
+    }
+
+    fn chaos(store: &Sharding, world: &World<Sharding>, dice: &mut Dice) -> Vec<(Span, String)> {
+        let members = planned_nodes(world);
+        let running: Vec<NodeId> = members.iter().filter(|node| world.is_up(*node)).collect();
+        let Some(code) = dice.pick(&running).map(|node| letter(*node)) else { return Vec::new() };
+        let can_change = world.is_up(COORDINATOR) && coordinator(world).pending.is_empty();
+        if !can_change || dice.one_in(2) {
+            return fault_and_repair(&Self::SETUP, format!("crash.{code}"), dice);
+        }
+        let change = match unused_nodes(store, world).next() {
+            Some(node) => format!("join.K.{}", letter(node)),
+            None => format!("leave.K.{code}"),
+        };
+        vec![(Span(0), change)]
+    }
+
+    fn observe(&mut self, moment: &Moment<'_, Sharding>, journal: &mut Journal) {
+        self.observer.observe(moment, journal);
+    }
+}
+
+/// Returns the first item that the cart `key` lacks. A cart with all of them gets a repeat.
+fn next_item(world: &World<Sharding>, key: Key) -> &'static str {
+    let is_new = |item: &&str| !world.history().confirmed.contains(&(key, item.to_string()));
+    ITEMS.into_iter().find(is_new).unwrap_or(ITEMS[0])
+}
+
+fn add_item(world: &World<Sharding>, key: Key) -> String {
+    format!("add.R.{key}.{}", next_item(world, key))
+}
+
+/// Returns the nodes of the map once the postponed changes are made.
+fn planned_nodes(world: &World<Sharding>) -> NodeSet {
+    let coordinator = coordinator(world);
+    coordinator.changes.iter().fold(coordinator.map.nodes, |nodes, change| match *change {
+        Change::Join(node) => nodes.with(node),
+        Change::Leave(node) if nodes.len() > 1 => nodes.without(node),
+        Change::Leave(_) => nodes,
+    })
+}
+
+fn unused_nodes(store: &Sharding, world: &World<Sharding>) -> impl Iterator<Item = NodeId> + use<> {
+    NodeSet(store.all_nodes().0 & !planned_nodes(world).0).iter()
+}
+
+/// Returns the button that adds an unused node or, if there is none, removes the newest.
+fn resize_button(store: &Sharding, world: &World<Sharding>) -> Button {
+    let newest = || coordinator(world).map.joined().or(store.all_nodes().iter().last());
+    let (label, verb, node) = match unused_nodes(store, world).next() {
+        Some(node) => ("Add a node", "join", Some(node)),
+        None => ("Remove a node", "leave", newest()),
+    };
+    let button = Button::new("resize", label, Style::Request);
+    match node.filter(|_| world.slot(COORDINATOR).status != Status::Down) {
+        Some(node) => button.does(format!("{verb}.K.{}", letter(node)), name(node)),
+        None => button.unavailable("no coordinator"),
+    }
+}

@@ -1,0 +1,81 @@
+//! Tests of free play, and of the settings `timeout` and `resend` that set its pace.
+
+use super::Sharding;
+use crate::draw::Room;
+use crate::guide::lesson;
+use testing::free_play::*;
+use testing::support::{Rules, check_invariants, random_link, seeded_rng, violated_guarantee};
+use testing::{metric, run, times_of};
+
+#[test]
+fn the_script_completes_every_task() {
+    check_script(lesson(), include_str!("../../tests/free_play.txt"));
+}
+
+#[test]
+fn every_control_has_an_outcome() {
+    for settings in ["", "nodes=2&carts=1&placement=mod", "nodes=7&vnodes=1&carts=30&traffic=5"] {
+        check_controls(lesson(), settings);
+    }
+}
+
+#[test]
+fn chaos_breaks_no_promised_guarantee() {
+    check_chaos(lesson(), "", effort::by_level(2, 12, 200));
+    check_chaos(lesson(), "placement=mod&nodes=7", 1);
+}
+
+#[test]
+fn the_scoreboard_agrees_with_the_metrics() {
+    let mut game = Game::open(lesson(), "");
+    game.act("traffic.on").act("chaos.on").wait(120.0);
+    game.act("traffic.off").act("chaos.off").wait(40.0);
+    let figures = [
+        ("Unanswered", "unanswered"),
+        ("Carts moved", "moved"),
+        ("Carts on the fullest node", "fullest"),
+    ];
+    for (label, name) in figures {
+        assert_eq!(game.score(label).parse().ok(), metric(&game.trace, name), "{label}");
+    }
+    assert!(!game.feed().iter().any(|entry| entry.ends_with('…')), "{:#?}", game.feed());
+}
+
+#[test]
+fn traffic_leaves_the_cart_on_the_phone_alone() {
+    let mut game = Game::open(lesson(), "");
+    game.click("cart-55-in-inset").act("traffic.on").wait(20.0);
+    assert_eq!(game.buttons()[1].action.as_deref(), Some("view.R.55"));
+}
+
+#[test]
+fn a_short_timeout_still_lets_the_app_server_fetch_the_map() {
+    let trace = run::<Sharding>(
+        "skip=all&latency=constant&timeout=150ms&resend=150ms&do=0.drop.K-R.1~1ms.join.K.D~\
+         300ms.crash.C~400ms.view.R.63~600ms.view.R.63",
+    );
+    assert_eq!(times_of(&trace, "gives-up").len(), 1);
+    assert_eq!(times_of(&trace, "answered").len(), 1);
+}
+
+#[test]
+fn random_timeouts_and_resend_intervals_break_no_guarantee() {
+    for number in 0..effort::by_level(8, 40, 400) {
+        let mut link = random_link(lesson(), Rules::AllOn, &mut seeded_rng(0x5a4f, number));
+        link = link.with_param("carts", Some("12"));
+        link.acts.extend(["50ms.leave.K.A", "60ms.crash.B", "1s.restart.B"].map(String::from));
+        let trace = lesson().run(&link);
+        assert_eq!(
+            (check_invariants(&trace), violated_guarantee(&trace)),
+            (Ok(()), None),
+            "{link}"
+        );
+    }
+}
+
+#[test]
+fn a_clickable_part_is_drawn_above_its_owner() {
+    let layers = Game::open(lesson(), "").scene(Room::Wide).expect("a scene").layers();
+    let depth = |key: &str| layers.iter().position(|item| item.key == key).expect(key);
+    assert!(depth("cart-63-in-node-C") > depth("node-C"));
+}

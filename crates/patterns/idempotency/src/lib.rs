@@ -23,6 +23,7 @@ mod cards;
 mod chapters;
 mod experiments;
 mod fingerprint;
+mod free_play;
 mod guarantees;
 #[doc(hidden)]
 pub mod guide;

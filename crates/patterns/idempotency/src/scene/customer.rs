@@ -8,6 +8,7 @@ use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 use crate::kit::words::dollars;
+use crate::live::CUE;
 use crate::message::PRICE;
 use crate::phone::Phase;
 use crate::protocol::{self, ANA, CROWD};
@@ -16,7 +17,13 @@ use crate::sim::NodeId;
 pub(super) fn items(view: &View<'_>) -> Vec<Item> {
     let below = if view.settings.has_crowd() { crowd(view) } else { card(view, view.layout.card) };
     let [ana, bubble] = person_with_bubble(view, view.layout.feet, view.layout.bubble);
-    vec![ana.part_of(ANA), bubble, phone(view), below]
+    if !view.shot.has_cue(CUE) {
+        return vec![ana.part_of(ANA), bubble, phone(view), below];
+    }
+    // Only top-level items get clicks, and only backdrops may overlap. So the phone is a backdrop
+    // under its key, and an empty item keeps labels out of its area.
+    let area = Item::new("area-phone", view.layout.phone);
+    vec![ana.part_of(ANA), bubble, area, phone(view).backdrop(), key_switch(view), below]
 }
 
 /// Returns the picture for the home page: Ana, and what her card was charged.
@@ -65,18 +72,13 @@ fn phone(view: &View<'_>) -> Item {
     let frame = view.layout.phone;
     let (scale, middle) = (frame.height / 212.0, frame.width / 2.0);
     let at = |y: f64| frame.at(middle, y * scale);
-    let rim = if view.layout.is_narrow() { 3.0 } else { 7.0 };
+    let rim = rim(view);
     let screen = frame.part(rim, 16.0 * scale, frame.width - 2.0 * rim, 186.0 * scale);
     let cup = |x: f64| Rect::around(at(64.0).offset(x * scale, 0.0), 14.0 * scale, 24.0 * scale);
     let status = Rect::around(at(140.0), screen.width - rim * 2.0, 28.0 * scale.max(0.8));
-    let key = view.purchase.filter(|_| view.settings.keys).map(|purchase| {
-        let (center, key) = (at(184.0), purchase.request.key);
-        let rule = [-0.5, 0.5].map(|side| at(166.0).offset(side * screen.width, 0.0));
-        Item::new(format!("key-{key}"), Rect::around(center, screen.width, 20.0))
-            .shape(Shape::line(&rule).stroke(Color::Edge, 1.0))
-            .shape(Sign::Key.shape(center.offset(-18.0, 0.0), Color::Ink, 1.0))
-            .shape(Shape::label(center, key.to_string(), 14.0).anchor(Anchor::Start))
-    });
+    let has_key = view.settings.keys && !view.shot.has_cue(CUE);
+    let key = view.purchase.filter(|_| has_key).map(|purchase| purchase.request.key.to_string());
+    let key = key.map(|key| key_row(view, format!("key-{key}"), &key, Color::Ink));
     Item::new("phone", frame)
         .shapes([
             casing(view, ANA, Shape::rect(frame, 18.0 * scale).fill(Color::METAL)),
@@ -92,6 +94,33 @@ fn phone(view: &View<'_>) -> Item {
         .child(status_entry(view).item("status", status))
         .children(key)
         .node(ANA)
+}
+
+/// Returns the width of the phone's casing on each side of its screen.
+fn rim(view: &View<'_>) -> f64 {
+    if view.layout.is_narrow() { 3.0 } else { 7.0 }
+}
+
+/// Returns the bottom row of the phone's screen: a key and `text`.
+fn key_row(view: &View<'_>, name: String, text: &str, color: Color) -> Item {
+    let frame = view.layout.phone;
+    let (scale, width) = (frame.height / 212.0, frame.width - 2.0 * rim(view));
+    let at = |y: f64| frame.at(frame.width / 2.0, y * scale);
+    let rule = [-0.5, 0.5].map(|side| at(166.0).offset(side * width, 0.0));
+    Item::new(name, Rect::around(at(184.0), width, 20.0))
+        .shape(Shape::line(&rule).stroke(Color::Edge, 1.0))
+        .shape(Sign::Key.shape(at(184.0).offset(-18.0, 0.0), color, 1.0))
+        .shape(Shape::label(at(184.0), text, 14.0).anchor(Anchor::Start))
+}
+
+/// Returns the key's row in free play. It is always there, because a click on it switches keys.
+fn key_switch(view: &View<'_>) -> Item {
+    let (text, color) = match view.purchase {
+        _ if !view.settings.keys => ("off".to_string(), Color::Bad),
+        Some(purchase) => (purchase.request.key.to_string(), Color::Ink),
+        None => ("on".to_string(), Color::Ink),
+    };
+    key_row(view, "key".to_string(), &text, color).backdrop()
 }
 
 fn status_entry(view: &View<'_>) -> Entry {

@@ -18,7 +18,7 @@ pub(super) fn verdict(view: &View<'_>) -> (String, Color) {
         ("A purchase can be charged twice", Color::Bad)
     } else if settings.short_ttl().is_some() {
         ("Keys expire before retries end", Color::Bad)
-    } else if !view.shot.world.history().expired.is_empty() {
+    } else if shows_expiry(view) {
         let color = if view.is_overcharged() { Color::Bad } else { Color::Warn };
         ("An expired key can be charged again", color)
     } else if !settings.off.is_empty() {
@@ -29,4 +29,11 @@ pub(super) fn verdict(view: &View<'_>) -> (String, Color) {
         ("Exactly one charge, despite retries", Color::Answer)
     };
     (text.to_string(), color)
+}
+
+/// Whether the line is about an expired key. In free play, the keys of old purchases expire all the
+/// time, so the line mentions that only after a second charge.
+fn shows_expiry(view: &View<'_>) -> bool {
+    let is_routine = view.shot.has_cue(crate::live::CUE) && !view.is_overcharged();
+    !view.shot.world.history().expired.is_empty() && !is_routine
 }

@@ -4,6 +4,7 @@
 mod sentences;
 mod chapters;
 mod experiments;
+mod free_play;
 mod scenes;
 mod theory;
 mod verdicts;

@@ -1,0 +1,148 @@
+//! Free play of retries and idempotency: its buttons, clicks, Traffic and Chaos.
+//! `free_play/observer.rs` writes the feed, the scoreboard and the tasks.
+
+mod observer;
+
+use super::Idempotency;
+use super::message::PRICE;
+use super::protocol::{ANA, SERVICE, WAREHOUSE, phone};
+use crate::lesson::{Moment, Shot};
+use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
+use crate::run::trace::Ending;
+use crate::sim::{Fault, Intervention, MessageFault, NodeId, Span, Status, Time, World};
+use observer::Observer;
+
+const PAY: &str = "pay.Ana";
+/// Number of Traffic's turns, one a second, from the end of a purchase to the next.
+const TURNS_BETWEEN_PURCHASES: u32 = 3;
+
+/// The pattern's part of free play.
+#[derive(Clone, Default)]
+pub(crate) struct FreePlay {
+    observer: Observer,
+    /// Number of turns that Traffic skips before Ana pays again.
+    turns_to_skip: u32,
+}
+
+impl Play<Idempotency> for FreePlay {
+    const SETUP: Setup = Setup {
+        query: "skip=all&work=100ms&timeout=400ms&backoff=none",
+        opens_at: Time(0),
+        slowdown_tenths: 150,
+        greeting: "The shop is open.",
+        traffic: Some((1, "Ana now pays again about 3 seconds after each purchase ends.")),
+        tasks: &["Make the phone retry", "Pay through a crash", "Charge Ana twice"],
+        scores: &["Purchases", "Charges", "Parcels", "Typical wait"],
+        requests: "Wait for each purchase",
+    };
+
+    fn buttons(_: &Idempotency, shot: &Shot<'_, Idempotency>) -> Vec<Button> {
+        let unless_down = |button: Button, node, action: &str, target: &str| {
+            if shot.status(node) == Status::Down {
+                let name = if node == ANA { "phone" } else { "service" };
+                return button.unavailable(format!("{name} is down"));
+            }
+            button.does(action, target)
+        };
+        let pay = Button::new("pay", "Pay $40", Style::Request);
+        let crash = Button::new("crash", "Crash the service", Style::Crash);
+        let (reply, which_reply) = current_message(shot, SERVICE, ANA);
+        let (request, which_request) = current_message(shot, ANA, SERVICE);
+        vec![
+            unless_down(pay, ANA, PAY, "on Ana’s phone"),
+            Button::new("lose", "Lose the reply", Style::Split)
+                .does(format!("drop.S-Ana.{reply}"), which_reply),
+            Button::new("double", "Double the request", Style::Split)
+                .does(format!("dup.Ana-S.{request}"), which_request),
+            unless_down(crash, SERVICE, "crash.S", "payment service"),
+        ]
+    }
+
+    fn click(settings: &Idempotency, _: &Shot<'_, Idempotency>, key: &str) -> Option<Click> {
+        match key {
+            "ana" | "speech" | "phone" => {
+                Some(Click::Act(format!("Pay ${PRICE}"), PAY.to_string()))
+            }
+            "key" => {
+                let value = if settings.keys { "off" } else { "on" };
+                Some(Click::Set(format!("Turn idempotency keys {value}"), "keys", value))
+            }
+            _ => None,
+        }
+    }
+
+    fn title(
+        _: &Idempotency,
+        _: &World<Idempotency>,
+        action: &Intervention<Idempotency>,
+    ) -> Option<String> {
+        let title = match action {
+            Intervention::Command(..) => return Some(format!("started a purchase of ${PRICE}")),
+            Intervention::Fault(Fault::Crash(SERVICE)) => "crashed the payment service",
+            Intervention::Fault(Fault::Crash(WAREHOUSE)) => "crashed the warehouse",
+            Intervention::Fault(Fault::Restart(SERVICE)) => "restarted the payment service",
+            Intervention::Fault(Fault::Restart(WAREHOUSE)) => "restarted the warehouse",
+            Intervention::Fault(Fault::Cut(pairs)) if pairs[..] == [(SERVICE, ANA)] => {
+                "blocked the replies to Ana’s phone"
+            }
+            Intervention::Fate(message, fate) => match (message.from, message.to, fate) {
+                (ANA, _, MessageFault::Drop) => "dropped a request",
+                (ANA, _, MessageFault::Duplicate) => "doubled a request",
+                (_, ANA, MessageFault::Drop) => "dropped a reply",
+                (_, ANA, MessageFault::Duplicate) => "doubled a reply",
+                _ => return None,
+            },
+            Intervention::Fault(_) => return None,
+        };
+        Some(title.to_string())
+    }
+
+    fn traffic(
+        &mut self,
+        _: &Idempotency,
+        world: &World<Idempotency>,
+        _: &mut Dice,
+    ) -> Vec<String> {
+        if self.observer.is_ana_waiting() || !world.is_up(ANA) {
+            self.turns_to_skip = TURNS_BETWEEN_PURCHASES - 1;
+        } else if self.turns_to_skip > 0 {
+            self.turns_to_skip -= 1;
+        } else {
+            return vec![PAY.to_string()];
+        }
+        Vec::new()
+    }
+
+    /// The world does not tell how many replies have been sent, so Chaos cannot name the next one.
+    /// It loses replies by cutting their direction of the connection instead.
+    fn chaos(_: &Idempotency, world: &World<Idempotency>, dice: &mut Dice) -> Vec<(Span, String)> {
+        let sent: u32 = phone(world, ANA).purchases.iter().map(|it| it.request.attempt).sum();
+        let fault = match dice.between(0, 4) {
+            0 => return vec![(Span(0), format!("drop.Ana-S.{}", sent + 1))],
+            1 => return vec![(Span(0), format!("dup.Ana-S.{}", sent + 1))],
+            2 => "cut.S-Ana",
+            3 => "crash.S",
+            _ => "crash.W",
+        };
+        fault_and_repair(&Self::SETUP, fault.to_string(), dice)
+    }
+
+    fn observe(&mut self, moment: &Moment<'_, Idempotency>, journal: &mut Journal) {
+        self.observer.observe(moment, journal);
+    }
+}
+
+/// Returns the number of the latest message on a connection if it is in flight, and otherwise that
+/// of the next one. Also returns the words for which of the two it is.
+fn current_message(shot: &Shot<'_, Idempotency>, from: NodeId, to: NodeId) -> (u32, &'static str) {
+    let all = &shot.trace.letters;
+    let mut sent = all[..all.partition_point(|it| it.sent_by <= shot.event)].iter();
+    let latest = sent.rfind(|it| (it.name.from, it.name.to, it.copy_of) == (from, to, None));
+    match latest.map(|it| (it.name.ordinal, it.ending)) {
+        None => (1, "the next one"),
+        Some((ordinal, Ending::Arrived(end) | Ending::Lost(end, _))) if end <= shot.event => {
+            (ordinal + 1, "the next one")
+        }
+        Some((ordinal, _)) => (ordinal, "the one in flight"),
+    }
+}

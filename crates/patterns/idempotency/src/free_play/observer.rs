@@ -1,0 +1,311 @@
+//! Follows the purchases and faults of free play, and writes their outcomes, the scoreboard and the
+//! tasks to the journal.
+//!
+//! A purchase is followed until none of its messages is in flight and none of its requests is
+//! running. Only then is its number of charges final.
+
+use crate::Idempotency;
+use crate::algorithm::Line;
+use crate::kit::words::{dollars, pluralize};
+use crate::lesson::{Moment, Tone};
+use crate::live::{self, EntryId, Journal, duration};
+use crate::message::{Message, Note, PRICE};
+use crate::phone::{Phase, Purchase};
+use crate::protocol::{ANA, SERVICE, WAREHOUSE, phone, phones, service, warehouse};
+use crate::sim::{Event, Fault, MessageName, NodeId, OpId, Outcome, SortedMap, Status, Time};
+
+const RETRY: usize = 0;
+const PAY_THROUGH_CRASH: usize = 1;
+const CHARGE_TWICE: usize = 2;
+
+type Now<'m> = Moment<'m, Idempotency>;
+
+/// A purchase that can still change.
+#[derive(Clone, Default)]
+struct Followed {
+    entry: Option<EntryId>,
+    /// The start of the purchase, until the phone shows a result.
+    waiting_since: Option<Time>,
+    /// The entries of the faults that hit its messages.
+    faults: Vec<EntryId>,
+    /// The indices of its requests and replies.
+    messages: Vec<u32>,
+    charges: u32,
+    /// Whether the service was down while the phone waited.
+    has_met_crash: bool,
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Observer {
+    purchases: SortedMap<OpId, Followed>,
+    /// The faults for messages that have not been sent yet.
+    armed: Vec<(MessageName, EntryId)>,
+    /// The faults that are not repaired: the entry, the start, and the node or `None` for a cut.
+    outages: Vec<(Option<EntryId>, Time, Option<NodeId>)>,
+}
+
+impl Observer {
+    /// Whether Ana's phone waits for the result of a purchase.
+    pub(super) fn is_ana_waiting(&self) -> bool {
+        self.purchases.iter().any(|(id, it)| id.at == ANA && it.waiting_since.is_some())
+    }
+
+    pub(super) fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) {
+        if now.step.index == 0 {
+            let key = if now.protocol.keys { "an idempotency key" } else { "no idempotency key" };
+            let text = format!("Headphones cost ${PRICE}. Ana’s requests to pay carry {key}.");
+            journal.tell(Journal::GREETING, &text);
+        }
+        for (node, note) in now.notes() {
+            self.on_note(now, node, *note, journal);
+        }
+        if now.step.applied.outcome == Outcome::Done {
+            if let Some(Event::Fault(fault)) = &now.step.event {
+                self.on_fault(now, fault, journal);
+            }
+            if let (Some((name, _)), Some(entry)) = (now.step.fate, journal.action()) {
+                self.on_message_fault(now, name, entry, journal);
+            }
+        }
+        for &id in &now.step.sent {
+            self.on_sent(now, id, journal);
+        }
+        let is_service_down = now.world.slot(SERVICE).status == Status::Down;
+        self.purchases.retain(|id, followed| {
+            followed.has_met_crash |= is_service_down && followed.waiting_since.is_some();
+            let is_over = followed.is_over(now, *id);
+            if is_over {
+                followed.conclude(now, *id, journal);
+            }
+            !is_over
+        });
+        if now.step.index == 0 || now.notes().next().is_some() {
+            update_scores(now, journal);
+        }
+    }
+
+    fn on_note(&mut self, now: &Now<'_>, node: NodeId, note: Note, journal: &mut Journal) {
+        let new =
+            |entry| Followed { entry, waiting_since: Some(now.step.time), ..Default::default() };
+        match note {
+            Note::Pays(id) => {
+                journal.pend(journal.action(), "Waiting for “Paid”");
+                self.purchases.insert(id, new(journal.action()));
+            }
+            Note::Rush(count) => {
+                for number in 1..=count {
+                    self.purchases.insert(OpId { at: node, number }, new(None));
+                }
+            }
+            Note::Retries(_) => journal.task(RETRY, node == ANA),
+            Note::Confirmed(id) | Note::GivesUp(id) => {
+                if let Some(followed) = self.purchases.get_mut(&id) {
+                    followed.show_result(now, id, journal);
+                }
+            }
+            Note::Charges(key, _) => {
+                let Some(followed) = self.purchases.get_mut(&key.purchase) else { return };
+                followed.charges += 1;
+                if followed.charges == 2 {
+                    journal.task(CHARGE_TWICE, key.purchase.at == ANA);
+                    journal.incident("A purchase was charged twice.", why_twice(now, key.purchase));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn on_message_fault(
+        &mut self,
+        now: &Now<'_>,
+        name: MessageName,
+        entry: EntryId,
+        journal: &mut Journal,
+    ) {
+        if let Some(id) = now.step.flight {
+            return self.attach_fault(now, now.flights[id as usize].message, entry, journal);
+        }
+        let kind = match (name.from, name.to) {
+            (WAREHOUSE, _) | (_, WAREHOUSE) => "message",
+            (SERVICE, _) => "reply",
+            _ => "request",
+        };
+        journal.pend(entry, &format!("Waiting for the next {kind}"));
+        self.armed.push((name, entry));
+    }
+
+    fn on_sent(&mut self, now: &Now<'_>, id: u32, journal: &mut Journal) {
+        let envelope = &now.flights[id as usize];
+        if let Some(followed) = self.purchase_of(envelope.message) {
+            followed.messages.push(id);
+        }
+        while let Some(index) = self.armed.iter().position(|(name, _)| *name == envelope.name) {
+            let (_, entry) = self.armed.remove(index);
+            self.attach_fault(now, envelope.message, entry, journal);
+        }
+    }
+
+    fn purchase_of(&mut self, message: Message) -> Option<&mut Followed> {
+        let (Message::Charge(request) | Message::Reply(request, _)) = message else { return None };
+        self.purchases.get_mut(&request.key.purchase)
+    }
+
+    /// Ties the fault with `entry` to the purchase of `message`, whose result is then its outcome.
+    fn attach_fault(
+        &mut self,
+        now: &Now<'_>,
+        message: Message,
+        entry: EntryId,
+        journal: &mut Journal,
+    ) {
+        if let Some(followed) = self.purchase_of(message) {
+            followed.faults.push(entry);
+            return journal.pend(entry, "Purchase in progress");
+        }
+        let repeat =
+            if now.protocol.is_on(Line::ShipOnce) { "ships nothing" } else { "ships again" };
+        let text =
+            format!("The service resends an order until its ACK arrives. A repeat {repeat}.");
+        journal.tell(entry, &text);
+    }
+
+    fn on_fault(&mut self, now: &Now<'_>, fault: &Fault, journal: &mut Journal) {
+        let (text, state) = match fault {
+            Fault::Crash(node) => (describe_crash(now, *node), Some("Down")),
+            Fault::Pause(_) => ("Messages for it wait until it resumes.".into(), Some("Paused")),
+            Fault::Cut(_) => ("Every message across the cut is lost.".into(), Some("Cut")),
+            Fault::Restart(node) | Fault::Resume(node) => (describe_return(now, *node), None),
+            Fault::Heal => ("Messages get through again.".into(), None),
+            Fault::CrashAfter(..) | Fault::Clock(..) | Fault::Disk(..) => return,
+        };
+        // A further cut leaves the earlier ones in place. Any other fault ends its node's outage.
+        if !matches!(fault, Fault::Cut(_)) {
+            for (entry, began, _) in self.outages.extract_if(.., |it| it.2 == fault.node()) {
+                let lasted = duration(now.step.time.since(began));
+                journal.tell(entry, &format!("The outage lasted {lasted}."));
+            }
+        }
+        journal.tell(journal.action(), &text);
+        if let Some(state) = state {
+            journal.pend(journal.action(), state);
+            self.outages.push((journal.action(), now.step.time, fault.node()));
+        }
+    }
+}
+
+impl Followed {
+    /// Reports that the phone shows “Paid” or has given up.
+    fn show_result(&mut self, now: &Now<'_>, id: OpId, journal: &mut Journal) {
+        let Purchase { request, phase } = purchase(now, id);
+        let is_paid = phase == Phase::Paid;
+        journal.task(PAY_THROUGH_CRASH, id.at == ANA && is_paid && self.has_met_crash);
+        let Some(began) = self.waiting_since.take() else {
+            return journal.tell(self.entry, "A late reply arrived, so it now shows “Paid”.");
+        };
+        let (wait, attempts) = (now.step.time.since(began), pluralize(request.attempt, "attempt"));
+        journal.request(live::Request { wait, is_bad: !is_paid || self.charges > 1 });
+        let text = match (phase, request.attempt) {
+            (Phase::Paid, 1) => format!("The phone shows “Paid” after {}.", duration(wait)),
+            (Phase::Paid, _) => {
+                format!("The phone shows “Paid” after {} and {attempts}.", duration(wait))
+            }
+            _ => format!("The phone gave up after {attempts}, without knowing the result."),
+        };
+        journal.tell(self.entry, &text);
+        if !is_paid && self.entry.is_none() {
+            journal.incident("A customer was left without an answer.", &text);
+        }
+    }
+
+    fn is_over(&self, now: &Now<'_>, id: OpId) -> bool {
+        let is_in_flight = |message: &u32| now.flights[*message as usize].journey.is_in_flight();
+        let is_running = || {
+            now.world.slot(SERVICE).status != Status::Down
+                && service(now.world).running.values().any(|job| job.request.key.purchase == id)
+        };
+        self.waiting_since.is_none() && !self.messages.iter().any(is_in_flight) && !is_running()
+    }
+
+    /// Reports the final number of charges.
+    fn conclude(&self, now: &Now<'_>, id: OpId, journal: &mut Journal) {
+        let Purchase { request, phase } = purchase(now, id);
+        let customer = if id.at == ANA { "Ana" } else { "The customer" };
+        let bill = match self.charges {
+            0 => format!("{customer} was not charged."),
+            1 => format!("{customer} paid once."),
+            count => {
+                format!("{customer} paid {} for one purchase.", dollars((count * PRICE).into()))
+            }
+        };
+        if self.charges != 1 || phase != Phase::Paid || request.attempt > 1 {
+            journal.tell(self.entry, &bill);
+        }
+        let story = match (request.attempt, request.key.created_for, now.protocol.keys) {
+            (1, ..) if phase != Phase::Paid => "The phone did not retry.",
+            (1, _, true) => "The phone needed no retry, and every copy had the same key.",
+            (1, _, false) => "The request had no key.",
+            (_, _, false) => "The phone retried without a key.",
+            (_, 1, true) => "The phone retried with the same key.",
+            (_, _, true) => "The phone retried with a new key.",
+        };
+        for entry in &self.faults {
+            journal.tell(*entry, &format!("{story} {bill}"));
+        }
+    }
+}
+
+fn purchase(now: &Now<'_>, id: OpId) -> Purchase {
+    phone(now.world, id.at).purchases[id.number as usize - 1]
+}
+
+fn why_twice(now: &Now<'_>, id: OpId) -> &'static str {
+    if !now.protocol.keys {
+        "Without a key, a repeated request looks like a new purchase."
+    } else if now.world.history().late.contains(&id) {
+        "A repeated request arrived after its key had expired."
+    } else {
+        "The service did not recognize a repeated request."
+    }
+}
+
+fn describe_crash(now: &Now<'_>, node: NodeId) -> String {
+    match (node, service(now.world).running.len() as u64) {
+        (SERVICE, 0) => {
+            "Its database is safe, but no request is answered until it restarts.".into()
+        }
+        (SERVICE, count) => {
+            let requests = pluralize(count, "running request");
+            format!("Its database is safe, but it loses {requests} and sends no reply.")
+        }
+        (WAREHOUSE, _) => "Payments do not need it, but no parcel ships until it restarts.".into(),
+        _ => "Its purchases are on disk, but it sends nothing until it restarts.".into(),
+    }
+}
+
+fn describe_return(now: &Now<'_>, node: NodeId) -> String {
+    let service = service(now.world);
+    match (node, service.outbox.len() as u64) {
+        (SERVICE, _) => {
+            let charges = pluralize(service.charges.len() as u64, "charge");
+            format!("The service takes requests again, with {charges} in its database.")
+        }
+        (WAREHOUSE, 0) => "The warehouse takes orders again.".into(),
+        (WAREHOUSE, count) => {
+            let orders = pluralize(count, "order");
+            format!("The warehouse takes orders again. The service has {orders} to resend.")
+        }
+        _ => "The phone carries on with any open purchase.".into(),
+    }
+}
+
+fn update_scores(now: &Now<'_>, journal: &mut Journal) {
+    let purchases: usize = phones(now.world).map(|(_, phone)| phone.purchases.len()).sum();
+    let tone = |is_wrong: bool| if is_wrong { Tone::Bad } else { Tone::Plain };
+    let (charges, warehouse) = (service(now.world).charges.len(), warehouse(now.world));
+    let is_overcharged = now.world.history().charged_twice.is_some();
+    let parcels = warehouse.shipped();
+    journal.count(0, purchases as u64, Tone::Plain);
+    journal.count(1, charges as u64, tone(is_overcharged));
+    journal.count(2, parcels.into(), tone(parcels as usize > warehouse.parcels.len()));
+    journal.score(3, journal.typical_wait(), Tone::Plain);
+}

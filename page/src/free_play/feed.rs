@@ -2,11 +2,11 @@
 //! A screen reader is told only the outcomes of the learner's latest action.
 
 use super::icons::{glyph, tone};
+use super::tasks::tasks;
 use crate::browser::href;
 use crate::panel::Panel;
 use crate::story::notices::notices;
 use crate::text::prose;
-use crate::widgets::icon::icon;
 use patternscope::live::{FeedItem, LiveRun, Outcome, duration};
 use patternscope::session::{Action, Session, Span, Time};
 use yew::prelude::*;
@@ -17,7 +17,7 @@ const HINT: &str =
     "Press a button under the scene, or click anything in it. What you do appears here.";
 
 /// The tasks and the feed.
-pub fn feed(panel: &Panel) -> Html {
+pub fn feed(panel: &Panel, ticks: &[bool]) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
     let (items, now) = (items(session, ENTRIES_MAX), session.act_time());
@@ -45,7 +45,7 @@ pub fn feed(panel: &Panel) -> Html {
                         <a href={href(&session.start_over())}>{ "Start over" }</a></span>
                 </p>
             }
-            { tasks(run, session.cursor) }
+            { tasks(run.setup.tasks, ticks) }
             <ol class="live-feed" data-test="feed">{ for items.into_iter().map(entry) }</ol>
             if is_fresh {
                 <p class="live-hint">{ HINT }</p>
@@ -69,28 +69,6 @@ pub fn headline(session: &Session) -> Html {
 fn items(session: &Session, most: usize) -> Vec<FeedItem> {
     let feed = |run: &LiveRun| run.journal.feed_at(session.cursor, session.act_time(), most);
     session.trace.live().map_or_else(Vec::new, feed)
-}
-
-fn tasks(run: &LiveRun, event: u32) -> Html {
-    let done = run.journal.tasks_at(event);
-    if done.is_empty() {
-        return html! {};
-    }
-    let count = format!("{} of {}", done.iter().filter(|it| **it).count(), done.len());
-    let task = |(title, is_done): (&&'static str, &bool)| {
-        html! {
-            <li class={is_done.then_some("done")}>
-                <i>if *is_done { { icon("check") }<span class="hidden">{ "Done:" }</span> }</i>
-                { *title }
-            </li>
-        }
-    };
-    html! {
-        <section class="live-tasks" data-test="tasks">
-            <h2>{ "Try this" }<span>{ count }</span></h2>
-            <ul>{ for run.setup.tasks.iter().zip(&done).map(task) }</ul>
-        </section>
-    }
 }
 
 #[derive(Properties, PartialEq)]

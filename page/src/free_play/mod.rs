@@ -22,6 +22,7 @@ mod menu;
 mod motion;
 mod scoreboard;
 mod stage;
+mod tasks;
 mod timeline;
 
 use crate::algorithm::Listing;
@@ -77,6 +78,7 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
     });
     let is_held = use_state_eq(|| false);
     let set_held = use_callback(is_held.setter(), |is_held, state| state.set(is_held));
+    let ticks = tasks::use_ticks(&run.session);
     let tab = use_state(|| "story");
     let shows_diagram = use_state(|| false);
     let show = use_callback(open.setter(), |which, open| open.set(which));
@@ -124,7 +126,7 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
                     (None, "code") => html! {
                         <div class="live-room code"><Listing panel={panel.clone()} shown=true /></div>
                     },
-                    (None, _) => feed::feed(&panel),
+                    (None, _) => feed::feed(&panel, &ticks),
                 } }
                 <Foot ..panel.clone() />
             </aside>

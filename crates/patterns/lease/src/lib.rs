@@ -49,6 +49,7 @@
 //! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
 //! | Teaching | `about`, `chapters`, `script`, `story`, `story_questions`, `experiments` |
 //! | Display | `scene`, `cards`, `pseudocode`, `text`, `guide` |
+//! | Free play | `free_play` |
 
 use ::lesson::*;
 
@@ -65,6 +66,7 @@ mod compat;
 pub mod coordinator;
 mod experiments;
 mod fingerprint;
+mod free_play;
 #[doc(hidden)]
 pub mod guarantees;
 #[doc(hidden)]

@@ -35,7 +35,7 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
         // Hide the store's reply during the event that sends it. It would cover the write that has
         // just arrived, and the store already shows its decision.
         let is_decision = matches!(sent.message, Message::Wrote { .. } | Message::Reject { .. });
-        if is_decision && sent.sent_by == ctx.shot.event {
+        if is_decision && sent.sent_by == ctx.shot.event && !ctx.is_live() {
             continue;
         }
         // Messages between nodes and coordinators would distract from a late write. Nodes and

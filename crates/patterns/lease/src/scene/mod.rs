@@ -38,9 +38,12 @@ use super::store::Store;
 use crate::draw::{Color, Room, Scene};
 use crate::lesson::Shot;
 use crate::run::trace::StretchKind;
-use crate::sim::{NodeId, Status, Time};
+use crate::sim::{NodeId, Span, Status, Time};
 use layout::Layout;
 use trades::Trade;
+
+/// How long the label for a note stays in free play.
+const LIVE_NOTE_SPAN: Span = Span::seconds(1);
 
 /// The inputs for drawing one moment: settings, state and layout.
 struct SceneContext<'s> {
@@ -113,10 +116,21 @@ impl<'s> SceneContext<'s> {
         self.trades.iter().flatten().any(|trade| trade.at == id && trade.is_stale())
     }
 
-    /// Returns the notes of the current event, last first.
+    fn is_live(&self) -> bool {
+        self.shot.has_cue(crate::live::CUE)
+    }
+
+    /// Returns the notes of the current event, last first. In free play, the next event may follow
+    /// at once, so a note stays current for `LIVE_NOTE_SPAN`.
     fn current_notes(&self) -> impl Iterator<Item = &'s (u32, NodeId, Note)> + use<'s> {
-        let event = self.shot.event;
-        self.shot.notes().iter().rev().take_while(move |(at, ..)| *at == event)
+        let (shot, is_live) = (self.shot, self.is_live());
+        shot.notes().iter().rev().take_while(move |(at, ..)| {
+            if is_live {
+                shot.now().since(shot.trace.record(*at).time) < LIVE_NOTE_SPAN
+            } else {
+                *at == shot.event
+            }
+        })
     }
 
     /// Returns the start of a node's latest pause, and its end if it is over.

@@ -69,7 +69,9 @@ fn activity(ctx: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
         let wordings = vec![long, "Resumed".to_string()];
         return Some(Remark { wordings, color: Color::Warn, sign: None });
     }
-    let mut own_notes = ctx.current_notes().filter(|(_, by, _)| *by == id);
+    // A grant makes the node's earlier setbacks obsolete.
+    let own_notes = ctx.current_notes().filter(|(_, by, _)| *by == id);
+    let mut own_notes = own_notes.take_while(|(.., note)| !matches!(note, Note::Holds { .. }));
     if let Some(remark) = own_notes.find_map(|(.., note)| of_note(note)) {
         return Some(remark);
     }

@@ -52,6 +52,18 @@ pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
     match margin {
         ..0 => (format!("Holder stops {length} too late"), Color::Bad),
         0 => ("No safety margin".to_string(), Color::Warn),
+        1.. if ctx.is_live() => holder_line(ctx),
         1.. => (format!("Holder stops {length} early"), Color::Answer),
+    }
+}
+
+/// Returns the status line of free play, which names the holder.
+fn holder_line(ctx: &SceneContext<'_>) -> (String, Color) {
+    match ctx.holders.first() {
+        Some(id) if ctx.shot.world.is_up(*id) => {
+            (format!("{} holds the lease", node(*id)), Color::Answer)
+        }
+        Some(_) => ("The holder is paused".to_string(), Color::Warn),
+        None => ("No node holds the lease".to_string(), Color::Warn),
     }
 }

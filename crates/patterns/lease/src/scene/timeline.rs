@@ -39,7 +39,12 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
         return None;
     }
     let latest = terms.iter().map(|it| it.to.0).filter(|to| *to < u64::MAX).max().unwrap_or(length);
-    let to = Time(latest.clamp(now.0 + length / 25, now.0 + 2 * length));
+    let to = if ctx.is_live() {
+        // The axis scrolls evenly, instead of jumping at each renewal.
+        Time((now.0 + length).max(length * 5 / 2))
+    } else {
+        Time(latest.clamp(now.0 + length / 25, now.0 + 2 * length))
+    };
     let from = Time(to.0.saturating_sub(length * 5 / 2));
     terms.retain(|term| term.to > from);
     // Keep the keys of old bars stable from scene to scene. A key includes `start_event`, which

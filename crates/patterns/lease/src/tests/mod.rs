@@ -25,6 +25,7 @@ mod checker;
 mod claims;
 mod drift;
 mod failures;
+mod free_play;
 mod metrics;
 mod reference_cases;
 mod release;

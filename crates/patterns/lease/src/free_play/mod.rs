@@ -1,0 +1,213 @@
+//! Free play of the lease pattern: its buttons, clicks, Traffic, Chaos, tasks and scoreboard. The
+//! outcomes of trades and writes are in `requests.rs`, and those of faults are in `faults.rs`.
+
+mod faults;
+mod requests;
+
+use super::Lease;
+use super::message::{Command, Note, SHARES};
+use super::roles::FIRST_PRICE;
+use super::text::{node, price, role};
+use crate::lesson::{Moment, Shot, Tone};
+use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
+use crate::sim::{Fault, Intervention, NodeId, Protocol, Span, Status, Time, World};
+
+const TRADES: usize = 0;
+const OUTDATED: usize = 1;
+const REJECTED: usize = 2;
+const WITHOUT_HOLDER: usize = 3;
+
+/// The observer of a live run.
+#[derive(Clone, Default)]
+pub(crate) struct FreePlay {
+    requests: requests::Requests,
+    faults: faults::Faults,
+    /// Number of turns that Traffic has taken, one per second on the screen.
+    turns: u64,
+}
+
+impl Play<Lease> for FreePlay {
+    const SETUP: Setup = Setup {
+        query: "skip=all&delay=400ms&latency=constant&retry=1s&work=1s",
+        opens_at: Time(800_000),
+        slowdown_tenths: 15,
+        greeting: "The market is open.",
+        traffic: Some((1, "A trader buys every 3 seconds, and the price rises every 8 seconds.")),
+        tasks: &[
+            "Move the lease to another node",
+            "Delay a write until the lease has moved",
+            "Let an old price overwrite a new one",
+        ],
+        scores: &["Trades", "Outdated trades", "Writes rejected", "Without a holder"],
+        requests: "Wait for each trade",
+    };
+
+    fn buttons(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Button> {
+        let world = shot.world;
+        let (labels, missing) = if lease.is_leased() {
+            (["Pause the holder", "Crash the holder"], "no holder now")
+        } else {
+            (["Pause a node", "Crash a node"], "no node is running")
+        };
+        let update = Button::new("update", "Set a new price", Style::Request);
+        let pause = Button::new("pause", labels[0], Style::Pause);
+        let crash = Button::new("crash", labels[1], Style::Crash);
+        let [update, pause, crash] = match holder(lease, world) {
+            Some(id) => {
+                let next = next_price(lease, world);
+                let target = format!("{} at {}", price(next), node(id));
+                let pause = if world.is_up(id) {
+                    pause.does("pause.@holder", node(id))
+                } else {
+                    pause.unavailable("already paused")
+                };
+                let update = update.does(format!("update.@holder.{next}"), target);
+                [update, pause, crash.does("crash.@holder", node(id))]
+            }
+            None => [update, pause, crash].map(|button| button.unavailable(missing)),
+        };
+        vec![update, buy_button(lease, shot), pause, crash]
+    }
+
+    fn click(lease: &Lease, shot: &Shot<'_, Lease>, key: &str) -> Option<Click> {
+        let fencing = |tooltip: &str, value| Click::Set(tooltip.to_string(), "fencing", value);
+        let buy = |number: u16| {
+            let nearest = NodeId((number - 1) * (lease.nodes - 1));
+            let action = format!("read.T{number}.{}", shot.trace.cast[nearest.index()].code);
+            Click::Act(format!("Buy shares at {}", node(nearest)), action)
+        };
+        match key {
+            "trader-1" | "bubble-1" => Some(buy(1)),
+            "trader-2" | "bubble-2" => Some(buy(2)),
+            "gate" | "barrier" => Some(fencing("Turn fencing off", "off")),
+            "no-gate" => Some(fencing("Turn fencing on", "on")),
+            _ => None,
+        }
+    }
+
+    fn role(lease: &Lease, world: &World<Lease>, role: &str) -> Option<NodeId> {
+        holder(lease, world).filter(|_| role == "holder")
+    }
+
+    fn title(lease: &Lease, world: &World<Lease>, action: &Intervention<Lease>) -> Option<String> {
+        let is_holder = |id: &NodeId| lease.is_leased() && holder(lease, world) == Some(*id);
+        let is_only_coordinator = |id: &NodeId| lease.coordinator_ids().eq([*id]);
+        Some(match action {
+            Intervention::Command(id, Command::Update(to)) => {
+                format!("asked {} to set the price to {}", node(*id), price(*to))
+            }
+            Intervention::Command(id, Command::Release) => {
+                format!("asked {} to release the lease", node(*id))
+            }
+            Intervention::Command(id, Command::Read(at)) => {
+                let trader = role::trader(id.0 - lease.store().0);
+                format!("sent {trader} to {} for {SHARES} shares", node(*at))
+            }
+            Intervention::Fault(Fault::Crash(id)) if is_holder(id) => {
+                format!("crashed {}, the holder", node(*id))
+            }
+            Intervention::Fault(Fault::Pause(id)) if is_holder(id) => {
+                format!("paused {}, the holder", node(*id))
+            }
+            Intervention::Fault(Fault::Crash(id)) if is_only_coordinator(id) => {
+                "crashed the coordinator".to_string()
+            }
+            Intervention::Fault(Fault::Restart(id)) if is_only_coordinator(id) => {
+                "restarted the coordinator".to_string()
+            }
+            _ => return None,
+        })
+    }
+
+    fn traffic(&mut self, lease: &Lease, world: &World<Lease>, dice: &mut Dice) -> Vec<String> {
+        let (turn, mut requests) = (self.turns, Vec::new());
+        self.turns += 1;
+        if turn.is_multiple_of(3) {
+            let running: Vec<NodeId> = lease.clients().filter(|id| world.is_up(*id)).collect();
+            let (trader, cast) = (turn / 3 % 2 + 1, lease.cast());
+            let buy = |at: &NodeId| format!("read.T{trader}.{}", cast[at.index()].code);
+            requests.extend(dice.pick(&running).map(buy));
+        }
+        if turn % 8 == 1 && holder(lease, world).is_some_and(|id| world.is_up(id)) {
+            requests.push(format!("update.@holder.{}", next_price(lease, world)));
+        }
+        requests
+    }
+
+    fn chaos(lease: &Lease, world: &World<Lease>, dice: &mut Dice) -> Vec<(Span, String)> {
+        let cast = lease.cast();
+        let fault = |verb: &str, id: NodeId| format!("{verb}.{}", cast[id.index()].code);
+        let mut faults = Vec::new();
+        if let Some(id) = holder(lease, world).filter(|id| world.is_up(*id)) {
+            faults.extend(["pause", "crash", "split"].map(|verb| fault(verb, id)));
+        }
+        let coordinators: Vec<_> = lease.coordinator_ids().filter(|id| world.is_up(*id)).collect();
+        faults.extend(dice.pick(&coordinators).map(|id| fault("crash", *id)));
+        let fault = dice.pick(&faults).cloned();
+        fault.map_or_else(Vec::new, |fault| fault_and_repair(&Self::SETUP, fault, dice))
+    }
+
+    fn observe(&mut self, moment: &Moment<'_, Lease>, journal: &mut Journal) {
+        let history = moment.world.history();
+        self.faults.observe(moment, journal);
+        self.requests.observe(moment, journal);
+        journal.count(TRADES, history.trades.made.into(), Tone::Plain);
+        journal.count(OUTDATED, history.trades.stale.into(), Tone::Bad);
+        journal.count(REJECTED, history.writes.rejected.into(), Tone::Warn);
+        let (figure, tone) = self.faults.time_without_holder();
+        journal.score(WITHOUT_HOLDER, figure, tone);
+        let has_late_write = moment.notes().any(|(_, note)| match note {
+            Note::Accepted { op, token, .. } | Note::Rejected { op, token, .. } => {
+                history.holders.newer_than(*token).is_some_and(|(holder, _)| holder != op.at)
+            }
+            _ => false,
+        });
+        journal.task(0, self.faults.has_moved);
+        journal.task(1, has_late_write);
+        journal.task(2, history.writes.disorder.is_some());
+    }
+}
+
+/// Returns the node that the buttons act on: the holder with the newest token, even if it is
+/// paused. Without leases, this is the first running node.
+fn holder(lease: &Lease, world: &World<Lease>) -> Option<NodeId> {
+    if !lease.is_leased() {
+        return lease.clients().find(|id| world.is_up(*id));
+    }
+    let candidates = lease.clients().filter_map(|id| {
+        let token = world.node(id).client()?.holding?.token;
+        let is_candidate = match world.slot(id).status {
+            Status::Up => true,
+            Status::Paused => world.history().holders.newer_than(token).is_none(),
+            Status::Down => false,
+        };
+        is_candidate.then_some((world.is_up(id), token, id))
+    });
+    candidates.max().map(|(.., id)| id)
+}
+
+/// Returns a price that is $1 above the current price and every pending write.
+fn next_price(lease: &Lease, world: &World<Lease>) -> i64 {
+    const PRICE_MAX: i64 = 1_000_000;
+    let clients = lease.clients().filter_map(|id| world.node(id).client());
+    let pending = clients.flat_map(|client| client.writing.values().map(|write| write.price));
+    let highest = pending.fold(world.history().price(), i64::max);
+    if highest < PRICE_MAX { highest + 1 } else { FIRST_PRICE }
+}
+
+/// Returns the button with which the running traders buy in turn.
+fn buy_button(lease: &Lease, shot: &Shot<'_, Lease>) -> Button {
+    let (button, world) = (Button::new("read", "Buy shares", Style::Read), shot.world);
+    let last = shot.notes().iter().rfind(|(.., note)| matches!(note, Note::Asked { .. }));
+    let turns = if last.is_some_and(|it| it.1 == lease.trader_id(1)) { [2, 1] } else { [1, 2] };
+    let trader = turns.into_iter().find(|number| world.is_up(lease.trader_id(*number)));
+    let at = holder(lease, world).into_iter().chain(lease.clients()).find(|id| world.is_up(*id));
+    match (trader, at) {
+        (Some(number), Some(at)) => {
+            let action = format!("read.T{number}.{}", shot.trace.cast[at.index()].code);
+            button.does(action, format!("{} at {}", role::trader(number), node(at)))
+        }
+        (None, _) => button.unavailable("no trader can buy"),
+        (_, None) => button.unavailable("no node is running"),
+    }
+}

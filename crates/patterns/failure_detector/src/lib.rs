@@ -42,6 +42,7 @@
 //! | Judging a run | `history`, `guarantees`, `model_checks`, `measures`, `verdicts` |
 //! | Teaching | `about`, `chapters`, `script`, `story`, `experiments`, `guide`, `text` |
 //! | Display | `scene`, `cards`, `chart` |
+//! | Free play | `free_play` |
 //!
 //! Not modeled: a second monitor that watches the first, individual client requests, and the state
 //! that a standby would need. The monitor's failover decisions survive a crash, but writing them to
@@ -61,6 +62,7 @@ mod compat;
 pub mod dispatcher;
 mod experiments;
 mod fingerprint;
+mod free_play;
 #[doc(hidden)]
 pub mod gaps;
 mod gateway;

@@ -30,7 +30,10 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
     }
     for row in &fleet.rows {
         scene.add(client(&fleet.layout, row));
-        scene.items.extend(downtime_label(&fleet.layout, row));
+        // In free play, the total of all past waits would contradict the feed's latest wait.
+        if row.current_downtime.is_some() || !fleet.shot.has_cue(crate::live::CUE) {
+            scene.items.extend(downtime_label(&fleet.layout, row));
+        }
     }
 }
 

@@ -7,6 +7,7 @@ mod algorithm;
 mod checker;
 mod clock_jumps;
 mod first_heartbeat;
+mod free_play;
 mod quality;
 mod story;
 mod story_oracles;

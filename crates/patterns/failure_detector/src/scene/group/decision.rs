@@ -3,10 +3,13 @@
 
 use super::{Group, add_chip, swim_note};
 use crate::draw::{Color, Room, Scene, Sign, things};
-use crate::sim::NodeId;
+use crate::sim::{NodeId, Span};
 use crate::swim::member_status::State;
 use crate::swim::text::{member, member_number};
 use crate::swim::{Note, Source};
+
+/// How long the chip stays in free play.
+const LIVE_DECISION_SPAN: Span = Span::ms(600);
 
 /// The text, color and pictogram of the chip that announces a member's decision.
 type Decision = (String, Color, Sign);
@@ -38,7 +41,15 @@ fn decision(note: &Note, room: Room) -> Option<Decision> {
 impl Group<'_> {
     /// Returns the member that has just decided something, and its decision.
     pub(super) fn latest_decision(&self) -> Option<(NodeId, Decision)> {
-        let latest = self.shot.notes().iter().rev().take_while(|it| it.0 == self.shot.event);
+        let shot = self.shot;
+        let is_latest = |event: u32| {
+            if self.is_live() {
+                shot.now().since(shot.trace.record(event).time) < LIVE_DECISION_SPAN
+            } else {
+                event == shot.event
+            }
+        };
+        let latest = shot.notes().iter().rev().take_while(|it| is_latest(it.0));
         let decided = latest
             .filter_map(|(_, id, note)| Some((*id, decision(swim_note(note)?, self.ring.room)?)));
         decided.last()

@@ -66,8 +66,10 @@ pub(super) fn draw(
         let message::Message::Swim(message) = sent.message else { continue };
         let ends = (sent.from, sent.to);
         let is_probe = probe.as_ref().is_some_and(|it| it.includes(sent.sent_by, ends, message));
-        let is_current =
-            sent.sent_by == shot.event || shot.trace.record(shot.event).message == Some(flight.id);
+        // In free play, events follow too quickly for a label that lasts for one event.
+        let is_current = !group.is_live()
+            && (sent.sent_by == shot.event
+                || shot.trace.record(shot.event).message == Some(flight.id));
         let is_labeled = match message {
             Message::Heartbeat { .. } => false,
             Message::Ping { .. } | Message::Ack { .. } | Message::PingReq { .. } => {
@@ -119,6 +121,10 @@ fn add_chip(scene: &mut Scene, key: &str, candidates: &[Point], (text, color, ic
 }
 
 impl<'s> Group<'s> {
+    fn is_live(&self) -> bool {
+        self.shot.has_cue(crate::live::CUE)
+    }
+
     fn members(&self) -> impl Iterator<Item = (NodeId, &'s Member)> + use<'s> {
         self.shot.world.nodes().filter_map(|(id, node)| match node {
             Node::Member(member) => Some((id, member)),
@@ -139,6 +145,8 @@ impl<'s> Group<'s> {
     fn subject(&self) -> NodeId {
         let noted = self.shot.notes().iter().rev().find_map(|(event, node, note)| {
             let id = match swim_note(note)? {
+                // In free play, the inset would otherwise jump to every member whose ack is late.
+                Note::AsksOthers { .. } if self.is_live() => return None,
                 Note::AsksOthers { target, .. } => *target,
                 Note::Learns { about, is, .. } if is.state != State::Alive => *about,
                 Note::Misses { about, .. } | Note::Confirmed { about, .. } => *about,

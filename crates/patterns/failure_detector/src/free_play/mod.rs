@@ -1,0 +1,221 @@
+//! Free play of both failure detectors: the buttons, clicks, Chaos, tasks and scoreboard. The feed
+//! of the φ monitor is written in `services.rs`, and that of SWIM in `members.rs`.
+
+mod members;
+mod services;
+
+use super::message::{Command, FIRST, Level, LinkQuality, MONITOR, Site, code, name};
+use super::protocol::Node;
+use super::service::Process;
+use super::swim::member::Phase;
+use super::{Action, Detector, FailureDetector, swim};
+use crate::lesson::{Moment, Shot, Tone};
+use crate::live::{
+    Button, Click, Dice, Journal, Play, Request, Setup, Style, duration, fault_and_repair,
+};
+use crate::sim::{Intervention, NodeId, Span, Status, Time, World};
+
+type Cluster = World<FailureDetector>;
+type Now<'m> = Moment<'m, FailureDetector>;
+
+/// The indices of the scoreboard's figures.
+mod score {
+    pub(super) const ANSWERED: usize = 0;
+    pub(super) const DETECTION: usize = 1;
+    pub(super) const FALSE_ALARMS: usize = 2;
+    pub(super) const NEEDLESS: usize = 3;
+}
+
+/// The indices of the tasks.
+mod task {
+    pub(super) const DETECT: usize = 0;
+    pub(super) const NEEDLESS: usize = 1;
+    pub(super) const RIDE_OUT: usize = 2;
+}
+
+/// The observer of a live run.
+#[derive(Clone, Default)]
+pub(crate) struct FreePlay {
+    services: services::Services,
+    members: members::Members,
+}
+
+impl Play<FailureDetector> for FreePlay {
+    const SETUP: Setup = Setup {
+        // `period` and `suspicion` fit SWIM to the long delay.
+        query: "workload=empty&delay=400ms&sigma_min=200ms&period=3s&suspicion=2",
+        opens_at: Time(10_500_000),
+        slowdown_tenths: 25,
+        greeting: "The failure detector is running.",
+        traffic: None,
+        tasks: &[
+            "Get a crash detected",
+            "Cause a needless restart",
+            "Ride out a pause without an alarm",
+        ],
+        scores: &["Requests answered", "Time to detect", "False alarms", "Needless restarts"],
+        requests: "Time to detect each crash",
+    };
+
+    fn buttons(detector: &FailureDetector, shot: &Shot<'_, FailureDetector>) -> Vec<Button> {
+        let target = healthy(detector, shot.world).first().map(|id| &shot.trace.cast[id.index()]);
+        let button = |id, label, style, verb: &str, argument: &str| {
+            let button = Button::new(id, label, style);
+            match target {
+                Some(it) => button.does(format!("{verb}.{}{argument}", it.code), &it.name),
+                None => button.unavailable("none is healthy"),
+            }
+        };
+        match detector.detector {
+            Detector::Phi => vec![
+                button("crash", "Crash a service", Style::Crash, "stop", ""),
+                button("pause", "Pause a service", Style::Pause, "gc", ".2000"),
+                button("jitter", "Add network jitter", Style::Split, "jitter", ""),
+            ],
+            Detector::Swim => vec![
+                button("crash", "Crash a member", Style::Crash, "crash", ""),
+                button("pause", "Pause a member", Style::Pause, "pause", ""),
+                button("split", "Cut off a member", Style::Split, "split", ""),
+            ],
+        }
+    }
+
+    fn click(detector: &FailureDetector, shot: &Shot<FailureDetector>, key: &str) -> Option<Click> {
+        match key {
+            "cuts" => return Some(Click::Act("Heal the network".into(), "heal".into())),
+            "on-call" => return Some(Click::Menu(MONITOR)),
+            _ if detector.detector == Detector::Swim => return None,
+            _ => {}
+        }
+        let mut parts = key.split('-');
+        let (kind, number) = (parts.next()?, parts.next()?.parse::<u16>().ok()?);
+        let id = match (kind, parts.next()) {
+            ("track", Some("0")) => NodeId(number),
+            (_, None) => NodeId(number.checked_add(FIRST - 1)?),
+            _ => return None,
+        };
+        let service = shot.world.slots().get(id.index())?.node.service()?;
+        let act = |tooltip: &str, verb: &str| {
+            Click::Act(format!("{tooltip} {}", name(id)), format!("{verb}.{}", code(id)))
+        };
+        match kind {
+            "client" | "wait" => Some(Click::Menu(id)),
+            "service" if service.process == Process::Stopped => Some(act("Restart", "restore")),
+            "track" | "wave" | "slow" | "jittery" => Some(match service.weather {
+                LinkQuality::Calm => act("Slow down the connection of", "slow"),
+                LinkQuality::Slow | LinkQuality::Jittery => act("Repair the connection of", "calm"),
+            }),
+            _ => None,
+        }
+    }
+
+    fn repairs(_: &FailureDetector, world: &Cluster) -> Vec<String> {
+        let mut repairs = Vec::new();
+        for (id, node) in world.nodes() {
+            // A machine that restarts also starts its process.
+            let is_down = world.slot(id).status == Status::Down;
+            match node {
+                Node::Service(service) => {
+                    if service.process == Process::Stopped && !is_down {
+                        repairs.push(format!("restore.{}", code(id)));
+                    }
+                    if service.weather != LinkQuality::Calm {
+                        repairs.push(format!("calm.{}", code(id)));
+                    }
+                }
+                Node::Member(member) if member.phase == Phase::Out && !is_down => {
+                    repairs.push(format!("join.{}", swim::text::code(id)));
+                }
+                _ => {}
+            }
+        }
+        repairs
+    }
+
+    fn title(
+        detector: &FailureDetector,
+        _: &Cluster,
+        action: &Intervention<FailureDetector>,
+    ) -> Option<String> {
+        let Intervention::Command(id, command) = action else { return None };
+        let who = match detector.detector {
+            Detector::Swim => swim::text::member(*id),
+            Detector::Phi if id.0 >= FIRST => name(*id),
+            Detector::Phi => "the monitor".to_string(),
+        };
+        Some(match command {
+            Command::Stop => format!("crashed {who}"),
+            Command::Restore => format!("restarted {who}"),
+            Command::Link(LinkQuality::Calm) => format!("repaired the connection of {who}"),
+            Command::Link(LinkQuality::Slow) => format!("slowed down the connection of {who}"),
+            Command::Link(LinkQuality::Jittery) => format!("made the connection of {who} jittery"),
+            Command::Collect(span) => format!("paused {who} for {}", duration(*span)),
+            Command::Leave => format!("told {who} to leave the group"),
+            Command::Join => format!("told {who} to join the group"),
+        })
+    }
+
+    fn chaos(detector: &FailureDetector, world: &Cluster, dice: &mut Dice) -> Vec<(Span, String)> {
+        let Some(id) = dice.pick(&healthy(detector, world)).copied() else { return Vec::new() };
+        let kind = dice.between(0, 2) as usize;
+        if detector.detector == Detector::Swim {
+            let fault = format!("{}.{}", ["crash", "pause", "split"][kind], swim::text::code(id));
+            return fault_and_repair(&Self::SETUP, fault, dice);
+        }
+        let later = Self::SETUP.screen_ms(dice.between(8_000, 12_000));
+        let at = |delay, verb: &str| (delay, format!("{verb}.{}", code(id)));
+        match kind {
+            // The orchestrator restarts a crashed service, unless the monitor only alerts.
+            0 if detector.action == Action::Alert => {
+                vec![at(Span(0), "stop"), at(later, "restore")]
+            }
+            0 => vec![at(Span(0), "stop")],
+            1 => vec![(Span(0), format!("gc.{}.{}", code(id), dice.between(5, 25) * 100))],
+            _ => vec![at(Span(0), "jitter"), at(later, "calm")],
+        }
+    }
+
+    fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) {
+        if now.step.fate.is_some() {
+            let text = "A failure detector cannot tell a late or lost message from a crash.";
+            journal.tell(journal.action(), text);
+        }
+        match now.protocol.detector {
+            Detector::Phi => self.services.observe(now, journal),
+            Detector::Swim => self.members.observe(now, journal),
+        }
+    }
+}
+
+/// Records that a crash was detected after `wait`.
+fn record_detection(wait: Span, journal: &mut Journal) {
+    journal.request(Request { wait, is_bad: false });
+    journal.score(score::DETECTION, journal.typical_wait(), Tone::Plain);
+    journal.task(task::DETECT, true);
+}
+
+fn record_mistakes(false_alarms: u32, needless: u32, journal: &mut Journal) {
+    journal.count(score::FALSE_ALARMS, false_alarms.into(), Tone::Bad);
+    journal.count(score::NEEDLESS, needless.into(), Tone::Bad);
+    journal.task(task::NEEDLESS, needless > 0);
+}
+
+/// Returns the services or members that have no fault, and are not recovering from one.
+fn healthy(detector: &FailureDetector, world: &Cluster) -> Vec<NodeId> {
+    let is_healthy = |(id, node): &(NodeId, &Node)| match node {
+        Node::Service(service) => {
+            let watch = world.node(MONITOR).monitor().and_then(|it| it.watches.get(id));
+            service.process == Process::Running
+                && service.weather == LinkQuality::Calm
+                && world.reaches(*id, MONITOR)
+                && watch.is_none_or(|watch| watch.level != Level::Suspected)
+                && world.history().accounts.get(id).is_none_or(|it| it.site == Site::Own)
+        }
+        Node::Member(member) => {
+            let mut others = (0..detector.swim.members).map(NodeId).filter(|other| other != id);
+            member.phase == Phase::In && others.any(|other| world.reaches(*id, other))
+        }
+        _ => false,
+    };
+    world.nodes().filter(is_healthy).map(|(id, _)| id).filter(|id| world.is_up(*id)).collect()
+}

@@ -35,6 +35,7 @@ mod experiments;
 #[doc(hidden)]
 pub mod feed;
 mod fingerprint;
+mod free_play;
 mod gossip;
 #[doc(hidden)]
 pub mod guarantees;

@@ -21,6 +21,10 @@ use super::slot::{Slot, likes};
 use crate::sim::LocalTime;
 use crate::sim::sorted::SortedSet;
 
+/// The limit of a count under `merge=add`. Each merge can double the count, so a long run would
+/// otherwise overflow.
+const SUM_MAX: i128 = 2 * 10_i128.pow(36);
+
 /// A last-writer-wins register: a count with the time and origin of its write. The derived ordering
 /// compares the fields from top to bottom, and the greater register wins.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -165,7 +169,9 @@ impl Likes {
             (Likes::PerSlot(local), Likes::PerSlot(remote)) => local.merge(remote),
             (Likes::Users(local), Likes::Users(remote)) => local.merge(remote),
             (Likes::Register(local), Likes::Register(remote)) => *local = (*local).max(*remote),
-            (Likes::Sum(local), Likes::Sum(remote)) => *local += remote,
+            (Likes::Sum(local), Likes::Sum(remote)) => {
+                *local = (*local + remote).clamp(-SUM_MAX, SUM_MAX);
+            }
             (local, remote) => panic!("{local:?} and {remote:?} are kept under different rules"),
         }
     }

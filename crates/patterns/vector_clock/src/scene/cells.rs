@@ -110,7 +110,7 @@ impl Columns {
 /// Formats `count` so that it fits in `max_width` at the smallest font size, abbreviating it as in
 /// "12k" or "3e9" if necessary. With `merge=add`, repeated merges can produce numbers of any
 /// length.
-pub(super) fn fit_number(count: i128, max_width: f64) -> String {
+pub(crate) fn fit_number(count: i128, max_width: f64) -> String {
     let (sign, magnitude) = (if count < 0 { "−" } else { "" }, count.unsigned_abs());
     let digits = magnitude.to_string();
     let mut wordings = vec![format!("{sign}{digits}")];

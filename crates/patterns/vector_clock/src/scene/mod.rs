@@ -34,6 +34,7 @@ use super::{Topology, VectorClocks};
 use crate::draw::{Color, Item, Room, Scene, things};
 use crate::lesson::Shot;
 use crate::sim::{NodeId, Status, World};
+pub(super) use cells::fit_number;
 use clicks::Click;
 use layout::Layout;
 pub(super) use poster::poster;
@@ -103,8 +104,9 @@ pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: R
     for (flight, sent) in shot.flights() {
         // Hide a new ACK while the scene shows the state before the merge, because the ACK is sent
         // after the merge. Also hide it if the scene is small and crowded, because it would cover
-        // the copy that has just arrived.
-        let is_new_ack = flight.is_reply && sent.sent_by == shot.event;
+        // the copy that has just arrived. Free play does not draw that copy.
+        let is_new_ack =
+            flight.is_reply && sent.sent_by == shot.event && !shot.has_cue(crate::live::CUE);
         let is_crowded = match room {
             Room::Wide => false,
             Room::Presenting => lesson.servers > 4,

@@ -8,6 +8,7 @@ mod captions;
 mod crdt;
 mod checker;
 mod failures;
+mod free_play;
 mod story;
 mod story_oracles;
 mod sweep_results;

@@ -20,6 +20,7 @@ use super::message::{Comparison, Note, Read, RecordSummary, StoredWrite, WriteKi
 use super::stock_counts::{ExpectedStock, StockCount, items_counted};
 use super::version::Vector;
 use crate::sim::{Dot, NodeId, OpId, SortedMap, SortedSet, Time};
+use std::rc::Rc;
 
 /// A set of writes.
 pub type Dots = SortedSet<Dot>;
@@ -27,7 +28,8 @@ pub type Dots = SortedSet<Dot>;
 /// The acknowledged writes of a run, their causal pasts, and the anomalies found so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
-    pasts: SortedMap<Dot, Dots>,
+    /// The past of each version. The sets are shared, so that copying a long history stays cheap.
+    pasts: SortedMap<Dot, Rc<Dots>>,
     deltas: SortedMap<Dot, i64>,
     /// The write requests that a warehouse has stored. A request counts toward the correct stock
     /// only once, even if a duplicate of it was stored again.
@@ -74,7 +76,7 @@ impl History {
         };
         let mut past = self.union(&read);
         past.insert(*dot);
-        self.pasts.insert(*dot, past);
+        self.pasts.insert(*dot, Rc::new(past));
         match what {
             WriteKind::Movement(delta) | WriteKind::Counted(delta) => {
                 if self.requests.insert(*op) {
@@ -133,7 +135,7 @@ impl History {
     /// Returns the union of the pasts of `dots`, including the dots themselves.
     pub fn union(&self, dots: &[Dot]) -> Dots {
         let pasts = dots.iter().filter_map(|dot| self.pasts.get(dot));
-        pasts.flatten().copied().collect()
+        pasts.flat_map(|past| past.iter()).copied().collect()
     }
 
     /// Adds `received` and their pasts to the writes that `who` has seen. Then checks its record,
@@ -176,6 +178,16 @@ impl History {
     /// Returns the writes that `who` has seen.
     pub fn seen_by(&self, who: NodeId) -> Dots {
         self.seen.get(&who).cloned().unwrap_or_default()
+    }
+
+    /// Whether `who` has seen the write `dot`.
+    pub(super) fn has_seen(&self, who: NodeId, dot: Dot) -> bool {
+        self.seen.get(&who).is_some_and(|seen| seen.contains(&dot))
+    }
+
+    /// Whether some warehouse has lost the write `dot`.
+    pub(super) fn is_lost(&self, dot: Dot) -> bool {
+        self.losses.contains(&dot)
     }
 
     /// Returns the versions that `who` must hold. These are the versions that it has seen, except

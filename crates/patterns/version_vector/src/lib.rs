@@ -45,6 +45,7 @@ mod compat;
 pub mod dvvset;
 mod experiments;
 mod fingerprint;
+mod free_play;
 #[doc(hidden)]
 pub mod guarantees;
 #[doc(hidden)]

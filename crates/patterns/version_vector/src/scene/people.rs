@@ -33,10 +33,12 @@ fn has_oversold(ctx: &SceneContext<'_>, id: NodeId) -> bool {
     is_known && has_shipped && latest.is_some_and(|(_, at, _)| *at == id)
 }
 
-/// Returns the truck with the latest delivery or shipment of a warehouse.
+/// Returns the truck with the latest delivery or shipment of a warehouse. In free play, an empty
+/// truck waits there otherwise, so that the learner can click it.
 fn truck(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let (road, stock, own) = (ctx.layout.road(id)?, ctx.stock(id), color(id));
-    let (delta, write) = (stock.movement()?, stock.write?.dot.count);
+    let empty = ctx.shot.has_cue(crate::live::CUE).then_some((0, 0));
+    let (delta, write) = stock.movement().zip(stock.write.map(|it| it.dot.count)).or(empty)?;
     let crates = delta.unsigned_abs().div_ceil(ctx.items_per_crate.unsigned_abs());
     let columns = if crates <= 4 { 4 } else { 8 };
     let pitch = 76.0 / f64::from(columns);
@@ -63,6 +65,11 @@ fn truck(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
         Shape::circle(road.offset(-34.0, -7.0), 8.0),
         Shape::circle(road.offset(36.0, -7.0), 8.0),
         part("M-34-7h.1M36-7h.1").stroke(Color::Ink, 5.0),
+    ]);
+    if delta == 0 {
+        return Some(truck.part_of(id));
+    }
+    let truck = truck.shapes([
         Shape::line(&[from, from.toward(tip, 0.8)]).stroke(own, 2.5),
         arrowhead(tip, degrees, own),
         Shape::label(label, signed(delta), 18.0).anchor(Anchor::Start).fill(own),

@@ -11,6 +11,7 @@ mod negative_stock;
 mod dvvset;
 mod oracle;
 mod published;
+mod free_play;
 mod story;
 mod broken_rules;
 mod story_oracles;

@@ -12,6 +12,7 @@ mod commands;
 mod events;
 mod experiments;
 mod formatting;
+pub(super) mod free_play;
 mod guarantees;
 mod metrics;
 mod settings;

@@ -1,0 +1,165 @@
+//! Free play: the buttons and clicks with which the learner receives and ships items and cuts off
+//! warehouses, and the work of Traffic and Chaos. `free_play/observer.rs` follows each action to
+//! its outcome. The longer sentences are in `text/free_play.rs`.
+
+mod observer;
+
+use super::guarantees::all_warehouses;
+use super::message::{Note, ShownStock};
+use super::version::{letter, warehouse};
+use super::{VersionVectors, text};
+use crate::lesson::{Moment, Shot};
+use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
+use crate::sim::{Intervention, NodeId, Span, Time, World};
+use observer::Observer;
+
+/// Traffic restocks a warehouse whose record shows fewer items than this.
+const LOW_STOCK: i64 = 50;
+
+/// The state of free play.
+#[derive(Clone, Default)]
+pub(crate) struct FreePlay {
+    observer: Observer,
+}
+
+impl Play<VersionVectors> for FreePlay {
+    const SETUP: Setup = Setup {
+        query: "workload=empty&delay=250ms",
+        opens_at: Time(0),
+        slowdown_tenths: 40,
+        greeting: "The warehouses are open.",
+        traffic: Some((5, "Warehouses keep shipping 10 items, and restock when they run low.")),
+        tasks: &[
+            "Cause a conflict",
+            "Ship more items than there are",
+            "Lose a write by switching to timestamps",
+        ],
+        scores: &["True stock", "Stock shown", "Conflicts found", "Writes lost"],
+        requests: "Time to reach every warehouse",
+    };
+
+    fn buttons(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> Vec<Button> {
+        let asked =
+            latest_at(lesson, shot, |it| matches!(it, Note::Booked(_) | Note::TooFew { .. }));
+        let next = in_turn(lesson, asked.map_or(0, |id| id.0 + 1)).find(|id| shot.world.is_up(*id));
+        let request = |verb, label, items: u32| {
+            let button = Button::new(verb, label, Style::Request);
+            match next {
+                Some(id) => button.does(format!("{verb}.{}.{items}", letter(id)), warehouse(id)),
+                None => button.unavailable("none is running"),
+            }
+        };
+        let writer = latest_at(lesson, shot, |note| matches!(note, Note::Booked(_)));
+        let is_connected = |id: &NodeId| lesson.others(*id).any(|other| !shot.is_cut(*id, other));
+        let split = Button::new("split", "Cut off a warehouse", Style::Split);
+        let split = match in_turn(lesson, writer.map_or(0, |id| id.0)).find(is_connected) {
+            Some(id) => split.does(format!("split.{}", letter(id)), warehouse(id)),
+            None => split.unavailable("all are cut off"),
+        };
+        vec![
+            request("receive", "Receive 10 items", 10),
+            request("ship", "Ship 40 items", 40),
+            split,
+        ]
+    }
+
+    fn click(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>, key: &str) -> Option<Click> {
+        let parts: Vec<&str> = key.split('-').collect();
+        let (tooltip, action) = match parts[..] {
+            ["truck", at, _] => (format!("Ship 40 items from {at}"), format!("ship.{at}.40")),
+            ["person" | "says", at] => {
+                (format!("Receive 10 items at {at}"), format!("receive.{at}.10"))
+            }
+            ["partition"] => ("Heal the network".to_string(), "heal".to_string()),
+            ["track", a, b] => {
+                use_wire(lesson, shot, NodeId(a.parse().ok()?), NodeId(b.parse().ok()?))
+            }
+            ["inset"] => {
+                // The inset is about the warehouse that last wrote, sent or received a record.
+                let id = latest_at(lesson, shot, |note| {
+                    matches!(note, Note::Booked(_) | Note::Compared(_) | Note::Pushed { .. })
+                })?;
+                shot.world.node(id).as_warehouse().filter(|it| it.record.dots().len() > 1)?;
+                (format!("Merge the siblings at {}", letter(id)), format!("merge.{}", letter(id)))
+            }
+            _ => return None,
+        };
+        Some(Click::Act(tooltip, action))
+    }
+
+    fn title(
+        lesson: &VersionVectors,
+        _: &World<VersionVectors>,
+        intervention: &Intervention<VersionVectors>,
+    ) -> Option<String> {
+        let Intervention::Command(id, command) = intervention else { return None };
+        Some(text::free_play::title(lesson.writer(*id), command))
+    }
+
+    fn traffic(
+        &mut self,
+        lesson: &VersionVectors,
+        world: &World<VersionVectors>,
+        dice: &mut Dice,
+    ) -> Vec<String> {
+        let up: Vec<_> = all_warehouses(lesson, world).filter(|(id, _)| world.is_up(*id)).collect();
+        let Some((id, chosen)) = dice.pick(&up) else { return Vec::new() };
+        let is_low = stocks(lesson.shown_stock(chosen, *id)).iter().any(|it| *it < LOW_STOCK);
+        vec![format!("{}.{}.10", if is_low { "receive" } else { "ship" }, letter(*id))]
+    }
+
+    fn chaos(
+        lesson: &VersionVectors,
+        _: &World<VersionVectors>,
+        dice: &mut Dice,
+    ) -> Vec<(Span, String)> {
+        let verb = if dice.one_in(2) { "crash" } else { "split" };
+        let id = NodeId(dice.between(0, u64::from(lesson.warehouses) - 1) as u16);
+        fault_and_repair(&Self::SETUP, format!("{verb}.{}", letter(id)), dice)
+    }
+
+    fn observe(&mut self, moment: &Moment<'_, VersionVectors>, journal: &mut Journal) {
+        self.observer.observe(moment, journal);
+    }
+}
+
+/// Returns the stock of a record, or that of each sibling while they await a decision.
+fn stocks(shown: ShownStock) -> Vec<i64> {
+    match shown {
+        ShownStock::One(stock) => vec![stock],
+        ShownStock::Open(stocks) => stocks,
+    }
+}
+
+/// Returns all warehouses in cyclic order, starting at the one with index `first`.
+fn in_turn(lesson: &VersionVectors, first: u16) -> impl Iterator<Item = NodeId> {
+    (first..first + lesson.warehouses).map(|id| NodeId(id % lesson.warehouses))
+}
+
+/// Returns the warehouse that reported the latest note of a kind.
+fn latest_at(
+    lesson: &VersionVectors,
+    shot: &Shot<'_, VersionVectors>,
+    is_wanted: fn(&Note) -> bool,
+) -> Option<NodeId> {
+    let found = shot.notes().iter().rfind(|(_, id, it)| id.0 < lesson.warehouses && is_wanted(it));
+    found.map(|(_, id, _)| *id)
+}
+
+/// Returns the tooltip and the command for a click on the connection between warehouse `a` and node
+/// `b`. A clerk reads the record. Between warehouses, the one that has news syncs.
+fn use_wire(
+    lesson: &VersionVectors,
+    shot: &Shot<'_, VersionVectors>,
+    a: NodeId,
+    b: NodeId,
+) -> (String, String) {
+    let world = shot.world;
+    let Some(other) = world.node(b).as_warehouse() else {
+        let tooltip = format!("Let {} read the record at {}", lesson.writer(b), letter(a));
+        return (tooltip, format!("look.{}.{}", shot.trace.cast[b.index()].code, letter(a)));
+    };
+    let has_news = other.record.dots().iter().any(|dot| !world.history().has_seen(a, *dot));
+    let from = if has_news && world.is_up(b) || !world.is_up(a) { b } else { a };
+    (format!("Let {} sync now", warehouse(from)), format!("sync.{}", letter(from)))
+}

@@ -39,7 +39,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered }: &Props) -> Html {
     // The selection whose menu was closed to inspect it.
     let inspected = use_state_eq(|| None::<Target>);
     let (session, panel) = (&run.session, run.panel());
-    let rooms = Room::fitting(size.0, size.1, run.text_px);
+    let rooms = rooms(size, run.text_px);
     let scene = rooms.iter().find_map(|room| session.scene(*room)).map(Rc::new);
     let fitted = scene.clone().filter(|_| size.0 > 0.0 && size.1 > 0.0);
     let fitted = fitted.map(|scene| Fitted::new(scene, size, run.text_px));
@@ -144,6 +144,17 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered }: &Props) -> Html {
             }
         </>
     }
+}
+
+/// Returns the rooms to try, best first. A wide stage gets a wide scene even if its text is then
+/// small, so that the picture stays the same when the diagram takes some of the height.
+fn rooms((width, height): (f64, f64), text_px: f64) -> Vec<Room> {
+    let mut rooms = Room::fitting(width, height, text_px);
+    if width > 1.6 * height && width > 480.0 {
+        rooms.retain(|room| *room != Room::Narrow);
+        rooms.extend([Room::Presenting, Room::Narrow]);
+    }
+    rooms
 }
 
 /// Returns the callback that applies the effect of the item on which an event occurred. It returns

@@ -28,7 +28,10 @@ fn wait(page: &Page, seconds: f64) {
          window.goal = String(now + Math.floor({seconds} * 1e6 / slowdown));
          location.hash = location.hash.replace(/&at=[^&]*/, '') + `&at=${{goal}}us`;"
     ));
-    page.wait_until("the later time", &format!("document.querySelector('{TIME}').dataset.us == goal"));
+    page.wait_until(
+        "the later time",
+        &format!("document.querySelector('{TIME}').dataset.us == goal"),
+    );
 }
 
 /// Performs `step`, and waits until the address has changed.
@@ -133,7 +136,10 @@ fn acting_after_a_rewind_discards_later_actions_and_undo_restores_them() {
     play(&page, "press crash");
     assert!(page.link().contains("crash") && !page.link().contains("split"), "{}", page.link());
     page.click("[data-test=undo]");
-    page.wait_until("the split again", "/split/.test(location.hash) && !/crash/.test(location.hash)");
+    page.wait_until(
+        "the split again",
+        "/split/.test(location.hash) && !/crash/.test(location.hash)",
+    );
     page.click("[data-test=start-over]");
     page.wait_count("[data-test=feed] li", 1);
 }

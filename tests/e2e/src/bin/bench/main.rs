@@ -52,8 +52,12 @@ enum Group {
     FreePlay,
 }
 
-const GROUPS: [(&str, Group); 4] =
-    [("weight", Group::DownloadSize), ("first-visit", Group::FirstVisit), ("page", Group::Page), ("free-play", Group::FreePlay)];
+const GROUPS: [(&str, Group); 4] = [
+    ("weight", Group::DownloadSize),
+    ("first-visit", Group::FirstVisit),
+    ("page", Group::Page),
+    ("free-play", Group::FreePlay),
+];
 
 impl Group {
     fn measure(self, table: &Table, minutes: f64) {

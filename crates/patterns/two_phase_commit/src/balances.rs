@@ -25,7 +25,8 @@ pub(super) fn bank_state<'w>(
     }
 }
 
-type Banks<'w> = Vec<(NodeId, Cow<'w, Bank>)>;
+/// The state of every participant.
+pub(super) type Banks<'w> = Vec<(NodeId, Cow<'w, Bank>)>;
 
 pub(super) fn bank_states<'w>(
     lesson: &TwoPhaseCommit,

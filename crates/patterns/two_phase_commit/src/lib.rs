@@ -50,6 +50,7 @@
 //! | Judging | `guarantees`, `abort_reasons`, `model_checks`, `symmetry`, `measures`, `verdicts` |
 //! | Story | `script`, `chapters`, `story` |
 //! | Teaching | `about`, `experiments`, `cards`, `scene`, `text`, `guide` |
+//! | Free play | `free_play` |
 //! | Old links | `fingerprint`, `corrections` |
 
 use ::lesson::*;
@@ -69,6 +70,7 @@ pub mod coordinator;
 mod corrections;
 mod experiments;
 mod fingerprint;
+mod free_play;
 #[doc(hidden)]
 pub mod guarantees;
 #[doc(hidden)]

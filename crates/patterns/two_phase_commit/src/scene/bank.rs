@@ -6,6 +6,7 @@ use super::{SceneContext, log};
 use crate::balances::{bank_state, initial_total};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, text, things};
+use crate::live;
 use crate::participant::{Bank, Stage};
 use crate::record::{account, money, node, signed};
 use crate::sim::{NodeId, Status};
@@ -48,7 +49,10 @@ pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, 
             .and_then(|(_, tx_history)| tx_history.doubt.get(&id))
             .filter(|_| ctx.has_asked(id, *tx))
         {
-            wordings.insert(0, format!("in doubt {}", time_in_doubt.until(ctx.shot.now())));
+            let span = time_in_doubt.until(ctx.shot.now());
+            let is_live = ctx.shot.has_cue(live::CUE);
+            let time = if is_live { live::duration(span) } else { span.to_string() };
+            wordings.insert(0, format!("in doubt {time}"));
         }
         return Some((wordings, Color::Warn, Sign::Wait));
     }

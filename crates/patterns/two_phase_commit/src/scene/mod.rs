@@ -10,6 +10,7 @@ mod log;
 mod messages;
 mod poster;
 mod remedies;
+mod status_line;
 pub(super) mod step_card;
 mod total;
 
@@ -71,6 +72,7 @@ pub(super) fn draw(
             messages::capsule_content(&ctx, sent.message),
         );
     }
+    scene.verdict = shot.has_cue(crate::live::CUE).then(|| status_line::verdict(&ctx));
     scene.summary = ctx.summary();
     Some(scene)
 }

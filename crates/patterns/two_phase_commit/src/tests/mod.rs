@@ -12,6 +12,7 @@ mod corrections;
 mod costs;
 mod crashes;
 mod disks;
+mod free_play;
 mod abort_reasons;
 mod log_truncation;
 mod logs;

@@ -1,0 +1,194 @@
+//! Free play of two-phase commit: the action bar, the clicks, Traffic and Chaos. The submodules
+//! write the feed: `orders` follows transfers and audits, and `faults` follows outages and repairs.
+
+mod faults;
+mod orders;
+
+use super::TwoPhaseCommit;
+use super::balances::{bank_state, bank_states};
+use super::message::Command;
+use super::nodes::COORDINATOR;
+use super::record::{Task, account, money, node};
+use crate::lesson::{Moment, Shot, Tone};
+use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
+use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
+
+type Cluster = World<TwoPhaseCommit>;
+type Now<'m> = Moment<'m, TwoPhaseCommit>;
+
+/// The amount that the button and the customer send, in dollars.
+const AMOUNT: i64 = 1_000;
+/// The amount that Traffic sends, in dollars.
+const TRAFFIC_AMOUNT: i64 = 500;
+/// Traffic waits while the coordinator has this many open transactions. Each one resends its
+/// decision until the banks reply, so a long outage would otherwise flood the run with retries.
+const OPEN_MAX: usize = 4;
+
+// Indices into `Setup::tasks`.
+const ABORT_TASK: usize = 0;
+const BLOCK_TASK: usize = 1;
+const SURVIVE_TASK: usize = 2;
+
+/// The observer of a live run.
+#[derive(Clone, Default)]
+pub(crate) struct FreePlay {
+    orders: orders::Orders,
+    faults: faults::Faults,
+}
+
+impl Play<TwoPhaseCommit> for FreePlay {
+    const SETUP: Setup = Setup {
+        query: "skip=all&delay=40ms&force=20ms&retry=200ms&vote_timeout=300ms",
+        opens_at: Time(0),
+        slowdown_tenths: 250,
+        greeting: "The banks are open.",
+        traffic: Some((8, "Customers now send $500 between two accounts every 8 seconds.")),
+        tasks: &[
+            "Make a transfer abort",
+            "Block both accounts after the banks vote yes",
+            "Get a transfer committed in spite of a crash",
+        ],
+        scores: &["Committed", "Aborted", "Accounts locked", "Typical wait"],
+        requests: "Wait for each transfer",
+    };
+
+    fn buttons(lesson: &TwoPhaseCommit, shot: &Shot<'_, TwoPhaseCommit>) -> Vec<Button> {
+        let send = Button::new("send", "Send $1,000", Style::Request);
+        let crash = Button::new("crash-coordinator", "Crash the coordinator", Style::Crash);
+        let (send, crash) = if shot.status(COORDINATOR) == Status::Down {
+            (send.unavailable("no coordinator"), crash.unavailable("already down"))
+        } else {
+            let (from, to) = richest_and_poorest(lesson, shot.world);
+            let route = format!("from {} to {}", account(from), account(to));
+            (send.does(transfer(from, to, AMOUNT), route), crash.does("crash.C", "Coordinator"))
+        };
+        let bank = Button::new("crash-bank", "Crash a bank", Style::Crash);
+        let bank = match bank_to_crash(lesson, shot.world) {
+            Some(id) => bank.does("crash.@bank", node(id)),
+            None => bank.unavailable("all banks are down"),
+        };
+        vec![send, crash, bank]
+    }
+
+    fn click(lesson: &TwoPhaseCommit, shot: &Shot<'_, TwoPhaseCommit>, key: &str) -> Option<Click> {
+        match key {
+            "customer" | "speech" => {
+                let (from, to) = richest_and_poorest(lesson, shot.world);
+                let tooltip = format!("Send {}", route(from, to, AMOUNT));
+                Some(Click::Act(tooltip, transfer(from, to, AMOUNT)))
+            }
+            "total" => Some(Click::Act(super::text::AUDIT.to_string(), "audit.C".to_string())),
+            _ => None,
+        }
+    }
+
+    fn role(lesson: &TwoPhaseCommit, world: &Cluster, role: &str) -> Option<NodeId> {
+        bank_to_crash(lesson, world).filter(|_| role == "bank")
+    }
+
+    fn title(
+        lesson: &TwoPhaseCommit,
+        _: &Cluster,
+        intervention: &Intervention<TwoPhaseCommit>,
+    ) -> Option<String> {
+        let name = |id: NodeId| {
+            if lesson.banks().any(|bank| bank == id) {
+                format!("{}, which keeps account {}", node(id), account(id))
+            } else {
+                node(id)
+            }
+        };
+        Some(match intervention {
+            Intervention::Command(_, Command::Transfer { from, to, amount }) => {
+                format!("sent {}", route(*from, *to, *amount))
+            }
+            Intervention::Command(_, Command::Share { from, amount }) => {
+                format!("sent {} from {} to all other accounts", money(*amount), account(*from))
+            }
+            Intervention::Command(_, Command::Collect { to, amount }) => {
+                format!("collected {} for {} from all others", money(*amount), account(*to))
+            }
+            Intervention::Command(_, Command::Audit) => "ordered an audit".to_string(),
+            Intervention::Fault(Fault::Crash(id)) => format!("crashed {}", name(*id)),
+            Intervention::Fault(Fault::Pause(id)) => format!("paused {}", name(*id)),
+            Intervention::Fault(Fault::Restart(id)) => format!("restarted {}", node(*id)),
+            Intervention::Fault(Fault::Resume(id)) => format!("resumed {}", node(*id)),
+            _ => return None,
+        })
+    }
+
+    fn traffic(
+        &mut self,
+        lesson: &TwoPhaseCommit,
+        world: &Cluster,
+        dice: &mut Dice,
+    ) -> Vec<String> {
+        let open = world.node(COORDINATOR).coordinator().map_or(0, |it| it.deals.len());
+        if open >= OPEN_MAX || world.slot(COORDINATOR).status == Status::Paused {
+            return Vec::new();
+        }
+        let can_pay = |id: &NodeId| bank_state(lesson, world, *id).available() >= TRAFFIC_AMOUNT;
+        let payers: Vec<NodeId> = lesson.banks().filter(can_pay).collect();
+        let from = dice.pick(&payers).copied().unwrap_or(NodeId(1));
+        let others: Vec<NodeId> = lesson.banks().filter(|id| *id != from).collect();
+        dice.pick(&others).map(|to| transfer(from, *to, TRAFFIC_AMOUNT)).into_iter().collect()
+    }
+
+    fn chaos(lesson: &TwoPhaseCommit, _: &Cluster, dice: &mut Dice) -> Vec<(Span, String)> {
+        let bank = dice.between(1, lesson.participants.into());
+        // Three-phase commit assumes that the network never splits.
+        let kinds = if lesson.variant == super::Variant::ThreePhase { 2 } else { 3 };
+        let fault = match dice.between(1, kinds) {
+            1 => "crash.C".to_string(),
+            2 => format!("crash.N{bank}"),
+            _ => format!("split.N{bank}"),
+        };
+        fault_and_repair(&Self::SETUP, fault, dice)
+    }
+
+    fn observe(&mut self, moment: &Now<'_>, journal: &mut Journal) {
+        let lesson = moment.protocol;
+        if moment.step.index == 0 {
+            let (count, balance) = (lesson.participants, money(lesson.balance));
+            let text = format!("Each of the {count} banks keeps one account with {balance}.");
+            journal.tell(Journal::GREETING, &text);
+        }
+        let banks = bank_states(lesson, moment.world);
+        let is_newly_blocked = self.orders.observe(moment, &banks, journal);
+        self.faults.observe(moment, &banks, journal);
+        if is_newly_blocked {
+            self.faults.report_blocking(journal);
+        }
+        let locked = banks.iter().filter(|(_, bank)| bank.lock.is_some()).count();
+        journal.count(0, self.orders.committed, Tone::Plain);
+        journal.count(1, self.orders.aborted, Tone::Warn);
+        journal.count(2, locked as u64, Tone::Warn);
+        journal.score(3, journal.typical_wait(), Tone::Plain);
+    }
+}
+
+fn transfer(from: NodeId, to: NodeId, amount: i64) -> String {
+    format!("transfer.C.N{}.N{}.{amount}", from.0, to.0)
+}
+
+/// Formats a transfer, such as "$1,000 from A to B".
+fn route(from: NodeId, to: NodeId, amount: i64) -> String {
+    format!("{} from {} to {}", money(amount), account(from), account(to))
+}
+
+/// Returns the bank with the highest balance, and the other bank with the lowest one.
+fn richest_and_poorest(lesson: &TwoPhaseCommit, world: &Cluster) -> (NodeId, NodeId) {
+    let balance = |id: &NodeId| bank_state(lesson, world, *id).balance;
+    let richest = lesson.banks().min_by_key(|id| -balance(id)).unwrap_or(NodeId(1));
+    let poorest = lesson.banks().filter(|id| *id != richest).min_by_key(balance);
+    (richest, poorest.unwrap_or(NodeId(2)))
+}
+
+/// Returns a bank that is not down, preferring the receiver of the latest transfer, then Node 2.
+fn bank_to_crash(lesson: &TwoPhaseCommit, world: &Cluster) -> Option<NodeId> {
+    let latest = world.history().transactions().filter(|(_, it)| it.task == Task::Transfer).last();
+    let changes = latest.into_iter().flat_map(|(_, it)| it.changes.iter());
+    let receivers = changes.filter(|(_, change)| **change > 0).map(|(id, _)| *id);
+    let mut all = receivers.chain([NodeId(2)]).chain(lesson.banks());
+    all.find(|id| world.slot(*id).status != Status::Down)
+}

@@ -1,0 +1,26 @@
+//! The status line above the scene in free play, such as "Blocked: 2 banks are in doubt".
+
+use super::SceneContext;
+use crate::balances::bank_states;
+use crate::draw::{Color, things};
+use crate::kit::words::pluralize;
+use crate::nodes::COORDINATOR;
+use crate::record::money;
+
+/// Returns the status line's text and color.
+pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
+    let banks = bank_states(ctx.lesson, ctx.shot.world);
+    let blocked = banks.iter().filter(|(id, it)| it.held.keys().any(|tx| ctx.has_asked(*id, *tx)));
+    let locked = banks.iter().filter(|(_, bank)| bank.lock.is_some()).count() as u64;
+    let outage = things::outage(ctx.shot.status(COORDINATOR));
+    match (ctx.missing_money(), blocked.count() as u64, outage) {
+        (missing @ 1.., ..) => (format!("{} is gone", money(missing)), Color::Bad),
+        (extra @ ..=-1, ..) => (format!("{} too much", money(-extra)), Color::Bad),
+        (_, blocked @ 1.., _) => {
+            (format!("Blocked: {} in doubt", pluralize(blocked, "bank")), Color::Warn)
+        }
+        (.., Some((word, ..))) => (format!("The coordinator has {word}"), Color::Warn),
+        _ if locked > 0 => (format!("{} locked", pluralize(locked, "account")), Color::Request),
+        _ => ("No money is lost".to_string(), Color::Answer),
+    }
+}

@@ -62,6 +62,7 @@
 //! | Other nodes | `manager`, `source`, `prices` |
 //! | Judging a run | `history`, `oracle`, `guarantees`, `model_checks`, `measures`, `verdicts` |
 //! | Teaching | `about`, `chapters`, `script`, `story`, `experiments`, `guide`, `text` |
+//! | Free play | `free_play` |
 //! | Display | `scene`, `cards`, `pseudocode`, `tree` |
 //!
 //! The planner does not reorder joins. The query language omits INTERSECT ALL, EXCEPT ALL,
@@ -92,6 +93,7 @@ mod evaluation_cache;
 mod experiments;
 mod failover;
 mod fingerprint;
+mod free_play;
 #[doc(hidden)]
 pub mod guarantees;
 #[doc(hidden)]

@@ -49,7 +49,7 @@ impl Manager {
 
 impl Federation {
     /// Returns the maximum number of queries in a run, including those that the user sends.
-    fn queries_max(&self) -> u32 {
+    pub(super) fn queries_max(&self) -> u32 {
         (80_000 / self.rows.max(1)).clamp(2, 400)
     }
 

@@ -78,7 +78,7 @@ pub(super) fn draw(lesson: &Federation, shot: &Shot<'_, Federation>, room: Room)
     let shown = ShownResult::of(&ctx);
     let mut scene = Scene::new(room);
     messages::add_tracks(&ctx, &mut scene);
-    scene.add(screen::screen(&ctx, shown.as_ref()));
+    scene.items.extend(screen::items(&ctx, shown.as_ref()));
     let speech = manager::speech(&ctx, shown.as_ref());
     scene.items.extend(manager::items(&ctx, speech.as_ref()));
     scene.add(engine::engine(&ctx));

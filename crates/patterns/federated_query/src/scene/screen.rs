@@ -16,7 +16,18 @@ const AGE_WIDTH: f64 = 74.0;
 /// Number of result rows shown. The narrow layout shows only one.
 const ROWS: u8 = 3;
 
-pub(super) fn screen<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>) -> Item {
+/// Returns the screen. In free play, the total is an item of its own, so that it can be clicked.
+pub(super) fn items<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>) -> Vec<Item> {
+    let mut screen = screen(ctx, shown);
+    let is_live = ctx.shot.has_cue(crate::live::CUE);
+    let Some(total) = screen.children.pop_if(|it| is_live && it.key == "total") else {
+        return vec![screen];
+    };
+    screen.bounds.height = total.bounds.y - screen.bounds.y;
+    vec![screen, total.part_of(MANAGER)]
+}
+
+fn screen<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>) -> Item {
     let (layout, frame) = (&ctx.layout, ctx.layout.screen);
     let line = |row: f64| line(ctx, row);
     let count = if layout.is_narrow() { 1 } else { ROWS };

@@ -1,0 +1,231 @@
+//! Free play of federated queries: the action bar, the clicks, Traffic and Chaos. The submodules
+//! write the feed: `requests` follows queries and sales, and `sources` follows faults, repairs and
+//! price changes.
+
+mod requests;
+mod sources;
+
+use super::Federation;
+use super::cast::{ENGINE, MANAGER, Node};
+use super::manager::Manager;
+use super::message::Command;
+use crate::lesson::{Moment, Shot};
+use crate::live::{Button, Click, Dice, Journal, Play, Setup, Style, fault_and_repair};
+use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
+
+type Cluster = World<Federation>;
+type Now<'m> = Moment<'m, Federation>;
+
+/// The speed of a slowed node, in percent.
+const SLOW: i32 = 10;
+/// Traffic sends a query once the manager has been idle for this many turns of one second. At this
+/// pace, the limit on the number of queries lasts for about an hour.
+const IDLE_TURNS: u8 = 4;
+
+/// The observer of a live run.
+#[derive(Clone, Default)]
+pub(crate) struct FreePlay {
+    requests: requests::Requests,
+    sources: sources::Sources,
+    /// Number of turns that Traffic skips before its next query.
+    pause: u8,
+}
+
+impl Play<Federation> for FreePlay {
+    const SETUP: Setup = Setup {
+        query: "skip=all&delay=100ms&work=50ms&timeout=600ms",
+        opens_at: Time(0),
+        slowdown_tenths: 100,
+        greeting: "The market is open.",
+        traffic: Some((1, "The manager now repeats the query a few seconds after each result.")),
+        tasks: &[
+            "Make the engine ask another node",
+            "Get a result with a part missing",
+            "Click the total to sell at a price that is gone",
+        ],
+        scores: &["Results", "Partial", "Typical wait", "Age of the oldest data"],
+        requests: "Wait for each result",
+    };
+
+    fn buttons(lesson: &Federation, shot: &Shot<'_, Federation>) -> Vec<Button> {
+        let (world, feed) = (shot.world, target_feed(lesson));
+        let ask = Button::new("ask", "Send the query", Style::Read);
+        let ask = if is_down(world, MANAGER) {
+            ask.unavailable("the laptop is down")
+        } else if has_reached_limit(lesson, world) {
+            ask.unavailable("limit reached")
+        } else {
+            ask.does("ask.M", "from the manager")
+        };
+        let fall = Button::new("drop-prices", "Drop prices by 10%", Style::Request);
+        let fall = if is_down(world, lesson.replica(feed, 0)) {
+            fall.unavailable("primary is down")
+        } else {
+            let action = format!("tick.{}.-10", code(lesson, lesson.replica(feed, 0)));
+            fall.does(action, format!("on {}", lesson.source_name(feed)))
+        };
+        let slow = Button::new("slow", "Slow a feed", Style::Pause);
+        let slow = match running_nodes(lesson, world).find(|node| !is_slow(world, *node)) {
+            Some(node) => slow.does(set_speed(lesson, node, SLOW), label(lesson, node)),
+            None => slow.unavailable("all slow or down"),
+        };
+        let crash = Button::new("crash", "Crash a feed", Style::Crash);
+        let crash = match running_nodes(lesson, world).next() {
+            Some(node) => crash.does("crash.@feed", label(lesson, node)),
+            None => crash.unavailable(format!("{} is down", lesson.source_name(feed))),
+        };
+        vec![ask, fall, slow, crash]
+    }
+
+    fn click(lesson: &Federation, _: &Shot<'_, Federation>, key: &str) -> Option<Click> {
+        let feed = target_feed(lesson);
+        match key {
+            "total" if lesson.is_sellable() => Some(Click::Act(
+                format!("Sell the largest holding on {}", lesson.source_name(feed)),
+                format!("sell.M.{}", code(lesson, lesson.replica(feed, 0))),
+            )),
+            "manager" | "bubble" | "screen" | "total" => {
+                Some(Click::Act(super::text::ASK.to_string(), "ask.M".to_string()))
+            }
+            _ => None,
+        }
+    }
+
+    fn role(lesson: &Federation, world: &Cluster, role: &str) -> Option<NodeId> {
+        running_nodes(lesson, world).next().filter(|_| role == "feed")
+    }
+
+    fn repairs(lesson: &Federation, world: &Cluster) -> Vec<String> {
+        let slow = world.nodes().filter(|(node, _)| is_slow(world, *node));
+        slow.map(|(node, _)| set_speed(lesson, node, 100)).collect()
+    }
+
+    fn title(
+        lesson: &Federation,
+        _: &Cluster,
+        intervention: &Intervention<Federation>,
+    ) -> Option<String> {
+        let name = |node: &NodeId| name(lesson, *node);
+        let source = |node: &NodeId| lesson.source_name(lesson.source_of(*node));
+        Some(match intervention {
+            Intervention::Command(node, command) => match command {
+                Command::Ask => "sent the query".to_string(),
+                Command::Sell(at) => format!("placed a sell order on {}", source(at)),
+                Command::Tick(0) => format!("updated the prices on {}", source(node)),
+                Command::Tick(by @ 1..) => format!("raised prices on {} by {by}%", source(node)),
+                Command::Tick(by) => format!("dropped prices on {} by {}%", source(node), -by),
+                Command::Speed(100) => format!("set {} to full speed", name(node)),
+                Command::Speed(to) => format!("slowed {} to {to}% of its speed", name(node)),
+            },
+            Intervention::Fault(Fault::Crash(node)) => format!("crashed {}", name(node)),
+            Intervention::Fault(Fault::Pause(node)) => format!("paused {}", name(node)),
+            Intervention::Fault(Fault::Restart(node)) => format!("restarted {}", name(node)),
+            Intervention::Fault(Fault::Resume(node)) => format!("resumed {}", name(node)),
+            _ => return None,
+        })
+    }
+
+    fn traffic(&mut self, lesson: &Federation, world: &Cluster, _: &mut Dice) -> Vec<String> {
+        let is_idle = manager(world).is_some_and(|it| it.open.is_empty()) && world.is_up(MANAGER);
+        if !is_idle || self.requests.has_reported_limit && has_reached_limit(lesson, world) {
+            return Vec::new();
+        }
+        if self.pause > 0 {
+            self.pause -= 1;
+            return Vec::new();
+        }
+        self.pause = IDLE_TURNS - 1;
+        vec!["ask.M".to_string()]
+    }
+
+    fn chaos(lesson: &Federation, _: &Cluster, dice: &mut Dice) -> Vec<(Span, String)> {
+        let feed = target_feed(lesson);
+        let source = dice.pick(&lesson.split.queried).copied().unwrap_or(feed);
+        // The engine asks the replicas first, so a fault of the primary would rarely show.
+        let last = u64::from(lesson.replicas - 1);
+        let node = lesson.replica(source, dice.between(last.min(1), last) as u16);
+        match dice.between(1, 3) {
+            1 => fault_and_repair(&Self::SETUP, format!("crash.{}", code(lesson, node)), dice),
+            2 => {
+                let lasts = Self::SETUP.screen_ms(dice.between(8_000, 12_000));
+                let [slow, restore] = [SLOW, 100].map(|it| set_speed(lesson, node, it));
+                vec![(Span(0), slow), (lasts, restore)]
+            }
+            _ => {
+                let primary = lesson.replica(*dice.pick(&lesson.feeds()).unwrap_or(&feed), 0);
+                let sign = if dice.one_in(2) { "-" } else { "" };
+                let by = dice.between(3, 10);
+                vec![(Span(0), format!("tick.{}.{sign}{by}", code(lesson, primary)))]
+            }
+        }
+    }
+
+    fn observe(&mut self, moment: &Now<'_>, journal: &mut Journal) {
+        if moment.step.index == 0 {
+            let count = moment.protocol.sources;
+            let text = format!("The manager's data is spread over {count} separate sources.");
+            journal.tell(Journal::GREETING, &text);
+        }
+        let result = self.requests.observe(moment, journal);
+        self.sources.observe(moment, result.as_ref(), journal);
+    }
+}
+
+/// Returns the feed that the controls act on: the first one that the query reads, or else Feed A.
+fn target_feed(lesson: &Federation) -> u8 {
+    let feeds = lesson.feeds();
+    let queried = feeds.iter().find(|feed| lesson.split.queried.contains(feed));
+    queried.or(feeds.first()).copied().unwrap_or(1)
+}
+
+/// Returns the target feed's nodes that are not down. As in the engine, the primary comes last.
+fn running_nodes(lesson: &Federation, world: &Cluster) -> impl Iterator<Item = NodeId> {
+    let feed = target_feed(lesson);
+    let nodes = (1..lesson.replicas).chain([0]).map(move |replica| lesson.replica(feed, replica));
+    nodes.filter(move |node| !is_down(world, *node))
+}
+
+fn manager(world: &Cluster) -> Option<&Manager> {
+    match world.node(MANAGER) {
+        Node::Manager(manager) => Some(manager),
+        Node::Engine(_) | Node::Source(_) => None,
+    }
+}
+
+fn has_reached_limit(lesson: &Federation, world: &Cluster) -> bool {
+    manager(world).is_some_and(|it| it.queries_sent >= lesson.queries_max())
+}
+
+fn is_down(world: &Cluster, node: NodeId) -> bool {
+    world.slot(node).status == Status::Down
+}
+
+fn is_slow(world: &Cluster, node: NodeId) -> bool {
+    world.node(node).source().is_some_and(|it| (1..100).contains(&it.speed))
+}
+
+/// Returns the code of a source's node in links, such as `FA2`.
+fn code(lesson: &Federation, node: NodeId) -> String {
+    format!("{}{}", lesson.code(lesson.source_of(node)), lesson.replica_of(node) + 1)
+}
+
+fn set_speed(lesson: &Federation, node: NodeId, percent: i32) -> String {
+    let verb = if lesson.feed_of(node).is_some() { "slow" } else { "speed" };
+    format!("{verb}.{}.{percent}", code(lesson, node))
+}
+
+/// Returns the name of a source's node for a button.
+fn label(lesson: &Federation, node: NodeId) -> String {
+    let is_primary = lesson.replicas > 1 && lesson.replica_of(node) == 0;
+    format!("{}{}", lesson.node_name(node), if is_primary { " primary" } else { "" })
+}
+
+/// Returns the name of any node, worded for use in a sentence.
+fn name(lesson: &Federation, node: NodeId) -> String {
+    match node {
+        MANAGER => "the manager's laptop".to_string(),
+        ENGINE => format!("the {}", super::text::engine(lesson.centralised).to_ascii_lowercase()),
+        _ if lesson.replicas == 1 => lesson.node_name(node),
+        _ => lesson.node_in_sentence(node),
+    }
+}

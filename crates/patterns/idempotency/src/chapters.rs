@@ -90,11 +90,17 @@ const PROBLEM: Chapter = Chapter {
             "two-bad-choices",
             13,
             "Two bad choices",
-            "Without retries, [[Ana]] is charged at most once, but perhaps never. With retries, \
-             she is charged at least once, but perhaps twice. She needs exactly one charge.",
+            "Without retries, [[Ana]] is charged at most once, but perhaps never. With unlimited \
+             retries, she is charged at least once, but perhaps several times. She needs exactly \
+             one charge.",
         )
         .with_focus(&["inset"])
-        .with_cues(&[CHOICES]),
+        .with_cues(&[CHOICES])
+        .with_detail(
+            "At least once holds only if the phone retries until it gets an answer, and a request \
+             gets through in the end. This phone gives up after 5 attempts, so if all of them are \
+             lost, Ana is never charged.",
+        ),
     ],
 };
 

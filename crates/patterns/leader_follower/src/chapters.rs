@@ -225,22 +225,23 @@ const LIMIT: Chapter = Chapter {
             "saved-change-is-gone",
             22,
             "Ana reloads after the failover",
-            "Positions compare by epoch first, so [[Follower C]]’s position 1 (epoch 2) outranks \
-             [[Ana]]’s position 2 (epoch 1). She sees [[Oak St]] at once. Replacing a leader, \
-             called failover, loses every change not yet copied.",
+            "[[Ana]]’s session is from epoch 1. [[Follower C]] has the log of epoch 2, which \
+             replaces all older logs, so it answers at once with [[Oak St]]. Changing leaders \
+             (failover) has lost her saved change.",
         )
         .with_focus(&["phone-Ana", "node-A"])
         .with_detail(
-            "Waiting would not help, because the new leader never had Elm St. Ana’s session moves \
-             up to position 1 of epoch 2. A busy store loses more. With 20 writes per second and \
-             200 ms of lag, a failover loses about 20 × 0.2 = 4 saved changes.",
+            "A follower compares epochs first, and positions only within the same epoch. Waiting \
+             would not help, because the new leader never had Elm St. Ana’s session moves up to \
+             position 1 of epoch 2. A busy store loses more. With 20 writes per second and 200 ms \
+             of lag, a failover loses about 20 × 0.2 = 4 saved changes.",
         ),
         Part::new(
             "old-leader-returns",
             24,
             "The old leader returns",
             "[[Node A]] restarts. It has not heard of epoch 2, so it still acts as the leader. Two \
-             leaders at once are called split brain.",
+             leaders can now both confirm writes, which is called split brain.",
         )
         .with_focus(&["node-A", "node-B"]),
         Part::new(
@@ -271,17 +272,19 @@ const LIMIT: Chapter = Chapter {
             "consistent-or-available",
             27,
             "A leader that is cut off",
-            "What if a network split, or partition, cuts off [[Leader B]]? It can stay available \
-             and risk losing changes, or stay consistent and refuse them. The CAP theorem says \
-             that a partition forces this choice.",
+            "Suppose a network split, or partition, cuts off [[Leader B]]. The CAP theorem says \
+             that the nodes then cannot both answer every request (availability) and act like one \
+             copy (consistency).",
         )
         .with_focus(&["callout"])
         .with_cues(&[CAP_CHOICE])
         .with_detail(
-            "A system that stays available in a partition is called AP, like an asynchronous \
-             leader. One that stays consistent is called CP. It must also never give a stale \
-             read. A semi-synchronous leader stops confirming, but its followers can still give \
-             stale reads. So many real systems are neither AP nor CP.",
+            "Consistent here means linearizable: no read returns an older address than the last \
+             confirmed one. That is more than losing no saved change. A system that stays \
+             consistent in a partition is called CP, and one that stays available is called AP, \
+             like an asynchronous leader. A semi-synchronous leader that is cut off stops \
+             confirming, but followers can still give stale reads. So many real systems are \
+             neither AP nor CP.",
         )
         .with_runs(&[
             ("See it stay available", STAY_AVAILABLE),

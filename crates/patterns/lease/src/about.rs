@@ -19,7 +19,7 @@ const TRADE_OFFS: &[TradeOff] = &[
     good(1, "Only one node sets the price, and it shows its own copy"),
     good(3, "If the holder crashes, waiting is enough to replace it"),
     good(6, "The clocks may show different times"),
-    good(5, "A fencing token stops a write that comes too late"),
+    good(5, "A store that has seen a newer fencing token rejects a late write"),
     good(11, "The holder stops using the lease before another node gets it"),
     bad(3, "After a crash no node can set the price until the lease expires"),
     bad(7, "A shorter lease costs more renewals"),

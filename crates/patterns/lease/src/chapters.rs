@@ -298,9 +298,11 @@ const LIMIT: Chapter = Chapter {
         .with_focus(&["gate", "store"])
         .with_cues(&[cue::ONLY_WRITE])
         .with_detail(
-            "A shorter lease would not help, because Node\u{a0}A has already decided to write \
-             when it pauses. A write that is delayed in the network arrives late in the same way, \
-             and the token stops it too.",
+            "Fencing protects only after the store has seen the newer token. Until then, it would \
+             accept token 33, even from an expired lease. So a new holder sends its token to the \
+             store before it uses the price. A shorter lease would not help, because Node\u{a0}A \
+             has already decided to write when it pauses. A write that is delayed in the network \
+             arrives late in the same way, and the token stops it too.",
         ),
         Part::new(
             "both-ask",

@@ -261,10 +261,12 @@ const LIMIT: Chapter = Chapter {
              visible.",
         )
         .with_detail(
-            "Read repair happens after the doctor has her answer, so she may read again before \
-             the repair is done. Write-back comes before the answer. The clinics then behave like \
-             a single copy, which is called linearizable. Quorums with write-back are known as \
-             the ABD algorithm.",
+            "Read repair happens after the doctor has her answer, so she may read again before the \
+             repair is done. Write-back comes before the answer. To behave like a single copy \
+             (linearizable), the clinics also need versions that do not depend on clocks. So a \
+             write must first ask a quorum for the highest version, and then use a higher one. \
+             Both rules together are the ABD algorithm, and the Write-back setting turns on \
+             both.",
         )
         .with_focus(&["write-row"])
         .with_cues(&[WRITE_BACK])

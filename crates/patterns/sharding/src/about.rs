@@ -14,7 +14,9 @@ pub(super) const ABOUT: About = About {
               is a single node. A cart is unavailable during its whole handoff, while many real \
               systems copy in the background. Key ranges, fixed slots, secondary indexes and \
               transactions across shards are left out. The remedies for a hot key are drawn but \
-              not simulated.",
+              not simulated. The story's hashes and ring points are chosen so that a fourth node \
+              moves exactly the share that theory predicts. With Hashes set to random, the share \
+              varies.",
     trade_offs: &[
         good(1, "On a ring, a node that joins or leaves moves only its own share of the keys."),
         good(2, "Virtual nodes even out the shares, and spread a move over many nodes."),

@@ -43,14 +43,15 @@ const PROBLEM: Chapter = Chapter {
             "too-many-carts",
             0,
             "Too many carts for one node",
-            "A store splits its carts across three nodes, called shards. Each cart’s key (its ID) \
-             is turned into a number, its hash. The hash mod 3, its remainder after dividing by 3, \
-             picks the node.",
+            "A store splits its carts into three parts, called shards, one per node. Each cart’s \
+             key (its ID) becomes a number, its hash. The hash mod 3, the remainder after \
+             division, picks the node.",
         )
         .with_focus(&["inset"])
         .with_detail(
-            "The number on each cart is its hash. Hashes look random, so the carts spread evenly. \
-             Remainder 0 means Node A, 1 means Node B, and 2 means Node C.",
+            "The number on each cart is its hash. Real hashes look random, so many carts spread \
+             about evenly. These 12 were chosen to spread exactly evenly. Remainder 0 means Node \
+             A, 1 means Node B, and 2 means Node C.",
         ),
         Part::new(
             "finds-her-cart",

@@ -5,6 +5,7 @@
 //! second, Raft keeps five nodes consistent. In the third, a partition cuts the leader off from the
 //! majority.
 
+use super::paper::{FIGURE_7, FIGURE_8_D};
 use super::scene::{GUIDED, TIMER, cue};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
@@ -156,18 +157,20 @@ const PATTERN: Chapter = Chapter {
             "through-the-log",
             85,
             "Every input goes through the log",
-            "[[Sensor 1]] reports 71\u{a0}°C. The leader logs it and copies the entry to the \
-             other nodes, its followers. Once a majority stores it, the entry is committed: it \
-             can never change again.",
+            "[[Sensor 1]] reports 71\u{a0}°C. The leader logs it and copies it to the other nodes, \
+             its followers. An entry from the leader's own term is committed once a majority \
+             stores it, and never changes again.",
         )
         .with_focus(LOGS)
         .with_cues(&[cue::ROUTINE])
         .lasting()
         .with_detail(
-            "The small dots are heartbeats and their replies. A heartbeat tells a follower that \
-             the leader is alive. A request that only reads the machine's state is not logged. \
-             Before answering it, the leader asks a majority whether it still leads, because it \
-             may have been replaced without knowing it.",
+            "A majority is not enough for an entry from an earlier term. That entry is committed \
+             only together with a later one from the leader's own term, such as its no-op. The \
+             small dots are heartbeats and their replies. A heartbeat tells a follower that the \
+             leader is alive. A request that only reads the machine's state is not logged. Before \
+             answering it, the leader asks a majority whether it still leads, because it may have \
+             been replaced without knowing it.",
         ),
         Part::new(
             "follower-crashes",
@@ -230,9 +233,11 @@ const PATTERN: Chapter = Chapter {
         .with_focus(LOGS)
         .with_cues(&[cue::RESTARTED])
         .with_detail(
-            "The leader finds the last entry that Node E has, and sends it everything after that. \
-             Logs cannot grow forever, so nodes replace old entries with a saved copy of their \
-             state, a snapshot. A node that has missed those entries gets the snapshot instead.",
+            "Node E rejects the first heartbeat, because it lacks the entry that the heartbeat \
+             names (the consistency check). The leader then sends everything after Node E's last \
+             entry. Logs cannot grow forever, so nodes replace old entries with a saved copy of \
+             their state, a snapshot. A node that has missed those entries gets the snapshot \
+             instead.",
         ),
         Part::new(
             "leader-fails",
@@ -244,10 +249,10 @@ const PATTERN: Chapter = Chapter {
         )
         .with_focus(&["node-C", "node-A"])
         .with_detail(
-            "To replace a broken node, first add the new one and let it copy the log. The leader \
-             then makes the new node a voter. Only then is the broken node removed. Doing both at \
-             once is unsafe. Say Z replaces Y in a group of W, X and Y. W and Y are a majority of \
-             the old group, and X and Z of the new one. Each pair could elect a leader.",
+            "A follower cannot tell a crashed leader from a slow one, so it relies on its timer. \
+             Here a heartbeat is sent every 50\u{a0}ms, and a timer runs for 150 to 300\u{a0}ms, \
+             so one lost heartbeat starts no election. Shorter timers would replace a crashed \
+             leader sooner, but would raise more false alarms.",
         ),
         Part::new(
             "new-leader",
@@ -319,16 +324,16 @@ const LIMIT: Chapter = Chapter {
         )
         .with_focus(&["node-C", "node-D"])
         .with_detail(
-            "Two leaders that both act would be a split brain. Raft prevents it because at most \
-             one side of a partition has a majority.",
+            "If both leaders could confirm writes, that would be a split brain. Raft prevents it \
+             because a commit needs a majority, and at most one side of a partition has one.",
         ),
         Part::new(
             "gives-up",
             210,
             "The old leader counts its replies",
             "[[Node C]] gets replies only from [[Node B]]. Together they are [[2 of 5]], not a \
-             majority, so [[Node C]] stops leading. The sensor tries other nodes, but cannot reach \
-             them.",
+             majority, so [[Node C]] steps down. This rule, called CheckQuorum, is an addition to \
+             basic Raft.",
         )
         .with_focus(&["node-C"])
         .with_cues(&[cue::STEPS_DOWN])
@@ -338,7 +343,13 @@ const LIMIT: Chapter = Chapter {
             answer: 0,
             reason: "The new leader has a different entry 3, and followers copy the leader's log. \
                      The alert appears as entry 5 only because the sensor sends it again.",
-        }),
+        })
+        .with_detail(
+            "In basic Raft, Node C would lead until it heard of a higher term. That is safe, \
+             because it cannot commit, but its clients would keep waiting. With CheckQuorum, it \
+             stops taking their requests. Here the sensor tries other nodes, but cannot reach the \
+             new leader.",
+        ),
         Part::new(
             "heals",
             335,
@@ -347,7 +358,18 @@ const LIMIT: Chapter = Chapter {
              entry 3, the old alert. Raft allows this because that entry was [[never committed]].",
         )
         .with_focus(LOGS)
-        .with_cues(&[cue::OVERWRITTEN]),
+        .with_cues(&[cue::OVERWRITTEN])
+        .with_detail(
+            "Each AppendEntries names the index and term of the entry before the new ones. A \
+             follower that lacks that entry rejects the message, and the leader tries an earlier \
+             one. This is the consistency check. Here the logs agree up to entry 2, so only what \
+             follows is replaced. Figure 7 of the Raft paper shows logs that differ more. In \
+             Figure 8, an entry from an earlier term is replaced although a majority stores it.",
+        )
+        .with_runs(&[
+            ("See six logs repaired (Figure 7)", FIGURE_7),
+            ("See an old entry replaced (Figure 8)", FIGURE_8_D),
+        ]),
         Part::new(
             "retry",
             366,

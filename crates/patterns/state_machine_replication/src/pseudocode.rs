@@ -10,7 +10,7 @@ use crate::sim::Lines;
 /// The main listing. `crates/lesson/src/lesson/algorithm/pseudocode.rs` explains the tags after
 /// `#`.
 const RAFT: &str = "
-## Every node: in every role
+## Node: in every role
 state, on disk:
   currentTerm = 0, votedFor = none
   log = []
@@ -105,7 +105,6 @@ on Read:
 every {election_most}:                      # +quorum-check
   if no majority replied: step down         # quorum-check
 
-## Leader: to add or remove a node
 on ChangeMembers(change):
   if adding: wait until it caught up        # copy-first
   wait for a commit in currentTerm          # commit-first
@@ -135,7 +134,7 @@ on InstallSnapshot(m):
   reply Stored(m.last)";
 
 const UNREPLICATED: &str = "
-## Every node: by itself
+## Node: each one by itself
 on Request(request):
   machine.apply(request)                    # act-alone
   reply machine.state                       # +act-alone

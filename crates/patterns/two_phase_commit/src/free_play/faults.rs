@@ -11,12 +11,15 @@ use crate::nodes::{COORDINATOR, Node};
 use crate::record::{Tx, account, node};
 use crate::sim::{Event, Fault, NodeId, Outcome, Status, Time};
 
+/// A locked account's bank, and the transaction that holds the lock.
+type Lock = (NodeId, Tx);
+
 /// The faults and repairs whose entries are pending.
 #[derive(Clone, Default)]
 pub(super) struct Faults {
     outages: Vec<(EntryId, Time, Outage)>,
     /// Each repair with the locks that it found.
-    repairs: Vec<(EntryId, Time, Vec<(NodeId, Tx)>)>,
+    repairs: Vec<(EntryId, Time, Vec<Lock>)>,
 }
 
 #[derive(Copy, Clone, PartialEq)]
@@ -97,7 +100,7 @@ impl Faults {
     }
 }
 
-fn locks(banks: &Banks<'_>) -> impl Iterator<Item = (NodeId, Tx)> {
+fn locks(banks: &Banks<'_>) -> impl Iterator<Item = Lock> {
     banks.iter().filter_map(|(id, bank)| Some((*id, bank.lock?)))
 }
 

@@ -17,7 +17,7 @@ const HINT: &str =
     "Press a button under the scene, or click anything in it. What you do appears here.";
 
 /// The tasks and the feed.
-pub fn feed(panel: &Panel, ticks: &[bool]) -> Html {
+pub fn feed(panel: &Panel, ticks: &[bool], advice: Option<&'static str>) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
     let (items, now) = (items(session, ENTRIES_MAX), session.act_time());
@@ -44,6 +44,9 @@ pub fn feed(panel: &Panel, ticks: &[bool]) -> Html {
                     <span>{ "This run has reached the lab's limit, so its clock has stopped. " }
                         <a href={href(&session.start_over())}>{ "Start over" }</a></span>
                 </p>
+            }
+            if let Some(advice) = advice {
+                <p class="notice info" data-test="advice"><span>{ advice }</span></p>
             }
             { tasks(run.setup.tasks, ticks) }
             <ol class="live-feed" data-test="feed">{ for items.into_iter().map(entry) }</ol>

@@ -15,6 +15,7 @@
 //! A panel opens over the left column, so the scene keeps its layout.
 
 mod action_bar;
+mod advice;
 mod clock;
 mod feed;
 mod icons;
@@ -79,6 +80,7 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
     let is_held = use_state_eq(|| false);
     let set_held = use_callback(is_held.setter(), |is_held, state| state.set(is_held));
     let ticks = tasks::use_ticks(&run.session);
+    let advice = advice::use_advice(&run.session);
     let tab = use_state(|| "story");
     let shows_diagram = use_state(|| false);
     let show = use_callback(open.setter(), |which, open| open.set(which));
@@ -126,7 +128,7 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
                     (None, "code") => html! {
                         <div class="live-room code"><Listing panel={panel.clone()} shown=true /></div>
                     },
-                    (None, _) => feed::feed(&panel, &ticks),
+                    (None, _) => feed::feed(&panel, &ticks, advice),
                 } }
                 <Foot ..panel.clone() />
             </aside>

@@ -10,7 +10,7 @@ use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, things};
 /// and sign.
 const CHOICES: [(&str, &str, &str, Color, Sign); 2] = [
     ("Availability", "Saved", "but a failover can lose it", Color::Answer, Sign::Check),
-    ("Consistency", "No answer", "but nothing saved is lost", Color::Bad, Sign::Cross),
+    ("Consistency", "No answer", "but the copies act as one", Color::Bad, Sign::Cross),
 ];
 
 /// Returns the sketch, which fills `frame`.

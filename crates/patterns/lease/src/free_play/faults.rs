@@ -182,7 +182,7 @@ fn explain(moment: &Moment<'_, Lease>, fault: &Fault, holder: Option<NodeId>) ->
             let client = world.node(*id).client().filter(|client| client.holding.is_some());
             let now = world.slot(*id).clock.monotonic(moment.step.time);
             if client.is_some_and(|client| lease.valid_lease(client, now).is_none()) {
-                "Its lease expired during the pause."
+                "The paused node’s lease has expired."
             } else {
                 "It continues where it stopped."
             }

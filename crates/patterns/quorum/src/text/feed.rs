@@ -45,7 +45,7 @@ pub(crate) fn answered(copy: &Copy, wait: Span, unseen: Option<&Entry>) -> Strin
         Some(write) => {
             format!("{shown} That is allowed, because {write} was not saved when the read began.")
         }
-        None => format!("{shown} No saved write is missing."),
+        None => format!("{shown} No later write was saved before the read."),
     }
 }
 

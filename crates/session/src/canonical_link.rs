@@ -19,6 +19,10 @@ pub fn canonical_link(
     link: Link,
 ) -> Link {
     let mut link = canonical_view(trace, link);
+    // A live run is continued from the text that it was recorded with, and has verbs of its own.
+    if trace.live().is_some() {
+        return link;
+    }
     link.params = params.canonicalize(&link.params);
     for text in link.acts.iter_mut().take(ACTS_MAX) {
         *text = intervention::canonicalize(commands, &trace.cast, text);

@@ -76,6 +76,14 @@ fn a_changed_setting_keeps_the_time_and_the_actions() {
 }
 
 #[test]
+fn a_reopened_link_goes_on_as_it_was_typed() {
+    let link = Link::parse("quorum?Nodes=4&delay=0.02s&live=on&do=5ms.crash.B~9ms.repair&at=9ms");
+    let opened = Session::open(&catalog(), link.clone()).unwrap();
+    let later = apply(&opened, [Action::TogglePlay, until(5_000)]);
+    assert_eq!((now_ms(&later), &later.link.acts), (5_000, &link.acts));
+}
+
+#[test]
 fn the_clock_stops_at_the_event_limit() {
     let link = Link::parse("raft?workload=idle&heartbeat=10ms&live=on&at=3600s");
     let session = apply(&Session::open(&catalog(), link).unwrap(), [Action::TogglePlay]);

@@ -94,7 +94,8 @@ fn Entry(EntryProps { item, now, send }: &EntryProps) -> Html {
         <li class={tone(item.style)}>
             <i>{ glyph(item.style) }</i>
             <b>{ &*item.title }</b>
-            <button title="Rewind to this moment" onclick={send.reform(move |_| Action::Seek(time))}>
+            <button title="Rewind to this moment"
+                onclick={send.reform(move |_| Action::Seek(time))}>
                 <span class="when">{ duration(Span(time.0)) }</span>
                 <span class="rewind">{ "Rewind" }</span>
             </button>

@@ -62,7 +62,8 @@ pub fn menu(panel: &Panel, target: Target, fitted: &Fitted, inspect: &Callback<(
         <Frame key={format!("{target:?}")} left={left_edge(fitted, target)}>
             <strong>{ title }</strong>
             { for choices.into_iter().map(line) }
-            <button class="live-choice" data-test="show-state" onclick={inspect.reform(|_: MouseEvent| ())}>
+            <button class="live-choice" data-test="show-state"
+                onclick={inspect.reform(|_: MouseEvent| ())}>
                 { glyph(Style::Read) }{ "Inspect" }</button>
             { forms }
             <button class="button square small bare close" aria-label="Close the menu" title="Esc"

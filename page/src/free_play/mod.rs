@@ -126,7 +126,9 @@ fn FreePlay(Props { run, top, list, open, leave }: &Props) -> Html {
                 { match (list, *tab) {
                     (Some(list), _) => html! { <div class="live-room list">{ list.clone() }</div> },
                     (None, "code") => html! {
-                        <div class="live-room code"><Listing panel={panel.clone()} shown=true /></div>
+                        <div class="live-room code">
+                            <Listing panel={panel.clone()} shown=true />
+                        </div>
                     },
                     (None, _) => feed::feed(&panel, &ticks, advice),
                 } }

@@ -65,7 +65,8 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered }: &Props) -> Html {
     let motion = html! {
         <Motion session={session.clone()} send={run.send.clone()} clock={clock.clone()}
             scene={fitted.as_ref().map(|it| it.scene.clone())} set_held={set_held.clone()}
-            handles={scene.as_ref().map_or_else(Rc::default, |it| all_handles(session, it, &clicks))}
+            handles={scene.as_ref()
+                .map_or_else(Rc::default, |it| all_handles(session, it, &clicks))}
             holds={*is_covered || line.is_some()} />
     };
     let act = act_on_item(clicks, &run.send, &select);

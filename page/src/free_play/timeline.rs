@@ -98,7 +98,8 @@ fn scrubber(panel: &Panel, run: &LiveRun, clock: LiveClock) -> Html {
     });
     let percent = |time: Time| number(step_of(time) as f64 * 100.0 / STEPS as f64);
     let mark = |(time, style): (Time, Style)| {
-        html! { <i class={tone(style)} style={format!("left:{}%", percent(time))}>{ glyph(style) }</i> }
+        let place = format!("left:{}%", percent(time));
+        html! { <i class={tone(style)} style={place}>{ glyph(style) }</i> }
     };
     let marks = run.journal.marks(clock.present).rev().take(MARKS_MAX);
     html! {
